@@ -64,16 +64,23 @@ def limits(database: psycopg.Connection, clients: list[httpx.Client]) -> Iterato
     yield
     database.execute("delete from core.rate_limits where api_key_id is not null")
     raise_limits(database)
+    # Or the next test takes the limits of this one for its own, and then meets the raised ones.
+    wait_for_limits(database, clients)
 
 
 def set_limits(
     database: psycopg.Connection, clients: list[httpx.Client], change: str, values: list[object]
 ) -> None:
-    """Change them, and return once both processes follow.
+    """Change them, and return once both processes follow."""
+    database.execute(change, values)
+    wait_for_limits(database, clients)
+
+
+def wait_for_limits(database: psycopg.Connection, clients: list[httpx.Client]) -> None:
+    """Return once both processes follow the limits of the database.
 
     One that has lost sight of the primary for a moment reads the standby, which has them too.
     """
-    database.execute(change, values)
     [lsn] = database.execute("select pg_current_wal_flush_lsn()::text").fetchone()
     replayed = "select bool_and(replay_lsn >= %s::pg_lsn) from pg_stat_replication"
     eventually(lambda: database.execute(replayed, [lsn]).fetchone() == (True,))
