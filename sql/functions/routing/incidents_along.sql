@@ -4,35 +4,51 @@ language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
 set max_parallel_workers_per_gather = '0'
+set enable_sort = 'off'
 set jit = 'off'
 as $$
 declare
     v_reach_m constant float8 := 75;
+    -- The index finds rectangles. One around all of a long stretch may hold ten times the crimes that are near it.
+    v_band_degrees constant float8 := 0.002;
     v_cells constant text[] := core.geohash_cover(core.expand_metres(st_collect(p_lines), v_reach_m));
     v_since constant timestamptz := upper(p_period) - interval '1 year';
     v_until constant timestamptz := upper(p_period);
 begin
+    -- Without sorting, crimes are counted in a hash table: the planner expects a dozen, and there may be thousands.
     return query
-    select u.line, json_object_agg(q.counted_as, q.incidents order by q.incidents desc, q.counted_as)
+    select unnest(r.lines), t.counts
     from (
-        select r.lines, c.counted_as, count(*) as incidents
+        -- Walks share stretches: the crimes along the same line are counted once.
+        select array_agg(l.line) as lines, st_transform(st_buffer(st_transform(l.geom, p_utm_srid), v_reach_m), 4326) as reach
+        from unnest(p_lines) with ordinality as l (geom, line)
+        group by l.geom
+        offset 0
+    ) as r
+    cross join lateral (
+        select json_object_agg(q.counted_as, q.incidents order by q.incidents desc, q.counted_as) as counts
         from (
-            -- Walks share stretches: the crimes along the same line are counted once.
-            select array_agg(l.line) as lines, st_transform(st_buffer(st_transform(l.geom, p_utm_srid), v_reach_m), 4326) as reach
-            from unnest(p_lines) with ordinality as l (geom, line)
-            group by l.geom
-            offset 0
-        ) as r
-        inner join core.crime_data as d on st_intersects(r.reach, d.geom)
-        inner join core.crime_categories as k on k.category = d.category
-        cross join lateral (
-            select case when d.source = 'people' then 'reported by people' else k.offence_class end as counted_as
-        ) as c
-        where d.occurred_at >= v_since and d.occurred_at <= v_until and (v_cells is null or d.cell = any(v_cells))
-        group by r.lines, c.counted_as
-    ) as q
-    cross join lateral unnest(q.lines) as u (line)
-    group by u.line;
+            select
+                case when c.is_by_people then 'reported by people' else k.offence_class end as counted_as,
+                sum(c.incidents) as incidents
+            from (
+                select b.category, b.source = 'people' as is_by_people, count(*) as incidents
+                from core.latitude_bands(r.reach, v_band_degrees) as s
+                cross join lateral (
+                    select d.category, d.source, d.geom
+                    from core.crime_data as d
+                    where d.geom && s.band
+                        and d.occurred_at >= v_since and d.occurred_at <= v_until and (v_cells is null or d.cell = any(v_cells))
+                    offset 0 -- or PostGIS indexes the outline again for each partition
+                ) as b
+                where st_y(b.geom) < s.north and st_intersects(s.band, b.geom)
+                group by 1, 2
+            ) as c
+            inner join core.crime_categories as k on k.category = c.category
+            group by 1
+        ) as q
+    ) as t
+    where t.counts is not null;
 end
 $$;
 

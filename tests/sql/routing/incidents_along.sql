@@ -1,6 +1,6 @@
 -- The crimes behind a risky stretch.
 begin;
-select plan(4);
+select plan(5);
 
 select tests.add_streets();
 insert into core.crime_categories (category, severity, offence_class, is_street_violence)
@@ -67,6 +67,34 @@ from core.cities;
 select is(
     tests.routes(0, 0, 600, 0) #> '{features,0,properties,risky_stretches,0,incidents}',
     '{"robbery": 2, "property": 1}'::jsonb, 'as safe_routes tells them'
+);
+
+-- A long stretch that winds and closes a loop, through a crime every 23 m. None is at the very edge of its reach.
+delete from core.crime_data;
+create temporary table winding as
+select st_translate('SRID=32629;LINESTRING(0 0,900 700,100 1000,300 -200,800 -100,700 300)'::geometry, 530000, 4556000) as line;
+insert into core.crime_data (
+    source, source_id, occurred_at, cell, time_precision, category, published_category, geom
+)
+select
+    'here',
+    x || ' ' || y,
+    '2019-11-05 UTC',
+    st_geohash(p.geom, 5),
+    'exact',
+    'mugging',
+    'as published',
+    p.geom
+from generate_series(-100, 1000, 23) as x
+cross join generate_series(-300, 1100, 23) as y
+cross join tests.town_point(x, y) as p (geom)
+cross join winding as w
+where st_distance(w.line, st_transform(p.geom, 32629)) not between 74 and 76;
+select results_eq(
+    $$select (i.counts ->> 'robbery')::bigint
+      from winding, core.incidents_along(32629, array[st_transform(line, 4326)], '[2018-01-01 UTC, 2020-01-01 UTC)') as i$$,
+    $$select count(*) from winding, core.crime_data where st_dwithin(line, st_transform(geom, 32629), 75)$$,
+    'each crime near a long stretch is counted once'
 );
 
 select * from finish();
