@@ -3,12 +3,14 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set max_parallel_workers_per_gather = '0'
+set enable_sort = 'off'
 set jit = 'off'
 as $$
 declare
     v_box constant geometry := core.tile_box(p_z, p_x, p_y);
     v_highways constant text[] := core.tile_highways(p_z);
 begin
+    -- The planner expects a few streets, and would sort thousands by name with their lines: a hash table is quicker.
     return (
         -- Lines that are null are left out: asked for here, they would be made twice.
         select coalesce(st_asmvt(t, 'streets', 4096, 'lines'), '')
