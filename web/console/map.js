@@ -32,7 +32,8 @@ function loadStyles() {
   );
 }
 
-let typedAt = -Infinity;
+// Somebody may have begun to type before this script was there.
+let typedAt = document.activeElement?.matches("input") ? performance.now() : -Infinity;
 addEventListener("input", () => (typedAt = performance.now()));
 
 // To begin a map takes a slow phone seconds, in which it answers no key: not while somebody types.
@@ -44,6 +45,7 @@ async function typingPauses() {
 
 // Resolves to null if this browser cannot draw one.
 export async function openMap(container, { label, bounds, centre = null, hour = null, onclick = null }) {
+  await typingPauses();
   if (!document.createElement("canvas").getContext("webgl2")) {
     return null;
   }

@@ -33,6 +33,10 @@ export class PlaceField {
       this.#input.value = this.place?.name ?? this.#input.value;
     });
     this.#input.addEventListener("focus", () => this.#input.select());
+    // On a slow phone, people type before this script is there.
+    if (document.activeElement === this.#input) {
+      queueMicrotask(() => this.#search());
+    }
   }
 
   set(place) {

@@ -15,6 +15,9 @@ export const has = (key) => key in words;
 
 // Elements say which text they show; the page comes in English.
 export function translate() {
+  if (document.documentElement.lang === language) {
+    return;
+  }
   document.documentElement.lang = language;
   for (const element of document.querySelectorAll("[data-t]")) {
     element.textContent = t(element.dataset.t);
@@ -53,6 +56,10 @@ export function ago(text) {
 
 // Names of the days from Monday on, and "Friday, 23:00" for an hour of the week.
 const monday = Date.UTC(2024, 0, 1);
-const ofWeek = (hour, form) => new Date(monday + hour * 3600000).toLocaleString(asked, { timeZone: "UTC", ...form });
-export const dayName = (day) => ofWeek(day * 24, { weekday: "short" });
-export const hourName = (hour) => ofWeek(hour, { weekday: "long", hour: "2-digit", minute: "2-digit" });
+function ofWeek(form) {
+  let format; // kept: a slow phone takes milliseconds to make one
+  return (hour) => (format ??= new Intl.DateTimeFormat(asked, { timeZone: "UTC", ...form })).format(monday + hour * 3600000);
+}
+const dayOf = ofWeek({ weekday: "short" });
+export const dayName = (day) => dayOf(day * 24);
+export const hourName = ofWeek({ weekday: "long", hour: "2-digit", minute: "2-digit" });

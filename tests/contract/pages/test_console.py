@@ -1,5 +1,6 @@
 """The console in a browser: plan a walk, be watched, get help; contacts, reports, operators."""
 
+import asyncio
 import re
 import uuid
 from datetime import UTC, datetime, timedelta
@@ -7,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 import httpx
 import pytest
 from axe_playwright_python.async_playwright import Axe
-from playwright.async_api import BrowserContext, Page, expect
+from playwright.async_api import BrowserContext, Page, Route, expect
 
 from tests.contract.pages.conftest import Town
 from tests.support.postgres import Primary
@@ -65,6 +66,20 @@ async def phone(page: Page, town: Town) -> BrowserContext:
     await page.context.set_geolocation({"longitude": -77.034, "latitude": 38.9})
     await page.set_viewport_size(PHONE)
     return page.context
+
+
+async def test_what_is_typed_before_the_script_is_there_is_found(town: Town, page: Page) -> None:
+    has_typed = asyncio.Event()
+
+    async def hold(route: Route) -> None:
+        await has_typed.wait()
+        await route.continue_()
+
+    await page.route("**/console/walk.js", hold)
+    await page.goto(f"{town.api.url}/walk", wait_until="commit")
+    await page.get_by_role("combobox", name="From").fill("4th")
+    has_typed.set()
+    await expect(page.get_by_role("option", name="4th Street")).to_be_visible()
 
 
 async def test_a_walk_is_planned_watched_and_helped(
