@@ -27,6 +27,18 @@ HERE = Path(__file__).parent
 ROUNDS, POSITIONS, SLOWER = 7, 100, 4
 PAGES = ("walk", "contacts", "report", "operate")
 FLAGS = ["--disable-background-networking", "--enable-unsafe-swiftshader"]
+WINDOW_S = 2
+"""Chromium builds a new window on the same cores; on a phone the browser is open already."""
+# Types once the page's script has run, and tells when the street is drawn. Playwright's own
+# locators would run in the slowed page, and be measured with it.
+TYPE = """addEventListener("DOMContentLoaded", () => {
+  const list = document.getElementById("from-list");
+  const tell = () => requestAnimationFrame(() => setTimeout(() => console.log("found")));
+  new MutationObserver(() => !list.hidden && list.textContent.includes("4th Street") && tell())
+    .observe(list, { childList: true });
+  document.getElementById("from").focus();
+  document.execCommand("insertText", false, "4th");
+});"""
 # Notes when the mark on the map has moved, by the clock of this machine.
 FOLLOW = """() => {
   window.moves = [];
@@ -57,13 +69,13 @@ async def usable(browser: Browser, url: str) -> float:
     """Seconds from asking for the page until a street that is typed is found."""
     context = await browser.new_context(viewport={"width": 390, "height": 844})
     page = await context.new_page()
+    await asyncio.sleep(WINDOW_S)
     session = await context.new_cdp_session(page)
     await session.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
-    began = time.perf_counter()
-    await page.goto(f"{url}/walk", wait_until="commit")
-    await page.locator("#days > span").first.wait_for()  # the page listens to its fields
-    await page.get_by_role("combobox", name="From").fill("4th")
-    await page.get_by_role("option", name="4th Street").wait_for()
+    await page.add_init_script(TYPE)
+    async with page.expect_console_message(lambda message: message.text == "found"):
+        began = time.perf_counter()
+        await page.goto(f"{url}/walk", wait_until="commit")
     elapsed = time.perf_counter() - began
     await context.close()
     return elapsed
