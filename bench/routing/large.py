@@ -9,7 +9,7 @@ from common.hierarchy import Hierarchy, Weights, node_order
 from routing.network import Network, arcs
 
 COPIES = 10
-_JOINTS = 30
+JOINTS = 30
 """Links between two neighbours."""
 
 
@@ -30,16 +30,16 @@ def measure(
     """The network so many times in a row, and searches between these crossings of the first."""
     count, width = len(x), np.ptp(x) + 100
     offsets = np.repeat(np.arange(copies) * count, len(network.source))
-    east, west = np.argsort(-x)[:_JOINTS], np.argsort(x)[:_JOINTS]
+    east, west = np.argsort(-x)[:JOINTS], np.argsort(x)[:JOINTS]
     joints = np.arange(copies - 1)[:, None] * count
     source = np.concatenate([np.tile(network.source, copies) + offsets, (joints + east).ravel()])
     target = np.concatenate(
         [np.tile(network.target, copies) + offsets, (joints + count + west).ravel()]
     )
     direction = np.concatenate(
-        [np.tile(network.direction, copies), np.zeros(joints.size * _JOINTS, np.int64)]
+        [np.tile(network.direction, copies), np.zeros(joints.size * JOINTS, np.int64)]
     )
-    gaps = np.full(joints.size * _JOINTS, 500)
+    gaps = np.full(joints.size * JOINTS, 500)
     length = np.concatenate([np.tile(network.length_m, copies), gaps])
     x = np.concatenate([x + width * number for number in range(copies)])
     begun = time.perf_counter()

@@ -23,7 +23,7 @@ from rich.progress import track
 
 from bench.cluster import bench_server
 from bench.report import REPOSITORY, Result, write_result
-from bench.routing import large, services
+from bench.routing import large, large_map, services
 from bench.routing.crimes import load_crimes
 from bench.routing.oracle import least_cost
 from ops.streets import command as osm
@@ -108,6 +108,7 @@ def main() -> None:
                 goal=">= 100",
             ),
             *sizes(network, places),
+            imports(),
         ],
     )
 
@@ -282,11 +283,23 @@ def sizes(network: Network, places: Any) -> Iterator[Result]:
     against = f"Porto alone, {one.links:,} links"
     for measured, own, other, unit, goal in (
         ("search at 2 km, p50", median(ten.search_us), median(one.search_us), "us", "<= 2"),
-        ("order of crossings and hierarchy", ten.import_s, one.import_s, "s", f"<= {large.COPIES}"),
+        ("order of crossings and hierarchy", ten.import_s, one.import_s, "s", None),
         ("new costs", ten.costs_ms, one.costs_ms, "ms", None),
     ):
         title = f"city of {ten.links:,} links: {measured}"
         yield Result(title, own, unit, f"{against}: {other:.3g} {unit}", own / other, goal)
+
+
+def imports() -> Result:
+    """The whole import of a map ten times as large, between two of Porto alone."""
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "large.osm.pbf"
+        large_map.write(PORTO, path, large.COPIES)
+        (before, few), (own, many), (after, _) = map(large_map.imported, (PORTO, path, PORTO))
+    other = (before + after) / 2
+    against = f"Porto alone, {few:,} links: {other:.3g} s"
+    title = f"city of {many:,} links: whole import"
+    return Result(title, own, "s", against, own / other, f"<= {large.COPIES}")
 
 
 if __name__ == "__main__":
