@@ -18,18 +18,19 @@ from ops.plan.model import Model, Range
 from ops.plan.runs import Platform, Run
 from ops.plan.validation import BUSIEST, WAITING
 
-WALKS = 60
+WALKS, _FEW = 240, 60
 LOADS: Mapping[str, Load] = {
     "nobody": Load({}),
-    "posts of one position": Load({"ingest": 60}),
-    "posts of ten": Load({"ingest": 25}, positions_a_post=10),
-    "many posts at once": Load({"ingest": 120}),
-    "reads": Load({"read": 60}),
+    "posts of few walks": Load({"ingest": 40}, walks=_FEW),
+    "posts of many walks": Load({"ingest": 40}, walks=WALKS),
+    "posts of ten positions": Load({"ingest": 25}, positions_a_post=10, walks=_FEW),
+    "many posts at once": Load({"ingest": 120}, walks=WALKS),
+    "reads": Load({"read": 30}),
     "writes": Load({"write": 25}),
     "searches": Load({"search": 5}),
-    "a watcher for each walk": Load({"ingest": 40}, watchers=WALKS),
-    "four watchers for each walk": Load({"ingest": 20}, watchers=4 * WALKS),
-    "watchers of people who stand still": Load({}, watchers=4 * WALKS),
+    "a watcher for each walk": Load({"ingest": 40}, watchers=2 * _FEW, walks=2 * _FEW),
+    "four watchers for each walk": Load({"ingest": 20}, watchers=4 * _FEW, walks=_FEW),
+    "watchers of people who stand still": Load({}, watchers=WALKS),
     "watchers who come and go": Load({"watch": 5}),
     "rehearsals of alarms": Load({"drill": 1}),
 }
@@ -113,7 +114,8 @@ def _solve(model: Model, quantity: str, runs: Sequence[Run]) -> dict[str, float]
         )
         for name in needed - set(sought)
     }
-    usual = np.array([model.inputs[name].likely for name in sought])
+    # Costs are sought as multiples of these: one that was found to be zero once must not stay so.
+    usual = np.array([model.inputs[name].likely or 1 for name in sought])
     measured = np.array([run[quantity] for run in runs], dtype=np.float64)
     # What is a tenth off counts alike in a quiet run and in a busy one.
     weight = 1 / (np.abs(measured) + 0.05 * np.abs(measured).max() + 1e-12)

@@ -42,6 +42,8 @@ class Load:
     positions_a_post: float = 1
     watchers: int = 0
     """WebSockets; each walk has as many as any other, or one less."""
+    walks: int = 0
+    """That send the positions, and that workers look after."""
 
 
 @dataclass(frozen=True)
@@ -50,8 +52,8 @@ class Measured:
 
     seconds: float
     used: Used
-    disk_bytes: float
-    """Of the positions, with their indexes."""
+    bytes_a_position: float
+    """On disk, with its indexes."""
     calls: Mapping[str, int]
     """Answered, by class."""
     messages: int
@@ -106,7 +108,7 @@ def run(
         found = json.loads((folder / "summary.json").read_text())
         complaint = _complaint(folder / "log")
     used = usage.between(profile, before, after)
-    size = usage.disk_bytes(connection, since, since + seconds)
+    size = usage.bytes_a_position(connection, since, since + seconds)
     return _measured(found, used, size, elapsed, complaint, busy / elapsed / (os.cpu_count() or 1))
 
 

@@ -46,6 +46,7 @@ def calibrate(
                 **{kind: wanted.rates.get(kind, 0) for kind in CLASSES},
                 "positions_a_call": wanted.positions_a_post,
                 "watchers": wanted.watchers,
+                "walks": wanted.walks,
             }
             for name, wanted in loads.items()
         ]

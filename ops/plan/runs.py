@@ -40,12 +40,11 @@ class Platform:
 
     def run(self, wanted: Load, seconds: float) -> tuple[Run, str]:
         """Have a load for so long; what went wrong most often besides, if anything did."""
+        walking = self.walkers.under_way(self.connection, wanted.walks)
         before = self._counts()
-        found = load.run(
-            self.profile, self.programs, self.connection, self.walkers, wanted, seconds
-        )
+        found = load.run(self.profile, self.programs, self.connection, walking, wanted, seconds)
         counts = {name: value - before[name] for name, value in self._counts().items()}
-        told = _told(found, wanted, counts, len(self.walkers.walks))
+        told = _told(found, wanted, counts, len(walking.walks))
         if wanted.rates.get("ingest"):
             told["redis_bytes_a_walk"] = usage.redis_bytes_a_walk(self.profile)
         return told, found.complaint
@@ -120,6 +119,7 @@ def _told(found: Measured, wanted: Load, counts: Mapping[str, float], walks: int
         "seconds": found.seconds,
         "failures": found.failures,
         "utilisation": found.busy,
+        "watched": wanted.walks,
         "positions": posts * wanted.positions_a_post,
         "positions_a_post": wanted.positions_a_post,
         "ingest_calls": posts,
@@ -148,7 +148,7 @@ def _told(found: Measured, wanted: Load, counts: Mapping[str, float], walks: int
         "replay_cores": cpu["replay"],
         "redis_cores": cpu["redis"],
         "wal_mb_second": found.used.wal_bytes / found.seconds / 1e6,
-        "disk_bytes": found.disk_bytes / found.seconds if posts else 0,
+        "disk_bytes": posts * wanted.positions_a_post * found.bytes_a_position,
     }
     if commits:
         told["commit_ms"] = 1000 * counts[_GROUP_SECONDS] / commits

@@ -69,11 +69,13 @@ def roots(profile: Profile) -> dict[int, str]:
     """The first process of each program, and which part it belongs to."""
     if not profile.supervisor.runs:
         raise OperatorError("the local profile does not run: `saferoute stack up` starts it")
+    servers = {node.name: "standby" for node in profile.replicas}
+    servers[profile.primary.name] = "primary"
     found = {}
     for process in profile.supervisor.processes():
-        part = _PARTS.get(process.name.partition("-")[0])
+        part = servers.get(process.name) or _PARTS.get(process.name.partition("-")[0])
         if part is None:
-            part = "primary" if process.name == profile.primary.name else "standby"
+            continue  # a stand-in for an outside service
         if process.pid == 0:
             raise OperatorError(f"{process.name} does not run: see `make status`")
         found[process.pid] = part
@@ -94,8 +96,8 @@ def between(profile: Profile, before: State, after: State) -> Used:
     )
 
 
-def disk_bytes(connection: psycopg.Connection, since: float, until: float) -> float:
-    """What the positions of a time (seconds since 1970) take on disk, with their indexes."""
+def bytes_a_position(connection: psycopg.Connection, since: float, until: float) -> float:
+    """What a position of this time (seconds since 1970) takes on disk, with its indexes."""
     connection.execute(sql.SQL(_COPY).format(since=since, until=until))
     (positions,) = connection.execute("select count(*) from plan_points").fetchone()  # type: ignore[misc]
     times = -(-_ENOUGH // positions) if positions else 0
@@ -104,7 +106,7 @@ def disk_bytes(connection: psycopg.Connection, since: float, until: float) -> fl
     query = "select pg_total_relation_size('plan_copy')::float8"
     (size,) = connection.execute(query).fetchone()  # type: ignore[misc]
     connection.execute("drop table plan_copy, plan_points")
-    return float(size) / times if times else 0.0
+    return float(size / (times * positions)) if times else 0.0
 
 
 def redis_bytes_a_walk(profile: Profile) -> float:

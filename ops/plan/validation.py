@@ -59,15 +59,15 @@ def validate(
     """Have the busiest hour of a forecast for so long, and compare; with the run's complaint."""
     values = _likeliest(model, wish, users)
     _check(values, users)
-    wanted, walks = load_of(values)
-    with runs.platform(walks, beside_others=beside_others) as platform:
+    wanted = load_of(values)
+    with runs.platform(wanted.walks, beside_others=beside_others) as platform:
         run, complaint = platform.run(wanted, seconds)
     return compare(model, wish, users, run), run, complaint
 
 
 def compare(model: Model, wish: Wish, users: float, run: Run) -> list[Compared]:
     """A forecast beside a run of its load."""
-    # How long calls wait depends on all that the machine does: the load generator is no part of us.
+    # Waiting depends on all that the machine does, and the load generator is not in the model.
     busy = Range(run["utilisation"], run["utilisation"], run["utilisation"])
     known = replace(wish, given={**wish.given, "utilisation": busy})
     values = _likeliest(model, known, users)
@@ -94,8 +94,8 @@ def rows(compared: Sequence[Compared]) -> list[dict[str, object]]:
     ]
 
 
-def load_of(values: Mapping[str, float]) -> tuple[Load, int]:
-    """What comes in the busiest hour of a forecast, and from how many walks."""
+def load_of(values: Mapping[str, float]) -> Load:
+    """What comes in the busiest hour of a forecast."""
     walks = max(1, round(values["watched"]))
     rates = {
         "ingest": values["ingest_calls"],
@@ -105,7 +105,7 @@ def load_of(values: Mapping[str, float]) -> tuple[Load, int]:
         "drill": values["alerts_hour"] / 3600,
         "watch": values["watches"],
     }
-    return Load(rates, values["positions_a_post"], round(walks * values["watchers_a_walk"])), walks
+    return Load(rates, values["positions_a_post"], round(walks * values["watchers_a_walk"]), walks)
 
 
 def _likeliest(model: Model, wish: Wish, users: float) -> dict[str, float]:

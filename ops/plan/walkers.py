@@ -5,11 +5,12 @@ has left is found and erased by the next one.
 """
 
 import json
+import time
 import uuid
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime, timedelta
 from itertools import accumulate, chain, pairwise
 from math import ceil, cos, hypot, radians
@@ -26,8 +27,10 @@ from ops.people import erasure
 from ops.progress import bar
 
 PREFIX = "706c616e"  # "plan"
+_IDS = {"first": uuid.UUID(PREFIX.ljust(32, "0")), "last": uuid.UUID(PREFIX.ljust(32, "f"))}
 _PACE = 1.3  # metres a second
 _TRIPS = 30
+_ATTEMPTS = 5
 _NO_WAY = "SR012"
 _SECONDS_TO_REPLICAS = 60
 _SHORTEST, _LONGEST = 500, 2000  # metres
@@ -56,6 +59,16 @@ select
     gen_random_uuid(), p.user_id, 'A rehearsal', 'Nobody', 'email', 'nobody@example.org', 'en', 1,
     'accepted'
 from unnest(%s::uuid []) as p (user_id)
+"""
+# Ours all begin at once, and would be looked at all at once. Those of people are spread over time.
+_TURNS = """
+update core.watches as w
+set next_look_at = now() + coalesce(
+    (core.next_look(w, now()) - now())
+    * array_position(%(walks)s::uuid [], w.journey_id) / cardinality(%(walks)s::uuid []),
+    %(rest)s
+)
+where w.user_id between %(first)s and %(last)s and w.state <> 'ended'
 """
 
 Place = tuple[float, float]
@@ -86,6 +99,16 @@ class Walkers:
     """Of all ways, one after the other."""
     trips: Sequence[Trip]
 
+    def under_way(self, connection: psycopg.Connection, count: int) -> "Walkers":
+        """Let workers look after so many walks, in turns, while the others rest.
+
+        Returns who makes the calls of a load: those under way, or all if all rest.
+        """
+        walks = self.walks[len(self.walks) - count :]
+        ids = [walk.journey_id for walk in walks]
+        connection.execute(_TURNS, {**_IDS, "walks": ids, "rest": _ARRIVAL})
+        return replace(self, walks=walks or self.walks)
+
     def files(self) -> dict[str, str]:
         """What the load generator reads, by what it is."""
         return {
@@ -115,11 +138,7 @@ def walkers(url: str, city: City, people: int, walks: int) -> Iterator[Walkers]:
 def erase() -> None:
     """Erase all of them."""
     with upkeep.exclusive() as connection:
-        ends = {
-            "first": uuid.UUID(PREFIX.ljust(32, "0")),
-            "last": uuid.UUID(PREFIX.ljust(32, "f")),
-        }
-        left = [row[0] for row in connection.execute(_LEFT, ends)]
+        left = [row[0] for row in connection.execute(_LEFT, _IDS)]
         if not left:
             return
         with bar("People of the measurement erased", len(left)) as advance:
@@ -211,9 +230,13 @@ def _metres(here: Sequence[float], there: Sequence[float]) -> float:
 
 
 def _call(client: httpx.Client, proof: str, function: str, **arguments: Any) -> Any:
-    answer = client.post(
-        f"/rpc/{function}", json=arguments, headers={"Authorization": f"Bearer {proof}"}
-    )
+    headers = {"Authorization": f"Bearer {proof}"}
+    for _ in range(_ATTEMPTS):
+        answer = client.post(f"/rpc/{function}", json=arguments, headers=headers)
+        if answer.status_code != httpx.codes.TOO_MANY_REQUESTS:
+            break
+        # A fast machine begins walks sooner than the gateway lets one address.
+        time.sleep(float(answer.headers.get("retry-after", 1)))
     if answer.is_error:
         raise OperatorError(f"{function} answered {answer.status_code}: {answer.text}")
     return answer.json() if answer.content else None

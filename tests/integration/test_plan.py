@@ -1,6 +1,7 @@
 """`saferoute plan` as an operator uses it."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -176,7 +177,8 @@ def test_a_calibration_of_other_things_is_flagged(
     assert "at another commit (abc; " in told()
 
 
-def test_calibration_finds_what_things_cost(known: Model) -> None:
+@pytest.mark.parametrize("found_zero", [(), ("api_us_a_commit", "live_idle_cores")])
+def test_calibration_finds_what_things_cost(known: Model, found_zero: tuple[str, ...]) -> None:
     """Runs of a platform with other unit costs than the model's, told in the model's words."""
     chance = np.random.default_rng(5)
     true = {
@@ -190,7 +192,8 @@ def test_calibration_finds_what_things_cost(known: Model) -> None:
         for number in range(2)
         for load in calibration.LOADS.values()
     ]
-    found = calibration.fit(known, runs)
+    earlier = {name: replace(known.inputs[name], low=0, likely=0, high=0) for name in found_zero}
+    found = calibration.fit(replace(known, inputs={**known.inputs, **earlier}), runs)
     assert found.keys() == true.keys()
     for name, each in found.items():
         assert each.likely == pytest.approx(true[name].likely, rel=0.02), name
@@ -201,6 +204,7 @@ def pretended(known: Model, costs: dict[str, Range], load: calibration.Load) -> 
     """What would be measured under this load if things cost that."""
     rates = {kind: load.rates.get(kind, 0.0) for kind in ("ingest", "search", "read", "write")}
     posts, drills = rates["ingest"], load.rates.get("drill", 0.0)
+    watchers = load.watchers / (load.walks or calibration.WALKS)
     found = {
         "seconds": 10.0,
         "utilisation": 0.4,
@@ -214,8 +218,9 @@ def pretended(known: Model, costs: dict[str, Range], load: calibration.Load) -> 
         "watches": load.rates.get("watch", 0.0),
         "calls": sum(rates.values()) + drills,
         "connections": float(load.watchers),
-        "watchers_a_walk": load.watchers / calibration.WALKS,
-        "deliveries": posts * load.watchers / calibration.WALKS,
+        "watched": float(load.walks),
+        "watchers_a_walk": watchers,
+        "deliveries": posts * watchers,
         "ingest_commits": min(posts, 100.0),
         "redis_operations": sum(rates.values()) + drills + posts,
         "messages_hour": 3600 * drills,
