@@ -78,6 +78,7 @@ async def test_what_is_typed_before_the_script_is_there_is_found(town: Town, pag
     await page.route("**/console/walk.js", hold)
     await page.goto(f"{town.api.url}/walk", wait_until="commit")
     await page.get_by_role("combobox", name="From").fill("4th")
+    await expect(page.locator("#alone [lang=en]")).to_be_visible()  # says that it is missing
     has_typed.set()
     await expect(page.get_by_role("option", name="4th Street")).to_be_visible()
 
