@@ -65,11 +65,11 @@ class Checkout:
         """Begin `saferoute migrate` in a process of its own, from a copy of its sources."""
         for name in ("common", "ops"):
             shutil.copytree(REPOSITORY / name, self.folder / name)
+        shutil.copy(REPOSITORY / "pyproject.toml", self.folder)  # which makes it a clone
         return subprocess.Popen(
             [sys.executable, "-c", "from ops.command import main; main()", "migrate"],
             cwd=self.folder,
             stdout=subprocess.DEVNULL,
-            stderr=subprocess.DEVNULL,
             env={**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **self._environment},
         )
 

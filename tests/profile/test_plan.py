@@ -5,15 +5,17 @@ from typing import Any
 
 import pytest
 
+from ops.plan import calibration
+from ops.plan.load import CLASSES, Load
 from ops.plan.walkers import PREFIX
-from tests.support.command import saferoute
+from tests.support.command import saferoute_here
 from tests.support.stack import Stack
 
 pytestmark = pytest.mark.servers  # it measures time
 
 
 def asked(stack: Stack, *words: str) -> dict[str, Any]:
-    answer = saferoute("plan", *words, "--json", **stack.environment)
+    answer = saferoute_here("plan", *words, "--json", **stack.environment)
     assert answer.returncode == 0, answer.stderr
     found: dict[str, Any] = json.loads(answer.stdout)
     return found
@@ -42,10 +44,17 @@ def test_a_forecast_is_held_against_a_run_of_people_who_are_gone_then(stack: Sta
     assert left(stack) == 0
 
 
-def test_what_was_measured_is_what_forecasts_count_with(stack: Stack) -> None:
-    asked(stack, "calibrate", "--rounds", "1", "--seconds", "1", "--beside-others")
+def test_what_was_measured_is_what_forecasts_count_with(
+    stack: Stack, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # Every class of calls in one load: each load takes six seconds to begin.
+    everything = Load(dict.fromkeys(CLASSES, 2), watchers=4, walks=2)
+    monkeypatch.setattr(calibration, "LOADS", {"nobody": Load({}), "everything": everything})
+    found = asked(stack, "calibrate", "--rounds", "1", "--seconds", "2", "--beside-others")
     inputs = {row["input"]: row for row in asked(stack, "inputs")["rows"]}
     assert inputs["api_us_a_wake"]["source"].startswith("saferoute plan calibrate: ")
-    assert inputs["api_us_a_wake"]["likely"] > 0
+    for row in found["rows"]:
+        assert inputs[row["input"]]["likely"] == pytest.approx(row["likely"])
+    assert inputs["bytes_a_position"]["likely"] > 0
     assert not any("Unit costs" in note for note in asked(stack, "traffic")["notes"])
     assert left(stack) == 0

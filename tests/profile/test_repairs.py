@@ -165,8 +165,8 @@ def test_a_restore_that_was_killed_is_run_again_and_brings_back_nobody_who_was_e
         came_back = "select count(*) from core.users where user_id = %s"
         assert admin.execute(came_back, [person]).fetchone() == (0,)
         # Of then, and of having been erased again.
-        receipts = "select count(*) from core.erasures where finished_at is not null"
-        assert admin.execute(receipts).fetchone() == (2,)
+        receipts = "select count(*) from core.erasures where finished_at > %s"
+        assert admin.execute(receipts, [moment]).fetchone() == (2,)
     assert saferoute("restore", "--discard-old", "--yes", **stack.environment).returncode == 0
     assert not list(servers.glob("primary.before-*"))
 

@@ -88,7 +88,9 @@ def test_one_more_replica_is_followed_by_the_api(stack: Stack) -> None:
     assert address in stack.setting("SAFEROUTE_DATABASE_HOSTS").split(",")
     assert address in seen_by_the_api(stack)
     servers = {name: pid for name, pid in stack.processes().items() if "-" not in name}
-    assert {name: before[name] for name in servers if name != "replica2"}.items() <= servers.items()
+    # The route engine reads from standbys, as the API does: it starts again to know the new one.
+    started = {name for name, pid in servers.items() if pid != before.get(name)}
+    assert started == {"replica2", "routing"}
     # Again, for the same: nothing to do.
     port = address.rpartition(":")[2]
     assert replicas(stack, "add", "--port", port).returncode == 0
