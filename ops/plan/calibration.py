@@ -124,7 +124,15 @@ def _solve(model: Model, quantity: str, runs: Sequence[Run]) -> dict[str, float]
         costs = {name: np.asarray(each) for name, each in zip(sought, shares * usual, strict=True)}
         return np.asarray((formulas.value(formula, {**known, **costs}) - measured) * weight)
 
-    found = least_squares(errors, np.ones(len(sought)), bounds=(0, np.inf), x_scale="jac")
+    # A run that is far off, because autovacuum or a backup fell into it, weighs less.
+    found = least_squares(
+        errors,
+        np.ones(len(sought)),
+        bounds=(0, np.inf),
+        x_scale="jac",
+        loss="soft_l1",
+        f_scale=0.05,
+    )
     # An input that no run has anything of stays as it is.
     return {
         name: float(share * each) if share > _NOTHING else 0.0

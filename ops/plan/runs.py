@@ -24,6 +24,13 @@ _QUIET = 0.3
 """Share of the machine that may be in use before there is a load."""
 _PEOPLE = 20
 """At least: fewer would meet the limits of calls that one person may make."""
+WAITS = {
+    "post_p99_ms": "ingest",
+    "read_p99_ms": "read",
+    "write_p99_ms": "write",
+    "search_p99_ms": "search",
+}
+"""The class of calls that each waiting time is of."""
 
 Run = dict[str, float]
 """What came and what was measured, by the names of inputs and quantities."""
@@ -86,6 +93,7 @@ def platform(walks: int, *, beside_others: bool) -> Iterator[Platform]:
         usage.connect(profile) as connection,
         walkers.walkers(profile.url, city, max(_PEOPLE, walks // 20), walks) as ours,
     ):
+        usage.settle(connection)
         yield Platform(profile, programs, connection, ours)
 
 
@@ -152,7 +160,4 @@ def _told(found: Measured, wanted: Load, counts: Mapping[str, float], walks: int
     }
     if commits:
         told["commit_ms"] = 1000 * counts[_GROUP_SECONDS] / commits
-    names = {"ingest": "post", "read": "read", "write": "write", "search": "search"}
-    return told | {
-        f"{name}_p99_ms": found.p99_ms[kind] for kind, name in names.items() if kind in found.p99_ms
-    }
+    return told | {name: found.p99_ms[kind] for name, kind in WAITS.items() if kind in found.p99_ms}

@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+import time
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -82,6 +83,13 @@ def roots(profile: Profile) -> dict[int, str]:
     return found
 
 
+def settle(connection: psycopg.Connection) -> None:
+    """Do now what autovacuum has to do, as after an import: it would be taken for the load."""
+    query = "select schemaname, relname from pg_stat_all_tables where n_mod_since_analyze > 50"
+    for name in connection.execute(query).fetchall():
+        connection.execute(sql.SQL("vacuum (analyze) {}").format(sql.Identifier(*name)))
+
+
 def read(programs: Mapping[int, str], connection: psycopg.Connection) -> State:
     """What has been used until now."""
     (wal,) = connection.execute("select pg_current_wal_flush_lsn()::text").fetchone()  # type: ignore[misc]
@@ -134,23 +142,26 @@ def connect(profile: Profile) -> psycopg.Connection:
 
 def _cpu(programs: Mapping[int, str]) -> dict[str, float]:
     """Seconds of CPU by part. A process that has ended is in what its parent has waited for."""
-    ticks: dict[int, int] = {}
+    seconds: dict[int, float] = {}
     parents: dict[int, int] = {}
     for path in Path("/proc").glob("[0-9]*/stat"):
+        pid = int(path.parent.name)
         try:
             fields = path.read_text().rpartition(")")[2].split()
-        except (FileNotFoundError, ProcessLookupError):
+            # The clock of clock_getcpuclockid(3). /proc counts in 10 ms, all that a quiet part uses
+            # in a whole run.
+            own = time.clock_gettime(~pid << 3 | 2)
+        except OSError:  # it has just ended
             continue
-        pid = int(path.parent.name)
         parents[pid] = int(fields[1])
-        ticks[pid] = sum(map(int, fields[11:15]))
+        seconds[pid] = own + sum(map(int, fields[13:15])) / _TICKS
     used: defaultdict[str, float] = defaultdict(float)
-    for pid, its in ticks.items():
+    for pid, its in seconds.items():
         ancestor = pid
         while ancestor not in programs and ancestor in parents:
             ancestor = parents[ancestor]
         if ancestor in programs:
-            used[programs[ancestor]] += its / _TICKS
+            used[programs[ancestor]] += its
     return dict(used)
 
 

@@ -40,7 +40,7 @@ class Compared:
     predicted: float
     measured: float
     within: int | None
-    """Percent that it is to be within; None for what was ordered rather than forecast."""
+    """Percent that it is to be within; None for what was ordered, or is too rare to be judged."""
 
     @property
     def error(self) -> float:
@@ -73,10 +73,15 @@ def compare(model: Model, wish: Wish, users: float, run: Run) -> list[Compared]:
     values = _likeliest(model, known, users)
     values["disk_bytes"] = values["positions"] * values["bytes_a_position"]
     return [
-        Compared(name, values[name], run[name], within)
+        Compared(name, values[name], run[name], None if _is_too_rare(name, run) else within)
         for name, within in _SHOWN.items()
         if name in run and (not name.endswith(WAITING) or run["utilisation"] < BUSIEST)
     ]
+
+
+def _is_too_rare(name: str, run: Run) -> bool:
+    """Whether this is the p99 of fewer than 100 calls, which is only the slowest of them."""
+    return name in runs.WAITS and run[f"{runs.WAITS[name]}_calls"] * run["seconds"] < 100
 
 
 def rows(compared: Sequence[Compared]) -> list[dict[str, object]]:
