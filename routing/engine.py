@@ -218,4 +218,4 @@ def _told(network: Network, aversion: float, pieces: Pieces) -> dict[str, Any]:
 
 
 def _array(values: Numbers | Floats) -> str:
-    return "{" + ",".join(map(repr, values.tolist())) + "}"
+    return "{" + orjson.dumps(values.tolist())[1:-1].decode() + "}"

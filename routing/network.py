@@ -41,6 +41,8 @@ class Closures:
 
     def during(self, month: int, minutes: list[tuple[int, int]]) -> tuple[Numbers, Numbers]:
         """The ways and the gates that are closed at any of these minutes."""
+        if not minutes:  # the city has no closures
+            return self.link[:0], self.node[:0]
         is_closed = np.zeros(len(self.month), bool)
         for begin, end in minutes:
             is_closed |= (self.begins < end) & (self.ends > begin)

@@ -7,6 +7,9 @@ import numpy as np
 from common.hierarchy import Numbers, Path, Weights
 from routing.network import Floats, Network
 
+_Piece = tuple[int, float, float]
+"""A link, and from which fraction to which it is walked."""
+
 
 @dataclass(frozen=True, slots=True)
 class Point:
@@ -64,17 +67,19 @@ def least_walk(
     if start.link == end.link and along >= 0:
         cost = abs(end.fraction - start.fraction) * costs[start.link]
         if path is None or cost <= path.cost:
-            return _pieces([(start.link, start.fraction, end.fraction)])
+            return Pieces(
+                *(np.array([each]) for each in (start.link, start.fraction, end.fraction))
+            )
     if path is None:
         return None
     first = min(way[1:] for way in leave if way[0] == path.first)[1]
     last = min(way[1:] for way in arrive if way[0] == path.last)[1]
-    return joined([_pieces([first]), _passed(network, path), _pieces([last])])
+    return _passed(network, first, path, last)
 
 
 def _ways(
     network: Network, costs: Floats, point: Point, *, is_start: bool
-) -> list[tuple[int, int, tuple[int, float, float]]]:
+) -> list[tuple[int, int, _Piece]]:
     """How the crossings at both ends of a link are reached from a point on it, or the point from
     them: the crossing, the cost, and the piece of the link.
     """
@@ -89,13 +94,11 @@ def _ways(
     return found
 
 
-def _pieces(pieces: list[tuple[int, float, float]]) -> Pieces:
-    links, begins, ends = zip(*pieces, strict=True)
-    return Pieces(np.array(links), np.array(begins), np.array(ends))
-
-
-def _passed(network: Network, path: Path) -> Pieces:
-    """The links that a path takes from end to end."""
-    arcs = np.array(path.arcs, np.int64)
-    begins = (arcs >= network.forth).astype(float)
-    return Pieces(network.arc_link[arcs], begins, 1 - begins)
+def _passed(network: Network, first: _Piece, path: Path, last: _Piece) -> Pieces:
+    """The links that a path takes from end to end, between the pieces before and after it."""
+    arcs = np.array([0, *path.arcs, 0], np.int64)  # with room for both: to join arrays takes longer
+    links, begins = network.arc_link[arcs], (arcs >= network.forth).astype(float)
+    ends = 1 - begins
+    links[0], begins[0], ends[0] = first
+    links[-1], begins[-1], ends[-1] = last
+    return Pieces(links, begins, ends)

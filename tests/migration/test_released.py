@@ -75,6 +75,16 @@ def test_every_row_is_kept(old: psycopg.Connection) -> None:
     assert not lost, "one row of each table"
 
 
+def test_a_month_may_begin_before_the_index_of_bands_is_built(old: psycopg.Connection) -> None:
+    list(bring_up_to_date(conninfo(old), [each for each in known() if each.number < 14]))
+    invalid = "select count(*) from pg_index where not indisvalid"
+    old.execute("select core.make_period('core.crime_data', '2001-01-01 UTC')")
+    assert old.execute(invalid).fetchone() == (1,)
+    old.commit()
+    list(bring_up_to_date(conninfo(old), known()))
+    assert old.execute(invalid).fetchone() == (0,)
+
+
 def test_walks_and_alarms_go_on(migrated: psycopg.Connection) -> None:
     alerts = "select cause from core.alerts where journey_id = %s"
     before = migrated.execute(alerts, [WATCHED]).fetchall()

@@ -6,7 +6,7 @@ select coalesce(i.counts, '{}')
 from core.incident_reports as r
 cross join lateral core.place_at(r.geom) as c
 cross join lateral core.city_data_period(c.city_id) as p (period)
-left join lateral core.incidents_along(c.utm_srid, array[r.geom], p.period) as i on true
+left join lateral core.incidents_along(array[r.geom], p.period) as i on true
 where r.report_id = p_report_id and core.is_covered(c.city_id, r.geom, p.period)
 $$;
 

@@ -1,4 +1,4 @@
-create or replace function core.incidents_along(p_utm_srid integer, p_lines geometry[], p_period tstzrange)
+create or replace function core.incidents_along(p_lines geometry[], p_period tstzrange)
 returns table (line bigint, counts json)
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -9,8 +9,6 @@ set jit = 'off'
 as $$
 declare
     v_reach_m constant float8 := 75;
-    -- The index finds rectangles. One around all of a long stretch may hold ten times the crimes that are near it.
-    v_band_degrees constant float8 := 0.002;
     v_cells constant text[] := core.geohash_cover(core.expand_metres(st_collect(p_lines), v_reach_m));
     v_since constant timestamptz := upper(p_period) - interval '1 year';
     v_until constant timestamptz := upper(p_period);
@@ -20,10 +18,9 @@ begin
     select unnest(r.lines), t.counts
     from (
         -- Walks share stretches: the crimes along the same line are counted once.
-        select array_agg(l.line) as lines, st_transform(st_buffer(st_transform(l.geom, p_utm_srid), v_reach_m), 4326) as reach
+        select array_agg(l.line) as lines, l.geom
         from unnest(p_lines) with ordinality as l (geom, line)
         group by l.geom
-        offset 0
     ) as r
     cross join lateral (
         select json_object_agg(q.counted_as, q.incidents order by q.incidents desc, q.counted_as) as counts
@@ -33,15 +30,16 @@ begin
                 sum(c.incidents) as incidents
             from (
                 select b.category, b.source = 'people' as is_by_people, count(*) as incidents
-                from core.latitude_bands(r.reach, v_band_degrees) as s
+                from core.latitude_bands(r.geom, v_reach_m) as s
                 cross join lateral (
-                    select d.category, d.source, d.geom
+                    select d.category, d.source, st_x(d.geom) as lon, st_y(d.geom) as lat
                     from core.crime_data as d
-                    where d.geom && s.band
+                    where floor(st_y(d.geom) * 1000) = s.band
+                        and st_x(d.geom) between s.west and s.east and st_y(d.geom) between s.south and s.north
                         and d.occurred_at >= v_since and d.occurred_at <= v_until and (v_cells is null or d.cell = any(v_cells))
-                    offset 0 -- or PostGIS indexes the outline again for each partition
+                    offset 0 -- or the distance is planned again for each partition
                 ) as b
-                where st_y(b.geom) < s.north and st_intersects(s.band, b.geom)
+                where st_dwithin(s.line_m, st_point(b.lon * s.lon_m, b.lat * s.lat_m), v_reach_m)
                 group by 1, 2
             ) as c
             inner join core.crime_categories as k on k.category = c.category
@@ -52,7 +50,7 @@ begin
 end
 $$;
 
-comment on function core.incidents_along(integer, geometry[], tstzrange) is
+comment on function core.incidents_along(geometry[], tstzrange) is
 'For each line (EPSG:4326, numbered from 1) the crimes within 75 m of it in the last year of the period, counted by offence class, those that people reported as `reported by people`; no row for a line without any.';
-revoke all on function core.incidents_along(integer, geometry[], tstzrange) from public;
-grant execute on function core.incidents_along(integer, geometry[], tstzrange) to saferoute_api;
+revoke all on function core.incidents_along(geometry[], tstzrange) from public;
+grant execute on function core.incidents_along(geometry[], tstzrange) to saferoute_api;

@@ -1,4 +1,4 @@
-create or replace function core.risky_stretches(p_city core.cities, p_routes core.route[], p_period tstzrange) returns json[]
+create or replace function core.risky_stretches(p_routes core.route[], p_period tstzrange) returns json[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -32,7 +32,7 @@ begin
         counted as materialized (
             select c.line, c.counts
             from (select array_agg(n.line order by n.i) as lines from numbered as n) as a
-            cross join lateral core.incidents_along(p_city.utm_srid, a.lines, p_period) as c
+            cross join lateral core.incidents_along(a.lines, p_period) as c
         )
 
         select array_agg(coalesce(t.told, '[]') order by r)
@@ -51,7 +51,7 @@ begin
 end
 $$;
 
-comment on function core.risky_stretches(core.cities, core.route[], tstzrange) is
+comment on function core.risky_stretches(core.route[], tstzrange) is
 'For each route the consecutive legs of risk 0.5 and more, half of what the city''s 95th percentile is, with the incidents behind them by offence class. Stretches where no source reports are never among them.';
-revoke all on function core.risky_stretches(core.cities, core.route[], tstzrange) from public;
-grant execute on function core.risky_stretches(core.cities, core.route[], tstzrange) to saferoute_api;
+revoke all on function core.risky_stretches(core.route[], tstzrange) from public;
+grant execute on function core.risky_stretches(core.route[], tstzrange) to saferoute_api;

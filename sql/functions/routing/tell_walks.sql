@@ -21,7 +21,7 @@ begin
     elsif p_max_detour is not null then
         v_safer := core.safer_walk(p_trip, p_found, v_routes);
     end if;
-    v_stretches := core.risky_stretches(v_city, v_routes, v_period);
+    v_stretches := core.risky_stretches(v_routes, v_period);
     return json_build_object(
         'type', 'FeatureCollection',
         'city', v_city.name,

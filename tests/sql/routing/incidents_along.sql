@@ -33,7 +33,7 @@ language sql stable
 as $$
 select i.counts::text
 from core.incidents_along(
-    32629, array[st_makeline(tests.town_point(p_x1, 0), tests.town_point(p_x2, 0))],
+    array[st_makeline(tests.town_point(p_x1, 0), tests.town_point(p_x2, 0))],
     '[2018-01-01 UTC, 2020-01-01 UTC)') as i
 $$;
 
@@ -45,7 +45,7 @@ select is(pg_temp.count_along(500, 600), null, 'none here');
 select results_eq(
     $$
     select line, counts::text
-    from core.incidents_along(32629, array(
+    from core.incidents_along(array(
         select st_makeline(tests.town_point(x1, 0), tests.town_point(x2, 0))
         from (values (1, 200, 400), (2, 500, 600), (3, 200, 400), (4, 0, 200)) as l (n, x1, x2) order by n
     ), '[2018-01-01 UTC, 2020-01-01 UTC)')
@@ -89,10 +89,10 @@ from generate_series(-100, 1000, 23) as x
 cross join generate_series(-300, 1100, 23) as y
 cross join tests.town_point(x, y) as p (geom)
 cross join winding as w
-where st_distance(w.line, st_transform(p.geom, 32629)) not between 74 and 76;
+where st_distance(w.line, st_transform(p.geom, 32629)) not between 74.9 and 75.1;
 select results_eq(
     $$select (i.counts ->> 'robbery')::bigint
-      from winding, core.incidents_along(32629, array[st_transform(line, 4326)], '[2018-01-01 UTC, 2020-01-01 UTC)') as i$$,
+      from winding, core.incidents_along(array[st_transform(line, 4326)], '[2018-01-01 UTC, 2020-01-01 UTC)') as i$$,
     $$select count(*) from winding, core.crime_data where st_dwithin(line, st_transform(geom, 32629), 75)$$,
     'each crime near a long stretch is counted once'
 );
