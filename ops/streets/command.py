@@ -223,16 +223,16 @@ def _replace(
         insert into core.road_links (edge_id, city_id, source, target, walkable_direction,
             length_m, bounds, source_at, target_at, component)
         select e.edge_id, e.city_id, e.source, e.target, e.walkable_direction, e.length_m,
-            box(st_transform(e.geom, c.utm_srid)), point(s.x_m, s.y_m), point(t.x_m, t.y_m),
+            box(st_transform(e.geom, (select utm_srid from core.cities where city_id = %(city)s))),
+            -- Not joined: of a large city that would be hashed and sorted on disk.
+            (select point(x_m, y_m) from core.road_vertices where vertex_id = e.source),
+            (select point(x_m, y_m) from core.road_vertices where vertex_id = e.target),
             e.component
         from core.road_edges as e
-        inner join core.cities as c using (city_id)
-        inner join core.road_vertices as s on s.vertex_id = e.source
-        inner join core.road_vertices as t on t.vertex_id = e.target
-        where e.city_id = %s
+        where e.city_id = %(city)s
         order by e.edge_id
         """,
-        [city_id],
+        {"city": city_id},
     )
     connection.execute("analyze core.road_links")
     found = order()
