@@ -4,7 +4,9 @@ What a trip is, and what becomes of the walks, SQL decides: routing.plan_walks a
 routing.tell_walks describes. Whatever the engine does not know, it leaves to the search of SQL.
 """
 
+from bisect import bisect_left
 from collections import OrderedDict
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import Any
@@ -14,7 +16,7 @@ import orjson
 
 from common.hierarchy import Numbers, Weights
 from routing.network import Floats, Network
-from routing.walks import Pieces, Point, joined, least_walk
+from routing.walks import Piece, Point, least_walk
 
 UNKNOWN = b"null"
 """The answer to what the engine cannot answer."""
@@ -43,12 +45,12 @@ class _Trip:
     closed: Numbers
     """Links that are closed at any time of the walk."""
     gates: Numbers
-    avoided: Numbers
+    avoided: list[int]
 
     @property
     def is_free(self) -> bool:
         """Whether any street may be taken."""
-        return not (len(self.closed) or len(self.gates) or len(self.avoided))
+        return not (len(self.closed) or len(self.gates) or self.avoided)
 
 
 class Engine:
@@ -121,17 +123,17 @@ class Engine:
                 longest = (1 + asked["max_detour"]) * found[0]["length_m"]
         return list(found.values())
 
-    def _pieces(self, trip: _Trip, aversion: float) -> Pieces | None:
-        """The walk from stop to stop."""
+    def _pieces(self, trip: _Trip, aversion: float) -> list[Piece] | None:
+        """The walk from stop to stop. It has a piece of no length only if it has no other."""
         found = []
         for start, end in pairwise(trip.stops):
             part = self._part(trip, aversion, start, end)
             if part is None:
                 return None
-            found.append(part)
-        return joined(found).whole()
+            found += part
+        return [piece for piece in found if piece[1] != piece[2]] or found[:1]
 
-    def _part(self, trip: _Trip, aversion: float, start: Point, end: Point) -> Pieces | None:
+    def _part(self, trip: _Trip, aversion: float, start: Point, end: Point) -> list[Piece] | None:
         costs = self._in_force(trip, aversion)
         walk = least_walk(trip.network, costs.weights, costs.exact, start, end)
         if walk is None or trip.is_free:
@@ -141,7 +143,7 @@ class Engine:
         # Closures make no walk cheaper: if this one passes none, it is the best with them too.
         if not _is_barred(trip, walk, start, end):
             return walk
-        if np.isin(_corners(trip.network, start, end), trip.gates).any():
+        if not _corners(trip.network, (start, end)).isdisjoint(trip.gates.tolist()):
             return None  # one may set out at a closed gate, and end there
         costs = self._in_force(trip, aversion, with_closures=True)
         return least_walk(trip.network, costs.weights, costs.exact, start, end)
@@ -151,7 +153,7 @@ class Engine:
         network = trip.network
         closed, gates, barred = _NOTHING, _NOTHING, b""
         if with_closures:
-            closed, gates = np.union1d(trip.closed, trip.avoided), trip.gates
+            closed, gates = np.union1d(trip.closed, np.array(trip.avoided, np.int64)), trip.gates
             barred = closed.tobytes() + b"|" + gates.tobytes()
         # Without aversion all hours are alike.
         key = (network.city_id, trip.week_hour if aversion else 0, aversion, barred)
@@ -172,50 +174,48 @@ class Engine:
 
 def _trip(network: Network, asked: dict[str, Any]) -> _Trip | None:
     """The question in numbers of the network; none if it names a street that is not there."""
-    edges = np.array(asked["edge_ids"] + asked["avoided"], np.int64)
-    links = np.searchsorted(network.edge_ids, edges)
-    links[links == len(network.edge_ids)] = 0
-    if (network.edge_ids[links] != edges).any():
+    edges, known = asked["edge_ids"] + asked["avoided"], network.edge_ids.data
+    links = [bisect_left(known, edge, hi=len(known) - 1) for edge in edges]
+    if [known[link] for link in links] != edges:
         return None
     closed, gates = network.closures.during(asked["month"], asked["minutes"])
     count = len(asked["edge_ids"])
     stops = [
         Point(link, fraction)
-        for link, fraction in zip(links[:count].tolist(), asked["fractions"], strict=True)
+        for link, fraction in zip(links[:count], asked["fractions"], strict=True)
     ]
     return _Trip(network, asked["week_hour"], stops, closed, gates, links[count:])
 
 
-def _corners(network: Network, *points: Point) -> Numbers:
+def _corners(network: Network, points: Iterable[Point]) -> set[int]:
     """The crossings at which points stand."""
     ends = (network.source, network.target)
-    return np.array(
-        [ends[int(point.fraction)][point.link] for point in points if point.fraction in (0, 1)],
-        np.int64,
-    )
+    return {ends[int(at.fraction)].item(at.link) for at in points if at.fraction in (0, 1)}
 
 
-def _is_barred(trip: _Trip, walk: Pieces, start: Point, end: Point) -> bool:
+def _is_barred(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool:
     """Whether a walk passes what is closed or to be avoided. It may begin on a closed way, begin or
     end on one to be avoided, and at a gate.
     """
-    passed = walk.links[~np.isin(walk.links, (start.link, end.link))]
-    if np.isin(passed, trip.closed).any() or np.isin(passed, trip.avoided).any():
+    passed = {link for link, _, _ in walk} - {start.link, end.link}
+    if not passed.isdisjoint(trip.closed.tolist() + trip.avoided):
         return True
-    nodes = np.setdiff1d(walk.nodes(trip.network), _corners(trip.network, start, end))
-    return bool(np.isin(nodes, trip.gates).any())
+    reached = _corners(trip.network, (Point(link, until) for link, _, until in walk))
+    return not (reached - _corners(trip.network, (start, end))).isdisjoint(trip.gates.tolist())
 
 
-def _told(network: Network, aversion: float, pieces: Pieces) -> dict[str, Any]:
+def _told(network: Network, aversion: float, walk: list[Piece]) -> dict[str, Any]:
     """A walk as core.found_walk has it: its arrays are text that PostgreSQL reads."""
+    links, begins, ends = zip(*walk, strict=True)
+    length_m = network.length_m.item
     return {
         "aversion": aversion,
-        "edge_ids": _array(network.edge_ids[pieces.links]),
-        "from_fractions": _array(pieces.begins),
-        "to_fractions": _array(pieces.ends),
-        "length_m": float(np.abs(pieces.ends - pieces.begins) @ network.length_m[pieces.links]),
+        "edge_ids": _array(list(map(network.edge_ids.item, links))),
+        "from_fractions": _array(begins),
+        "to_fractions": _array(ends),
+        "length_m": sum(abs(end - begin) * length_m(link) for link, begin, end in walk),
     }
 
 
-def _array(values: Numbers | Floats) -> str:
-    return "{" + orjson.dumps(values.tolist())[1:-1].decode() + "}"
+def _array(values: Sequence[float]) -> str:
+    return "{" + orjson.dumps(values)[1:-1].decode() + "}"

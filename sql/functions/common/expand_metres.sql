@@ -1,5 +1,5 @@
 create or replace function core.expand_metres(p_geom geometry, p_metres float8) returns geometry
-language sql immutable strict parallel safe security invoker
+language sql immutable parallel safe security invoker
 as $$
 select public.st_expand(
     p_geom,

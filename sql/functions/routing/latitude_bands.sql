@@ -6,6 +6,8 @@ as $$
 declare
     v_in_a_degree constant float8 := 1000;
     v_latitude constant float8 := radians((st_ymin(p_line) + st_ymax(p_line)) / 2);
+    -- Without the corners that move it by less than 0.25 m: each is compared with every crime.
+    v_line constant geometry := st_simplify(p_line, 0.000002, true);
     v_piece geometry;
 begin
     -- The lengths of a degree on the ellipsoid of WGS 84.
@@ -15,7 +17,7 @@ begin
     north := st_ymax(p_line) + p_reach_m / lat_m;
     band := floor(south * v_in_a_degree);
     while band <= north * v_in_a_degree loop
-        v_piece := st_clipbybox2d(p_line, st_makebox2d(
+        v_piece := st_clipbybox2d(v_line, st_makebox2d(
             st_point(-360, band / v_in_a_degree - p_reach_m / lat_m),
             st_point(360, (band + 1) / v_in_a_degree + p_reach_m / lat_m)));
         west := st_xmin(v_piece) - p_reach_m / lon_m;

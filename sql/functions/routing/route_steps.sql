@@ -7,17 +7,17 @@ declare
     v_narrow constant float8 := cos(radians(st_y(st_startpoint(p_route.legs[1].geom))));
 begin
     return (
-        -- Materialized: or each azimuth is computed again wherever it is used, six for a leg, and sorted with its line.
-        with headings as materialized (
-            select e.*,
+        with headings as (
+            select e.leg, e.street, e.starts_m, e.length_m, e.risk,
                 degrees(atan2(sin(e.sets_out) * v_narrow, cos(e.sets_out))) as heading,
                 degrees(atan2(sin(e.arrives) * v_narrow, cos(e.arrives))) as last_heading
             from (
-                select l.leg, l.street, l.starts_m, l.length_m, l.risk,
+                select l.ordinality as leg, l.street, l.starts_m, l.length_m, l.risk,
                     st_azimuth(st_startpoint(l.geom), st_pointn(l.geom, 2)) as sets_out,
                     st_azimuth(st_pointn(l.geom, -2), st_endpoint(l.geom)) as arrives
-                from unnest(p_route.legs) as l
-                offset 0
+                from unnest(p_route.legs) with ordinality as l
+                order by l.ordinality -- needs no sorting, here or below
+                offset 0 -- or each azimuth is computed again wherever it is used
             ) as e
         ),
 
@@ -27,7 +27,7 @@ begin
                 h.street is distinct from lag(h.street) over legs as is_elsewhere,
                 sum(h.length_m * h.risk) over legs - h.length_m * h.risk as exposed_m
             from headings as h
-            window legs as (order by h.leg)
+            window legs as (order by h.leg rows unbounded preceding)
         ),
 
         -- Only where a step begins: from there to the next one is its length, and what was added meanwhile its exposure.
@@ -45,8 +45,8 @@ begin
             -- Rounded so that the steps add up to the length of the walk.
             'metres', round(s.ends_m::numeric, 1) - round(s.starts_m::numeric, 1),
             'risk', round(greatest(0, coalesce(s.exposure_m / nullif(s.ends_m - s.starts_m, 0), s.risk))::numeric, 4)
-        ) order by s.leg)
-        from steps as s
+        ))
+        from (select * from steps order by leg) as s
     );
 end
 $$;

@@ -89,7 +89,7 @@ from generate_series(-100, 1000, 23) as x
 cross join generate_series(-300, 1100, 23) as y
 cross join tests.town_point(x, y) as p (geom)
 cross join winding as w
-where st_distance(w.line, st_transform(p.geom, 32629)) not between 74.9 and 75.1;
+where st_distance(w.line, st_transform(p.geom, 32629)) not between 74.75 and 75.25;
 select results_eq(
     $$select (i.counts ->> 'robbery')::bigint
       from winding, core.incidents_along(array[st_transform(line, 4326)], '[2018-01-01 UTC, 2020-01-01 UTC)') as i$$,
