@@ -51,6 +51,8 @@ class Application:
             backend.catalogue, backend.admission, backend.dispatcher, self._outside
         )
         routes = [
+            # Routes are tried in this order, and a map asks for 30 tiles at a time.
+            *Tiles(backend.servers, backend.catalogue, backend.admission).routes(),
             *self._auth.routes(),
             *pages(),
             *callbacks.routes(),
@@ -59,7 +61,6 @@ class Application:
             *page(),
             outside_routes.route(),
             manual(),
-            *Tiles(backend.servers, backend.catalogue, backend.admission).routes(),
         ]
         self._rpc = backend.rpc
         self._web = Web(backend.log, backend.catalogue, routes, self._lifespan)

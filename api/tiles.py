@@ -4,12 +4,12 @@ What a tile shows is decided in SQL (schema `tiles`). An address with the versio
 ever the same tile, so that browsers and the gateway keep it, and nobody has to be told of a change.
 """
 
-import gzip
 import re
 from typing import Any
 
 import asyncpg
 import orjson
+from isal import igzip
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
@@ -64,7 +64,7 @@ class Tiles:
         if len(tile) >= _LEAST_PACKED:
             headers.append((b"vary", b"accept-encoding"))
             if "gzip" in request.headers.get("accept-encoding", ""):
-                tile = gzip.compress(tile, 4, mtime=0)  # 2 ms for the largest
+                tile = igzip.compress(tile, 1, mtime=0)
                 headers.append((b"content-encoding", b"gzip"))
         return _response(tile, *headers, NOSNIFF)
 

@@ -11,11 +11,12 @@ declare
     v_highways constant text[] := core.tile_highways(p_z);
 begin
     -- The planner expects a few streets, and would sort thousands by name with their lines: a hash table is quicker.
+    -- So is an array of lines, compared with st_collect as an aggregate.
     return (
         -- Lines that are null are left out: asked for here, they would be made twice.
         select coalesce(st_asmvt(t, 'streets', 4096, 'lines'), '')
         from (
-            select core.tile_lines(st_collect(e.geom), v_box, p_z) as lines, e.highway as kind, e.name, e.is_lit as lit
+            select core.tile_lines(st_collect(array_agg(e.geom)), v_box, p_z) as lines, e.highway as kind, e.name, e.is_lit as lit
             from core.road_edges as e
             where e.geom && v_box and (v_highways is null or e.highway = any(v_highways))
             group by e.highway, e.name, e.is_lit

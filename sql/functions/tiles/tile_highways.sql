@@ -1,5 +1,5 @@
 create or replace function core.tile_highways(p_z integer) returns text[]
-language sql immutable strict parallel safe security invoker
+language sql immutable parallel safe security invoker
 as $$
 select case
     when p_z < 14 then
