@@ -6,6 +6,7 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
 set max_parallel_workers_per_gather = '0'
 set enable_sort = 'off'
+set enable_incremental_sort = 'off'
 set jit = 'off'
 as $$
 begin
