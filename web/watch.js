@@ -158,7 +158,17 @@ function listen() {
   request.send();
 }
 
+// A position that came while this answer was on its way stays the newest.
+function withNewer(answer, before) {
+  if (walk && walk.position && walk.position !== before && walk.position.seq > answer.seq) {
+    answer.position = walk.position;
+    answer.path = answer.path.concat(path.filter(function (known) { return known[2] > answer.seq; }));
+  }
+  return answer;
+}
+
 function ask() {
+  var before = walk && walk.position;
   askedAt = Date.now();
   send("GET", "live/events?once=true&last_seq=" + through, { Authorization: "Bearer " + token }, null, function (status, answer) {
     if (isOver) {
@@ -168,7 +178,7 @@ function ask() {
     if (status === 200 && answer.type === "snapshot") {
       heardAt = Date.now();
       offer(["refresh"]);
-      take(answer);
+      take(withNewer(answer, before));
       if (!stream && !isOver) {
         listen();
       }

@@ -1,8 +1,9 @@
 """The page behind the link to a walk, in a browser."""
 
+import asyncio
 from datetime import UTC, datetime, timedelta
 
-from playwright.async_api import Page, expect
+from playwright.async_api import Page, Route, expect
 
 from tests.contract.pages.conftest import Town
 from tests.support.walks import at, point
@@ -32,6 +33,25 @@ async def test_a_friend_watches_a_walk_until_the_link_is_taken_back(town: Town, 
     await expect(state).to_contain_text("This link no longer shows the walk")
     await expect(page.locator("#walk")).to_be_hidden()
     await expect(page.get_by_text("Call the person who sent you this link.")).to_be_visible()
+
+
+async def test_a_slow_answer_does_not_put_the_walker_back(town: Town, page: Page) -> None:
+    walk = town.walk()
+    await page.goto(town.share(walk)["link"])
+    town.moves(walk)
+    await expect(page.locator("#position")).to_have_text("38.90000, -77.03000")
+    held: asyncio.Queue[Route] = asyncio.Queue()
+    await page.route(lambda url: "once=true" in url, lambda route: held.put(route))
+    await page.get_by_role("button", name="Look again").click()
+    slow = await held.get()
+    old = await (await slow.fetch()).json()
+
+    town.moves(walk, ahead_s=60, lat=38.909)
+    await expect(page.locator("#position")).to_have_text("38.90900, -77.03000")
+    await slow.fulfill(json={**old, "battery_pct": 33})  # which shows that it has come
+    await expect(page.locator("#battery")).to_contain_text("33 %")
+    assert await page.locator("#position").inner_text() == "38.90900, -77.03000"
+    await expect(page.locator("#length")).to_contain_text("about 1 km")
 
 
 async def test_what_is_wrong_is_said_first(town: Town, page: Page) -> None:
