@@ -79,5 +79,5 @@ def workers(db: psycopg.Connection, primary: Primary, tmp_path: Path) -> Iterato
 def end_sessions(db: psycopg.Connection) -> None:
     """Cut what workers have to the database, and wait until it is cut."""
     gone = "from pg_stat_activity where usename = 'worker' and datname = current_database()"
-    db.execute(f"select pg_terminate_backend(pid) {gone}")
-    wait_until(lambda: db.execute(f"select count(*) {gone}").fetchone() == (0,))
+    # Again and again: one that is just logging in is not listed yet.
+    wait_until(lambda: not db.execute(f"select pg_terminate_backend(pid) {gone}").rowcount)

@@ -61,11 +61,19 @@ def test_a_worker_waits_for_a_primary_that_is_away(workers: Workers, primary: Pr
     workers.start("alarm", PROBE, SAFEROUTE_DATABASE_HOSTS=hosts)
     workers.enqueue("alarm", "probe", "before")
     wait_until(lambda: workers.probes() == ["before"])
+    # A task that is cut off before it is acknowledged comes again.
+    wait_until(lambda: not workers.db.execute("select from pgmq.q_alarm").rowcount)
+
+    def is_cut_off() -> bool:
+        end_sessions(workers.db)
+        return "does not answer" in workers.logs()
+
     workers.db.execute("alter role worker nologin")
-    end_sessions(workers.db)
-    workers.enqueue("alarm", "probe", "after")
-    wait_until(lambda: "does not answer" in workers.logs())
-    workers.db.execute("alter role worker login")
+    try:
+        wait_until(is_cut_off)
+        workers.enqueue("alarm", "probe", "after")
+    finally:
+        workers.db.execute("alter role worker login")
     wait_until(lambda: workers.probes() == ["before", "after"])
 
 
