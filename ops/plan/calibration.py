@@ -15,8 +15,8 @@ from ops.plan import formulas, origin
 from ops.plan.formulas import Values
 from ops.plan.load import Load
 from ops.plan.model import Model, Range
-from ops.plan.runs import Platform, Run
-from ops.plan.validation import BUSIEST, WAITING
+from ops.plan.runs import WAITS, Platform, Run
+from ops.plan.validation import BUSIEST
 
 WALKS, _FEW = 240, 60
 LOADS: Mapping[str, Load] = {
@@ -38,7 +38,7 @@ LOADS: Mapping[str, Load] = {
 FITTED = (
     *("gateway_cores", "api_cores", "live_cores", "worker_cores", "redis_cores"),
     *("routing_cores", "primary_cores", "read_cores", "replay_cores", "wal_mb_second"),
-    *("post_p99_ms", "read_p99_ms", "write_p99_ms", "search_p99_ms"),
+    *WAITS,
 )
 """Quantities whose formulas say what the measured inputs are."""
 _NOTHING = 1e-3
@@ -87,7 +87,7 @@ def _fit(model: Model, runs: Sequence[Run]) -> dict[str, float]:
         usable = [
             run
             for run in runs
-            if quantity in run and (not quantity.endswith(WAITING) or run["utilisation"] < BUSIEST)
+            if quantity in run and (quantity not in WAITS or run["utilisation"] < BUSIEST)
         ]
         if usable:
             found |= _solve(model, quantity, usable)

@@ -13,7 +13,6 @@ from ops.plan.wishes import Wish
 
 _WALKS, _WATCHERS = 1000, 4000
 """As many as one machine can play beside its servers."""
-WAITING = "_p99_ms"
 BUSIEST = 0.7
 """Utilisation up to which the formula of waiting times holds."""
 _OURS = 0.5
@@ -27,7 +26,7 @@ _SHOWN = {
     **dict.fromkeys(("gateway_cores", "api_cores", "live_cores", "routing_cores"), 25),
     **dict.fromkeys(("primary_cores", "read_cores", "replay_cores", "redis_cores"), 25),
     **dict.fromkeys(("wal_mb_second", "disk_bytes"), 10),
-    **dict.fromkeys(("post_p99_ms", "read_p99_ms", "write_p99_ms", "search_p99_ms"), 50),
+    **dict.fromkeys(runs.WAITS, 50),
 }
 """What is compared, and how many percent it may be off."""
 
@@ -75,7 +74,7 @@ def compare(model: Model, wish: Wish, users: float, run: Run) -> list[Compared]:
     return [
         Compared(name, values[name], run[name], None if _is_too_rare(name, run) else within)
         for name, within in _SHOWN.items()
-        if name in run and (not name.endswith(WAITING) or run["utilisation"] < BUSIEST)
+        if name in run and (name not in runs.WAITS or run["utilisation"] < BUSIEST)
     ]
 
 

@@ -20,6 +20,7 @@ import httpx
 import psycopg
 
 from common.settings import settings
+from common.waits import wait_s
 from ops import token, upkeep
 from ops.errors import OperatorError
 from ops.local.first_route import City
@@ -236,7 +237,7 @@ def _call(client: httpx.Client, proof: str, function: str, **arguments: Any) -> 
         if answer.status_code != httpx.codes.TOO_MANY_REQUESTS:
             break
         # A fast machine begins walks sooner than the gateway lets one address.
-        time.sleep(float(answer.headers.get("retry-after", 1)))
+        time.sleep(wait_s(answer.headers) or 1)
     if answer.is_error:
         raise OperatorError(f"{function} answered {answer.status_code}: {answer.text}")
     return answer.json() if answer.content else None
