@@ -99,6 +99,21 @@ return {{is_admitted and 1 or 0, window[2], tostring(window[1] + ARGV[2] - now)}
 )
 
 
+class LocalCounts(MemoryStorage):
+    """The library's store in memory, swept every ten seconds.
+
+    By itself it starts a thread every 10 ms that looks through all keys and holds up the event
+    loop. A sweep only frees memory: what has expired is never counted.
+    """
+
+    _next_sweep = 0.0
+
+    def _MemoryStorage__schedule_expiry(self) -> None:  # noqa: N802 - there is no setting for it
+        if (now := time.monotonic()) >= self._next_sweep:
+            self._next_sweep = now + 10
+            super()._MemoryStorage__schedule_expiry()  # type: ignore[misc]
+
+
 class Limits:
     """Admits calls or refuses them."""
 
@@ -110,7 +125,7 @@ class Limits:
         self._is_local = False
         # Not the library's asynchronous store: that one looks through all its keys at every hit
         # (1.2 ms at 10,000 keys).
-        memory = MemoryStorage()
+        memory = LocalCounts()
         self._local = {
             False: SlidingWindowCounterRateLimiter(memory),
             True: MovingWindowRateLimiter(memory),

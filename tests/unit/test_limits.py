@@ -1,10 +1,11 @@
 import itertools
 import math
+from types import SimpleNamespace
 
 import pytest
 from pydantic import ValidationError
 
-from api.callers.limits import network, wait
+from api.callers.limits import LocalCounts, network, wait
 from api.callers.policies import Policy
 from common.settings import Settings
 
@@ -63,3 +64,22 @@ def test_the_wait_is_as_long_as_it_takes(amount: int) -> None:
             assert 0 <= waited <= 2 * window
             assert not is_admitted(last, current, left - waited + 0.001)
             assert is_admitted(last, current, left - waited - 0.001)
+
+
+def test_counts_in_memory_expire_at_once_and_are_swept_seldom(monkeypatch) -> None:
+    counts = LocalCounts()
+    counts.timer.join()
+
+    def call(caller, at):
+        clock = SimpleNamespace(time=lambda: at, monotonic=lambda: at)
+        for module in ("api.callers.limits", "limits.storage.memory"):
+            monkeypatch.setattr(f"{module}.time", clock)
+        count = counts.incr(caller, expiry=1)
+        counts.timer.join()
+        return count
+
+    call("gone", at=100)
+    assert [call("back", at) for at in (100, 100.5, 105)] == [1, 2, 1]
+    assert set(counts.storage) == {"gone", "back"}
+    call("back", at=111)
+    assert set(counts.storage) == {"back"}
