@@ -24,8 +24,8 @@ def node_order(
     Links lead from `source` to `target` and back, node `n` stands at `x[n]`, `y[n]`. Holds Python's
     lock: `common.node_order` does it apart.
     """
-    tails, heads = np.concatenate([source, target]), np.concatenate([target, source])
-    order = compute_order_inertial(len(x), tails.tolist(), heads.tolist(), y.tolist(), x.tolist())
+    # The library adds the way back itself. Given twice, links take half as long again.
+    order = compute_order_inertial(len(x), source.tolist(), target.tolist(), y.tolist(), x.tolist())
     return np.array(order, np.int64)
 
 

@@ -223,12 +223,12 @@ def _replace(
         insert into core.road_links (edge_id, city_id, source, target, walkable_direction,
             length_m, bounds, source_at, target_at, component)
         select e.edge_id, e.city_id, e.source, e.target, e.walkable_direction, e.length_m,
-            box(st_transform(e.geom, (select utm_srid from core.cities where city_id = %(city)s))),
-            -- Not joined: of a large city that would be hashed and sorted on disk.
-            (select point(x_m, y_m) from core.road_vertices where vertex_id = e.source),
-            (select point(x_m, y_m) from core.road_vertices where vertex_id = e.target),
-            e.component
+            box(m.line), st_startpoint(m.line)::point, st_endpoint(m.line)::point, e.component
         from core.road_edges as e
+        cross join lateral (
+            select st_transform(e.geom, (select utm_srid from core.cities where city_id = %(city)s))
+            offset 0 -- or it is transformed three times
+        ) as m (line)
         where e.city_id = %(city)s
         order by e.edge_id
         """,
