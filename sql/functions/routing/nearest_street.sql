@@ -18,6 +18,8 @@ declare
     v_detour_m constant float8 := 30;
     v_at constant geometry := st_transform(p_position, p_city.utm_srid);
     v_point constant point := v_at::point;
+    -- Saves the distance to most boxes in the index.
+    v_around constant box := box(v_point - point(v_reach_m, v_reach_m), v_point + point(v_reach_m, v_reach_m));
     v_nearest_first refcursor;
     v_edge_id bigint;
     v_component integer;
@@ -30,7 +32,7 @@ begin
     -- there are. All plans are kept: to plan takes longer than to run.
     open v_nearest_first for
         select l.edge_id, l.component, l.bounds <-> v_point from core.road_links as l
-        where l.city_id = p_city.city_id order by l.bounds <-> v_point;
+        where l.city_id = p_city.city_id and l.bounds && v_around order by l.bounds <-> v_point;
     -- The box of an edge is never farther than the edge: once boxes are farther than the nearest edge, it is final. Lines
     -- are looked up one by one, for a handful of links: with a join hundreds were transformed, in 8 ms.
     loop

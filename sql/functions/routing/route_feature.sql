@@ -13,7 +13,7 @@ begin
             'aversion', p_route.aversions[1],
             'aversions', p_route.aversions,
             'best_for', p_route.best_for,
-            'length_m', round(p_route.length_m::numeric, 1),
+            'length_m', core.rounded(p_route.length_m, 0.1),
             'duration_s', round((p_route.length_m / core.walking_speed())::numeric),
             'exposure', round(p_route.exposure_m::numeric, 1),
             'risk', round(coalesce(p_route.exposure_m / nullif(p_route.length_m, 0), p_route.legs[1].risk)::numeric, 4),

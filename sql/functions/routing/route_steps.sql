@@ -39,14 +39,18 @@ begin
             where t.is_elsewhere or abs(t.turn) > 60
         )
 
-        select json_agg(json_build_object(
-            'instruction', core.step_instruction(s.heading, s.turn, s.street),
-            'street', s.street,
-            -- Rounded so that the steps add up to the length of the walk.
-            'metres', round(s.ends_m::numeric, 1) - round(s.starts_m::numeric, 1),
-            'risk', round(greatest(0, coalesce(s.exposure_m / nullif(s.ends_m - s.starts_m, 0), s.risk))::numeric, 4)
-        ))
-        from (select * from steps order by leg) as s
+        -- Rows, since json_build_object looks up the type of each key and value again for each step.
+        select array_to_json(array_agg(t))
+        from (
+            select
+                core.step_instruction(s.heading, s.turn, s.street) as instruction,
+                s.street,
+                -- Rounded so that the steps add up to the length of the walk.
+                core.rounded(s.ends_m, 0.1) - core.rounded(s.starts_m, 0.1) as metres,
+                core.rounded(greatest(0, coalesce(s.exposure_m / nullif(s.ends_m - s.starts_m, 0), s.risk)), 0.0001) as risk
+            from steps as s
+            order by s.leg
+        ) as t
     );
 end
 $$;
