@@ -1,6 +1,6 @@
 -- The crimes behind a risky stretch.
 begin;
-select plan(5);
+select plan(6);
 
 select tests.add_streets();
 insert into core.crime_categories (category, severity, offence_class, is_street_violence)
@@ -96,6 +96,22 @@ select results_eq(
     $$select count(*) from winding, core.crime_data where st_dwithin(line, st_transform(geom, 32629), 75)$$,
     'each crime near a long stretch is counted once'
 );
+
+-- If the function and the index differ in the width of a band, the answer stays right and only the work grows.
+create temporary view read_from_bands as
+select sum(pg_stat_get_xact_tuples_returned(relid)) as crimes from pg_partition_tree('core.crime_data_band');
+create temporary table read_before as table read_from_bands;
+create temporary table counted as
+select (counts ->> 'robbery')::bigint as crimes
+from core.incidents_along(
+    array[st_makeline(tests.town_point(0, 0), tests.town_point(0, 900))], '[2018-01-01 UTC, 2020-01-01 UTC)'
+);
+select
+    ok(
+        a.crimes - b.crimes between c.crimes and 1.5 * c.crimes,
+        'crimes are read from the index of bands, and few more than are counted'
+    )
+from read_from_bands as a, read_before as b, counted as c;
 
 select * from finish();
 rollback;
