@@ -39,6 +39,7 @@ DISTANCES_M = (500, 1000, 2000, 5000, 10_000)
 GOAL_DISTANCE_M = 2000
 PAIRS, ROUNDS, SEED = 40, 5, 20141205
 GOAL_PAIRS = 100  # of 40 the 95th percentile would be the third worst
+IMPORT_ROUNDS = 3
 AVERSIONS = (0, 3, 12)
 AT = datetime(2014, 12, 5, 22, tzinfo=UTC)
 PEER = "Valhalla pedestrian, shortest"
@@ -291,15 +292,16 @@ def sizes(network: Network, places: Any) -> Iterator[Result]:
 
 
 def imports() -> Result:
-    """The whole import of a map ten times as large, between two of Porto alone."""
+    """The whole import of a map ten times as large, in turns with Porto alone: the medians."""
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "large.osm.pbf"
         large_map.write(PORTO, path, large.COPIES)
-        (before, few), (own, many), (after, _) = map(large_map.imported, (PORTO, path, PORTO))
-    other = (before + after) / 2
+        turns = [PORTO, *[path, PORTO] * IMPORT_ROUNDS]
+        seconds, (few, many, *_) = zip(*map(large_map.imported, turns), strict=True)
+    own, other = median(seconds[1::2]), median(seconds[::2])
     against = f"Porto alone, {few:,} links: {other:.3g} s"
     title = f"city of {many:,} links: whole import"
-    return Result(title, own, "s", against, own / other, f"<= {large.COPIES}")
+    return Result(title, own, "s", against, own / other, f"<= {large.COPIES}", IMPORT_ROUNDS)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Our side of the comparison: the route engine and an API process, as they run in production."""
+"""Our side of the comparison: the route engine and an API process, without Redis."""
 
 import http.client
 import json
