@@ -124,22 +124,23 @@ def test_a_walk_that_cannot_be_looked_at_keeps_no_alarm_from_being_raised(
 def test_workers_keep_to_their_connections(workers: Workers) -> None:
     """The server refuses the next, the log names why, and who has some works on."""
     limit = "select rolconnlimit from pg_roles where rolname = 'worker'"
-    open_now = "select count(*) from pg_stat_activity where usename = 'worker'"
+    sessions = "select backend_start from pg_stat_activity where usename = 'worker'"
     before = workers.db.execute(limit).fetchone()
     workers.start("alarm", PROBE)
     workers.enqueue("alarm", "probe", "first")
     wait_until(lambda: workers.probes() == ["first"])
     assert before is not None
     try:
-        # It may be about to open another: counted once it cannot.
-        workers.db.execute("alter role worker connection limit 0")
-        most = workers.db.execute(open_now).fetchone()
-        assert most is not None
-        workers.db.execute(f"alter role worker connection limit {most[0]}".encode())
+        workers.db.execute("alter role worker connection limit 1")
+        # Not counted: a session that has just passed the limit is not in the view yet.
+        [limited_at] = workers.db.execute("select clock_timestamp()")
+        were_open = set(workers.db.execute(sessions))
         workers.start("alarm", PROBE)
         wait_until(lambda: "too many connections for role" in workers.logs())
         workers.enqueue("alarm", "probe", "within")
         wait_until(lambda: "within" in workers.probes())
-        assert workers.db.execute(open_now).fetchone() == most
+        now_open = set(workers.db.execute(sessions))
+        assert were_open <= now_open
+        assert max(now_open) < limited_at
     finally:
         workers.db.execute(f"alter role worker connection limit {before[0]}".encode())
