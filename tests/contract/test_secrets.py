@@ -11,7 +11,7 @@ import psycopg
 import pytest
 
 from tests.support.answers import WALKER
-from tests.support.postgres import Primary
+from tests.support.postgres import Primary, wait_for_replay
 from tests.support.serving import SECRET, Api, bearer
 from tests.support.waiting import eventually
 
@@ -33,6 +33,7 @@ _AUTH = ("codes", "sign-up", "sign-in", "refresh", "sign-out", "reset-password",
 def talkative(database: psycopg.Connection, primary: Primary, standby: Primary) -> Iterator[None]:
     """Servers that log every statement of every new session."""
     database.execute("alter database contract set log_min_duration_statement = 0")
+    wait_for_replay(primary, standby)
     kill = "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'authenticator'"
     for server in (primary, standby):
         with psycopg.connect(server.conninfo("postgres")) as connection:

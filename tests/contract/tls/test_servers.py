@@ -52,10 +52,13 @@ def test_every_session_of_the_api_is_encrypted(town: Town, client: httpx.Client,
 def test_a_server_that_is_not_what_it_should_be_is_not_used(
     town: Town, client: httpx.Client, api: Api, reason: str
 ) -> None:
+    def is_cut_off() -> bool:
+        town.cut("saferoute_api")  # each time: a session that is logging in is not listed yet
+        return status(client, api) == 503
+
     town.show(town.bad[reason])
     try:
-        town.cut("saferoute_api")
-        eventually(lambda: status(client, api) == 503)
+        eventually(is_cut_off)
         expected = (
             f"127.0.0.1:{town.primary.port} is not used: its certificate is refused: {reason}"
         )
