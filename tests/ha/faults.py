@@ -82,7 +82,7 @@ class Faults:
         return all(self.masters(host) == 1 for host in self.cluster.inventory.hosts)
 
     def let_lead_redis(self, host: Host) -> None:
-        """Have both nodes of a host lead."""
+        """Ask both nodes of a host to lead. Redis says OK before it knows whether they will."""
         for node in self.cluster.redis(host):
             with node.connect(self.cluster.secrets.redis) as client:
                 if client.info("replication")["role"] == "slave":

@@ -82,9 +82,13 @@ def test_a_host_that_leads_no_part_of_redis_is_given_one(scene: Scene) -> None:
         asyncio.run(masters.spread(known))
         return scene.faults.all_lead_redis()
 
+    def has_two() -> bool:
+        """Asks each time: Redis drops a failover that takes 5 s, and a worker may undo it."""
+        scene.faults.let_lead_redis(host)
+        return scene.faults.masters(host) == 2
+
     wait_for(is_spread, "a master on each host", 30)
-    scene.faults.let_lead_redis(host)
-    wait_for(lambda: scene.faults.masters(host) == 2, "a host with two masters", 30)
+    wait_for(has_two, "a host with two masters", 30, pause_s=1)
     wait_for(is_spread, "a master on each host", 30)
 
 
