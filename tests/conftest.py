@@ -13,6 +13,7 @@ one of its own (`make test-matrix`); what asks for a standby is then skipped.
 import asyncio
 import contextlib
 import functools
+import gc
 import os
 import shutil
 import tempfile
@@ -66,6 +67,14 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker(pytest.mark.xdist_group(str(folder if shares else item.path)))
     # What takes minutes begins first: at the end no process waits for another one.
     items.sort(key=lambda item: item.get_closest_marker("xdist_group").args[0] not in LONG)
+
+
+def pytest_collection_finish() -> None:
+    """Modules and tests stay until the end. A garbage collection that looks at them all stops the
+    event loop of whichever test runs, for seconds on a busy machine.
+    """
+    gc.collect()
+    gc.freeze()
 
 
 def end_killed_runs() -> None:

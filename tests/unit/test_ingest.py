@@ -1,7 +1,7 @@
 """When calls are stored together: a primary that answers when the test says so."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
 from typing import Any
 
 import asyncpg
@@ -21,6 +21,7 @@ class Primary:
     def __init__(self) -> None:
         self.statements: list[list[str]] = []
         self.running: list[asyncio.Future[Any]] = []
+        self.does_time_pass = False
 
     async def write(
         self, _text: str, arguments: Sequence[Any], _timeout: float, *, is_repeatable: bool
@@ -34,7 +35,7 @@ class Primary:
         return await self.running[-1]
 
     def until(self, asked_at: float, seconds: float) -> float:
-        return asked_at + seconds
+        return asked_at + seconds if self.does_time_pass else float("inf")
 
     def answer(self, number: int, error: Exception | None = None) -> None:
         if error:
@@ -49,8 +50,11 @@ def primary() -> Primary:
 
 
 @pytest.fixture
-def collector(primary: Primary) -> GroupCommit:
-    return GroupCommit(primary)  # type: ignore[arg-type]
+async def collector(primary: Primary) -> AsyncIterator[GroupCommit]:
+    others = asyncio.all_tasks()
+    yield GroupCommit(primary)  # type: ignore[arg-type]
+    for unanswered in asyncio.all_tasks() - others - {asyncio.current_task()}:
+        unanswered.cancel()
 
 
 async def settle() -> None:
@@ -137,6 +141,7 @@ async def test_nobody_waits_for_ever(
     collector: GroupCommit, primary: Primary, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(group_commit, "_WAIT", 0.01)
+    primary.does_time_pass = True
     await fill(collector)
     with pytest.raises(RequestError) as refused:
         await collector.record(CALLER, "c", 10)
