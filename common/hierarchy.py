@@ -29,7 +29,7 @@ def node_order(
     return np.array(order, np.int64)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Path:
     """A path of least cost."""
 

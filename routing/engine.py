@@ -11,46 +11,44 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import Any
 
-import numpy as np
 import orjson
 
-from common.hierarchy import Numbers, Weights
-from routing.network import Floats, Network
+from common.hierarchy import Weights
+from routing.network import Network
 from routing.walks import Piece, Point, least_walk
 
 UNKNOWN = b"null"
 """The answer to what the engine cannot answer."""
 _BYTES_PER_ARC, _BYTES_PER_NODE = 12, 30
 """Memory of a set of costs: 4.3 MiB were measured in Porto, of which this makes 4.5."""
-_NOTHING = np.zeros(0, np.int64)
-_Key = tuple[int, int, float, bytes]
+_Key = tuple[int, int, float, tuple[int, ...], tuple[int, ...]]
 
 
 @dataclass(frozen=True)
 class _Costs:
     """The costs of a city in an hour for one aversion."""
 
-    exact: Floats
+    exact: Sequence[float]
     weights: Weights
     size: int
 
 
-@dataclass(frozen=True)
+@dataclass(slots=True)
 class _Trip:
     """What is asked for."""
 
     network: Network
     week_hour: int
     stops: list[Point]
-    closed: Numbers
+    closed: list[int]
     """Links that are closed at any time of the walk."""
-    gates: Numbers
+    gates: list[int]
     avoided: list[int]
 
     @property
     def is_free(self) -> bool:
         """Whether any street may be taken."""
-        return not (len(self.closed) or len(self.gates) or self.avoided)
+        return not (self.closed or self.gates or self.avoided)
 
 
 class Engine:
@@ -104,6 +102,8 @@ class Engine:
         if trip is None:
             return None
         found: dict[float, dict[str, Any]] = {}
+        latest: list[Piece] = []
+        told: dict[str, Any] = {}
         longest = float("inf")
         # The shortest first: core.fitting_walks takes no walk that is much longer, but less averse
         # ones instead. What is not needed for that is not searched.
@@ -116,7 +116,9 @@ class Engine:
                     pieces = self._pieces(trip, aversion)
                     if pieces is None:
                         return None
-                    found[aversion] = _told(network, aversion, pieces)
+                    if pieces != latest:  # most walks are best for several aversions
+                        latest, told = pieces, _told(network, pieces)
+                    found[aversion] = {"aversion": aversion, **told}
                 if found[aversion]["length_m"] <= longest:
                     break
             if wanted == 0 and is_limited:
@@ -138,12 +140,12 @@ class Engine:
         walk = least_walk(trip.network, costs.weights, costs.exact, start, end)
         if walk is None or trip.is_free:
             return walk
-        if end.link in trip.closed:
+        if end[0] in trip.closed:
             return None  # nobody walks in; who is inside may get out, as SQL knows
         # Closures make no walk cheaper: if this one passes none, it is the best with them too.
         if not _is_barred(trip, walk, start, end):
             return walk
-        if not _corners(trip.network, (start, end)).isdisjoint(trip.gates.tolist()):
+        if not _corners(trip.network, (start, end)).isdisjoint(trip.gates):
             return None  # one may set out at a closed gate, and end there
         costs = self._in_force(trip, aversion, with_closures=True)
         return least_walk(trip.network, costs.weights, costs.exact, start, end)
@@ -151,12 +153,10 @@ class Engine:
     def _in_force(self, trip: _Trip, aversion: float, *, with_closures: bool = False) -> _Costs:
         """These costs; where they are not in memory they take the place of those least used."""
         network = trip.network
-        closed, gates, barred = _NOTHING, _NOTHING, b""
-        if with_closures:
-            closed, gates = np.union1d(trip.closed, np.array(trip.avoided, np.int64)), trip.gates
-            barred = closed.tobytes() + b"|" + gates.tobytes()
+        closed = tuple(sorted({*trip.closed, *trip.avoided})) if with_closures else ()
+        gates = tuple(trip.gates) if with_closures else ()
         # Without aversion all hours are alike.
-        key = (network.city_id, trip.week_hour if aversion else 0, aversion, barred)
+        key = (network.city_id, trip.week_hour if aversion else 0, aversion, closed, gates)
         costs = self._costs.get(key)
         if costs is not None:
             self._costs.move_to_end(key)
@@ -166,7 +166,7 @@ class Engine:
         while self._costs and self.size + size > self._memory:
             self.size -= self._costs.popitem(last=False)[1].size
         exact = network.costs(trip.week_hour, aversion)
-        costs = _Costs(exact, network.weights(exact, closed, gates), size)
+        costs = _Costs(exact.data, network.weights(exact, closed, gates), size)
         self._costs[key] = costs
         self.size += size
         return costs
@@ -174,46 +174,42 @@ class Engine:
 
 def _trip(network: Network, asked: dict[str, Any]) -> _Trip | None:
     """The question in numbers of the network; none if it names a street that is not there."""
-    edges, known = asked["edge_ids"] + asked["avoided"], network.edge_ids.data
+    edges, known = asked["edge_ids"] + asked["avoided"], network.links.edge_id
     links = [bisect_left(known, edge, hi=len(known) - 1) for edge in edges]
     if [known[link] for link in links] != edges:
         return None
     closed, gates = network.closures.during(asked["month"], asked["minutes"])
     count = len(asked["edge_ids"])
-    stops = [
-        Point(link, fraction)
-        for link, fraction in zip(links[:count], asked["fractions"], strict=True)
-    ]
+    stops = list(zip(links[:count], asked["fractions"], strict=True))
     return _Trip(network, asked["week_hour"], stops, closed, gates, links[count:])
 
 
 def _corners(network: Network, points: Iterable[Point]) -> set[int]:
     """The crossings at which points stand."""
-    ends = (network.source, network.target)
-    return {ends[int(at.fraction)].item(at.link) for at in points if at.fraction in (0, 1)}
+    ends = (network.links.source, network.links.target)
+    return {ends[int(fraction)][link] for link, fraction in points if fraction in (0, 1)}
 
 
 def _is_barred(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool:
     """Whether a walk passes what is closed or to be avoided. It may begin on a closed way, begin or
     end on one to be avoided, and at a gate.
     """
-    passed = {link for link, _, _ in walk} - {start.link, end.link}
-    if not passed.isdisjoint(trip.closed.tolist() + trip.avoided):
+    passed = {link for link, _, _ in walk} - {start[0], end[0]}
+    if not passed.isdisjoint(trip.closed + trip.avoided):
         return True
-    reached = _corners(trip.network, (Point(link, until) for link, _, until in walk))
-    return not (reached - _corners(trip.network, (start, end))).isdisjoint(trip.gates.tolist())
+    reached = _corners(trip.network, ((link, until) for link, _, until in walk))
+    return not (reached - _corners(trip.network, (start, end))).isdisjoint(trip.gates)
 
 
-def _told(network: Network, aversion: float, walk: list[Piece]) -> dict[str, Any]:
-    """A walk as core.found_walk has it: its arrays are text that PostgreSQL reads."""
+def _told(network: Network, walk: list[Piece]) -> dict[str, Any]:
+    """A core.found_walk but for its aversion: its arrays are text that PostgreSQL reads."""
     links, begins, ends = zip(*walk, strict=True)
-    length_m = network.length_m.item
+    edge_id, length_m = network.links.edge_id, network.links.length_m
     return {
-        "aversion": aversion,
-        "edge_ids": _array(list(map(network.edge_ids.item, links))),
+        "edge_ids": _array([edge_id[link] for link in links]),
         "from_fractions": _array(begins),
         "to_fractions": _array(ends),
-        "length_m": sum(abs(end - begin) * length_m(link) for link, begin, end in walk),
+        "length_m": sum([abs(end - begin) * length_m[link] for link, begin, end in walk]),
     }
 
 

@@ -1,5 +1,6 @@
 """The streets of one city as the engine searches them, and what a walk along each costs."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 import numpy as np
@@ -39,16 +40,30 @@ class Closures:
     """Minute of the week."""
     ends: Numbers
 
-    def during(self, month: int, minutes: list[tuple[int, int]]) -> tuple[Numbers, Numbers]:
-        """The ways and the gates that are closed at any of these minutes."""
+    def during(self, month: int, minutes: list[tuple[int, int]]) -> tuple[list[int], list[int]]:
+        """The ways and the gates that are closed at any of these minutes, in order."""
         if not minutes:  # the city has no closures
-            return self.link[:0], self.node[:0]
+            return [], []
         is_closed = np.zeros(len(self.month), bool)
         for begin, end in minutes:
             is_closed |= (self.begins < end) & (self.ends > begin)
         is_closed &= self.month == month
         links, nodes = self.link[is_closed], self.node[is_closed]
-        return np.unique(links[links >= 0]), np.unique(nodes[nodes >= 0])
+        return np.unique(links[links >= 0]).tolist(), np.unique(nodes[nodes >= 0]).tolist()
+
+
+@dataclass(frozen=True, slots=True)
+class Links:
+    """Columns of a network for reading single values: through NumPy that takes longer than the
+    search.
+    """
+
+    edge_id: Sequence[int]
+    source: Sequence[int]
+    target: Sequence[int]
+    direction: Sequence[int]
+    length_m: Sequence[float]
+    of_arc: Sequence[int]
 
 
 @dataclass(frozen=True)
@@ -75,12 +90,16 @@ class Network:
     """The link of each arc: first those from source to target, then those back."""
     forth: int = field(init=False)
     """How many arcs go from source to target."""
+    links: Links = field(init=False)
 
     def __post_init__(self) -> None:
         """Number the arcs."""
         forth, back = arcs(self.direction)
         object.__setattr__(self, "arc_link", np.concatenate([forth, back]))
         object.__setattr__(self, "forth", len(forth))
+        columns = self.edge_ids, self.source, self.target, self.direction, self.length_m
+        links = Links(*(column.data for column in (*columns, self.arc_link)))
+        object.__setattr__(self, "links", links)
 
     def risk(self, week_hour: int) -> Floats:
         """The risk of each link, as core.link_risk has it: that function is the truth."""
@@ -102,11 +121,11 @@ class Network:
         units = min(_FINEST, _LARGEST / (1 + aversion))
         return units * self.length_m * (1 + aversion * self.risk(week_hour))
 
-    def weights(self, costs: Floats, closed: Numbers, gates: Numbers) -> Weights:
+    def weights(self, costs: Floats, closed: Sequence[int], gates: Sequence[int]) -> Weights:
         """The costs in force, with these links and nodes closed."""
         whole = np.maximum(1, np.rint(costs)).astype(np.int64)
-        whole[closed] = NEVER
-        if len(gates):
+        whole[list(closed)] = NEVER
+        if gates:
             whole[np.isin(self.source, gates) | np.isin(self.target, gates)] = NEVER
         return Weights(self.hierarchy, whole[self.arc_link])
 

@@ -3,58 +3,48 @@
 Walks are lists: for a hundred links, NumPy's calls take longer than the search itself.
 """
 
-from dataclasses import dataclass
+from collections.abc import Sequence
 
 from common.hierarchy import Weights
-from routing.network import Floats, Network
+from routing.network import Network
 
 Piece = tuple[int, float, float]
 """A link, and from where to where it is walked, as fractions from its source."""
-
-
-@dataclass(frozen=True, slots=True)
-class Point:
-    """A point on a link."""
-
-    link: int
-    fraction: float
+Point = tuple[int, float]
+"""A link, and a place on it as a fraction from its source."""
 
 
 def least_walk(
-    network: Network, weights: Weights, costs: Floats, start: Point, end: Point
+    network: Network, weights: Weights, costs: Sequence[float], start: Point, end: Point
 ) -> list[Piece] | None:
     """The walk of least cost from one point to another; none if no walk leads there."""
-    leave = _ways(network, costs, start, is_start=True)
-    arrive = _ways(network, costs, end, is_start=False)
-    path = None
-    if leave and arrive:
-        path = weights.search([way[:2] for way in leave], [way[:2] for way in arrive])
-    along = network.direction.item(start.link) * (end.fraction - start.fraction)
-    if start.link == end.link and along >= 0:
-        cost = abs(end.fraction - start.fraction) * costs[start.link]
+    leave, firsts = _ways(network, costs, start, is_start=True)
+    arrive, lasts = _ways(network, costs, end, is_start=False)
+    path = weights.search(leave, arrive) if leave and arrive else None
+    (link, begin), (last_link, until) = start, end
+    if link == last_link and network.links.direction[link] * (until - begin) >= 0:
+        cost = abs(until - begin) * costs[link]
         if path is None or cost <= path.cost:
-            return [(start.link, start.fraction, end.fraction)]
+            return [(link, begin, until)]
     if path is None:
         return None
-    first = min(way[1:] for way in leave if way[0] == path.first)[1]
-    last = min(way[1:] for way in arrive if way[0] == path.last)[1]
-    link, forth = network.arc_link.item, network.forth
-    passed = [(link(arc), 0, 1) if arc < forth else (link(arc), 1, 0) for arc in path.arcs]
-    return [first, *passed, last]
+    of_arc, forth = network.links.of_arc, network.forth
+    passed = [(of_arc[arc], 0, 1) if arc < forth else (of_arc[arc], 1, 0) for arc in path.arcs]
+    return [firsts[path.first], *passed, lasts[path.last]]
 
 
 def _ways(
-    network: Network, costs: Floats, point: Point, *, is_start: bool
-) -> list[tuple[int, int, Piece]]:
+    network: Network, costs: Sequence[float], point: Point, *, is_start: bool
+) -> tuple[list[tuple[int, int]], dict[int, Piece]]:
     """How the crossings at both ends of a link are reached from a point on it, or the point from
-    them: the crossing, the cost, and the piece of the link.
+    them: each crossing with its cost, and the piece of the link for each. No link is a loop.
     """
-    link, at = point.link, point.fraction
-    direction, cost = network.direction.item(link), costs.item(link)
-    found = []
-    for node, fraction in ((network.target.item(link), 1.0), (network.source.item(link), 0.0)):
+    (link, at), links = point, network.links
+    found, pieces = [], {}
+    for node, fraction in ((links.target[link], 1.0), (links.source[link], 0.0)):
         begin, end = (at, fraction) if is_start else (fraction, at)
         # Who stands at a crossing has reached it, whatever the direction.
-        if direction * (end - begin) >= 0:
-            found.append((node, round(abs(end - begin) * cost), (link, begin, end)))
-    return found
+        if links.direction[link] * (end - begin) >= 0:
+            found.append((node, round(abs(end - begin) * costs[link])))
+            pieces[node] = (link, begin, end)
+    return found, pieces
