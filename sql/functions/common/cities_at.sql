@@ -15,7 +15,9 @@ declare
     v_around geometry;
 begin
     if cardinality(v_cities) < 2 then
-        return query select * from unnest(v_cities);
+        if cardinality(v_cities) = 1 then
+            return next v_cities[1];
+        end if;
         return;
     end if;
     v_around := core.expand_metres(p_place, 200 + 0.3 * st_distance(v_from::geography, v_to::geography));

@@ -2,14 +2,18 @@ create or replace function core.check_trip(p_stops geometry[], p_depart_at times
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_longest_m constant float8 := 30000;
+    v_line constant geometry := st_makeline(p_stops);
 begin
     perform core.check_time(p_depart_at);
     -- NaN sorts above every number, so the range test refuses it too.
     if coalesce(cardinality(p_aversions), 0) not between 1 and 5
-        or exists (select from unnest(p_aversions) as a where a is null or a not between 0 and 100) then
+        or (0 <= all(p_aversions) and 100 >= all(p_aversions)) is not true then
         perform core.fail('SR018', format('aversions %s: send 1 to 5 numbers from 0 to 100', p_aversions));
     end if;
-    if st_length(st_makeline(p_stops)::geography) > 30000 then
+    -- No degree is longer than 112 km, so most trips need no spheroid.
+    if st_length(v_line) * 112000 > v_longest_m and st_length(v_line::geography) > v_longest_m then
         perform core.fail('SR013');
     end if;
 end

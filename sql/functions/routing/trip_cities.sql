@@ -10,7 +10,9 @@ declare
     v_end core.cities;
 begin
     if cardinality(v_cities) = 1 and (select count(*) from core.cities as c where c.walkable_bounds && v_line) = 1 then
-        return query select v_cities[1], v_cities[1];
+        city := v_cities[1];
+        to_city := city;
+        return next;
         return;
     end if;
     v_start := core.city_at(p_from);
