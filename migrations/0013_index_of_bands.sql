@@ -1,6 +1,3 @@
 -- migration: pre
--- Only declared here, which takes no time: this transaction holds locks that calls wait for. The next migration builds it.
-
--- squawk-ignore require-concurrent-index-creation
-create index if not exists crime_data_band on only core.crime_data (floor(st_y(geom) * 1000), st_x(geom), st_y(geom))
-include (occurred_at, cell, category, source, geom);
+-- also applied as sha256:f5ba785bf06748cc5e4a65533eea7240772dc6f734369e25ce2e32b6f5148c74
+-- Nothing to do: its longer version declared the index crime_data_band, which 0017 drops.

@@ -27,10 +27,6 @@ comment on column core.crime_data.occurred_at is 'When; the first moment (city t
 comment on column core.crime_data.cell is 'Geohash of five characters.';
 comment on column core.crime_data.published_category is 'The category in the words of the publisher.';
 create index if not exists crime_data_geom on core.crime_data using gist (geom);
--- Bands of 111 m from west to east (core.latitude_bands), with all that core.incidents_along reads. A walk through a hot
--- spot counts thousands of crimes in twelve months: GiST and the table take twice as long. It costs about 130 bytes a crime.
-create index if not exists crime_data_band on core.crime_data (floor(st_y(geom) * 1000), st_x(geom), st_y(geom))
-include (occurred_at, cell, category, source, geom);
 grant select on core.crime_data to saferoute_api;
 
 create table if not exists core.crime_key (

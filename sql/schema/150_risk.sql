@@ -24,12 +24,14 @@ create table if not exists core.city_risk (
     coverage_digest text,
     reference_density float8,
     refreshed_at timestamptz not null default now(),
-    absent_periods timestamptz[] not null default '{}'
+    absent_periods timestamptz[] not null default '{}',
+    last_year tstzrange
 );
 comment on table core.city_risk is 'What the risk sums of a city were calculated from.';
 comment on column core.city_risk.categories is 'Severity and street violence by category, as they were weighed.';
 comment on column core.city_risk.oldest_period is 'Start of the oldest month of crimes: when it is dropped, its crimes leave without a trigger.';
 comment on column core.city_risk.absent_periods is 'core.absent_periods of the crimes: a month that is retired or restored comes and goes without a trigger.';
+comment on column core.city_risk.last_year is 'The time whose crimes core.recent_crimes holds; null if they are still to be counted.';
 comment on column core.city_risk.added_weight is 'Sum of all absolute weights added and subtracted: what is left must stay well above its rounding error.';
 comment on column core.city_risk.reference_density is 'The 95th percentile of the blended density over the known links: density of risk 1 in a mean hour.';
 
@@ -71,6 +73,24 @@ comment on column core.edge_risk.street_density is 'The same of street violence.
 comment on column core.edge_risk.people_all_density is 'The same of what people report, before core.publish_risk caps it.';
 comment on column core.edge_risk.people_street_density is 'The same of street violence that people report.';
 create index if not exists edge_risk_city on core.edge_risk (city_id);
+
+-- Walks read this table and not core.crime_data: to plan and open twelve months of partitions took longer than to count.
+create table if not exists core.recent_crimes (
+    city_id integer not null,
+    band integer not null,
+    x_m float8 not null,
+    y_m float8 not null,
+    category text collate "C" not null,
+    is_by_people boolean not null,
+    crimes integer not null,
+    primary key (city_id, band, x_m, y_m, category, is_by_people) include (crimes)
+);
+comment on table core.recent_crimes is 'The crimes of the last year of a city''s data, counted by place and category, as of the last core.refresh_risk().';
+comment on column core.recent_crimes.band is 'floor(y_m / core.band_metres()): a strip from west to east, in which the index finds a place by x_m.';
+comment on column core.recent_crimes.x_m is 'Easting in the UTM zone of the city, metres.';
+comment on column core.recent_crimes.y_m is 'Northing in the UTM zone of the city, metres.';
+create index if not exists recent_crimes_emptied on core.recent_crimes (city_id) where crimes = 0;
+grant select on core.recent_crimes to saferoute_api;
 
 create table if not exists core.hour_weights (
     city_id integer not null references core.cities on delete cascade,

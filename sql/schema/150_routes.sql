@@ -1,36 +1,61 @@
--- What the functions of a route hand to each other.
+-- What the functions that describe a walk hand to each other.
 do $$
 begin
-    if to_regtype('core.leg') is null then
-        create type core.leg as (
-            leg integer,
+    if to_regtype('core.turn') is null then
+        create type core.turn as (
             street text,
-            length_m float8,
             starts_m float8,
+            exposed_m float8,
             risk float8,
-            is_known boolean,
+            heading float8,
+            bend float8
+        );
+    end if;
+    if to_regtype('core.risky_leg') is null then
+        create type core.risky_leg as (
+            leg integer,
+            city_id integer,
+            starts_m float8,
+            length_m float8,
+            risk float8,
             geom geometry
         );
     end if;
-    if to_regtype('core.route') is null then
-        create type core.route as (
+    if to_regtype('core.offered_walk') is null then
+        create type core.offered_walk as (
             aversions float8[],
-            proven_optimal boolean,
-            legs core.leg[],
+            best_for float8,
             length_m float8,
             known_m float8,
-            exposure_m float8
+            begins_known boolean,
+            exposure_m float8,
+            lit_m float8,
+            unlit_m float8,
+            line geometry,
+            turns core.turn[],
+            risky_legs core.risky_leg[]
         );
     end if;
 end
 $$;
-comment on type core.leg is 'One stretch of a route along one road link, in walking order from 1.';
-comment on column core.leg.street is 'Its name, or what it is where it has none.';
-comment on column core.leg.starts_m is 'Metres from the start of the route to the start of the leg.';
-comment on column core.leg.risk is 'Risk at the hour of the walk, 0 to 1; the mean of the city where unknown.';
-comment on column core.leg.is_known is 'Whether a source reports here.';
-comment on column core.leg.geom is 'The line in walking direction, EPSG:4326.';
-comment on type core.route is 'One way to walk, best for each of its aversions.';
-comment on column core.route.aversions is 'Whom it is best for: least sum of length * (1 + aversion * risk), ascending.';
-comment on column core.route.known_m is 'Metres of it where a source reports.';
-comment on column core.route.exposure_m is 'Sum of length * risk: as many metres of the highest risk.';
+comment on type core.turn is 'Where a step of a walk begins.';
+comment on column core.turn.street is 'Its name, or what it is if it has none.';
+comment on column core.turn.starts_m is 'Metres from the start of the walk.';
+comment on column core.turn.exposed_m is 'The exposure of the walk up to here.';
+comment on column core.turn.risk is 'Of its first leg at the hour of the walk, 0 to 1; the mean of the city if unknown.';
+comment on column core.turn.heading is 'Degrees from north, west negative; null for a walk of no length.';
+comment on column core.turn.bend is 'Degrees, right positive; null at the start.';
+comment on type core.risky_leg is 'A leg, the part of a walk along one road link, whose risk is known to be high.';
+comment on column core.risky_leg.leg is 'Its place among all legs of the walk, from 1.';
+comment on column core.risky_leg.starts_m is 'Metres from the start of the walk.';
+comment on column core.risky_leg.geom is 'The line in walking direction, EPSG:4326.';
+comment on type core.offered_walk is 'One way to walk, best for each of its aversions.';
+comment on column core.offered_walk.aversions is 'Whom it is best for: least sum of length * (1 + aversion * risk), ascending.';
+comment on column core.offered_walk.best_for is 'The highest aversion for which it costs least: lower than asked for if that walk would be too long.';
+comment on column core.offered_walk.known_m is 'Metres of it where a source reports.';
+comment on column core.offered_walk.begins_known is 'Whether a source reports where it begins: all that can be said of a walk of no length.';
+comment on column core.offered_walk.exposure_m is 'Sum of length * risk: as many metres of the highest risk.';
+comment on column core.offered_walk.lit_m is 'Metres of it along streets that are lit, as far as the map says.';
+comment on column core.offered_walk.unlit_m is 'Metres of it along streets that are not. The rest is unknown.';
+comment on column core.offered_walk.line is 'In walking direction, EPSG:4326.';
+comment on column core.offered_walk.risky_legs is 'Null if it has none.';

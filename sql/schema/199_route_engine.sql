@@ -47,20 +47,8 @@ begin
             length_m float8
         );
     end if;
-    if not exists (
-        select from pg_catalog.pg_attribute as a
-        where a.attrelid = (select t.typrelid from pg_catalog.pg_type as t where t.oid = 'core.route'::regtype)
-            and a.attname = 'best_for'
-    ) then
-        alter type core.leg add attribute is_lit boolean;
-        alter type core.route add attribute best_for float8, add attribute lit_m float8, add attribute unlit_m float8;
-    end if;
 end
 $$;
-comment on column core.leg.is_lit is 'Whether the street is lit; null where the map does not say.';
-comment on column core.route.lit_m is 'Metres of it along streets that are lit, as far as the map says.';
-comment on column core.route.unlit_m is 'Metres of it along streets that are not. The rest is unknown.';
-comment on column core.route.best_for is 'The highest aversion for which it costs least: lower than asked for if that walk would be too long.';
 comment on type core.walk_wish is 'What a caller of api.safe_routes asks for, checked and complete.';
 comment on column core.walk_wish.stops is 'Start, places to pass, destination: EPSG:4326.';
 comment on column core.walk_wish.max_detour is 'By which share of the shortest walk others may be longer; null: however long they are.';

@@ -75,14 +75,17 @@ def test_every_row_is_kept(old: psycopg.Connection) -> None:
     assert not lost, "one row of each table"
 
 
-def test_a_month_may_begin_before_the_index_of_bands_is_built(old: psycopg.Connection) -> None:
-    list(bring_up_to_date(conninfo(old), [each for each in known() if each.number < 14]))
-    invalid = "select count(*) from pg_index where not indisvalid"
-    old.execute("select core.make_period('core.crime_data', '2001-01-01 UTC')")
-    assert old.execute(invalid).fetchone() == (1,)
-    old.commit()
-    list(bring_up_to_date(conninfo(old), known()))
-    assert old.execute(invalid).fetchone() == (0,)
+def test_risky_stretches_name_their_crimes_at_once(migrated: psycopg.Connection) -> None:
+    """Without a refresh of the risk."""
+    counted, stored = migrated.execute(
+        """
+        select (select sum(crimes) from core.recent_crimes), count(*)
+        from core.cities as c, upper(core.city_data_period(c.city_id)) as until,
+            core.crime_data as d
+        where d.geom && core.risk_area(c) and d.occurred_at between until - interval '1 y' and until
+        """
+    ).fetchone()
+    assert counted == stored > 100
 
 
 def test_walks_and_alarms_go_on(migrated: psycopg.Connection) -> None:

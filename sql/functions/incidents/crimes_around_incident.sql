@@ -2,11 +2,10 @@ create or replace function ops.crimes_around_incident(p_report_id uuid) returns 
 language sql stable strict parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-select coalesce(i.counts, '{}')
+select core.incidents_along(c.city_id, r.geom)
 from core.incident_reports as r
 cross join lateral core.place_at(r.geom) as c
 cross join lateral core.city_data_period(c.city_id) as p (period)
-left join lateral core.incidents_along(array[r.geom], p.period) as i on true
 where r.report_id = p_report_id and core.is_covered(c.city_id, r.geom, p.period)
 $$;
 

@@ -6,9 +6,7 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = force_custom_plan
 as $$
 declare
-    v_area geometry := (
-        select core.expand_metres(c.walkable_bounds, 250) from core.cities as c where c.city_id = p_city_id
-    );
+    v_area geometry := (select core.risk_area(c) from core.cities as c where c.city_id = p_city_id);
     v_has_changes boolean := exists (
         select from core.crime_changes as c where c.change_id = any(p_change_ids) and c.geom && v_area
     );
@@ -26,8 +24,10 @@ begin
     if is_rebuilt then
         perform core.rebuild_city_risk(p_city_id);
     end if;
+    perform core.follow_last_year(p_city_id);
     if v_has_changes then
         v_edge_ids := core.add_crimes(p_city_id, p_change_ids);
+        perform core.count_recent_crimes(p_city_id, p_change_ids);
         is_exact := core.is_city_risk_exact(p_city_id);
     end if;
     if not is_exact then

@@ -5,10 +5,11 @@ as $$
 begin
     delete from core.road_edges as e using removed as r where e.city_id = r.city_id;
     delete from core.road_vertices as v using removed as r where v.city_id = r.city_id;
+    delete from core.recent_crimes as c using removed as r where c.city_id = r.city_id;
     return null;
 end
 $$;
 
 comment on function core.tg_cities__remove_streets() is
-'Statement trigger on core.cities: the streets of a city go with it.';
+'Statement trigger on core.cities: the streets of a city, and the counts of crimes along them, go with it.';
 revoke all on function core.tg_cities__remove_streets() from public;

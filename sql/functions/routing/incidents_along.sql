@@ -1,34 +1,41 @@
-create or replace function core.incidents_along(p_lines geometry[], p_period tstzrange)
-returns table (line bigint, counts json)
+create or replace function core.incidents_along(p_city_id integer, p_line geometry) returns json
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
+-- Crimes are counted in a hash table: the planner expects a dozen, and there may be thousands.
+set enable_sort = 'off'
 set jit = 'off'
 as $$
 declare
     v_reach_m constant float8 := 75;
-    v_all constant geometry := st_collect(p_lines);
-    v_cells constant text[] := core.geohash_cover(core.expand_metres(v_all, v_reach_m));
-    -- Walks share stretches: the crimes along the same line are counted once.
-    v_lines constant geometry[] := array(select distinct unnest(p_lines));
+    -- Without the corners that move it by less than 0.25 m: each is compared with every crime.
+    v_line constant geometry := (
+        select st_setsrid(st_simplify(core.line_in_metres(p_line, c.utm_srid), 0.25, true), 0)
+        from core.cities as c where c.city_id = p_city_id);
 begin
-    return query
-    select
-        unnest(array_positions(p_lines, v_lines[q.line]))::bigint,
-        json_object_agg(q.counted_as, q.incidents order by q.incidents desc, q.counted_as)
-    from (
-        select
-            c.line, case when c.is_by_people then 'reported by people' else k.offence_class end as counted_as,
-            sum(c.crimes) as incidents
-        from core.crimes_within(v_lines, v_reach_m, upper(p_period) - interval '1 year', upper(p_period), v_cells) as c
-        inner join core.crime_categories as k on k.category = c.category
-        group by 1, 2
-    ) as q
-    group by q.line;
+    return (
+        select coalesce(json_object_agg(q.counted_as, q.incidents order by q.incidents desc, q.counted_as), '{}')
+        from (
+            select case when n.is_by_people then 'reported by people' else k.offence_class end as counted_as, sum(n.crimes) as incidents
+            from (
+                select c.category, c.is_by_people, sum(c.crimes) as crimes
+                from core.bands_along(v_line, v_reach_m) as b
+                cross join lateral (
+                    select r.category, r.is_by_people, r.crimes from core.recent_crimes as r
+                    where r.city_id = p_city_id and r.band = b.band and r.x_m between b.west and b.east
+                        and r.y_m between b.south and b.north and st_dwithin(b.piece, st_point(r.x_m, r.y_m), v_reach_m)
+                    offset 0 -- band by band, whatever the statistics say
+                ) as c
+                group by 1, 2
+            ) as n
+            inner join core.crime_categories as k on k.category = n.category collate "default"
+            group by 1
+        ) as q
+    );
 end
 $$;
 
-comment on function core.incidents_along(geometry[], tstzrange) is
-'For each line (EPSG:4326, numbered from 1) the crimes within 75 m of it in the last year of the period, counted by offence class, those that people reported as `reported by people`; no row for a line without any.';
-revoke all on function core.incidents_along(geometry[], tstzrange) from public;
-grant execute on function core.incidents_along(geometry[], tstzrange) to saferoute_api;
+comment on function core.incidents_along(integer, geometry) is
+'The crimes of core.recent_crimes within 75 m of a line or point (EPSG:4326) of a city, counted by offence class, the most first; those that people reported as `reported by people`.';
+revoke all on function core.incidents_along(integer, geometry) from public;
+grant execute on function core.incidents_along(integer, geometry) to saferoute_api;

@@ -1,57 +1,49 @@
-create or replace function core.risky_stretches(p_routes core.route[], p_period tstzrange) returns json[]
+create or replace function core.risky_stretches(p_routes core.offered_walk[]) returns json[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
 as $$
 begin
-    -- As most walks: the query below takes ten times as long to find nothing.
-    if not exists (
-        select from unnest(p_routes) as r cross join lateral unnest(r.legs) as l where l.is_known and l.risk >= 0.5
-    ) then
-        return array_fill('[]'::json, array[cardinality(p_routes)]);
-    end if;
     return (
         with marked as (
-            select n as route, l.*, l.leg - row_number() over (partition by n order by l.leg) as island
-            from generate_subscripts(p_routes, 1) as n cross join lateral unnest(p_routes[n].legs) as l
-            where l.is_known and l.risk >= 0.5
+            select n as route, l.*, l.leg - l.ordinality as island
+            from generate_subscripts(p_routes, 1) as n cross join lateral unnest(p_routes[n].risky_legs) with ordinality as l
         ),
 
         stretches as (
-            select m.route, min(m.starts_m) as from_m, max(m.starts_m + m.length_m) as to_m,
+            select m.route, m.city_id, min(m.starts_m) as from_m, max(m.starts_m + m.length_m) as to_m,
                 coalesce(sum(m.length_m * m.risk) / nullif(sum(m.length_m), 0), max(m.risk)) as risk,
                 st_makeline(m.geom order by m.leg) as line
             from marked as m
-            group by m.route, m.island
+            group by m.route, m.island, m.city_id
         ),
 
-        numbered as materialized (
-            select s.*, row_number() over (order by s.route, s.from_m) as i from stretches as s
-        ),
-
-        -- Of all walks at once: to plan this takes as long as to run it.
+        -- Walks share stretches: the crimes along the same line are counted once.
         counted as materialized (
-            select c.line, c.counts
-            from (select array_agg(n.line order by n.i) as lines from numbered as n) as a
-            cross join lateral core.incidents_along(a.lines, p_period) as c
+            select
+                array_agg(s.route) as routes, array_agg(s.from_m) as from_m, array_agg(s.to_m) as to_m, min(s.risk) as risk,
+                core.incidents_along(s.city_id, s.line) as incidents
+            from stretches as s
+            group by s.city_id, s.line
         )
 
         select array_agg(coalesce(t.told, '[]') order by r)
         from generate_subscripts(p_routes, 1) as r
         left join (
-            select n.route, json_agg(json_build_object(
-                'from_m', round(n.from_m::numeric, 1),
-                'to_m', round(n.to_m::numeric, 1),
-                'risk', round(n.risk::numeric, 4),
-                'incidents', coalesce(c.counts, '{}')
-            ) order by n.i) as told
-            from numbered as n left join counted as c on c.line = n.i
-            group by n.route
+            select u.route, json_agg(json_build_object(
+                'from_m', core.rounded(u.from_m, 0.1),
+                'to_m', core.rounded(u.to_m, 0.1),
+                'risk', core.rounded(c.risk, 0.0001),
+                'incidents', c.incidents
+            ) order by u.from_m) as told
+            from counted as c cross join lateral unnest(c.routes, c.from_m, c.to_m) as u (route, from_m, to_m)
+            group by u.route
         ) as t on t.route = r
     );
 end
 $$;
 
-comment on function core.risky_stretches(core.route[], tstzrange) is
-'For each route the consecutive legs of risk 0.5 and more, half of what the city''s 95th percentile is, with the incidents behind them by offence class. Stretches where no source reports are never among them.';
-revoke all on function core.risky_stretches(core.route[], tstzrange) from public;
-grant execute on function core.risky_stretches(core.route[], tstzrange) to saferoute_api;
+comment on function core.risky_stretches(core.offered_walk[]) is
+'For each route its consecutive risky legs on the map of one city, with the incidents behind them by offence class.';
+revoke all on function core.risky_stretches(core.offered_walk[]) from public;
+grant execute on function core.risky_stretches(core.offered_walk[]) to saferoute_api;

@@ -1,5 +1,5 @@
 create or replace function core.route_feature(
-    p_route core.route, p_shortest core.route, p_risky_stretches json
+    p_route core.offered_walk, p_shortest core.offered_walk, p_risky_stretches json
 ) returns json
 language plpgsql immutable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -7,7 +7,7 @@ as $$
 begin
     return json_build_object(
         'type', 'Feature',
-        'geometry', core.legs_geometry(p_route.legs),
+        'geometry', st_asgeojson(st_removerepeatedpoints(p_route.line), 6)::json,
         'properties', json_build_object(
             'label', core.route_label(p_route),
             'aversion', p_route.aversions[1],
@@ -16,12 +16,12 @@ begin
             'length_m', core.rounded(p_route.length_m, 0.1),
             'duration_s', round((p_route.length_m / core.walking_speed())::numeric),
             'exposure', round(p_route.exposure_m::numeric, 1),
-            'risk', round(coalesce(p_route.exposure_m / nullif(p_route.length_m, 0), p_route.legs[1].risk)::numeric, 4),
+            'risk', round(coalesce(p_route.exposure_m / nullif(p_route.length_m, 0), p_route.turns[1].risk)::numeric, 4),
             'length_diff_m', round((p_route.length_m - p_shortest.length_m)::numeric, 1),
             'exposure_diff', round((p_route.exposure_m - p_shortest.exposure_m)::numeric, 1),
-            'proven_optimal', p_route.proven_optimal,
+            'proven_optimal', true,
             'covered_share', round(coalesce(
-                p_route.known_m / nullif(p_route.length_m, 0), p_route.legs[1].is_known::integer)::numeric, 4),
+                p_route.known_m / nullif(p_route.length_m, 0), p_route.begins_known::integer)::numeric, 4),
             'lit_m', round(p_route.lit_m::numeric, 1),
             'unlit_m', round(p_route.unlit_m::numeric, 1),
             'method', 'least sum of length * (1 + aversion * risk): what Dijkstra''s algorithm finds over the whole city',
@@ -30,7 +30,7 @@ begin
 end
 $$;
 
-comment on function core.route_feature(core.route, core.route, json) is
-'The GeoJSON feature of a route; its differences are to p_shortest, and null where that is null.';
-revoke all on function core.route_feature(core.route, core.route, json) from public;
-grant execute on function core.route_feature(core.route, core.route, json) to saferoute_api;
+comment on function core.route_feature(core.offered_walk, core.offered_walk, json) is
+'The GeoJSON feature of a route, degrees to 6 decimals (0.1 m); its differences are to p_shortest, and null if that is null.';
+revoke all on function core.route_feature(core.offered_walk, core.offered_walk, json) from public;
+grant execute on function core.route_feature(core.offered_walk, core.offered_walk, json) to saferoute_api;

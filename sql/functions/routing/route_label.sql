@@ -1,4 +1,4 @@
-create or replace function core.route_label(p_route core.route) returns text
+create or replace function core.route_label(p_route core.offered_walk) returns text
 language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -16,7 +16,7 @@ begin
 end
 $$;
 
-comment on function core.route_label(core.route) is
+comment on function core.route_label(core.offered_walk) is
 'shortest (aversion 0), balanced (below 12), safest (12 and more), or cautious instead of safest where less than 80 % of the way is covered by a source; several where one walk is all of them.';
-revoke all on function core.route_label(core.route) from public;
-grant execute on function core.route_label(core.route) to saferoute_api;
+revoke all on function core.route_label(core.offered_walk) from public;
+grant execute on function core.route_label(core.offered_walk) to saferoute_api;

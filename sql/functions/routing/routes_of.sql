@@ -1,6 +1,6 @@
 create or replace function core.routes_of(
     p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8
-) returns core.route[]
+) returns core.offered_walk[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -8,11 +8,15 @@ set jit = 'off'
 as $$
 declare
     v_city_id constant integer := p_trip.city_id;
-    v_utm_srid constant integer := (select c.utm_srid from core.cities as c where c.city_id = v_city_id);
+    v_utm_srid integer;
+    v_narrow float8;
     -- Not joined: the terms of all neighbourhoods would be copied for each leg.
     v_here constant record := core.risk_terms(v_city_id, p_trip.depart_at);
     v_there record := v_here;
 begin
+    select c.utm_srid, cos(radians(st_y(st_startpoint(e.geom)))) into v_utm_srid, v_narrow
+    from core.cities as c, core.road_edges as e
+    where c.city_id = v_city_id and e.edge_id = p_trip.edge_ids[1];
     if p_trip.to_city_id <> v_city_id then
         v_there := core.risk_terms(p_trip.to_city_id, p_trip.depart_at);
     end if;
@@ -25,11 +29,12 @@ begin
             from core.fitting_walks(p_found, p_aversions, p_max_detour) as f
             group by (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
         ) as w
-        -- Walk by walk: its legs come in order then, and are never sorted.
+        -- Walk by walk: its legs come in order then, are never sorted, and are read once for all that is told of them.
+        -- `offset 0` keeps an expression from being computed again wherever it is used.
         cross join lateral (
             with legs as (
                 select
-                    u.leg, core.street_name(e.name, e.highway) as street, e.is_lit,
+                    u.leg, l.city_id, core.street_name(e.name, e.highway) as street, e.is_lit,
                     abs(u.to_fraction - u.from_fraction) * e.length_m as length_m, l.all_density is not null as is_known,
                     case
                         when l.city_id = v_city_id then core.link_risk(
@@ -48,27 +53,55 @@ begin
                     with ordinality as u (edge_id, from_fraction, to_fraction, leg)
                 inner join core.road_edges as e on e.edge_id = u.edge_id
                 inner join core.road_links as l on l.edge_id = u.edge_id
+                order by u.leg
+                offset 0
+            ),
+
+            directions as (
+                select l.*, st_pointn(l.geom, 2)::point - st_startpoint(l.geom)::point as sets_out
+                from legs as l
+                order by l.leg
+                offset 0
+            ),
+
+            bends as (
+                select d.*,
+                    sum(d.length_m) over walked - d.length_m as starts_m,
+                    sum(d.length_m * d.risk) over walked - d.length_m * d.risk as exposed_m,
+                    d.street is distinct from lag(d.street) over walked as is_elsewhere,
+                    lag(case
+                        when st_npoints(d.geom) = 2 then d.sets_out
+                        else st_endpoint(d.geom)::point - st_pointn(d.geom, -2)::point
+                    end) over walked as came
+                from directions as d
+                window walked as (order by d.leg rows unbounded preceding)
+                order by d.leg
             )
 
             select (
-                w.aversions, true,
-                array_agg((q.leg, q.street, q.length_m, q.ends_m - q.length_m, q.risk, q.is_known, q.geom, q.is_lit)::core.leg),
-                sum(q.length_m),
-                coalesce(sum(q.length_m) filter (where q.is_known), 0),
-                sum(q.length_m * q.risk),
-                w.best_for,
-                coalesce(sum(q.length_m) filter (where q.is_lit), 0),
-                coalesce(sum(q.length_m) filter (where not q.is_lit), 0)
-            )::core.route as route
-            from (
-                select l.*, sum(l.length_m) over (order by l.leg rows unbounded preceding) as ends_m from legs as l order by l.leg
-            ) as q
+                w.aversions, w.best_for,
+                sum(b.length_m),
+                coalesce(sum(b.length_m) filter (where b.is_known), 0),
+                bool_or(b.is_known) filter (where b.leg = 1),
+                sum(b.length_m * b.risk),
+                coalesce(sum(b.length_m) filter (where b.is_lit), 0),
+                coalesce(sum(b.length_m) filter (where not b.is_lit), 0),
+                st_makeline(array_agg(b.geom)),
+                array_agg((
+                    b.street, b.starts_m, b.exposed_m, b.risk,
+                    case when b.length_m > 0 then core.bend(point(0, 1), b.sets_out, v_narrow) end,
+                    core.bend(b.came, b.sets_out, v_narrow)
+                )::core.turn) filter (where b.is_elsewhere or abs(core.bend(b.came, b.sets_out, v_narrow)) > 60),
+                array_agg((b.leg, b.city_id, b.starts_m, b.length_m, b.risk, b.geom)::core.risky_leg)
+                filter (where b.is_known and b.risk >= 0.5)
+            )::core.offered_walk as route
+            from bends as b
         ) as r
     );
 end
 $$;
 
 comment on function core.routes_of(core.trip, core.found_walk[], float8[], float8) is
-'The walks to offer, by core.fitting_walks, with their legs: the same walk only once, the least averse first.';
+'The walks to offer, by core.fitting_walks: the same walk only once, the least averse first. A step begins where the street changes or bends by more than 60 degrees. A leg is risky from 0.5 on, half of the city''s 95th percentile, and never where no source reports.';
 revoke all on function core.routes_of(core.trip, core.found_walk[], float8[], float8) from public;
 grant execute on function core.routes_of(core.trip, core.found_walk[], float8[], float8) to saferoute_api;

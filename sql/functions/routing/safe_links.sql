@@ -23,6 +23,6 @@ end
 $$;
 
 comment on function core.safe_links(integer, box, timestamptz, float8) is
-'The links of a city within bounds (metres of its UTM zone) that are open for so many minutes from p_at on, and no risky stretch as core.risky_stretches has them.';
+'The links of a city within bounds (metres of its UTM zone) that are open for so many minutes from p_at on, and not risky as core.routes_of has it.';
 revoke all on function core.safe_links(integer, box, timestamptz, float8) from public;
 grant execute on function core.safe_links(integer, box, timestamptz, float8) to saferoute_api;

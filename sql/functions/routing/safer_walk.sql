@@ -1,4 +1,4 @@
-create or replace function core.safer_walk(p_trip core.trip, p_found core.found_walk[], p_routes core.route[]) returns json
+create or replace function core.safer_walk(p_trip core.trip, p_found core.found_walk[], p_routes core.offered_walk[]) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -24,7 +24,7 @@ begin
 end
 $$;
 
-comment on function core.safer_walk(core.trip, core.found_walk[], core.route[]) is
+comment on function core.safer_walk(core.trip, core.found_walk[], core.offered_walk[]) is
 'Of the walks that were found the most averse one, if it is too long to be offered and has at most half the exposure of any that is: how long it is, and the aversion to ask for it with.';
-revoke all on function core.safer_walk(core.trip, core.found_walk[], core.route[]) from public;
-grant execute on function core.safer_walk(core.trip, core.found_walk[], core.route[]) to saferoute_api;
+revoke all on function core.safer_walk(core.trip, core.found_walk[], core.offered_walk[]) from public;
+grant execute on function core.safer_walk(core.trip, core.found_walk[], core.offered_walk[]) to saferoute_api;

@@ -8,12 +8,17 @@ declare
     v_city constant core.cities := (select c from core.cities as c where c.city_id = p_trip.city_id);
     v_period constant tstzrange := core.city_data_period(p_trip.city_id);
     v_clock constant timestamp := p_trip.depart_at at time zone v_city.time_zone;
-    v_routes core.route[] := core.routes_of(p_trip, p_found, p_aversions, p_max_detour);
+    v_routes core.offered_walk[] := core.routes_of(p_trip, p_found, p_aversions, p_max_detour);
     v_stretches json[];
     v_safer json;
     v_notice text;
+    v_is_known boolean;
+    v_is_risky boolean;
+    v_features json[] := '{}';
 begin
-    if not exists (select from unnest(v_routes) as r where r.known_m > 0 or (r.legs[1]).is_known) then
+    select bool_or(r.known_m > 0 or r.begins_known), bool_or(r.risky_legs is not null) into v_is_known, v_is_risky
+    from unnest(v_routes) as r;
+    if v_is_known is not true then
         v_notice := 'No source of crime data covers this walk: its risk is unknown, so only the shortest is offered.';
         v_routes := core.routes_of(
             p_trip, p_found || core.find_walks(p_trip, case when exists (
@@ -21,7 +26,14 @@ begin
     elsif p_max_detour is not null then
         v_safer := core.safer_walk(p_trip, p_found, v_routes);
     end if;
-    v_stretches := core.risky_stretches(v_routes, v_period);
+    -- Most walks have none, and the query takes as long to find nothing as to find a few.
+    if v_is_risky then
+        v_stretches := core.risky_stretches(v_routes);
+    end if;
+    for v_n in 1..cardinality(v_routes) loop
+        v_features[v_n] := core.route_feature(
+            v_routes[v_n], case when v_routes[1].aversions[1] = 0 then v_routes[1] end, coalesce(v_stretches[v_n], '[]'));
+    end loop;
     return json_build_object(
         'type', 'FeatureCollection',
         'city', v_city.name,
@@ -37,10 +49,7 @@ begin
         'notice', v_notice,
         'max_detour', p_max_detour,
         'much_safer_walk', v_safer,
-        'features', (
-            select json_agg(core.route_feature(
-                v_routes[n], case when v_routes[1].aversions[1] = 0 then v_routes[1] end, v_stretches[n]) order by n)
-            from generate_subscripts(v_routes, 1) as n));
+        'features', v_features);
 end
 $$;
 

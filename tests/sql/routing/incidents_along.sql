@@ -1,6 +1,6 @@
 -- The crimes behind a risky stretch.
 begin;
-select plan(6);
+select plan(13);
 
 select tests.add_streets();
 insert into core.crime_categories (category, severity, offence_class, is_street_violence)
@@ -28,34 +28,6 @@ from (
     ('old', '2018-11-06 UTC', 'mugging', tests.town_point(300, 0))
 ) as c (id, at, category, geom);
 
-create function pg_temp.count_along(p_x1 float8, p_x2 float8) returns text
-language sql stable
-as $$
-select i.counts::text
-from core.incidents_along(
-    array[st_makeline(tests.town_point(p_x1, 0), tests.town_point(p_x2, 0))],
-    '[2018-01-01 UTC, 2020-01-01 UTC)') as i
-$$;
-
-select is(
-    pg_temp.count_along(200, 400), '{ "robbery" : 2, "property" : 1 }',
-    'by class, most first, within 75 m, of the last year of the data'
-);
-select is(pg_temp.count_along(500, 600), null, 'none here');
-select results_eq(
-    $$
-    select line, counts::text
-    from core.incidents_along(array(
-        select st_makeline(tests.town_point(x1, 0), tests.town_point(x2, 0))
-        from (values (1, 200, 400), (2, 500, 600), (3, 200, 400), (4, 0, 200)) as l (n, x1, x2) order by n
-    ), '[2018-01-01 UTC, 2020-01-01 UTC)')
-    order by line
-    $$,
-    $$values
-        (1::bigint, '{ "robbery" : 2, "property" : 1 }'), (3, '{ "robbery" : 2, "property" : 1 }'), (4, '{ "property" : 1 }')$$,
-    'each line has its own, also where two walks share it'
-);
-
 insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
 select
     'here',
@@ -64,9 +36,74 @@ select
     'given',
     '{[2018-01-01 UTC, 2020-01-01 UTC)}'
 from core.cities;
+
+create function pg_temp.counted(p_line geometry) returns json
+language sql stable
+as $$
+select core.incidents_along(c.city_id, p_line) from core.cities as c
+$$;
+create function pg_temp.count_along(p_x1 float8, p_x2 float8) returns text
+language sql stable
+as $$
+select pg_temp.counted(st_makeline(tests.town_point(p_x1, 0), tests.town_point(p_x2, 0)))::text
+$$;
+
+select core.refresh_risk();
+select is(
+    pg_temp.count_along(200, 400), '{ "robbery" : 2, "property" : 1 }',
+    'by class, most first, within 75 m, of the last year of the data'
+);
+select is(pg_temp.count_along(500, 600), '{}', 'none here');
+select is(pg_temp.counted(tests.town_point(300, 0))::text, '{ "robbery" : 1 }', 'around a point');
+
+-- All of High Street is risky but for its middle, so both walks share two stretches.
+update core.road_links set all_density = (edge_id % 1000 in (1, 3))::integer, street_density = 0, neighbourhood = 1;
+update core.risk_factors set all_factors = '{1}', street_factors = '{0}';
+update core.road_links set all_density = 0.4
+where edge_id % 1000 = 2;
+select is(
+    jsonb_path_query_array(tests.routes(0, 0, 600, 0, '{0,100}'), '$.features[*].properties.risky_stretches[*].incidents'),
+    '[{"property": 1}, {}, {"property": 1}, {}]'::jsonb, 'each stretch has its own, also if two walks share it'
+);
+update core.road_links set all_density = (edge_id % 1000 = 2)::integer;
 select is(
     tests.routes(0, 0, 600, 0) #> '{features,0,properties,risky_stretches,0,incidents}',
     '{"robbery": 2, "property": 1}'::jsonb, 'as safe_routes tells them'
+);
+
+-- The counts follow the crimes.
+update core.crime_data set category = 'pilfering'
+where source_id = '1';
+delete from core.crime_data
+where source_id = '2';
+insert into core.crime_data
+select
+    source,
+    'again',
+    occurred_at,
+    cell,
+    time_precision,
+    category,
+    published_category,
+    geom
+from core.crime_data
+where source = 'here' and source_id = '3';
+select core.refresh_risk();
+select is(pg_temp.count_along(200, 400), '{ "property" : 3 }', 'corrected, removed and new crimes');
+delete from core.crime_data
+where source_id = 'again';
+update core.crime_coverage set covered_period = '{[2018-01-01 UTC, 2019-11-05 12:00 UTC)}';
+select core.refresh_risk();
+select is(pg_temp.count_along(200, 400), '{ "property" : 1, "robbery" : 1 }', 'the year moves with the end of the data');
+update core.crime_coverage set covered_period = '{[2018-01-01 UTC, 2020-01-01 UTC)}';
+update core.crime_categories set severity = 2
+where category = 'pilfering';
+update core.crime_data set category = 'mugging'
+where source_id = '1';
+select core.refresh_risk();
+select is(
+    pg_temp.count_along(200, 400), '{ "property" : 1, "robbery" : 1 }',
+    'a change is counted once if the risk is summed up again meanwhile'
 );
 
 -- A long stretch that winds and closes a loop, through a crime every 23 m. None is at the very edge of its reach.
@@ -90,28 +127,34 @@ cross join generate_series(-300, 1100, 23) as y
 cross join tests.town_point(x, y) as p (geom)
 cross join winding as w
 where st_distance(w.line, st_transform(p.geom, 32629)) not between 74.75 and 75.25;
+select core.refresh_risk();
 select results_eq(
-    $$select (i.counts ->> 'robbery')::bigint
-      from winding, core.incidents_along(array[st_transform(line, 4326)], '[2018-01-01 UTC, 2020-01-01 UTC)') as i$$,
+    $$select (pg_temp.counted(st_transform(line, 4326)) ->> 'robbery')::bigint from winding$$,
     $$select count(*) from winding, core.crime_data where st_dwithin(line, st_transform(geom, 32629), 75)$$,
     'each crime near a long stretch is counted once'
 );
+select is((select count(*) from core.recent_crimes), (select count(*) from core.crime_data), 'places without crimes are gone');
 
--- If the function and the index differ in the width of a band, the answer stays right and only the work grows.
+-- If the index is not used, the answer stays right and only the work grows.
 create temporary view read_from_bands as
-select sum(pg_stat_get_xact_tuples_returned(relid)) as crimes from pg_partition_tree('core.crime_data_band');
+select pg_stat_get_xact_tuples_returned('core.recent_crimes_pkey'::regclass) as crimes;
 create temporary table read_before as table read_from_bands;
 create temporary table counted as
-select (counts ->> 'robbery')::bigint as crimes
-from core.incidents_along(
-    array[st_makeline(tests.town_point(0, 0), tests.town_point(0, 900))], '[2018-01-01 UTC, 2020-01-01 UTC)'
-);
+select (pg_temp.counted(st_makeline(tests.town_point(0, 0), tests.town_point(0, 900))) ->> 'robbery')::bigint as crimes;
 select
     ok(
         a.crimes - b.crimes between c.crimes and 1.5 * c.crimes,
         'crimes are read from the index of bands, and few more than are counted'
     )
 from read_from_bands as a, read_before as b, counted as c;
+
+insert into core.crime_changes (sign, occurred_at, time_precision, category, geom, is_by_people)
+values (1, '2019-11-05 UTC', 'exact', 'mugging', tests.town_point(-1000, 0), true);
+select core.refresh_risk();
+select is(pg_temp.count_along(-1100, -900), '{ "reported by people" : 1 }', 'what people report is told apart');
+
+delete from core.cities;
+select is_empty('table core.recent_crimes', 'the counts go with their city');
 
 select * from finish();
 rollback;

@@ -1,0 +1,9 @@
+create or replace function core.risk_area(p_city core.cities) returns geometry
+language sql immutable parallel safe security invoker
+as $$
+select core.expand_metres(p_city.walkable_bounds, 250)
+$$;
+
+comment on function core.risk_area(core.cities) is
+'The rectangle (EPSG:4326) whose crimes are within reach of the streets of a city. Inlined, so it has no search_path of its own.';
+revoke all on function core.risk_area(core.cities) from public;
