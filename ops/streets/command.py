@@ -30,7 +30,7 @@ from ops.streets.hours import Clock
 from ops.streets.network import Floats, Integers, Streets, cut, read
 
 IDS_PER_CITY = 10**9
-LINE, POINT = 2, 1  # types of geometry in WKB
+_VERTICES_AT_ONCE = 20_000  # PostgreSQL keeps so many in memory
 READER = 2
 """Count it up if the same file gives other streets: the next import then reads it again."""
 
@@ -214,7 +214,7 @@ def _replace(
     """Put the network in the place of the city's streets, then regions, statistics and risk."""
     for table in ("road_closures", "road_links", "road_edges", "road_vertices"):
         connection.execute(f"delete from core.{table} where city_id = %s", [city_id])  # noqa: S608
-    _copy_vertices(connection, city_id, streets)
+    _insert_vertices(connection, city_id, streets)
     _copy_edges(connection, city_id, streets, bars)
     _copy_closures(connection, city_id, closed)
     connection.execute("analyze core.road_vertices, core.road_edges")
@@ -258,26 +258,22 @@ def _crossings(streets: Streets) -> tuple[Integers, Integers, Floats, Floats]:
     return source, target, x, y
 
 
-def _copy_vertices(connection: psycopg.Connection, city_id: int, streets: Streets) -> None:
-    connection.execute(
-        "create temporary table incoming_vertices (vertex_id bigint, geom geometry) on commit drop"
-    )
-    with (
-        connection.cursor() as cursor,
-        cursor.copy("copy incoming_vertices (vertex_id, geom) from stdin") as copy,
-    ):
-        for number, place in enumerate(streets.vertices, start=city_id * IDS_PER_CITY + 1):
-            copy.write_row((number, _ewkb(POINT, place)))
-    connection.execute(
-        """
+def _insert_vertices(connection: psycopg.Connection, city_id: int, streets: Streets) -> None:
+    statement = """
         insert into core.road_vertices (vertex_id, city_id, geom, x_m, y_m)
-        select i.vertex_id, c.city_id, i.geom, st_x(m.place), st_y(m.place)
-        from incoming_vertices as i
-        inner join core.cities as c on c.city_id = %s
-        cross join lateral (select st_transform(i.geom, c.utm_srid) offset 0) as m (place)
-        """,
-        [city_id],
-    )
+        select m.vertex_id, %(city)s, m.geom, st_x(m.place), st_y(m.place)
+        from (
+            select %(before)s + p.n as vertex_id, g.geom, st_transform(g.geom, c.utm_srid) as place
+            from unnest(%(lon)b::float8[], %(lat)b::float8[]) with ordinality as p (lon, lat, n)
+            cross join lateral (select st_setsrid(st_point(p.lon, p.lat), 4326)) as g (geom)
+            inner join core.cities as c on c.city_id = %(city)s
+            offset 0 -- or it is transformed twice
+        ) as m
+    """
+    for begin in range(0, len(streets.vertices), _VERTICES_AT_ONCE):
+        lon, lat = streets.vertices[begin : begin + _VERTICES_AT_ONCE].T.tolist()
+        before = city_id * IDS_PER_CITY + begin
+        connection.execute(statement, {"before": before, "lon": lon, "lat": lat, "city": city_id})
 
 
 def _copy_edges(
@@ -325,16 +321,14 @@ def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
     for edge_id, column in enumerate(columns, start=base):
         way_index, first, last, source, target, length_m, component = column
         way = streets.ways[way_index]
-        geom = _ewkb(LINE, streets.lonlat[first : last + 1])
+        geom = _ewkb(streets.lonlat[first : last + 1])
         yield (
             *(edge_id, city_id, way.osm_way_id, source, target, way.highway, way.name, way.is_lit),
             *(way.direction, length_m, component == 1, component, geom),
         )
 
 
-def _ewkb(kind: int, lonlat: Floats) -> str:
-    """Extended well-known binary of a point or line in EPSG:4326, as hexadecimal text."""
-    has_srid = 0x20000000
-    header = struct.pack("<BII", 1, kind | has_srid, 4326)
-    size = b"" if kind == POINT else struct.pack("<I", len(lonlat))
-    return (header + size + lonlat.tobytes()).hex()
+def _ewkb(lonlat: Floats) -> str:
+    """Extended well-known binary of a line in EPSG:4326, as hexadecimal text."""
+    line_with_srid = 0x20000002
+    return (struct.pack("<BIII", 1, line_with_srid, 4326, len(lonlat)) + lonlat.tobytes()).hex()

@@ -123,10 +123,10 @@ def _ways(reader: MapReader) -> Ways:
     keep = is_walked[line]
     drawn = np.concatenate([np.flatnonzero(keep), *crossings]).astype(np.int64)
     ways_drawn = np.concatenate((line[keep], np.repeat(np.arange(len(sizes), len(ways)), 2)))
-    used, index = np.unique(ways_drawn, return_inverse=True)
+    is_used = np.bincount(ways_drawn, minlength=len(ways)) > 0
     return Ways(
-        ways=[cast(Way, ways[number]) for number in used.tolist()],
-        way=index,
+        ways=[cast(Way, ways[number]) for number in np.flatnonzero(is_used).tolist()],
+        way=(np.cumsum(is_used) - 1)[ways_drawn],
         node=node[drawn],
         lonlat=lonlat[drawn],
         barriers=reader.barriers,
@@ -160,10 +160,18 @@ def _continuous(lonlat: Floats) -> Floats:
 
 def _shared(node: Integers, line: Integers) -> Flags:
     """For each position whether another line has its node, too; line -1 does not count."""
-    order = np.lexsort((line, node))
-    by_node, by_line = node[order], line[order]
-    meets = (by_node[1:] == by_node[:-1]) & (by_line[1:] != by_line[:-1]) & (by_line[:-1] >= 0)
-    return np.isin(node, by_node[1:][meets])
+    nodes, index = np.unique(node, return_inverse=True)
+    last = np.full(len(nodes), -1)
+    np.maximum.at(last, index, line)
+    is_shared = np.zeros(len(nodes), bool)
+    is_shared[index[(line >= 0) & (line < last[index])]] = True
+    return is_shared[index]
+
+
+def _among(values: Integers, few: Integers) -> Flags:
+    """For each value whether it is one of a few. np.isin would sort them all."""
+    few = np.sort(few)
+    return np.searchsorted(few, values, "left") < np.searchsorted(few, values, "right")
 
 
 def cut(ways: Ways) -> Streets:
@@ -174,15 +182,15 @@ def cut(ways: Ways) -> Streets:
     """
     way, part, node, lonlat = _runs(ways)
     nodes, node_index, uses = np.unique(node, return_inverse=True, return_counts=True)
-    is_barrier = np.isin(nodes, ways.barriers)[node_index]
-    is_gate = np.isin(nodes, list(ways.gates))[node_index]
+    is_barrier = _among(nodes, np.array(ways.barriers, np.int64))[node_index]
+    is_gate = _among(nodes, np.array(list(ways.gates), np.int64))[node_index]
     ends = np.ones(len(part) + 1, bool)
     ends[1:-1] = part[1:] != part[:-1]
-    cuts = np.flatnonzero((uses[node_index] > 1) | is_barrier | is_gate | ends[:-1] | ends[1:])
-    first, last = _pairs(cuts, part)
+    is_cut = (uses[node_index] > 1) | is_barrier | is_gate | ends[:-1] | ends[1:]
+    first, last = _pairs(np.flatnonzero(is_cut), part)
     loops = node_index[first] == node_index[last]
-    cuts = np.union1d(cuts, (first[loops] + last[loops]) // 2)
-    first, last = _pairs(cuts, part)
+    is_cut[(first[loops] + last[loops]) // 2] = True
+    first, last = _pairs(np.flatnonzero(is_cut), part)
     if not len(first):
         raise OperatorError("the file holds no walkable way whose nodes it holds too")
 
@@ -201,7 +209,7 @@ def cut(ways: Ways) -> Streets:
     at_gate = is_gate[edge_ends]
     gates = zip(node[edge_ends[at_gate]].tolist(), vertex[at_gate].tolist(), strict=True)
     lengths = np.concatenate(([0.0], np.cumsum(segment_metres(lonlat))))
-    lost = len(ways.ways) - len(np.unique(way[first]))
+    lost = len(ways.ways) - int(np.count_nonzero(np.bincount(way[first])))
     return Streets(
         ways=ways.ways,
         lonlat=lonlat,
@@ -240,11 +248,13 @@ def _merge(node: Integers, one: Integers, other: Integers) -> Integers:
     """`node` with the nodes `one[i]` and `other[i]` made the same."""
     if not len(one):
         return node
-    nodes, index = np.unique(node, return_inverse=True)
+    nodes = np.union1d(one, other)
     one, other = np.searchsorted(nodes, one), np.searchsorted(nodes, other)
     _, label = _components(one, other, len(nodes))
     _, representative = np.unique(label, return_index=True)
-    return nodes[representative[label]][index]
+    merged, is_merged = node.copy(), _among(node, nodes)
+    merged[is_merged] = nodes[representative[label]][np.searchsorted(nodes, node[is_merged])]
+    return merged
 
 
 def _pairs(cuts: Integers, part: Integers) -> tuple[Integers, Integers]:
@@ -255,10 +265,11 @@ def _pairs(cuts: Integers, part: Integers) -> tuple[Integers, Integers]:
 
 def _numbered(keys: Integers) -> tuple[Integers, Integers]:
     """Number keys from 0 by first appearance: where each first appears, and the number of each."""
-    _, where, number = np.unique(keys, return_index=True, return_inverse=True)
-    rank = np.empty(len(where), np.int64)
-    rank[np.argsort(where)] = np.arange(len(where))
-    return np.sort(where), rank[number]
+    places = np.arange(len(keys))
+    first = np.full(keys.max() + 1, len(keys))
+    np.minimum.at(first, keys, places)
+    is_first = first[keys] == places
+    return np.flatnonzero(is_first), (np.cumsum(is_first) - 1)[first[keys]]
 
 
 def _z_order(lonlat: Floats) -> Integers:
