@@ -40,8 +40,10 @@ create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;
 
 -- Narrow on purpose: pgRouting rebuilds its graph from these rows in every call. One row per edge.
+-- No foreign key: an import makes them by a query of the edges, and to lock each edge again took 30 % of that statement.
+-- A trigger on core.road_edges removes the links.
 create table if not exists core.road_links (
-    edge_id bigint primary key references core.road_edges on delete cascade,
+    edge_id bigint primary key,
     city_id integer not null,
     source bigint not null,
     target bigint not null,

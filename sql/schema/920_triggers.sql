@@ -2,3 +2,7 @@ create or replace trigger _100_remove_streets
 after delete on core.cities
 referencing old table as removed
 for each statement execute function core.tg_cities__remove_streets();
+create or replace trigger _100_remove_links
+after delete on core.road_edges
+referencing old table as removed
+for each statement execute function core.tg_road_edges__remove_links();

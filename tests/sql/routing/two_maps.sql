@@ -1,6 +1,6 @@
 -- A risky walk from one map to its neighbour, whose data end in another year.
 begin;
-select plan(1);
+select plan(2);
 
 select tests.add_town();
 select tests.add_street(1, 'High Street', 0, 0, 1000, 0);
@@ -45,6 +45,12 @@ update core.risk_factors set all_factors = '{1}', street_factors = '{0}';
 select is(
     jsonb_path_query_array(tests.routes(100, 0, 1900, 0, '{0}'), '$.features[0].properties.risky_stretches[*].incidents'),
     '[{"robbery": 1}, {"property": 1}]'::jsonb, 'each map names the crimes of its own last year'
+);
+
+delete from core.cities
+where name = 'Weston';
+select results_eq(
+    'select city_id from core.road_links', 'select city_id from core.cities', 'links go with their city, and no others'
 );
 
 select * from finish();
