@@ -1,8 +1,9 @@
 """Our side of the comparison: the route engine and an API process, without Redis."""
 
-import http.client
 import json
 import os
+import re
+import socket
 import subprocess
 import sys
 import time
@@ -16,10 +17,15 @@ from bench.cluster import BenchServer
 from tests.support.ports import free_port
 
 _PATIENCE_S = 60
+_REQUEST = (
+    b"POST /rpc/safe_routes HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
+    b"Content-Length: %d\r\n\r\n%s"
+)
+_HEAD = re.compile(rb"HTTP/1.1 (?P<status>\d+).*?content-length: (?P<length>\d+).*?\r\n\r\n", re.S)
 
 
 @contextmanager
-def api(server: BenchServer, folder: Path) -> Iterator[http.client.HTTPConnection]:
+def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
     """A connection to an API process beside a route engine that knows all cities."""
     port, admin_port = free_port(), free_port()
     environment = {
@@ -44,22 +50,31 @@ def api(server: BenchServer, folder: Path) -> Iterator[http.client.HTTPConnectio
             stack.callback(process.terminate)
         _wait(lambda: b"saferoute_routing_networks 1.0" in _read(ports["routing"], "metrics"))
         _wait(lambda: json.loads(_read(ports["api"], "ready"))["route_engine"]["up"])
-        connection = http.client.HTTPConnection("127.0.0.1", port)
-        stack.callback(connection.close)
-        yield connection
+        yield stack.enter_context(socket.create_connection(("127.0.0.1", port)))
 
 
-def ask(connection: http.client.HTTPConnection, arguments: dict[str, Any]) -> tuple[float, Any]:
-    """Milliseconds from the request to its whole answer, and the answer; None if it is none."""
-    body = json.dumps(arguments)
+def ask(connection: socket.socket, arguments: dict[str, Any]) -> tuple[float, Any]:
+    """Milliseconds from the first byte of the request to the last of its answer, and the answer;
+    None if it is none. Not by http.client, whose own work would count as ours.
+    """
+    body = json.dumps(arguments).encode()
+    request = _REQUEST % (len(body), body)
     start = time.perf_counter()
-    connection.request("POST", "/rpc/safe_routes", body, {"Content-Type": "application/json"})
-    answer = connection.getresponse()
-    content = answer.read()
+    connection.sendall(request)
+    received = _receive(connection)
+    while not (head := _HEAD.match(received)) or len(received) < head.end() + int(head["length"]):
+        received += _receive(connection)
     milliseconds = 1000 * (time.perf_counter() - start)
-    if answer.status not in (200, 422):
-        raise RuntimeError(f"safe_routes answered {answer.status}: {content.decode()}")
-    return milliseconds, json.loads(content) if answer.status == 200 else None
+    status, content = int(head["status"]), received[head.end() :]
+    if status not in (200, 422):
+        raise RuntimeError(f"safe_routes answered {status}: {content.decode()}")
+    return milliseconds, json.loads(content) if status == 200 else None
+
+
+def _receive(connection: socket.socket) -> bytes:
+    if not (received := connection.recv(65536)):
+        raise RuntimeError("the API has closed the connection")
+    return received
 
 
 def _read(port: int, path: str) -> bytes:
