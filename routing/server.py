@@ -4,6 +4,7 @@ import asyncio
 import logging
 import os
 from pathlib import Path
+from time import perf_counter
 from typing import cast
 
 from prometheus_client import Counter, Histogram
@@ -57,15 +58,17 @@ class _Connection(asyncio.Protocol):
             return
         self._begun = bytearray(rest)
         for question in questions:
-            self._transport.write(self._answer(question) + b"\n")
+            self._answer(question)
 
-    def _answer(self, question: bytes) -> bytes:
+    def _answer(self, question: bytes) -> None:
+        begun = perf_counter()
         try:
-            with SECONDS.time():
-                answer = self._engine.answer(question)
+            answer = self._engine.answer(question)
+            outcome = _LEFT if answer == UNKNOWN else _FOUND
         except Exception as error:  # the next question is not to suffer, and SQL answers this one
             logger.error("%s while searching", type(error).__name__)
-            _FAILED.inc()
-            return UNKNOWN
-        (_LEFT if answer == UNKNOWN else _FOUND).inc()
-        return answer
+            answer, outcome = UNKNOWN, _FAILED
+        seconds = perf_counter() - begun
+        self._transport.write(answer + b"\n")
+        SECONDS.observe(seconds)  # nobody waits for this
+        outcome.inc()

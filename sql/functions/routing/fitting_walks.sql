@@ -1,25 +1,21 @@
 create or replace function core.fitting_walks(p_found core.found_walk[], p_aversions float8[], p_max_detour float8)
 returns table (aversion float8, walk core.found_walk)
-language plpgsql immutable parallel safe security invoker rows 5
-set search_path = core, public, pg_temp
+language sql immutable parallel safe security invoker rows 5
 as $$
-begin
-    return query
-    select a.aversion, f.walk
-    from (select distinct u as aversion from unnest(p_aversions) as u) as a
-    cross join lateral (
-        select w as walk
-        from unnest(p_found) as w
-        where w.aversion <= a.aversion
-            and case when p_max_detour is null then w.aversion = a.aversion
-                    else w.aversion = 0 or w.length_m <= (1 + p_max_detour) * (select min(s.length_m) from unnest(p_found) as s) end
-        order by w.aversion desc
-        limit 1
-    ) as f;
-end
+select a.aversion, f.walk
+from (select distinct u as aversion from unnest(p_aversions) as u) as a
+cross join lateral (
+    select w as walk
+    from unnest(p_found) as w
+    where w.aversion <= a.aversion
+        and case when p_max_detour is null then w.aversion = a.aversion
+                else w.aversion = 0 or w.length_m <= (1 + p_max_detour) * (select min(s.length_m) from unnest(p_found) as s) end
+    order by w.aversion desc
+    limit 1
+) as f
 $$;
 
 comment on function core.fitting_walks(core.found_walk[], float8[], float8) is
-'For each aversion that is asked for the walk to offer: of those that are no longer than the shortest by more than this share of it, the one of the highest aversion up to it. Null: however long it is.';
+'For each aversion that is asked for the walk to offer: of those that are no longer than the shortest by more than this share of it, the one of the highest aversion up to it. Null: however long it is. Inlined, so it has no search_path of its own.';
 revoke all on function core.fitting_walks(core.found_walk[], float8[], float8) from public;
 grant execute on function core.fitting_walks(core.found_walk[], float8[], float8) to saferoute_api;

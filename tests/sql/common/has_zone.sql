@@ -14,7 +14,7 @@ select is_empty(
     from unnest(array[
         '2026-12-16T15:30:00Z', '2026-12-16 15:30:00.5 +5:30', '2026-12-16T15:30-08', '2026-12-16t15:30:00.123456z',
         '20261216T153000Z', '2026-12-16 15:30 GMT', '2026-12-16T15:30 Europe/London', 'now', 'infinity', '-infinity',
-        'Wed, 16 Dec 2026 15:30:00 GMT', '16 Dec 2026 15:30 +0530'
+        'Wed, 16 Dec 2026 15:30:00 GMT', '16 Dec 2026 15:30 +0530', '2026-12-16T15:30:00+01:00', '2026-12-16T15:30:00-05:00'
     ]) as t
     where not core.has_zone(t) or pg_temp.read(t, 'Asia/Kolkata') <> pg_temp.read(t, 'America/Lima')
     $$,
