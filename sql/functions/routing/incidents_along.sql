@@ -2,6 +2,8 @@ create or replace function core.incidents_along(p_city_id integer, p_line geomet
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
+-- The plan is kept, and may be made while the table is still empty.
+set enable_seqscan = 'off'
 -- Crimes are counted in a hash table: the planner expects a dozen, and there may be thousands.
 set enable_sort = 'off'
 set jit = 'off'
