@@ -35,6 +35,7 @@ _LINKS = """
     select l.edge_id, l.source, l.target, l.walkable_direction, l.length_m,
         l.all_density is not null, v.x_m, v.y_m
     from core.road_links as l inner join core.road_vertices as v on v.vertex_id = l.source
+    where l.component = 1
     order by l.edge_id
 """
 _MET = """
@@ -165,7 +166,9 @@ def sample(
             connection.execute(_PATH, [*ends, at, aversion]).fetchone()
             for aversion in (0.0, SAFEST)
         ]
-        shortest, safest = (walk(route[0]) for route in routes if route and route[0])
+        if not all(route and route[0] for route in routes):
+            continue  # behind a one-way street
+        shortest, safest = (walk(route[0]) for route in routes if route)
         detours = []
         for edges in network.detours(
             network.source[one], network.source[other], safest.length_m, random
