@@ -147,3 +147,17 @@ def test_a_standby_answers(
     with psycopg.connect(standby.conninfo(monaco_db.info.dbname)) as reader:
         assert scalar(reader, ask, *start, *end, AT) == told
         assert scalar(reader, judge, line, AT) == scalar(monaco_db, judge, line, AT)
+
+
+@pytest.mark.servers
+def test_all_within_an_hour_is_found_in_the_time_that_a_call_may_take(
+    washington_db: psycopg.Connection,
+) -> None:
+    washington_db.execute("""
+        select set_config('statement_timeout', split_part(setting, '=', 2), false)
+        from pg_roles, unnest(rolconfig) as setting
+        where rolname = 'web_anon' and starts_with(setting, 'statement_timeout=')
+    """)
+    assert scalar(washington_db, "show statement_timeout") != "0"
+    told = scalar(washington_db, "select api.reachable_safely(-77.02962, 38.91629, 60, %s)", AT)
+    assert told["features"][0]["properties"]["streets_m"] > 500_000

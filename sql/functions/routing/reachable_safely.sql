@@ -32,9 +32,7 @@ begin
         ),
 
         area as (
-            -- 25 m to both sides: a street and its houses. Squares between streets near to each other are filled.
-            select st_transform(st_simplify(st_buffer(st_buffer(
-                st_transform(st_collect(p.geom), v_city.utm_srid), 45, 'quad_segs=2'), -20, 'quad_segs=2'), 3), 4326) as geom
+            select st_transform(core.area_around(st_transform(st_collect(p.geom), v_city.utm_srid)), 4326) as geom
             from pieces as p
         )
 

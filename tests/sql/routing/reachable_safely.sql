@@ -1,6 +1,6 @@
 -- How far one gets on foot without passing a risky street.
 begin;
-select plan(9);
+select plan(11);
 
 select tests.add_streets();
 update core.road_edges set is_lit = true
@@ -36,6 +36,7 @@ create temporary table areas as
 select
     n,
     f -> 'properties' as told,
+    st_geomfromgeojson(f -> 'geometry') as geom,
     st_area(st_geomfromgeojson(f -> 'geometry')::geography) as m2
 from generate_series(2, 10, 4) as n, tests.town_point(0, 0) as p
 cross join lateral (
@@ -46,6 +47,10 @@ where n = 2;
 select is((select array_agg(n order by m2) from areas), '{2,6,10}', 'and grows with the time');
 select is((told ->> 'covered_share')::numeric, 0.5, 'half of it is known') from areas
 where n = 2;
+select ok(st_covers(a.geom, e.geom), 'it holds a street that one gets to') from areas as a, core.road_edges as e
+where a.n = 10 and e.name = 'Park Road';
+select ok(not st_intersects(geom, tests.town_point(300, 0)), 'and not the risky one beside it') from areas
+where n = 10;
 select throws_ok('select pg_temp.reach(0)', 'SR018', null, 'no time');
 select throws_ok('select pg_temp.reach(61)', 'SR018', null, 'more than an hour');
 select throws_ok('select api.reachable_safely(0, 0)', 'SR014', null, 'in no city');
