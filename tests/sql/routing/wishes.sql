@@ -1,6 +1,6 @@
 -- What one may ask of a walk besides its ends: how long it may be, what it passes, what it avoids.
 begin;
-select plan(23);
+select plan(24);
 
 select tests.add_streets();
 insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
@@ -78,6 +78,9 @@ select throws_ok(
 -- What it avoids.
 select is(
     pg_temp.streets(pg_temp.ask(null, '{12}', null, '{park road}')), 'High Street 580', 'past a street, in any case'
+);
+select is(
+    pg_temp.streets(pg_temp.ask(null, '{12}', null, '{" Park Road "}')), 'High Street 580', 'and with spaces around it'
 );
 select is(
     pg_temp.streets(pg_temp.ask(null, '{0}', null, '{High Street}')),
