@@ -1,4 +1,6 @@
-create or replace function core.find_walks(p_trip core.trip, p_aversions float8[], p_max_detour float8) returns core.found_walk[]
+create or replace function core.find_walks(
+    p_trip core.trip, p_aversions float8[], p_max_detour float8, p_shortest core.found_walk default null
+) returns core.found_walk[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -9,7 +11,7 @@ declare
     v_found core.found_walk[] := '{}';
 begin
     if p_max_detour is not null then
-        v_found := array_append(v_found, core.find_walk(p_trip, 0));
+        v_found := array_append(v_found, coalesce(p_shortest, core.find_walk(p_trip, 0)));
     end if;
     for v_asked in select distinct a from unnest(p_aversions) as a order by a desc loop
         -- A search takes long here: less averse ones only where this walk is too long.
@@ -28,7 +30,7 @@ begin
 end
 $$;
 
-comment on function core.find_walks(core.trip, float8[], float8) is
-'What core.fitting_walks needs to answer a trip, found by pgRouting; empty if no walk leads there. The route engine finds the same in a thousandth of the time.';
-revoke all on function core.find_walks(core.trip, float8[], float8) from public;
-grant execute on function core.find_walks(core.trip, float8[], float8) to saferoute_api;
+comment on function core.find_walks(core.trip, float8[], float8, core.found_walk) is
+'What core.fitting_walks needs to answer a trip, found by pgRouting; empty if no walk leads there. p_shortest saves a search, if that walk is known. The route engine finds the same in a thousandth of the time.';
+revoke all on function core.find_walks(core.trip, float8[], float8, core.found_walk) from public;
+grant execute on function core.find_walks(core.trip, float8[], float8, core.found_walk) to saferoute_api;

@@ -6,19 +6,28 @@ declare
     v_aversions constant float8[] := core.departure_aversions();
     v_trips constant core.trip[] := core.departures(core.first_trip(p_wish), core.check_hours(p_hours));
     v_trip core.trip;
+    v_closed text;
+    v_closed_before text;
     v_found core.found_walk[];
     v_walks core.found_walk[] := '{}';
 begin
     foreach v_trip in array v_trips loop
-        v_found := core.find_walks(v_trip, v_aversions, p_wish.max_detour);
+        -- The shortest walk, which is found first, only changes if something opens or closes.
+        v_closed := core.closed_at(
+            array[v_trip.city_id, v_trip.to_city_id], v_trip.depart_at, '(0,0)', '(0,0)', 0, v_trip.straight_m)::text;
+        v_found := core.find_walks(v_trip, v_aversions, p_wish.max_detour, case when v_closed = v_closed_before then v_found[1] end);
+        v_closed_before := v_closed;
         v_walks := array_append(
             v_walks, (select f.walk from core.fitting_walks(v_found, v_aversions, p_wish.max_detour) as f));
     end loop;
+    if not exists (select from unnest(v_walks) as w where w.edge_ids is not null) then
+        perform core.fail('SR012', core.why_no_walk(v_trips[1]));
+    end if;
     return core.tell_departures(v_trips, v_walks);
 end
 $$;
 
 comment on function core.safest_departure(core.walk_wish, integer) is
-'The answer of api.safest_departure: the walk that is wished for, now and at each of the next hours.';
+'The answer of api.safest_departure: the walk that is wished for, now and at each of the next hours. SR012 if there is none at any of them.';
 revoke all on function core.safest_departure(core.walk_wish, integer) from public;
 grant execute on function core.safest_departure(core.walk_wish, integer) to saferoute_api;

@@ -1,6 +1,6 @@
 -- When to leave.
 begin;
-select plan(7);
+select plan(10);
 
 select tests.add_streets();
 -- From 23:00 to midnight High Street is as safe as any.
@@ -31,6 +31,28 @@ select results_eq(
 );
 select throws_ok('select pg_temp.ask(13)', 'SR018', null, 'more than twelve hours ahead');
 select throws_ok('select pg_temp.ask(0)', 'SR018', null, 'none');
+
+-- From 23:00 on these streets are closed.
+create function pg_temp.close(p_edge integer) returns void
+language sql volatile
+as $$
+insert into core.road_closures (city_id, edge_id, month, closed)
+select city_id, city_id * 1000000000::bigint + p_edge, 6, '{[1380,1800)}' from core.cities
+$$;
+select pg_temp.close(2);
+select results_eq(
+    $$
+    select round((d ->> 'length_m')::numeric)
+    from tests.town_point(100, 0) as f, tests.town_point(500, 0) as t, jsonb_array_elements(api.safest_departure(
+        st_x(f), st_y(f), st_x(t), st_y(t), '2020-06-01 21:40+01', 3, 0)::jsonb -> 'departures') as d
+    $$,
+    '{400,400,600,600}'::numeric[],
+    'the shortest walk goes around a street once it is closed'
+);
+select pg_temp.close(8);
+select is(jsonb_array_length(pg_temp.ask(3, null, -300) -> 'departures'), 2, 'an hour without a walk is left out');
+update core.road_closures set closed = '{[0,10080)}';
+select throws_ok('select pg_temp.ask(3, null, -300)', 'SR012', null, 'no walk at any hour is refused, and not called unknown');
 
 select * from finish();
 rollback;
