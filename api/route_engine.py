@@ -29,8 +29,8 @@ _PATIENCE = 1.0
 """Seconds to wait for walks. The first ones of an hour take 0.1: the engine makes new costs."""
 _TRY_EVERY = 0.5
 _UNKNOWN = b"null"
-_ANYBODY = b'{"city_id": 0}'
-"""A question that any engine answers at once."""
+_ANYBODY = b""
+"""An engine answers an empty line at once, and does not count it as a trip."""
 
 SEARCHES = Counter(
     "saferoute_route_searches",

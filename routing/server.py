@@ -61,6 +61,9 @@ class _Connection(asyncio.Protocol):
             self._answer(question)
 
     def _answer(self, question: bytes) -> None:
+        if not question:  # an API process asks whether anybody is there
+            self._transport.write(b"\n")
+            return
         begun = perf_counter()
         try:
             answer = self._engine.answer(question)

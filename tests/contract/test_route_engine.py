@@ -50,9 +50,9 @@ def served(primary: Primary, template, folder: Path) -> Iterator[tuple[Api, psyc
 
 
 @contextmanager
-def engine(primary: Primary, folder: Path) -> Iterator[Forked]:
-    """`python -m routing`, once it knows the city."""
-    port = free_port()
+def engine(primary: Primary, folder: Path, port: int | None = None) -> Iterator[Forked]:
+    """`python -m routing`, once it knows the city; `port` has its metrics."""
+    port = port or free_port()
     environment = {
         "SAFEROUTE_ENV_FILE": "/nonexistent",
         "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{primary.port}",
@@ -100,12 +100,16 @@ def test_the_engine_answers_what_postgresql_does(
     wishes: list[dict[str, Any]] = [{}, {"aversions": [0, 12]}, {"avoid": ["the footpath"]}]
     alone = [ask(api, **wish) for wish in wishes] + [ask(api, "safest_departure", hours=2)]
     assert [answer.status_code for answer in alone] == [200] * 4
-    with engine(primary, folder):
+    port = free_port()
+    with engine(primary, folder, port):
         eventually(lambda: is_up(api))
         before = searches(api, "engine")
         together = [ask(api, **wish) for wish in wishes] + [ask(api, "safest_departure", hours=2)]
         assert [answer.json() for answer in together] == [answer.json() for answer in alone]
         assert searches(api, "engine") == before + 4
+        counted = httpx.get(f"http://127.0.0.1:{port}/metrics").text
+    assert 'saferoute_routing_answers_total{outcome="found"} 4.0' in counted
+    assert 'saferoute_routing_answers_total{outcome="left"} 0.0' in counted
 
 
 def test_what_cannot_be_answered_is_refused_as_ever(
