@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
-from statistics import median, quantiles
+from statistics import mean, median, quantiles
 from typing import Any
 
 import numpy as np
@@ -39,7 +39,7 @@ DISTANCES_M = (500, 1000, 2000, 5000, 10_000)
 GOAL_DISTANCE_M = 2000
 PAIRS, ROUNDS, SEED = 40, 5, 20141205
 GOAL_PAIRS = 100  # of 40 the 95th percentile would be the third worst
-IMPORT_ROUNDS = 3
+IMPORT_ROUNDS, PORTOS_IN_A_ROW = 3, 5
 AVERSIONS = (0, 3, 12)
 AT = datetime(2014, 12, 5, 22, tzinfo=UTC)
 PEER = "Valhalla pedestrian, shortest"
@@ -292,14 +292,23 @@ def sizes(network: Network, places: Any) -> Iterator[Result]:
 
 
 def imports() -> Result:
-    """The whole import of a map ten times as large, in turns with Porto alone: the medians."""
+    """The whole import of a map ten times as large, in turns with Porto alone: the means.
+
+    The speed of a shared host changes by a quarter within minutes. A long import averages over
+    that, so many short ones must, too.
+    """
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "large.osm.pbf"
         large_map.write(PORTO, path, large.COPIES)
-        turns = [PORTO, *[path, PORTO] * IMPORT_ROUNDS]
-        seconds, (few, many, *_) = zip(*map(large_map.imported, turns), strict=True)
-    own, other = median(seconds[1::2]), median(seconds[::2])
-    against = f"Porto alone, {few:,} links: {other:.3g} s"
+        portos = [PORTO] * PORTOS_IN_A_ROW
+        seconds: dict[int, list[float]] = {}
+        for turn in track([*portos, *[path, *portos] * IMPORT_ROUNDS], "Imports", console=PROGRESS):
+            taken, links = large_map.imported(turn)
+            seconds.setdefault(links, []).append(taken)
+    few, many = sorted(seconds)
+    own, other = mean(seconds[many]), mean(seconds[few])
+    spread = f"{min(seconds[few]):.2g} to {max(seconds[few]):.2g}"
+    against = f"Porto alone, {few:,} links: {other:.3g} s ({spread})"
     title = f"city of {many:,} links: whole import"
     return Result(title, own, "s", against, own / other, f"<= {large.COPIES}", IMPORT_ROUNDS)
 
