@@ -220,7 +220,8 @@ class Settings(Providers):
     routing_socket: Path | None = Field(
         default=None,
         description="Socket on which the route engine (`python -m routing`) answers the API "
-        "processes of its host. Without it, `routing.sock` beside the file of these settings.",
+        "processes and workers of its host. Without it, `routing.sock` beside the file of these "
+        "settings.",
     )
     routing_memory_mb: int = Field(
         default=512,

@@ -6,12 +6,13 @@ import subprocess
 import tempfile
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import psycopg
 
-from worker import command, database, reports
+from worker import command, database, reports, route_engine
 from worker.app import app
 
 Claim = dict[str, Any]
@@ -98,14 +99,18 @@ def _walk(claim: Claim) -> Made:
 
 def _ratings(claim: Claim) -> Made:
     answers = []
+    rate = partial(database.call, "route_safety")
     for number, entry in enumerate(claim["parameters"]["routes"]):
         if number and number % _TOLD_EVERY == 0:
             database.tell("note_report_progress", claim["claim_id"], number)
-        answers.append({"number": number, **_rating(entry)})
+        answer = {"number": number, **_outcome(rate, entry)}
+        if claim["parameters"].get("with_walks"):
+            answer["walks"] = _outcome(route_engine.walks, entry)
+        answers.append(answer)
     return "application/json", json.dumps({"routes": answers}, ensure_ascii=False).encode()
 
 
-def _rating(entry: Any) -> dict[str, Any]:
+def _outcome(ask: Callable[[str, str | None], Any], entry: Any) -> dict[str, Any]:
     """The answer, or the error of this one: a bad route is no reason to lose the others."""
     route, at = (entry.get("route"), entry.get("at")) if isinstance(entry, dict) else (entry, None)
     if isinstance(route, dict | list):
@@ -113,7 +118,7 @@ def _rating(entry: Any) -> dict[str, Any]:
     if not isinstance(route, str) or not isinstance(at, str | None):
         return _error("SR016", "The route is not a line that can be read.")
     try:
-        return {"answer": database.call("route_safety", route, at)}
+        return {"answer": ask(route, at)}
     except psycopg.Error as error:
         if (error.sqlstate or "08")[:2] in _OF_THE_SERVER:
             raise

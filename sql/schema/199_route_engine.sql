@@ -2,6 +2,8 @@
 create schema if not exists routing;
 comment on schema routing is 'What the route engine reads and what the API asks for walks: no app role can. They touch no table themselves.';
 grant usage on schema routing to authenticator;
+-- For the walks of reports.
+grant usage on schema routing, api to saferoute_tasks;
 grant usage, create on schema routing to saferoute_api;
 
 create table if not exists core.node_orders (

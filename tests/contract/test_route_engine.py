@@ -4,7 +4,6 @@ import json
 import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -14,10 +13,10 @@ import pytest
 
 from ops.demo import city as demo_city
 from ops.streets import command as osm
-from tests.support.forked import Forked, main_of
 from tests.support.metrics import samples
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
+from tests.support.route_engine import engine
 from tests.support.serving import Api, database_to_serve, serve
 from tests.support.waiting import eventually
 
@@ -49,37 +48,6 @@ def served(primary: Primary, template, folder: Path) -> Iterator[tuple[Api, psyc
             yield api, database
 
 
-@contextmanager
-def engine(primary: Primary, folder: Path, port: int | None = None) -> Iterator[Forked]:
-    """`python -m routing`, once it knows the city; `port` has its metrics."""
-    port = port or free_port()
-    environment = {
-        "SAFEROUTE_ENV_FILE": "/nonexistent",
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{primary.port}",
-        "SAFEROUTE_DATABASE": "walks",
-        "SAFEROUTE_AUTHENTICATOR_PASSWORD": primary.password,
-        "SAFEROUTE_ROUTING_SOCKET": str(folder / "routing.sock"),
-        "SAFEROUTE_ADMIN_PORT": str(port),
-    }
-    log = folder / "routing.log"
-    process = Forked(main_of("routing"), "routing", environment=environment, stdout=log, stderr=log)
-
-    def knows() -> bool:
-        assert process.poll() is None, log.read_text()
-        try:
-            page = httpx.get(f"http://127.0.0.1:{port}/metrics").text
-        except httpx.HTTPError:
-            return False
-        return "saferoute_routing_networks 1.0" in page
-
-    try:
-        eventually(knows)
-        yield process
-    finally:
-        process.kill()
-        process.wait()
-
-
 def is_up(api: Api) -> bool:
     return bool(httpx.get(f"{api.admin}/ready").json()["route_engine"]["up"])
 
@@ -101,7 +69,7 @@ def test_the_engine_answers_what_postgresql_does(
     alone = [ask(api, **wish) for wish in wishes] + [ask(api, "safest_departure", hours=2)]
     assert [answer.status_code for answer in alone] == [200] * 4
     port = free_port()
-    with engine(primary, folder, port):
+    with engine(primary, "walks", folder, port):
         eventually(lambda: is_up(api))
         before = searches(api, "engine")
         together = [ask(api, **wish) for wish in wishes] + [ask(api, "safest_departure", hours=2)]
@@ -125,7 +93,7 @@ def test_what_cannot_be_answered_is_refused_as_ever(
         {"avoid": ["Nowhere Street"]},
     ]
     alone = [ask(api, **wish) for wish in wrong]
-    with engine(primary, folder):
+    with engine(primary, "walks", folder):
         eventually(lambda: is_up(api))
         together = [ask(api, **wish) for wish in wrong]
     told = [(answer.status_code, answer.json()) for answer in alone]
@@ -140,7 +108,7 @@ def test_no_call_fails_while_the_engine_dies(
 ) -> None:
     api, _ = served
     for _ in range(3):
-        with engine(primary, folder) as process:
+        with engine(primary, "walks", folder) as process:
             eventually(lambda: is_up(api))
             with ThreadPoolExecutor(8) as crowd:
                 calls = [crowd.submit(ask, api) for _ in range(200)]
@@ -157,7 +125,7 @@ def test_a_city_may_go_while_it_is_searched(
     served: tuple[Api, psycopg.Connection], primary: Primary, folder: Path
 ) -> None:
     api, database = served
-    with engine(primary, folder), ThreadPoolExecutor(8) as crowd:
+    with engine(primary, "walks", folder), ThreadPoolExecutor(8) as crowd:
         eventually(lambda: is_up(api))
         calls = [crowd.submit(ask, api) for _ in range(200)]
         eventually(lambda: calls[20].done())

@@ -22,4 +22,4 @@ comment on function api.safe_routes(float8, float8, float8, float8, timestamptz,
 'Return the shortest walk, the safest, and one between, as GeoJSON. A street costs length * (1 + aversion * risk at depart_at). No walk is more than half as long again as the shortest: max_detour sets another limit, and much_safer_walk says if a longer one has half the exposure. With aversions, the best walk for each is returned, however long. It passes the places in via, [[lon, lat], ...], and takes none of the streets named in avoid. Each walk has length_m, duration_s, exposure (length weighted by risk), risk (0 to 1), the differences from the shortest, and covered_share. Below 0.8 no walk is called safest.';
 revoke all on function api.safe_routes(float8, float8, float8, float8, timestamptz, float8[], float8, json, text[]) from public;
 grant execute on function api.safe_routes(float8, float8, float8, float8, timestamptz, float8[], float8, json, text[])
-to web_anon, authenticated, integrator;
+to web_anon, authenticated, integrator, saferoute_tasks;

@@ -18,6 +18,8 @@ begin
             perform core.fail('SR018', 'parameters.routes is not an array');
         elsif jsonb_array_length(v_routes) not between 1 and v_most then
             perform core.fail('SR018', format('parameters.routes holds %s, not 1 to %s', jsonb_array_length(v_routes), v_most));
+        elsif jsonb_typeof(p_parameters -> 'with_walks') not in ('boolean', 'null') then
+            perform core.fail('SR018', 'parameters.with_walks is not true or false');
         end if;
         return jsonb_array_length(v_routes);
     elsif coalesce(p_kind <> 'export', true) then

@@ -30,4 +30,4 @@ alter function routing.plan_walks(json) owner to saferoute_api;
 comment on function routing.plan_walks(json) is
 'What the route engine has to find for a call of api.safe_routes with these arguments; null, or the error of that call, if only the call itself can answer them.';
 revoke all on function routing.plan_walks(json) from public;
-grant execute on function routing.plan_walks(json) to authenticator;
+grant execute on function routing.plan_walks(json) to authenticator, saferoute_tasks;

@@ -20,4 +20,4 @@ alter function routing.tell_walks(json, json) owner to saferoute_api;
 comment on function routing.tell_walks(json, json) is
 'The answer of api.safe_routes to a question of routing.plan_walks, with what the route engine has found; null if this server has other streets or another risk than the engine searched.';
 revoke all on function routing.tell_walks(json, json) from public;
-grant execute on function routing.tell_walks(json, json) to authenticator;
+grant execute on function routing.tell_walks(json, json) to authenticator, saferoute_tasks;

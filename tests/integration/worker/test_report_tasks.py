@@ -7,12 +7,15 @@ import signal
 import zipfile
 from typing import Any
 
+import httpx
 import psycopg
 import pytest
 
 from ops.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
+from tests.support.ports import free_port
 from tests.support.postgres import Primary, conninfo
+from tests.support.route_engine import engine
 
 WALKER = "0192f0c1-0000-4000-8000-000000000001"
 JOURNEY = "0192f0c1-0000-7000-8000-000000000001"
@@ -94,6 +97,34 @@ def test_a_worker_makes_every_kind_of_report(town: Workers) -> None:
         [point] = json.loads(bundle.read("journey_points.geojson"))["features"]
         assert point["properties"]["journey_id"] == JOURNEY
         assert "content" not in json.loads(bundle.read("reports.json"))[0]
+
+
+def test_an_evening_of_routes_gets_the_same_walks_with_the_engine_and_without(
+    town: Workers, primary: Primary
+) -> None:
+    db = town.db
+    sources.set_passwords(conninfo(db), {"authenticator": primary.password})
+    times = [f"2026-06-05T{hour}:30:00Z" for hour in (20, 21, 22)]
+    routes = [{"route": route(db, 10, 0, 590, 0), "at": at} for at in times]
+    routes += [{"route": route(db, 0, 0, 0, -300)}, {"route": "no line at all"}]
+
+    def made(number: int) -> Any:
+        asked = json.dumps({"routes": routes, "with_walks": True})
+        as_walker(db, "request_report", report_id(number), "route_safety", asked)
+        wait_until(lambda: set(states(db)) == {"ready"})
+        query = "select content from core.reports where report_id = %s"
+        content = db.execute(query, [report_id(number)]).fetchone()[0]
+        return [each["walks"] for each in json.loads(content)["routes"]]
+
+    town.start("bulk", SAFEROUTE_ROUTING_SOCKET=str(town.folder / "routing.sock"))
+    alone, port = made(1), free_port()
+    with engine(primary, db.info.dbname, town.folder, port):
+        assert made(2) == alone
+        counted = httpx.get(f"http://127.0.0.1:{port}/metrics").text
+    assert 'saferoute_routing_answers_total{outcome="found"} 3.0' in counted
+    start, end = json.loads(routes[0]["route"])["coordinates"]
+    assert alone[:3] == [{"answer": as_walker(db, "safe_routes", *start, *end, at)} for at in times]
+    assert [each["error"]["code"] for each in alone[3:]] == ["SR012", "SR016"]
 
 
 @pytest.mark.servers

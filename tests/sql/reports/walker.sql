@@ -1,6 +1,6 @@
 -- A walker asks for reports, and gets them once a worker has made them.
 begin;
-select plan(33);
+select plan(34);
 
 create function pg_temp.report(p_n integer) returns uuid language sql immutable as $$
 select ('00000000-0000-7000-8000-0000000001' || lpad(p_n::text, 2, '0'))::uuid
@@ -45,6 +45,10 @@ select throws_ok($$select api.request_report(pg_temp.report(9), null)$$, 'SR018'
 select throws_ok($$select api.request_report(pg_temp.report(9), 'gpx', '[]')$$, 'SR018', null, 'parameters are an object');
 select throws_ok($$select api.request_report(pg_temp.report(9), 'gpx', '{"journey_id": 7}')$$, 'SR018', null, 'a walk has a UUID');
 select throws_ok($$select api.request_report(pg_temp.report(9), 'route_safety')$$, 'SR018', null, 'routes are an array');
+select throws_ok(
+    $$select api.request_report(pg_temp.report(9), 'route_safety', '{"routes": ["x"], "with_walks": "no"}')$$,
+    'SR018', null, 'walks are asked for by true or false'
+);
 select throws_ok(
     $$select api.request_report(pg_temp.report(9), 'route_safety', '{"routes": []}')$$, 'SR018', null, 'that is not empty'
 );

@@ -1,0 +1,12 @@
+create or replace function tasks.plan_walks(p_route text, p_at text) returns text
+language sql stable parallel safe security definer
+set search_path = core, public, pg_temp
+as $$
+select routing.plan_walks(core.route_trip(p_route, p_at))::text
+$$;
+
+comment on function tasks.plan_walks(text, text) is
+'What to ask the route engine for the walks between the ends of a route of a report; null, or an error, if only PostgreSQL can find them.';
+alter function tasks.plan_walks(text, text) owner to saferoute_tasks;
+revoke all on function tasks.plan_walks(text, text) from public;
+grant execute on function tasks.plan_walks(text, text) to worker;

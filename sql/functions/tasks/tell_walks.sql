@@ -1,0 +1,16 @@
+create or replace function tasks.tell_walks(p_route text, p_at text, p_question json, p_found json) returns json
+language sql stable parallel safe security definer
+set search_path = core, public, pg_temp
+as $$
+select coalesce(
+    case when p_found is not null then routing.tell_walks(p_question, p_found) end,
+    api.safe_routes(t.from_lon, t.from_lat, t.to_lon, t.to_lat, t.depart_at))
+from json_to_record(core.route_trip(p_route, p_at))
+    as t (from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz)
+$$;
+
+comment on function tasks.tell_walks(text, text, json, json) is
+'What api.safe_routes says of the ends of a route of a report. p_found is the answer of the route engine to p_question; if it is null or out of date, PostgreSQL searches.';
+alter function tasks.tell_walks(text, text, json, json) owner to saferoute_tasks;
+revoke all on function tasks.tell_walks(text, text, json, json) from public;
+grant execute on function tasks.tell_walks(text, text, json, json) to worker;
