@@ -72,7 +72,7 @@ class Network:
 
     city_id: int
     version: str
-    """What its streets and its risk are of: core.network_version."""
+    """What its streets and its risk are of: core.network_versions."""
     edge_ids: Numbers
     source: Numbers
     target: Numbers

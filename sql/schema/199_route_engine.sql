@@ -15,6 +15,16 @@ comment on column core.node_orders.node_order is 'Numbers of 4 bytes, the lowest
 grant select on core.node_orders to saferoute_api;
 grant select (city_id, refreshed_at) on core.city_risk to saferoute_api;
 
+create or replace view core.network_versions as
+select
+    c.city_id,
+    c.time_zone,
+    concat_ws('/', extract(epoch from c.imported_at), extract(epoch from r.refreshed_at)) as version
+from core.cities as c
+left join core.city_risk as r on c.city_id = r.city_id;
+comment on view core.network_versions is 'The version of each city changes with its streets and their risk: walks that the route engine found in another one are not used.';
+grant select on core.network_versions to saferoute_api;
+
 -- What the functions of a route hand to each other, and to the engine and back.
 do $$
 begin

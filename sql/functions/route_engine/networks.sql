@@ -2,8 +2,7 @@ create or replace function routing.networks() returns table (city_id integer, ve
 language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-select c.city_id, core.network_version(c.city_id)
-from core.cities as c
+select v.city_id, v.version from core.network_versions as v
 $$;
 
 alter function routing.networks() owner to saferoute_api;

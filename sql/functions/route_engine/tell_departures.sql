@@ -3,7 +3,6 @@ language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_asked constant record := core.asked_of_engine(p_questions -> 0);
     v_trips core.trip[];
     v_walks core.found_walk[];
 begin
@@ -13,8 +12,10 @@ begin
     cross join lateral json_populate_record(null::core.trip, q.question) as t
     left join lateral core.fitting_walks(
         array(select w from json_populate_recordset(null::core.found_walk, p_found -> (q.n::integer - 1)) as w),
-        v_asked.aversions, v_asked.max_detour) as f on true;
-    if core.network_version(v_trips[1].city_id) is distinct from p_questions -> 0 ->> 'version' then
+        core.departure_aversions(), (q.question ->> 'max_detour')::float8) as f on true;
+    if not exists (
+        select from core.network_versions as v where v.city_id = v_trips[1].city_id and v.version = p_questions -> 0 ->> 'version'
+    ) then
         return null;
     end if;
     return core.tell_departures(v_trips, v_walks);

@@ -4,15 +4,14 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_trip constant core.trip := json_populate_record(null::core.trip, p_question);
-    v_asked constant record := core.asked_of_engine(p_question);
 begin
     -- Another standby may be ahead, or behind.
-    if core.network_version(v_trip.city_id) is distinct from p_question ->> 'version' then
-        return null;
-    end if;
-    return core.tell_walks(
-        v_trip, array(select w from json_populate_recordset(null::core.found_walk, p_found) as w),
-        v_asked.aversions, v_asked.max_detour);
+    return (
+        select core.tell_walks(
+            v_trip, array(select w from json_populate_recordset(null::core.found_walk, p_found) as w), q.asked, q.max_detour)
+        from json_to_record(p_question) as q (version text, asked float8[], max_detour float8)
+        inner join core.network_versions as v on v.city_id = v_trip.city_id and v.version = q.version
+    );
 end
 $$;
 

@@ -12,13 +12,15 @@ begin
             from core.walk_minutes(p_trip.city_id, p_trip.depart_at, p_trip.straight_m) as w
         );
     end if;
-    return to_jsonb(p_trip) || v_closed || jsonb_build_object(
-        'version', core.network_version(p_trip.city_id),
-        'week_hour', (
-            select core.week_hour(p_trip.depart_at, c.time_zone) from core.cities as c where c.city_id = p_trip.city_id),
-        'asked', p_aversions,
-        'max_detour', p_max_detour,
-        'aversions', core.searched_aversions(p_aversions, p_max_detour));
+    return to_jsonb(p_trip) || v_closed || (
+        select jsonb_build_object(
+            'version', v.version,
+            'week_hour', core.week_hour(p_trip.depart_at, v.time_zone),
+            'asked', p_aversions,
+            'max_detour', p_max_detour,
+            'aversions', core.searched_aversions(p_aversions, p_max_detour))
+        from core.network_versions as v
+        where v.city_id = p_trip.city_id);
 end
 $$;
 

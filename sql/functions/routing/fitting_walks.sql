@@ -3,7 +3,7 @@ returns table (aversion float8, walk core.found_walk)
 language sql immutable parallel safe security invoker rows 5
 as $$
 select a.aversion, f.walk
-from (select distinct u as aversion from unnest(p_aversions) as u) as a
+from unnest(p_aversions) as a (aversion)
 cross join lateral (
     select w as walk
     from unnest(p_found) as w

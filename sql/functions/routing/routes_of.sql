@@ -1,5 +1,5 @@
 create or replace function core.routes_of(
-    p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8
+    p_city core.cities, p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8
 ) returns core.offered_walk[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -8,15 +8,12 @@ set jit = 'off'
 as $$
 declare
     v_city_id constant integer := p_trip.city_id;
-    v_utm_srid integer;
-    v_narrow float8;
+    v_utm_srid constant integer := p_city.utm_srid;
+    v_narrow constant float8 := cos(radians((st_ymin(p_city.walkable_bounds) + st_ymax(p_city.walkable_bounds)) / 2));
     -- Not joined: the terms of all neighbourhoods would be copied for each leg.
     v_here constant record := core.risk_terms(v_city_id, p_trip.depart_at);
     v_there record := v_here;
 begin
-    select c.utm_srid, cos(radians(st_y(st_startpoint(e.geom)))) into v_utm_srid, v_narrow
-    from core.cities as c, core.road_edges as e
-    where c.city_id = v_city_id and e.edge_id = p_trip.edge_ids[1];
     if p_trip.to_city_id <> v_city_id then
         v_there := core.risk_terms(p_trip.to_city_id, p_trip.depart_at);
     end if;
@@ -24,7 +21,7 @@ begin
         select array_agg(r.route order by w.aversions)
         from (
             select
-                array_agg(f.aversion order by f.aversion) as aversions, max((f.walk).aversion) as best_for,
+                array_agg(distinct f.aversion order by f.aversion) as aversions, max((f.walk).aversion) as best_for,
                 (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
             from core.fitting_walks(p_found, p_aversions, p_max_detour) as f
             group by (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
@@ -76,6 +73,10 @@ begin
                 from directions as d
                 window walked as (order by d.leg rows unbounded preceding)
                 order by d.leg
+            ),
+
+            turned as (
+                select b.*, core.bend(b.came, b.sets_out, v_narrow) as bend from bends as b offset 0
             )
 
             select (
@@ -89,19 +90,18 @@ begin
                 st_makeline(array_agg(b.geom)),
                 array_agg((
                     b.street, b.starts_m, b.exposed_m, b.risk,
-                    case when b.length_m > 0 then core.bend(point(0, 1), b.sets_out, v_narrow) end,
-                    core.bend(b.came, b.sets_out, v_narrow)
-                )::core.turn) filter (where b.is_elsewhere or abs(core.bend(b.came, b.sets_out, v_narrow)) > 60),
+                    case when b.length_m > 0 then core.bend(point(0, 1), b.sets_out, v_narrow) end, b.bend
+                )::core.turn) filter (where b.is_elsewhere or abs(b.bend) > 60),
                 array_agg((b.leg, b.city_id, b.starts_m, b.length_m, b.risk, b.geom)::core.risky_leg)
                 filter (where b.is_known and b.risk >= 0.5)
             )::core.offered_walk as route
-            from bends as b
+            from turned as b
         ) as r
     );
 end
 $$;
 
-comment on function core.routes_of(core.trip, core.found_walk[], float8[], float8) is
+comment on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8) is
 'The walks to offer, by core.fitting_walks: the same walk only once, the least averse first. A step begins where the street changes or bends by more than 60 degrees. A leg is risky from 0.5 on, half of the city''s 95th percentile, and never where no source reports.';
-revoke all on function core.routes_of(core.trip, core.found_walk[], float8[], float8) from public;
-grant execute on function core.routes_of(core.trip, core.found_walk[], float8[], float8) to saferoute_api;
+revoke all on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8) from public;
+grant execute on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8) to saferoute_api;

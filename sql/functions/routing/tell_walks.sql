@@ -8,7 +8,7 @@ declare
     v_city constant core.cities := (select c from core.cities as c where c.city_id = p_trip.city_id);
     v_period constant tstzrange := core.city_data_period(p_trip.city_id);
     v_clock constant timestamp := p_trip.depart_at at time zone v_city.time_zone;
-    v_routes core.offered_walk[] := core.routes_of(p_trip, p_found, p_aversions, p_max_detour);
+    v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour);
     v_stretches json[];
     v_safer json;
     v_notice text;
@@ -16,12 +16,14 @@ declare
     v_is_risky boolean;
     v_features json[] := '{}';
 begin
-    select bool_or(r.known_m > 0 or r.begins_known), bool_or(r.risky_legs is not null) into v_is_known, v_is_risky
-    from unnest(v_routes) as r;
+    for v_n in 1..cardinality(v_routes) loop
+        v_is_known := v_is_known or v_routes[v_n].known_m > 0 or v_routes[v_n].begins_known;
+        v_is_risky := v_is_risky or v_routes[v_n].risky_legs is not null;
+    end loop;
     if v_is_known is not true then
         v_notice := 'No source of crime data covers this walk: its risk is unknown, so only the shortest is offered.';
         v_routes := core.routes_of(
-            p_trip, p_found || core.find_walks(p_trip, case when exists (
+            v_city, p_trip, p_found || core.find_walks(p_trip, case when exists (
                 select from unnest(p_found) as f where f.aversion = 0) then '{}'::float8[] else '{0}' end, null), '{0}', null);
     elsif p_max_detour is not null then
         v_safer := core.safer_walk(p_trip, p_found, v_routes);

@@ -5,16 +5,17 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_line constant geometry := st_makeline(p_from, p_to);
-    v_cities constant core.cities[] := array(select c from core.cities_at(v_line) as c);
+    v_cities core.cities[];
     v_start core.cities;
     v_end core.cities;
 begin
-    if cardinality(v_cities) = 1 and (select count(*) from core.cities as c where c.walkable_bounds && v_line) = 1 then
-        city := v_cities[1];
+    city := core.only_city(v_line);
+    if city.city_id is not null then
         to_city := city;
         return next;
         return;
     end if;
+    v_cities := array(select c from core.cities_at(v_line) as c);
     v_start := core.city_at(p_from);
     v_end := core.city_at(p_to);
     return query

@@ -1,0 +1,17 @@
+create or replace function core.only_city(p_line geometry) returns core.cities
+language plpgsql stable strict parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- A kilometre: well beyond what core.cities_at counts to a city.
+    v_around constant geometry := st_expand(p_line, 0.01 / greatest(0.01, cos(radians(st_ymax(p_line)))), 0.01);
+    v_near constant core.cities[] := array(select c from core.cities as c where c.walkable_bounds && v_around);
+begin
+    return case when cardinality(v_near) = 1 and v_near[1].walkable_bounds ~ p_line then v_near[1] end;
+end
+$$;
+
+comment on function core.only_city(geometry) is
+'The city whose map holds a line (EPSG:4326), if no other map is near; else null. For most trips there is then no map to choose.';
+revoke all on function core.only_city(geometry) from public;
+grant execute on function core.only_city(geometry) to saferoute_api;
