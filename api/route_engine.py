@@ -91,7 +91,8 @@ class RouteEngine:
     ) -> str | None:
         try:
             [[question]] = await self._servers.read(plan, [arguments], timeout, after=after)
-            found = _UNKNOWN if question is None else await self._ask(question.encode())
+            line = self._line
+            found = await line.ask(question.encode()) if question and line else _UNKNOWN
             if found == _UNKNOWN:
                 return None
             told = [question, found.decode()]
@@ -100,31 +101,19 @@ class RouteEngine:
             return None
         return str(answer) if answer is not None else None
 
-    async def _ask(self, question: bytes) -> bytes:
-        line = self._line
-        if line is None:
-            return _UNKNOWN
-        try:
-            async with asyncio.timeout(_PATIENCE):
-                return await line.ask(question)
-        except TimeoutError:
-            line.cut()  # until it answers again nobody else waits for it
-            return _UNKNOWN
-
     async def _keep(self) -> None:
         loop = asyncio.get_running_loop()
         while True:
             line = None
             try:
                 _, line = await loop.create_unix_connection(_Line, str(self._path))
-                async with asyncio.timeout(_PATIENCE):
-                    await line.ask(_ANYBODY)
+                await line.ask(_ANYBODY)
                 if not line.is_lost.is_set():
                     self._line = line
                     logger.info("the route engine answers")
                     await line.is_lost.wait()
                     logger.warning("the route engine has gone: PostgreSQL searches")
-            except (OSError, TimeoutError):
+            except OSError:
                 pass
             finally:
                 self._line = None
@@ -138,19 +127,26 @@ class _Line(asyncio.Protocol):
 
     def __init__(self) -> None:
         self.is_lost = asyncio.Event()
+        self._loop = asyncio.get_running_loop()
         self._waiting: deque[asyncio.Future[bytes]] = deque()
         self._begun = bytearray()
 
     async def ask(self, question: bytes) -> bytes:
-        """The answer; UNKNOWN if the engine goes away meanwhile."""
+        """The answer; UNKNOWN if the engine goes away meanwhile, or takes too long."""
         if self.is_lost.is_set():
             return _UNKNOWN
-        answer: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
+        self._transport.write(question + b"\n")  # first: the rest is done while it searches
+        answer: asyncio.Future[bytes] = self._loop.create_future()
         self._waiting.append(answer)
-        self._transport.write(question + b"\n")
-        return await answer
+        timeout = self._loop.call_later(_PATIENCE, self.cut)
+        try:
+            return await answer
+        finally:
+            timeout.cancel()
 
     def cut(self) -> None:
+        """Until the engine answers again, nobody waits for it."""
+        self.is_lost.set()
         self._transport.abort()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:

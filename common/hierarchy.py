@@ -5,6 +5,7 @@ to put in force, a search microseconds. All that is known of RoutingKit, the lib
 in this module, so that another one can take its place.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 import numpy as np
@@ -46,6 +47,8 @@ class Hierarchy:
     def __init__(self, order: Numbers, tails: Numbers, heads: Numbers) -> None:
         """`order` is what `node_order` gives for these arcs."""
         self.nodes, self.arcs = len(order), len(tails)
+        self.tails: Sequence[int] = tails.astype(np.int32).data
+        self.heads: Sequence[int] = heads.astype(np.int32).data
         self.cch = CCH(order.tolist(), tails.tolist(), heads.tolist(), False)
 
 
@@ -54,6 +57,7 @@ class Weights:
 
     def __init__(self, hierarchy: Hierarchy, costs: Numbers) -> None:
         """A cost for each arc, 1 to `NEVER`."""
+        self._hierarchy = hierarchy
         self._query = CCHQuery(CCHMetric(hierarchy.cch, costs.tolist()))
 
     def search(self, starts: list[tuple[int, int]], ends: list[tuple[int, int]]) -> Path | None:
@@ -64,5 +68,7 @@ class Weights:
         cost = found.distance
         if cost is None or cost >= NEVER:
             return None
-        nodes = found.node_path
-        return Path(cost, found.arc_path, nodes[0], nodes[-1])
+        if arcs := found.arc_path:  # node_path would unpack the path a second time
+            return Path(cost, arcs, self._hierarchy.tails[arcs[0]], self._hierarchy.heads[arcs[-1]])
+        [node] = found.node_path
+        return Path(cost, arcs, node, node)
