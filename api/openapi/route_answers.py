@@ -78,6 +78,7 @@ COMPONENTS: dict[str, Schema] = {
             covered_share=SHARE,
             lit_m=METRES,
             unlit_m=METRES,
+            light_unknown_m=METRES,
             method=TEXT,
             steps=list_of(
                 record(instruction=TEXT, street=nullable(TEXT), metres=METRES, risk=nullable(SHARE))
@@ -153,6 +154,7 @@ COMPONENTS: dict[str, Schema] = {
                             risk=nullable(SHARE),
                             lit_m=METRES,
                             unlit_m=METRES,
+                            light_unknown_m=METRES,
                         ),
                     ),
                 ]

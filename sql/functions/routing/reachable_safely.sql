@@ -25,7 +25,8 @@ begin
             select
                 p.street, sum(p.length_m) as length_m, sum(p.length_m * p.risk) as exposure_m,
                 sum(p.length_m) filter (where p.is_known) as known_m, sum(p.length_m) filter (where p.is_lit) as lit_m,
-                sum(p.length_m) filter (where not p.is_lit) as unlit_m, min(p.starts_m) as starts_m,
+                sum(p.length_m) filter (where not p.is_lit) as unlit_m,
+                sum(p.length_m) filter (where p.is_lit is null) as light_unknown_m, min(p.starts_m) as starts_m,
                 st_collect(p.geom) as geom
             from pieces as p
             group by p.street
@@ -61,7 +62,8 @@ begin
                     'minutes', round((s.starts_m / core.walking_speed() / 60)::numeric, 1),
                     'risk', case when s.known_m > 0 then round((s.exposure_m / nullif(s.length_m, 0))::numeric, 4) end,
                     'lit_m', round(coalesce(s.lit_m, 0)::numeric, 1),
-                    'unlit_m', round(coalesce(s.unlit_m, 0)::numeric, 1))
+                    'unlit_m', round(coalesce(s.unlit_m, 0)::numeric, 1),
+                    'light_unknown_m', round(coalesce(s.light_unknown_m, 0)::numeric, 1))
             ) order by s.starts_m, s.street), '[]'))
         from streets as s
     );

@@ -24,6 +24,7 @@ begin
                 p_route.known_m / nullif(p_route.length_m, 0), p_route.begins_known::integer)::numeric, 4),
             'lit_m', round(p_route.lit_m::numeric, 1),
             'unlit_m', round(p_route.unlit_m::numeric, 1),
+            'light_unknown_m', core.rounded(p_route.length_m - p_route.lit_m - p_route.unlit_m, 0.1),
             'method', 'least sum of length * (1 + aversion * risk): what Dijkstra''s algorithm finds over the whole city',
             'steps', core.route_steps(p_route),
             'risky_stretches', p_risky_stretches));

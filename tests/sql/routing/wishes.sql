@@ -1,6 +1,6 @@
 -- What one may ask of a walk besides its ends: how long it may be, what it passes, what it avoids.
 begin;
-select plan(24);
+select plan(27);
 
 select tests.add_streets();
 insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
@@ -98,6 +98,25 @@ exception when sqlstate 'SR012' then
 end
 $$;
 select is(detail, 'The only way there is along a street to avoid.', 'nothing is left, and why') from told;
+
+-- Light counts if the map says so.
+select is(
+    pg_temp.streets(pg_temp.ask(null, '{0}', null, '{unlit streets}')), 'High Street 580', 'unknown light is not darkness'
+);
+update core.road_edges set is_lit = name = 'Park Road'
+where name = 'Park Road' or edge_id % 1000 = 2;
+select is(
+    pg_temp.streets(pg_temp.ask(null, '{0}', null, '{Unlit streets}')),
+    'High Street 190, Hill Lane 100, Park Road 200, Mill Lane 100, High Street 190', 'around the stretch without lamps'
+);
+select results_eq(
+    $$
+    select round((p ->> 'lit_m')::numeric), round((p ->> 'unlit_m')::numeric), round((p ->> 'light_unknown_m')::numeric)
+    from jsonb_path_query(pg_temp.ask(null, '{0,12}'), '$.features[*].properties') as p
+    $$,
+    'values (0::numeric, 200::numeric, 380::numeric), (200, 0, 580)',
+    'each walk says how much of it is lit, dark and unknown'
+);
 
 select * from finish();
 rollback;
