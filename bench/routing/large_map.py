@@ -1,14 +1,17 @@
 """The file of a larger city, and how long its import takes."""
 
+import os
+import subprocess
+import sys
 import time
 from pathlib import Path
 
 import osmium
+import psycopg
 from osmium.osm import NODE, WAY, mutable
 
 from bench.cluster import bench_server
 from bench.routing.large import JOINTS
-from ops.streets import command as osm
 
 _IDS = 10**11
 """Of one copy: more than OpenStreetMap has given out."""
@@ -40,8 +43,18 @@ def write(city: Path, path: Path, copies: int) -> None:
 
 
 def imported(path: Path) -> tuple[float, int]:
-    """Seconds to import a map into a new server, and how many links it has."""
+    """Seconds that `saferoute import osm` takes for a map on a new server, and its links."""
+    command = [Path(sys.executable).with_name("saferoute"), "import", "osm", path, "--city", "City"]
     with bench_server() as server:
+        environment = {
+            **os.environ,
+            "SAFEROUTE_ENV_FILE": os.devnull,
+            "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{server.port}",
+            "SAFEROUTE_OWNER_PASSWORD": server.password,
+        }
         begun = time.perf_counter()
-        loaded = osm.load(server.conninfo("saferoute_owner"), path, "City")
-        return time.perf_counter() - begun, loaded.edges
+        subprocess.run([*map(str, command)], env=environment, check=True, stdout=subprocess.DEVNULL)
+        seconds = time.perf_counter() - begun
+        with psycopg.connect(server.conninfo()) as connection:
+            [[links]] = connection.execute("select count(*) from core.road_links").fetchall()
+    return seconds, links
