@@ -3,13 +3,8 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_city constant core.cities := core.only_city(st_makeline(p_wish.stops));
     v_map record;
 begin
-    -- As core.trip_cities would find, without its query.
-    if v_city.city_id is not null then
-        return core.plan_trip(v_city, v_city, p_wish.stops, p_wish.depart_at, p_wish.avoid);
-    end if;
     select * into v_map from core.trip_cities(p_wish.stops[1], p_wish.stops[cardinality(p_wish.stops)]);
     return core.plan_trip(v_map.city, v_map.to_city, p_wish.stops, p_wish.depart_at, p_wish.avoid);
 end

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     -- A kilometre: well beyond what core.cities_at counts to a city.
-    v_around constant geometry := st_expand(p_line, 0.01 / greatest(0.01, cos(radians(st_ymax(p_line)))), 0.01);
+    v_around constant geometry := core.expand_metres(p_line, 1000);
     v_near constant core.cities[] := array(select c from core.cities as c where c.walkable_bounds && v_around);
 begin
     return case when cardinality(v_near) = 1 and v_near[1].walkable_bounds ~ p_line then v_near[1] end;
