@@ -4,9 +4,11 @@ set search_path = core, public, pg_temp
 as $$
 select coalesce(
     case when p_found is not null then routing.tell_walks(p_question, p_found) end,
-    api.safe_routes(t.from_lon, t.from_lat, t.to_lon, t.to_lat, t.depart_at))
-from json_to_record(core.route_trip(p_route, p_at))
-    as t (from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz)
+    (
+        select api.safe_routes(t.from_lon, t.from_lat, t.to_lon, t.to_lat, t.depart_at)
+        from json_to_record(core.route_trip(p_route, p_at))
+            as t (from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz)
+    ))
 $$;
 
 comment on function tasks.tell_walks(text, text, json, json) is
