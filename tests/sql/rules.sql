@@ -66,7 +66,7 @@ select is_empty(
 select is_empty(
     $$select o.signature from ours as o, aclexplode(o.proacl) as a inner join pg_roles as r on r.oid = a.grantee
       where o.nspname = 'routing' and (o.owner <> 'saferoute_api' or r.rolname not in ('authenticator', o.owner))
-          and not (r.rolname = 'saferoute_tasks' and o.signature::text like 'routing.%\_walks(%')$$,
+          and not (r.rolname = 'saferoute_tasks' and o.proname in ('plan_walks', 'tell_walks'))$$,
     'what the route engine reads nobody but the API and the engine may call; reports may ask for walks'
 );
 select is_empty(
