@@ -12,6 +12,7 @@ from osmium.osm import NODE, WAY, mutable
 
 from bench.cluster import bench_server
 from bench.routing.large import JOINTS
+from tests.support.command import owners_environment
 
 _IDS = 10**11
 """Of one copy: more than OpenStreetMap has given out."""
@@ -45,16 +46,10 @@ def write(city: Path, path: Path, copies: int) -> None:
 def imported(path: Path) -> tuple[float, int]:
     """Seconds that `saferoute import osm` takes for a map on a new server, and its links."""
     command = [Path(sys.executable).with_name("saferoute"), "import", "osm", path, "--city", "City"]
-    with bench_server() as server:
-        environment = {
-            **os.environ,
-            "SAFEROUTE_ENV_FILE": os.devnull,
-            "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{server.port}",
-            "SAFEROUTE_OWNER_PASSWORD": server.password,
-        }
+    with bench_server() as server, psycopg.connect(server.conninfo()) as connection:
+        known = {**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **owners_environment(connection)}
         begun = time.perf_counter()
-        subprocess.run([*map(str, command)], env=environment, check=True, stdout=subprocess.DEVNULL)
+        subprocess.run([*map(str, command)], env=known, check=True, stdout=subprocess.DEVNULL)
         seconds = time.perf_counter() - begun
-        with psycopg.connect(server.conninfo()) as connection:
-            [[links]] = connection.execute("select count(*) from core.road_links").fetchall()
+        [[links]] = connection.execute("select count(*) from core.road_links").fetchall()
     return seconds, links
