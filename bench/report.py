@@ -1,4 +1,4 @@
-"""Report a benchmark's results: a table on the terminal, and `result.json` for the record."""
+"""Print a benchmark's results as a table, and save them in `result.json`."""
 
 import json
 import sys
@@ -20,8 +20,9 @@ REPOSITORY = Path(__file__).resolve().parents[1]
 class Result:
     """One measured figure.
 
-    `ratio` is the value divided by that of the peer named in `against`. `goal` is a bound such as
-    ">= 0.30". It applies to the ratio if there is one, and otherwise to the value.
+    `against` names what the figure is compared with, such as another product. `ratio` is our value
+    divided by that one's value. `goal` is a bound such as ">= 0.30". The goal applies to the ratio
+    if there is one, and otherwise to the value.
     """
 
     measure: str
@@ -51,10 +52,10 @@ def commit() -> str:
 
 
 def origin() -> dict[str, str | int]:
-    """Return the commit, machine and date that every result records.
+    """Return the commit, machine and date that are saved with every result.
 
-    `commit_number` is the length of the commit's history. docs/performance.md uses it to show the
-    age of a result without needing the history itself.
+    `commit_number` is the number of commits up to and including HEAD. It lets docs/performance.md
+    show how many commits old a result is, without access to the git history.
     """
     return {
         "commit": commit(),
@@ -73,7 +74,7 @@ def write_result(folder: Path, title: str, results: Sequence[Result]) -> None:
 
 
 def update_result(folder: Path, title: str, results: Sequence[Result]) -> None:
-    """Like `write_result`, but keep the recorded figures of measures that were not measured."""
+    """Like `write_result`, but keep the file's earlier results for measures not in `results`."""
     file = folder / "result.json"
     earlier = json.loads(file.read_text()) if file.exists() else []
     write_result(folder, title, results)

@@ -6,14 +6,14 @@ from urllib.parse import urlsplit
 from pydantic import SecretStr
 
 PGMQ = "pgmq://"
-"""The broker URL that queues tasks in the database."""
+"""The broker URL that selects PostgreSQL (pgmq) as the task queue."""
 
 
 def key_address(address: str) -> str:
-    """Return the URL of a JSON Web Key Set, or raise ValueError unless it uses HTTPS or loopback
-    HTTP.
+    """Validate and return the URL of a JSON Web Key Set.
 
-    An attacker who could replace the keys in transit could sign in as any user.
+    Raises ValueError unless the URL uses HTTPS, or HTTP to a loopback address. Plain HTTP is unsafe
+    because an attacker who replaced the keys in transit could sign in as any user.
     """
     url = urlsplit(address)
     if url.scheme != "https" and (

@@ -3,16 +3,17 @@
 import asyncio
 from types import TracebackType
 
-_GRACE_S = 0.01  # The length of the second timer of `Deadline`, in seconds.
+# The last part of a timeout, in seconds, which `Deadline` runs on a separate timer.
+_GRACE_S = 0.01
 
 
 class Deadline:
     """A context manager that raises TimeoutError if its block takes too long.
 
     It costs 2 microseconds, against 3 for `asyncio.timeout`. It also avoids mistaking a busy event
-    loop for a slow Redis, in two ways. If the timer fires late, the timeout restarts once. And the
-    last 10 ms run on a second timer, so that the event loop can read replies that have already
-    arrived before the block is cancelled.
+    loop for a slow Redis, in two ways. First, if the timer fires late, the loop was busy, so the
+    timeout restarts (only once). Second, the last 10 ms run on a separate timer. That gives the
+    loop a chance to read replies that have already arrived, before the block is cancelled.
     """
 
     __slots__ = ("_due", "_is_extended", "_is_over", "_loop", "_seconds", "_task", "_timer")

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 REPOSITORY = Path(__file__).resolve().parents[1]
-"""The folder with our Python packages."""
+"""The folder that contains our Python packages: the clone's root, or site-packages."""
 IS_CLONE = (REPOSITORY / "pyproject.toml").exists()
 FILES = REPOSITORY if IS_CLONE else REPOSITORY / "saferoute_files"
 """The folder with the data files that ship with the code: SQL, pages and templates."""

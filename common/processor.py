@@ -18,7 +18,10 @@ _X86_FEATURES = ("AVX2", "FMA3")
 processor with these two features has BMI2.
 """
 _AT_HWCAP2, _HWCAP2_SVE2 = 26, 1 << 1
-"""The getauxval key and the bit that report SVE2, from Linux's <elf.h> and <asm/hwcap.h>."""
+"""The getauxval key and bit mask that show whether an ARM processor has SVE2 instructions.
+
+The values come from Linux's <elf.h> and <asm/hwcap.h>.
+"""
 
 
 @cache

@@ -3,8 +3,9 @@
 redis-py recovers inside the failing call: it retries, asks every node for the topology, and on
 CLUSTERDOWN closes all connections and sleeps 250 ms. Our `Redis` class fails the call instead and
 recovers in the background. After a failure it pings the masters, and skips an unresponsive one
-until it replies or is replaced. So calls to a hung master wait 50 ms each during the first 100 ms,
-and then fail at once. Calls to other masters are unaffected.
+until it replies or is replaced. Detecting a hung master takes about 100 ms. Until then, each call
+to it times out after 50 ms. Afterwards, such calls fail at once. Calls to other masters are
+unaffected.
 
 Every command has the timeout `BUDGET_S`, including scripts from `register_script`. Pipelines and
 pub/sub do not, so write multi-step operations as one Lua script whose keys share a hash tag.
@@ -40,8 +41,8 @@ _CHECK_INTERVAL_S = 5
 _REPAIR_S = 0.1
 _PAUSE_S = 0.05
 _NODE_TIMEOUT_S = 0.25  # Seconds to wait for a node's reply to a topology query.
-# The connection timeout with TLS. It is longer than without, because retrying abandoned handshakes
-# would overload a busy node.
+# The connection timeout with TLS, in seconds. It is longer than the one without TLS, because
+# handshakes that time out are retried, and the retries would overload a busy node.
 _TLS_TIMEOUT_S = 1.0
 _CONNECTIONS = 32
 """The maximum number of concurrent commands from this process to one node. Further commands wait in
@@ -126,7 +127,7 @@ class Redis(RedisCluster):
 
     @property
     def is_standalone(self) -> bool:
-        """Whether the server runs without cluster mode. False until it has answered."""
+        """Whether the server runs without cluster mode. False until the server's first reply."""
         nodes = self.nodes_manager.startup_nodes.values()
         return any(isinstance(node, OnlyNode) and node.is_standalone for node in nodes)
 
@@ -149,7 +150,8 @@ class Redis(RedisCluster):
         if self._watcher is not None:
             self._watcher.cancel()
             await asyncio.wait([self._watcher])
-        self._initialize = False  # redis-py closes the connections only if this flag is false.
+        # Clear the flag, because redis-py's `aclose` closes no connections while it is set.
+        self._initialize = False
         await super().aclose()
 
     def look_again(self) -> None:
@@ -166,7 +168,8 @@ class Redis(RedisCluster):
     async def initialize(self, *args: Any, **options: Any) -> "Redis":
         """Initialize the client, unless the topology is already known.
 
-        redis-py calls this again after each failure, which would delay the next command.
+        redis-py calls this method again after each failure. Initializing again each time would
+        delay the next command.
         """
         if self._is_known:
             self._initialize = False
@@ -237,7 +240,7 @@ class Redis(RedisCluster):
         """Return the node that an ASK redirect names, without changing the slot map."""
         manager = self.nodes_manager
         node = manager.get_node(host=ask.host, port=ask.port)
-        # Register the node: one that owns no slots yet is missing from redis-py's cache.
+        # Add the node to redis-py's cache if it is missing, as it is while it owns no slots.
         if node is None:
             node = ClusterNode(ask.host, ask.port, PRIMARY, **manager.connection_kwargs)
             manager.set_nodes(manager.nodes_cache, {node.name: node})
@@ -316,10 +319,9 @@ class Redis(RedisCluster):
         self._is_known = bool(masters)
 
     async def _refresh_topology(self) -> None:
-        """Query which master owns which slots, and make redis-py reload its map only if that has
-        changed.
+        """Query which master owns which slots, and reload redis-py's slot map if that has changed.
 
-        A needless reload is avoided because redis-py reconnects during it.
+        We avoid needless reloads, because redis-py reconnects to the nodes during a reload.
         """
         shards = await self._ask_for_shards()
         if self._is_known and all(self._knows(*shard) for shard in shards):
@@ -388,7 +390,10 @@ class Redis(RedisCluster):
 
 
 _DISCONNECTS = (OSError, exceptions.ConnectionError, RuntimeError)
-"""Errors of a closed connection. uvloop raises RuntimeError on a write to one."""
+"""The errors that mean that a connection is closed.
+
+RuntimeError is included because uvloop raises it on a write to a closed connection.
+"""
 _STALE = (*_DISCONNECTS, exceptions.ReadOnlyError)
 """Errors after which we reconnect. ReadOnlyError is included because, after a hosted Redis fails
 over, the old connections lead to a read-only replica.

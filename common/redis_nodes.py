@@ -26,10 +26,11 @@ class TlsConnection(Connection):
 
 
 class OnlyNode(ClusterNode):
-    """The node class used if only one Redis address is configured, which may lack cluster mode.
+    """The node class for when only one Redis address is configured.
 
-    A server without cluster mode is presented as a cluster of one master that owns every slot, so
-    that the client, the pipeline and the subscriber need no second code path.
+    That server may run without cluster mode. If so, this class presents it as a cluster of one
+    master that owns every slot. The client, `api.redis_pipeline` and `api.live.subscriber` then
+    need no separate code for standalone servers.
     """
 
     is_standalone = False

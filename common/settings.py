@@ -1,7 +1,7 @@
 """Settings shared by the packages: environment variables that begin with `SAFEROUTE_`.
 
-A variable that is not in the environment is read from the file named by
-`SAFEROUTE_ENV_FILE` (by default that of the local profile).
+A variable that is not in the environment is read from the file named by `SAFEROUTE_ENV_FILE`, which
+defaults to the local installation's settings file.
 """
 
 import os

@@ -23,8 +23,10 @@ ALGORITHM = "EdDSA"
 TOKEN_LIFETIME = 15 * 60
 """Seconds an access token is valid."""
 PUBLISHED_BEFORE = 10 * 60
-"""Seconds between publishing a key and signing with it, so that cached key sets and copies of the
-folder can catch up.
+"""Seconds between publishing a key and first signing with it.
+
+The delay lets the key reach verifiers that cache the key set, and hosts that have a copy of the key
+folder.
 """
 _CLOCK_SKEW_S = 60  # Extra seconds that a replaced key stays published, to allow for clock skew.
 _algorithm = jwt.algorithms.OKPAlgorithm()
@@ -55,24 +57,24 @@ class SigningKey:
 
 
 def folder(directory: Path) -> Path:
-    """Resolve the key folder. A relative path starts at `HOME`."""
+    """Return the path of the key folder. A relative `directory` is resolved against `HOME`."""
     return HOME / directory
 
 
 def read(directory: Path) -> list[SigningKey]:
-    """Return a folder's keys, in the order in which they sign. Raises ValueError or OSError."""
+    """Return a folder's keys, sorted by `signs_from`. Raises ValueError or OSError."""
     keys = [_read(path) for path in folder(directory).glob("*.jwk")]
     return sorted(keys, key=lambda key: (key.signs_from, key.kid))
 
 
 def signing(keys: Sequence[SigningKey], now: float) -> SigningKey | None:
-    """Return the newest active key, or the earliest key if none is active yet."""
+    """Return the key to sign with: the newest active one, or the earliest if none is active yet."""
     ready = [key for key in keys if key.signs_from <= now]
     return ready[-1] if ready else next(iter(keys), None)
 
 
 def published(keys: Sequence[SigningKey], now: float) -> list[SigningKey]:
-    """Return the keys to publish: all except those whose last token has expired."""
+    """Return the keys to publish. A replaced key is left out once all its tokens have expired."""
     followers = [*keys[1:], None]
     return [
         key

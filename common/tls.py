@@ -1,12 +1,16 @@
 """TLS contexts for connections between our components.
 
-With SAFEROUTE_TLS_CA, every connection to PostgreSQL and Redis uses TLS 1.2 or newer, without a
-fallback to plain text. The server's certificate must come from that authority and match the host
-name. With SAFEROUTE_TLS_CERTIFICATE, the API and the live gateway serve TLS and require a client
-certificate from the same authority, which nginx has. The files are read at start-up; if one is
-invalid, the process prints one line and exits.
+If SAFEROUTE_TLS_CA is set, every connection to PostgreSQL and Redis uses TLS 1.2 or newer, without
+a fallback to plain text. The server's certificate must be signed by that certificate authority and
+match the host name.
 
-SAFEROUTE_DATABASE_SSLMODE and SAFEROUTE_REDIS_URL configure TLS for just one of the two servers.
+If SAFEROUTE_TLS_CERTIFICATE is set, the API and the live gateway serve TLS. They then require a
+client certificate from the same authority, and nginx presents such a certificate.
+
+The files are read at start-up. If one is invalid, the process prints a one-line error and exits.
+
+To configure TLS for PostgreSQL alone or Redis alone, use SAFEROUTE_DATABASE_SSLMODE or
+SAFEROUTE_REDIS_URL.
 """
 
 import ssl
@@ -122,7 +126,8 @@ def refusal(error: BaseException | None) -> str | None:
                 return f"its certificate is refused: {error.verify_message}"
             case ssl.SSLError():
                 return f"speaks no TLS with us ({error.reason})"
-            case ConnectionError() if "rejected SSL upgrade" in str(error):  # asyncpg's wording
+            # asyncpg raises this message if the server does not offer TLS.
+            case ConnectionError() if "rejected SSL upgrade" in str(error):
                 return "has no TLS"
         error = error.__cause__ or error.__context__
     return None

@@ -46,8 +46,9 @@ def replay(
 ) -> None:
     """Resend messages that could not be delivered.
 
-    Each gets as many attempts as a new message, after checking with the provider that it was not
-    sent already. A message about an alert that has ended is sent only if you give its delivery id.
+    Each message is first checked with the provider, so that it is not sent twice. It then gets as
+    many attempts as a new message. A message about an alert that has ended is sent only if you give
+    its delivery id.
     """
     if (delivery is None) != everything:
         raise OperatorError("name one delivery, or say --all")

@@ -49,8 +49,9 @@ def check(as_json: console.AsJson = False) -> None:
     """Run the go-live checklist. It changes nothing, and exits with 1 if there is a problem.
 
     It checks secrets, the public address and its certificate, a provider for each channel, backups,
-    the age of the crime data, pg_dump, Redis and the route engine. A warning names a limit that you
-    may accept. It sends no message: try the providers with a drill.
+    the age of the crime data, pg_dump, Redis and the route engine. A warning points out a
+    limitation that you may choose to accept. The command sends no messages, so test the providers
+    with a drill (a rehearsal of a call for help).
     """
     found = findings()
     problems = sum(finding.level == "problem" for finding in found)
@@ -128,7 +129,8 @@ def _secrets(values: Settings) -> Verdicts:
 
 def _public_address(values: Settings) -> Verdicts:
     url = values.public_url
-    if url is None:  # An operator's settings for a cluster lack the URL, so query the database.
+    # For a cluster, the settings on the operator's machine lack the URL, so query the database.
+    if url is None:
         with upkeep.connect() as connection:
             ((url,),) = connection.execute("select public_url from core.site").fetchall()
     if not public.is_reached_by_others(url):

@@ -1,4 +1,8 @@
-"""Watched walks in simulated time, which write WAL through the product's functions or in bulk."""
+"""Simulate watched walks to generate WAL for the replay benchmark.
+
+The walks run in simulated time. Their rows are written either by the product's SQL functions, or by
+bulk statements that imitate those functions.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -6,13 +10,17 @@ from datetime import datetime, timedelta
 import psycopg
 
 TICK_S = 5
-"""A phone records a position every tick, and uploads every second tick."""
+"""Simulated seconds per tick.
+
+A phone records a position on every tick, and uploads its positions once every two ticks.
+"""
 TICKS = 180
-"""A walk takes 15 minutes."""
+"""The length of a walk in ticks, which makes 15 minutes."""
 _ROUTES = 50
 _UPLOADS_A_COMMIT, _UPLOADS_A_BULK_COMMIT = 10, 200
 
-# Each route is a wavy line of 1.4 km with 40 points. The walkers stop before they would arrive.
+# Each route is a wavy line of 1.4 km with 40 points. The walkers cover only 85 % of it, so that
+# none of them arrives during the benchmark.
 _PREPARE = f"""
 select core.make_period('core.journey_points', %(start)s + day * interval '1 day', '{{dqcj,dqcm}}')
 from generate_series(0, 1) as day;
@@ -107,17 +115,27 @@ from due where t.journey_id = due.journey_id
 
 @dataclass(frozen=True)
 class Walks:
-    """Walks that all begin at `start`. Each method writes what happens in one tick."""
+    """Simulated walks that all begin at `start`.
+
+    Each call of an upload or sweep method writes the rows for one tick.
+    """
 
     count: int
     start: datetime
 
     def prepare(self, db: psycopg.Connection) -> None:
-        """Start and watch one walk for each route, and copy its rows for the other walks."""
+        """Create the watched walks.
+
+        One walk per route is created by the product's functions. Its rows are then copied to create
+        `count` walks in all.
+        """
         psycopg.ClientCursor(db).execute(_PREPARE, {"start": self.start, "walks": self.count})
 
     def upload(self, db: psycopg.Connection, tick: int) -> int:
-        """Upload two positions of every second walk, as the API does. Return the uploads."""
+        """Upload two positions for half of the walks, as the API does.
+
+        Return the number of uploads.
+        """
         answers = []
         for batch in self._batches(tick, 2 * _UPLOADS_A_COMMIT):
             answers += db.execute(_UPLOAD, batch).fetchall()[0][0]
@@ -125,7 +143,10 @@ class Walks:
         return len(answers)
 
     def sweep(self, db: psycopg.Connection, tick: int) -> int:
-        """Check the watched walks that are due, as a worker does. Return their number."""
+        """Check each watched walk whose next check is due, as a worker does.
+
+        Return the number of walks checked.
+        """
         total = 0
         while looked := db.execute(_SWEEP, [self._time(tick)]).fetchall()[0][0]:
             total += looked

@@ -1,4 +1,4 @@
-"""The load during retention: writers, readers, and a probe of the replica's lag."""
+"""The database load for the retention benchmark: writers, a reader and a replica lag probe."""
 
 import json
 import random
@@ -21,7 +21,8 @@ BEAT = 0.02
 LON, LAT = demo_city.LON, demo_city.LAT
 USER = "00000000-0000-4000-8000-000000000001"
 _CLAIMS = json.dumps({"role": "authenticated", "sub": USER})
-# A heartbeat commit that needs no lock. The age of the last replayed commit is the lag.
+# The lag probe commits this statement as a heartbeat, because it takes no lock. The replica's lag
+# is then the age of the last commit that it has replayed.
 _BEAT = "select pg_logical_emit_message(true, 'beat', '')"
 _LAG = "select extract(epoch from clock_timestamp() - pg_last_xact_replay_timestamp())"
 
@@ -37,7 +38,7 @@ class Window:
 
     @property
     def worst_insert(self) -> float:
-        """The duration of the slowest batch of POINTS points."""
+        """The duration of the slowest insert. Each insert is a batch of POINTS positions."""
         return max(self.inserts)
 
     @property
@@ -48,7 +49,7 @@ class Window:
 
 @contextmanager
 def load(primary: str, replica: str) -> Iterator[Window]:
-    """Write to the primary and read from the replica while the block runs.
+    """Write to the primary and read from the replica while the `with` block runs.
 
     Both arguments are connection strings of a superuser.
     """
@@ -74,10 +75,10 @@ def load(primary: str, replica: str) -> Iterator[Window]:
 
 @contextmanager
 def long_transaction(conninfo: str, query: str, seconds: float) -> Iterator[Callable[[], bool]]:
-    """Run `query` in a transaction that stays open for `seconds`.
+    """Run `query` in a background transaction that stays open for `seconds`.
 
-    The block starts once the query has returned. After the block, the yielded function returns
-    whether the transaction was cancelled.
+    The `with` block starts once the query has returned. The yielded function may be called after
+    the block, and returns whether the transaction was cancelled.
     """
     began, outcome = Event(), []
 
@@ -116,8 +117,8 @@ def _insert(conninfo: str, window: Window, stop: Event) -> None:
         journey = uuid.uuid4()
         session.execute("select api.start_journey(%s, %s, %s)", [journey, LON, LAT])
         at = datetime.now(UTC) - timedelta(hours=1)
-        # Pause between batches. On a saturated machine, the slowest insert would measure only the
-        # scheduler.
+        # Pause between batches, so that the writers do not saturate the CPU. Otherwise the slowest
+        # insert would show the wait for the OS scheduler, and not the effect of retention.
         while not stop.wait(PAUSE):
             points = json.dumps(
                 [
@@ -136,7 +137,7 @@ def _insert(conninfo: str, window: Window, stop: Event) -> None:
 
 
 def _read(conninfo: str, window: Window, stop: Event) -> None:
-    """Make short API reads on the replica, which touch only a few leaves."""
+    """Call API functions on the replica in short reads that touch only a few leaf partitions."""
     with _caller(conninfo) as session:
         while not stop.is_set():
             try:

@@ -1,7 +1,7 @@
-"""Measure how dropping a day of positions affects inserts and the API's replica.
+"""Measure how dropping a day's partition of positions affects inserts and the API's replica.
 
-`saferoute partitions maintain` and pg_partman's own retention take turns, in windows of equal
-length.
+Two ways of dropping it are compared: `saferoute partitions maintain` and pg_partman's built-in
+retention. They run alternately, in time windows of equal length.
 """
 
 import os
@@ -26,10 +26,12 @@ COMMAND = "from ops.command import main; main()"
 ROUNDS = 4
 WINDOW = 12.0
 READER = 4.0
-REPLICA_READER = 8.0  # Longer, so that replay has to wait for the reader's locks.
+# The replica's reader runs for longer than the primary's (READER), so that WAL replay has to wait
+# for its locks.
+REPLICA_READER = 8.0
 ANALYST = 60.0
 NOTHING, MAINTAIN, PARTMAN = "no maintenance", "saferoute partitions maintain", "pg_partman's drop"
-# The day is a literal. With now(), the planner would open and lock every partition.
+# Give the day as a literal, because with now() the planner would open and lock every partition.
 ANOTHER_DAY = (
     "select count(*) from core.journey_points"
     f" where recorded_at >= '{datetime.now(UTC):%Y-%m-%d} 00:00+00'"
@@ -38,7 +40,7 @@ WHOLE_SET = "select count(*) from core.journey_points"
 
 
 class Bench:
-    """The servers, and the age of the last expired day that was added."""
+    """Runs the measurements. `age` is the age in days of the expired partition added last."""
 
     def __init__(self, servers: Trio, archive: str) -> None:
         self.servers = servers
@@ -46,16 +48,21 @@ class Bench:
         self.age = 31
 
     def settle_in(self) -> None:
-        """Create the leaf for the writers' region in advance, because that moves their rows."""
+        """Write some positions and run maintenance once, before anything is measured.
+
+        This first maintenance creates the leaf partition for the writers' region and moves their
+        rows into it, which would distort a measurement.
+        """
         with load(*(self.servers.conninfo(name) for name in ("primary", "replica"))):
             time.sleep(2)
         self.maintain()
 
     def window(self, action: Callable[[], None], on_replica: str) -> Window:
-        """Run `action` at the start of WINDOW seconds of load.
+        """Apply load for WINDOW seconds, run `action` at the start, and return the measurements.
 
-        Meanwhile a transaction on the primary reads another day for READER seconds, and one on the
-        API's replica runs `on_replica` for REPLICA_READER seconds.
+        Two long transactions are open meanwhile. One on the primary reads today's partition, which
+        is not being dropped, and lasts READER seconds. One on the API's replica runs the query
+        `on_replica`, and lasts REPLICA_READER seconds.
         """
         self.age += 1
         self.servers.add_day(self.age)
@@ -69,7 +76,7 @@ class Bench:
             ):
                 action()
             time.sleep(max(0.0, end - time.monotonic()))
-        self.maintain()  # Clean up outside the measured window.
+        self.maintain()  # Drop the expired day if `action` did not. This is not measured.
         return seen
 
     def wait_for_replica(self) -> None:

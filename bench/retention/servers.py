@@ -1,4 +1,7 @@
-"""A primary with the two standbys of the local profile, and expired days of positions."""
+"""Servers for the retention benchmark: a primary and two standbys, as in a local installation.
+
+The module also adds days of positions that are old enough for retention to drop them.
+"""
 
 import tempfile
 from collections.abc import Iterator
@@ -36,7 +39,7 @@ from generate_series(1, %s) as n
 
 @dataclass(frozen=True)
 class Trio:
-    """The primary and its standbys, by name."""
+    """The primary and its two standbys. `ports` maps each standby's name to its port."""
 
     primary: BenchServer
     ports: dict[str, int]
@@ -48,7 +51,7 @@ class Trio:
         return make_conninfo(self.primary.conninfo(), port=self.ports[name])
 
     def environment(self) -> dict[str, str]:
-        """Return the environment in which `saferoute` uses these servers as the owner."""
+        """Return environment variables that make `saferoute` connect here as the database owner."""
         return {
             "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{self.primary.port},"
             f"127.0.0.1:{self.ports['replica']}",
@@ -57,7 +60,7 @@ class Trio:
         }
 
     def add_day(self, age: int) -> None:
-        """Add a day of ROWS positions, `age` days ago."""
+        """Create the partition for the day `age` days ago, and fill it with ROWS positions."""
         conninfo = self.primary.conninfo("saferoute_owner")
         with psycopg.connect(conninfo, autocommit=True) as owner:
             owner.execute(_MAKE_DAY, [age, ["ez3f"]])

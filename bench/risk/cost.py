@@ -1,4 +1,7 @@
-"""Measure the cost of a risk refresh in Porto: with 100,000 synthetic crimes, then 100 more."""
+"""Measure the CPU time of refreshing street risk in Porto.
+
+A full refresh covers 100,000 synthetic crimes. An incremental refresh follows 100 new crimes.
+"""
 
 import os
 from statistics import median
@@ -31,7 +34,9 @@ def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
     full, increments = [], []
     for number in range(max(FULL_ROUNDS, ROUNDS)):
         if number < FULL_ROUNDS:
-            # Force a full refresh, as after a new map: samples, sums, coverage and every link.
+            # Force a full refresh, by making the city look as if its map had just been imported.
+            # The refresh then recomputes everything, including the crime density of every road
+            # link.
             connection.execute("update core.cities set imported_at = clock_timestamp()")
             connection.execute(
                 "update core.road_links set all_density = null, street_density = null"

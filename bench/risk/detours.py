@@ -1,4 +1,7 @@
-"""Random detours as a baseline: walks as long as the safest one, chosen without crime data."""
+"""Random detours, as a baseline for the safest walk.
+
+A detour is as long as the safest walk, but is chosen without crime data.
+"""
 
 from collections.abc import Iterator
 from itertools import pairwise
@@ -22,7 +25,10 @@ _LINKS = """
 
 
 class Network:
-    """The connected streets of the only city, searched independently of the product."""
+    """The largest connected street network of the database's only city.
+
+    It is searched with SciPy, so that the baseline does not depend on the product's routing code.
+    """
 
     def __init__(self, connection: psycopg.Connection) -> None:
         sources, targets, directions, lengths, wkb = zip(*connection.execute(_LINKS), strict=True)
@@ -34,7 +40,8 @@ class Network:
         places[target] = shapely.get_coordinates(shapely.get_point(self._lines, -1))
         self._corners = KDTree(places)
         self._edge_of: dict[tuple[int, int], int] = {}
-        # Edges are sorted longest first, so the shortest of parallel ways wins.
+        # If several edges join the same two vertices, keep the shortest. The edges are sorted
+        # longest first, so a shorter edge overwrites a longer one.
         for edge, direction in enumerate(directions):
             if direction >= 0:
                 self._edge_of[source[edge], target[edge]] = edge
@@ -47,7 +54,10 @@ class Network:
     def detours(
         self, walk: shapely.LineString, random: np.random.Generator
     ) -> Iterator[shapely.Geometry]:
-        """Yield walks with the same ends and length, via a random vertex and with no edge twice."""
+        """Yield random walks with the same start, end and length (within 2 %) as `walk`.
+
+        Each one goes through a random vertex, and uses no edge twice.
+        """
         start, end = self._corners.query([walk.coords[0], walk.coords[-1]])[1]
         from_start, before = dijkstra(self._graph, indices=start, return_predecessors=True)
         to_end, after = dijkstra(self._graph.T.tocsr(), indices=end, return_predecessors=True)

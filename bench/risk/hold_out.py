@@ -1,7 +1,8 @@
-"""Measure how well risk predicts the place and hour of the next quarter's street violence.
+"""Measure how well risk scores predict the place and hour of the next quarter's street violence.
 
-The test city has one 10 m street in each 50 m cell of Washington's wards 3 and 4. That way
-`core.refresh_risk()` itself produces the forecast for every cell before each quarter.
+Risk is computed per street, but the forecast is scored on a grid. So the test city has one 10 m
+street in each 50 m grid cell of Washington's wards 3 and 4. The product's `core.refresh_risk()`
+then produces the forecast for every cell before each quarter.
 """
 
 from dataclasses import dataclass
@@ -19,7 +20,9 @@ Floats = npt.NDArray[np.float64]
 QUARTERS = [midnight(year, month) for year in (2015, 2016, 2017) for month in (1, 4, 7, 10)][:11]
 WARDS = ("3", "4")
 HOUR_SHARE = np.repeat([5, 2], 24) / 168
-UNIFORM = 0.05  # share of a uniform forecast mixed in, so that no crime scores minus infinity
+# The weight of a uniform forecast that is mixed into ours. Without it, a crime in a place with a
+# forecast of 0 would score log(0), which is minus infinity.
+UNIFORM = 0.05
 AREA = 0.05
 GOAL_BITS, GOAL_PAI = 1.74, 9.15
 
@@ -28,7 +31,8 @@ _CITY = """
     values ('Wards', 'America/New_York', 32618, st_makeenvelope(-77.13, 38.89, -76.98, 39.0, 4326))
     returning city_id
 """
-# A cell is populated if the 7 x 7 cells around it have a crime in any period.
+# Only "populated" grid cells get a street and are scored. A cell is populated if a crime occurred
+# at any time in the block of 7 x 7 cells around it.
 _CELLS = """
     create table cells as
     select row_number() over (order by x, y) as edge_id, x, y from (
@@ -72,7 +76,11 @@ _VIOLENCE = """
 
 @dataclass(frozen=True)
 class Score:
-    """A quarter's crimes, information gain (bits per crime), and PAI at 5 % of the area-time."""
+    """The score of one quarter's forecast.
+
+    It holds the number of crimes, the information gain in bits per crime, and the predictive
+    accuracy index (PAI). `score` defines the last two.
+    """
 
     crimes: int
     bits: float
@@ -80,11 +88,14 @@ class Score:
 
 
 def score(forecast: Floats, cells: npt.NDArray[np.int64], hours: npt.NDArray[np.int64]) -> Score:
-    """Score a forecast of shape (cells, 48), in any unit, against the crimes that occurred.
+    """Score a forecast against the crimes that occurred.
 
-    Information gain is the mean log2 of the forecast density divided by the uniform density. PAI
-    (Chainey et al. 2008) is the share of crimes in the 5 % of area-time with the highest forecast,
-    divided by 5 %.
+    `forecast` may be in any unit. It has a row per cell and 48 columns: 24 hours for weekdays and
+    24 for weekends. `cells` and `hours` give each crime's row and column.
+
+    Information gain is the mean, over the crimes, of log2(forecast density / uniform density). For
+    the predictive accuracy index (PAI, Chainey et al. 2008), take the 5 % of area and time with the
+    highest forecast. PAI is the share of the crimes that fall there, divided by 5 %.
     """
     relative = forecast / (forecast @ HOUR_SHARE).mean()
     at_crimes = relative[cells, hours]
@@ -98,14 +109,18 @@ def score(forecast: Floats, cells: npt.NDArray[np.int64], hours: npt.NDArray[np.
 
 
 def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
-    """Train before each of eleven quarters and score it. Report means weighted by crimes."""
+    """Forecast each of eleven quarters from the crimes before it, and score the forecast.
+
+    The reported means weight each quarter by its number of crimes.
+    """
     build(connection, conninfo)
     names = ("with hours", "hour-blind")
     scores: dict[str, list[Score]] = {f"{n}{m}": [] for n in names for m in ("", ", trained cells")}
     for start in QUARTERS:
         know_until(connection, start)
         with_hours = forecast(connection)
-        # Hourly profiles average 1 over the week, so the mean is the same map without hours.
+        # Build the "hour-blind" baseline, which gives a cell the same risk at all hours. The hourly
+        # factors average 1 over a week, so a cell's weekly mean is its risk without those factors.
         blind = np.repeat((with_hours @ HOUR_SHARE)[:, None], 48, axis=1)
         rows = connection.execute(_VIOLENCE, [start, quarter_after(start)]).fetchall()
         cells = np.array([cell for cell, _ in rows])
@@ -135,7 +150,7 @@ def build(connection: psycopg.Connection, conninfo: str) -> None:
 
 
 def forecast(connection: psycopg.Connection) -> Floats:
-    """Return the risk by cell and hour, shape (cells, 48), before it is capped at 1."""
+    """Return the risk of each cell in each of the 48 hours, without the product's cap at 1."""
     neighbourhood, everything, street = np.array(connection.execute(_DENSITIES).fetchall()).T
     factors = np.array(connection.execute(_FACTORS).fetchall())
     place = neighbourhood.astype(int) - 1
@@ -143,7 +158,10 @@ def forecast(connection: psycopg.Connection) -> Floats:
 
 
 def trained_cells(connection: psycopg.Connection) -> npt.NDArray[np.bool_]:
-    """Return a mask of the cells with a crime in the surrounding 7 x 7 before the quarter."""
+    """Return a mask of the cells that are populated according to the training data alone.
+
+    Such a cell has a crime from before the forecast quarter in the block of 7 x 7 cells around it.
+    """
     rows: list[Any] = connection.execute(
         """
         select c.edge_id - 1 from cells as c where exists (
@@ -161,13 +179,13 @@ def trained_cells(connection: psycopg.Connection) -> npt.NDArray[np.bool_]:
 
 
 def week_hour(at: datetime) -> int:
-    """Return core.week_hour of a time, counted from 0."""
+    """Return the 0-based `core.week_hour` of a time: 0-23 on weekdays, and 24-47 at weekends."""
     local = at.astimezone(ZONE)
     return local.hour + 24 * (local.weekday() >= 5)
 
 
 def report(scores: dict[str, list[Score]]) -> list[Result]:
-    """Compare the weighted mean scores with those of the hour-blind model on the same cells."""
+    """Compare our mean scores with those of the baseline that ignores the hour of the day."""
     means = {
         name: np.average(
             [(one.bits, one.pai) for one in each], axis=0, weights=[one.crimes for one in each]
@@ -183,7 +201,8 @@ def report(scores: dict[str, list[Score]]) -> list[Result]:
             (("information gain", "bit/crime", GOAL_BITS), ("PAI at 5 %", "times", GOAL_PAI))
         ):
             what = f"{measure}, {crimes:,} held-out crimes{suffix}"
-            # The goals come from other models, which were scored on all populated cells.
+            # Apply the goals only to the scores over all populated cells. The goals are the scores
+            # of other models, which were measured on those cells.
             least = None if cells else f">= {goal}"
             results.append(Result(what, ours[i], unit, goal=least, rounds=count))
             results.append(

@@ -1,7 +1,7 @@
 """Measure the walks that api.safe_routes returns by default on a Friday at 23:30.
 
-Crime passed, length and isolated metres are reported together, since each can be improved at the
-cost of the others.
+Three figures are reported together, because each can be improved at the cost of the others: the
+number of crimes near the walk, its length, and its metres on isolated ways (see yardstick.py).
 """
 
 import csv
@@ -47,7 +47,10 @@ _PLACES = """
 
 
 class Walks(NamedTuple):
-    """The first and the last walk of an answer, in metres of the city's UTM zone."""
+    """The shortest and the safest walk, which come first and last in a `safe_routes` response.
+
+    Coordinates are in metres, in the city's UTM zone.
+    """
 
     shortest: shapely.LineString
     safest: shapely.LineString
@@ -87,7 +90,7 @@ def random_pairs(
 
 
 def ask(connection: psycopg.Connection, pairs: Sequence[Pair], at: str, srid: int) -> list[Walks]:
-    """Call api.safe_routes for each pair, with no other argument than the time."""
+    """Call api.safe_routes for each pair at the time `at`, with default options."""
 
     def line(feature: dict[str, Any]) -> shapely.LineString:
         query = "select st_asbinary(st_transform(st_geomfromgeojson(%s::text), %s::integer))"
@@ -103,7 +106,10 @@ def ask(connection: psycopg.Connection, pairs: Sequence[Pair], at: str, srid: in
 
 
 def crime_passed(connection: psycopg.Connection, walks: Sequence[Walks]) -> list[Result]:
-    """Count the street violence of 2017 near each walk, and near random walks of equal length."""
+    """Count the violent street crimes of 2017 near each safest walk.
+
+    The count is compared with that of the shortest walk, and of random detours of equal length.
+    """
     rows = connection.execute(_LATER_VIOLENCE, [midnight(2017, 1)]).fetchall()
     crimes = shapely.STRtree(shapely.from_wkb([wkb for (wkb,) in rows]))
     network, random = Network(connection), np.random.default_rng(2)
@@ -127,7 +133,7 @@ def crime_passed(connection: psycopg.Connection, walks: Sequence[Walks]) -> list
 def shape_of(
     walks: Sequence[Walks], yardstick: Yardstick, label: str, longest: float, most_isolated: float
 ) -> list[Result]:
-    """Compare the length and the isolated metres with those of the shortest walk."""
+    """Compare the safest walks with the shortest walks, by length and by isolated metres."""
     isolated, peer = _both(walks, yardstick.isolated_m), "the shortest walk"
     before, after = 100 * (np.array(isolated) > 500).mean(axis=0)
     return [
@@ -147,7 +153,11 @@ def shape_of(
 def compared(
     measure: str, unit: str, peer: str, figures: Sequence[tuple[float, float]], most: float
 ) -> list[Result]:
-    """Return the ratio of (peer's, ours) pairs, and its 95 % interval by a paired bootstrap."""
+    """Return the ratio of our mean to the peer's mean, and its 95 % confidence interval.
+
+    `figures` holds one (peer's value, our value) pair per walk. The interval comes from a paired
+    bootstrap.
+    """
     table = np.array(figures, float)
     theirs, ours = table.mean(axis=0)
     drawn = table[np.random.default_rng(0).integers(len(table), size=(RESAMPLES, len(table)))]

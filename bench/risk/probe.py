@@ -1,7 +1,7 @@
-"""Time imports and walks on request, with the code of the checkout on PYTHONPATH.
+"""A helper process for speed.py, which times map imports and route searches.
 
-The program reads one JSON request per line and prints the seconds. It must also run with the
-baseline, commit 6ff6b81.
+It reads one JSON request per line, and prints the seconds that the request took. It uses whichever
+checkout is on PYTHONPATH, so it must also work with the code of the baseline, commit 6ff6b81.
 """
 
 import json
@@ -20,7 +20,9 @@ from ops.streets import command as osm
 from routing import reader
 from routing.engine import Engine
 
-SETTLE_SECONDS = 1  # time for the postmaster to reap the ended session
+# Seconds to wait for the postmaster to reap an ended backend. Only then does the backend's CPU time
+# appear in the postmaster's statistics.
+SETTLE_SECONDS = 1
 
 
 def cpu_seconds(server: BenchServer) -> float:
@@ -44,7 +46,11 @@ def time_import(server: BenchServer, file: str, options: dict[str, bool]) -> flo
 
 
 def time_walk(connection: psycopg.Connection, engine: Engine, arguments: str) -> float:
-    """Return the time of the three steps by which the API answers safe_routes."""
+    """Return the seconds that a `safe_routes` request takes without HTTP.
+
+    This runs the same three steps as the API: plan in SQL, search in the route engine, and describe
+    the walks in SQL.
+    """
     began = time.perf_counter()
     (question,) = connection.execute("select routing.plan_walks(%s)::text", [arguments]).fetchone()
     found = engine.answer(question.encode()).decode()

@@ -1,4 +1,7 @@
-"""Measure what isolation costs walks and map imports, against the last commit without it."""
+"""Measure how much the avoidance of isolated ways slows down route searches and map imports.
+
+The baseline is the last commit without that feature.
+"""
 
 import json
 import os
@@ -44,14 +47,14 @@ def run() -> list[Result]:
     with tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder:
         files = subprocess.check_output(["git", "archive", BASELINE], cwd=REPOSITORY)
         subprocess.run(["tar", "-x"], input=files, cwd=folder, check=True)
-        # Both servers get the same settings.
+        # Give the baseline our cluster.py, so that both PostgreSQL servers get the same settings.
         shutil.copy(REPOSITORY / "bench" / "cluster.py", Path(folder, "bench"))
         with probe(Path(folder)) as before, probe(REPOSITORY) as now:
             return [*walks(before, now), *imports(before, now)]
 
 
 def walks(before: Probe, now: Probe) -> list[Result]:
-    """Time each trip on both checkouts in turns. The first pass is a warm-up."""
+    """Time each trip alternately on both checkouts. The first pass is an uncounted warm-up."""
     names, pairs = ("from_lon", "from_lat", "to_lon", "to_lat"), washington_pairs()
     trips = [dict(zip(names, pair, strict=True), depart_at=NIGHT_IN_WASHINGTON) for pair in pairs]
     times = [(before(**trip), now(**trip)) for trip in trips * (1 + ROUNDS)][len(trips) :]
@@ -62,7 +65,11 @@ def walks(before: Probe, now: Probe) -> list[Result]:
 
 
 def imports(before: Probe, now: Probe) -> list[Result]:
-    """Import Porto in turns: with the baseline, streets alone, and with places as by default."""
+    """Time three kinds of import of Porto, alternating between them.
+
+    They are the baseline's import, our import of streets only, and our default import, which
+    includes places.
+    """
     turns = [(before, {}), (now, {"streets_only": True}), (now, {})]
     times = [[ask(file=str(PORTO), options=each) for ask, each in turns] for _ in range(ROUNDS)]
     theirs, streets, everything = (median(each) for each in zip(*times, strict=True))

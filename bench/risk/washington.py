@@ -1,4 +1,8 @@
-"""Washington's crimes for the risk benchmarks, held back at first and then released by date."""
+"""Washington's crimes for the risk benchmarks.
+
+The crimes are first moved to the table `held_back`, where the risk model cannot see them. They are
+then copied back up to a chosen date, so that later crimes can test the forecast.
+"""
 
 import csv
 import gzip
@@ -43,7 +47,7 @@ def import_crimes(
 
 
 def know_until(connection: psycopg.Connection, moment: datetime) -> None:
-    """Release the held-back crimes that occurred before `moment`, and refresh the risk."""
+    """Copy the crimes before `moment` from `held_back` to core.crime_data, and refresh the risk."""
     connection.execute(
         """
         insert into core.crime_data

@@ -1,8 +1,8 @@
-"""An independent measure of isolation, which shares no code with the product.
+"""Measure how much of a walk is on isolated ways, without using any of the product's code.
 
-It uses only the map's ways. A point is isolated if it is on a path more than 30 m from any street,
-on a service road, in a tunnel, on a main road that is tagged as having no sidewalk, or more than
-150 m from any residential street.
+The only input is the map's OpenStreetMap ways. A point is isolated in any of these cases: it is on
+a path more than 30 m from any street; it is on a service road; it is in a tunnel; it is on a main
+road that is tagged as having no sidewalk; or it is more than 150 m from any residential street.
 """
 
 from pathlib import Path
@@ -33,7 +33,7 @@ _EDGES = """
 
 
 class Yardstick:
-    """The ways of an imported city as points 5 m apart, each isolated or not."""
+    """Points 5 m apart along all ways of an imported city, each classified as isolated or not."""
 
     def __init__(self, connection: psycopg.Connection, city: str, osm_file: Path) -> None:
         ways, highways, lines = zip(*connection.execute(_EDGES, [city]), strict=True)
@@ -60,13 +60,13 @@ class Yardstick:
         self._tree = KDTree(points)
 
     def isolated_m(self, line: shapely.LineString) -> float:
-        """Return the isolated metres of a walk, which is given in the city's UTM zone."""
+        """Return how many metres of a walk are isolated. `line` must be in the city's UTM zone."""
         points, _ = points_along(np.array([line]))
         return float(self._is_isolated[self._tree.query(points)[1]].mean() * line.length)
 
 
 def points_along(lines: npt.NDArray[np.object_]) -> tuple[Floats, npt.NDArray[np.int64]]:
-    """Return points about 5 m apart on all lines, and the number of each point's line."""
+    """Return points about 5 m apart along all lines, and the index of each point's line."""
     counts = np.maximum(1, np.round(shapely.length(lines) / STEP_M)).astype(int)
     line = np.repeat(np.arange(len(lines)), counts)
     fractions = (np.arange(len(line)) - (np.cumsum(counts) - counts)[line] + 0.5) / counts[line]

@@ -31,10 +31,11 @@ _STATEMENTS = (
 
 
 def load_crimes(connection: psycopg.Connection, count: int, seed: int) -> None:
-    """Put `count` crimes of 2014 on the streets of the only city, and refresh its risk.
+    """Add `count` crimes dated 2014 to the database's only city, and refresh its risk.
 
-    Four in five cluster around 300 random vertices with Pareto weights. Each cluster has its own
-    standard deviation of 50 to 500 m. The rest lie near any vertex. 15 % are robberies.
+    80 % of the crimes lie in clusters around 300 random vertices. The clusters' sizes follow a
+    Pareto distribution, and each cluster has a standard deviation between 50 and 500 m. The other
+    20 % lie near vertices that are chosen uniformly. 15 % of all crimes are robberies.
     """
     random = np.random.default_rng(seed)
     query = "select st_x(geom), st_y(geom) from core.road_vertices order by vertex_id"

@@ -19,7 +19,7 @@ class Size:
 
     links: int
     import_s: float
-    """Seconds to order the nodes and build the hierarchy."""
+    """Seconds to compute the node order and build the contraction hierarchy."""
     costs_ms: float
     search_us: list[float]
 
@@ -27,7 +27,10 @@ class Size:
 def measure(
     network: Network, x: np.ndarray, y: np.ndarray, copies: int, pairs: list[tuple[int, int]]
 ) -> Size:
-    """Join copies of the network in a row, and time searches between `pairs` in the first."""
+    """Join `copies` copies of the network in a row, and time searches on the result.
+
+    `pairs` holds each search's start and end node, which both lie in the first copy.
+    """
     count, width = len(x), np.ptp(x) + 100
     offsets = np.repeat(np.arange(copies) * count, len(network.source))
     east, west = np.argsort(-x)[:JOINTS], np.argsort(x)[:JOINTS]

@@ -15,7 +15,10 @@ from bench.routing.large import JOINTS
 from tests.support.command import owners_environment
 
 _IDS = 10**11
-"""The range of ids for each copy, which exceeds every id in OpenStreetMap."""
+"""The offset between the ids of one copy of the map and the next.
+
+It exceeds every id in OpenStreetMap, so the copies' ids cannot collide.
+"""
 
 
 def write(city: Path, path: Path, copies: int) -> None:

@@ -1,10 +1,11 @@
-"""The reference result for core.find_path: pgr_dijkstra over every link of the city."""
+"""An independent check of core.find_path, which runs pgRouting's Dijkstra on the whole city."""
 
 from datetime import datetime
 
 import psycopg
 
-# Try both ends of the first and the last link, and the direct way if they are the same link.
+# A walk starts and ends partway along a link. So try leaving the first link, and entering the last
+# link, at either end. If they are the same link, also try walking straight along it.
 _QUERY = """
 with link as (
     select l.*, l.length_m * (1 + %(aversion)s * (%(dark)s * l.night_penalty + core.assumed_risk(

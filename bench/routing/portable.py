@@ -1,6 +1,7 @@
-"""Compare the portable search for older processors with RoutingKit and with pgRouting.
+"""Compare the speed of `common.portable_search` with that of RoutingKit and pgRouting.
 
-`python -m bench.routing.portable` uses the largest city in the configured database.
+The portable search is the fallback for older processors. Run `python -m bench.routing.portable`,
+which uses the largest city in the configured database.
 """
 
 import json

@@ -1,4 +1,8 @@
-"""Compare the route engine and safe_routes with Valhalla and with the optimum, in Porto."""
+"""Benchmark routing in Porto.
+
+The route engine and `safe_routes` are compared with Valhalla for speed and length, and with
+pgRouting's Dijkstra to check that the walks are optimal.
+"""
 
 import argparse
 import json
@@ -39,7 +43,9 @@ PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
 DISTANCES_M = (500, 1000, 2000, 5000, 10_000)
 GOAL_DISTANCE_M = 2000
 PAIRS, ROUNDS, SEED = 40, 5, 20141205
-GOAL_PAIRS = 100  # with 40 pairs, the 95th percentile would be just the third worst
+# Use more pairs at GOAL_DISTANCE_M. With only 40, the 95th percentile would be just the third
+# slowest pair.
+GOAL_PAIRS = 100
 IMPORT_ROUNDS, PORTOS_IN_A_ROW = 3, 5
 AVERSIONS = (0, 3, 12)
 AT = datetime(2014, 12, 5, 22, tzinfo=UTC)
@@ -57,7 +63,7 @@ class Trip:
     end: Position
     distance_m: int
     questions: dict[int, bytes] = field(default_factory=dict)
-    """The request to the engine for each aversion."""
+    """The request to the route engine for each aversion (the weight of risk against length)."""
     valhalla_ms: list[float] = field(default_factory=list)
     ours_ms: dict[str, list[float]] = field(default_factory=dict)
     valhalla_m: float | None = None
@@ -71,7 +77,7 @@ class Trip:
 
 
 def walks() -> list[Result]:
-    """Measure the times and the quality of walks, and the engine in a larger city."""
+    """Measure the speed and quality of route searches, and their speed in a larger city."""
     with bench_server() as server, tempfile.TemporaryDirectory() as folder:
         osm.load(server.conninfo("saferoute_owner"), PORTO, "Porto")
         with psycopg.connect(server.conninfo(), autocommit=True) as connection:
@@ -112,7 +118,7 @@ def walks() -> list[Result]:
 
 
 def read_network(connection: psycopg.Connection, trips: Sequence[Trip]) -> Network:
-    """Store each trip's requests to the engine, and return the city's network."""
+    """Fill in each trip's `questions` (requests to the engine), and return the network."""
     for trip in trips:
         for aversion in AVERSIONS:
             asked = json.dumps(trip.arguments(aversion))
@@ -125,7 +131,10 @@ def read_network(connection: psycopg.Connection, trips: Sequence[Trip]) -> Netwo
 
 
 def choose_trips(connection: psycopg.Connection, distance_m: int) -> Iterator[Trip]:
-    """Yield random pairs of vertices of the largest component, `distance_m` apart within 5 %."""
+    """Yield trips between random vertices that are `distance_m` apart, within 5 %.
+
+    All vertices belong to the largest connected component of the street network.
+    """
     vertices = connection.execute("""
         select x_m, y_m, st_x(geom), st_y(geom) from core.road_vertices
         where vertex_id in (select source from core.road_links where component = 1)
@@ -146,7 +155,10 @@ def choose_trips(connection: psycopg.Connection, distance_m: int) -> Iterator[Tr
 
 
 def valhalla_python() -> str:
-    """Return a Python with pyvalhalla: this one, or a separate one if this is older than 3.12."""
+    """Return the path of a Python interpreter that can run pyvalhalla.
+
+    That is the running interpreter, or a separate one if the running one is older than 3.12.
+    """
     if sys.version_info >= (3, 12):
         return sys.executable
     folder = Path(sys.prefix) / "valhalla"
@@ -171,7 +183,7 @@ def valhalla_peer(folder: Path) -> Iterator[subprocess.Popen[str]]:
 
 
 def measure(engine: Engine, api: Any, peer: subprocess.Popen[str], trips: Sequence[Trip]) -> None:
-    """Time Valhalla, the engine and the API in turns for every trip."""
+    """Time each trip with Valhalla, the route engine and the API, one after the other."""
     for round_number in range(ROUNDS + 1):
         for trip in track(trips, f"Round {round_number} of {ROUNDS}", console=PROGRESS):
             valhalla_ms, trip.valhalla_m = ask_valhalla(peer, trip)
@@ -207,9 +219,10 @@ def ask_valhalla(peer: subprocess.Popen[str], trip: Trip) -> tuple[float, float 
 
 
 def is_optimal(connection: psycopg.Connection, engine: Engine, trip: Trip, number: int) -> bool:
-    """Return whether the engine's walk costs the same as the optimum of the whole graph.
+    """Return whether the engine's walk costs the same as the best walk that pgRouting finds.
 
-    The tolerance is the engine's rounding, half a millimetre per link. `number` picks the aversion.
+    The costs may differ by half a millimetre per link, because the engine rounds them. `number` is
+    the trip's index, which selects one of AVERSIONS.
     """
     aversion = AVERSIONS[number % len(AVERSIONS)]
     question = json.loads(trip.questions[aversion])
@@ -232,7 +245,10 @@ def is_optimal(connection: psycopg.Connection, engine: Engine, trip: Trip, numbe
 
 
 def times(trips: Sequence[Trip], distance_m: int) -> Iterator[Result]:
-    """Yield the median and the 95th percentile, over the trips, of each trip's median time."""
+    """Yield the median and the 95th percentile of the times for the trips of one distance.
+
+    A trip's time is its median over all rounds.
+    """
     chosen = [trip for trip in trips if trip.distance_m == distance_m]
     peers = percentiles([trip.valhalla_ms for trip in chosen])
     for measured in chosen[0].ours_ms:
@@ -291,10 +307,11 @@ def sizes(network: Network, places: Any) -> Iterator[Result]:
 
 
 def imports() -> list[Result]:
-    """Compare the mean import time of a map ten times as large with Porto's, in turns.
+    """Compare the mean import time of a map ten times Porto's size with that of Porto.
 
-    The speed of a shared host varies by a quarter within minutes. A long import averages that out,
-    so the short import is repeated for a similar time.
+    The two imports alternate, because the speed of a shared host varies by a quarter within
+    minutes. The long import averages out that variation. To do the same for Porto's short import,
+    it is repeated until it has run for a similar time.
     """
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "large.osm.pbf"
@@ -313,7 +330,7 @@ def imports() -> list[Result]:
 
 
 def main() -> None:
-    """Measure, and replace the measured figures in result.json."""
+    """Run the chosen measurements, and update their figures in result.json."""
     parts = {"walks": walks, "imports": imports}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--part", choices=parts, action="append", help="default: all")

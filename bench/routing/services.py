@@ -1,4 +1,4 @@
-"""Our side of the comparison: the route engine and an API process, without Redis."""
+"""Run our route engine and one API process, without Redis, for the comparison with Valhalla."""
 
 import json
 import os
@@ -54,9 +54,10 @@ def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
 
 
 def ask(connection: socket.socket, arguments: dict[str, Any]) -> tuple[float, Any]:
-    """Call `safe_routes`. Return the milliseconds taken and the response, or None for a 422.
+    """Call `safe_routes`, and return the milliseconds taken and the parsed response.
 
-    This uses a raw socket, because the overhead of http.client would count as ours.
+    The response is None if the status is 422. This uses a raw socket, because the overhead of
+    http.client would be counted as part of our API's time.
     """
     body = json.dumps(arguments).encode()
     request = _REQUEST % (len(body), body)

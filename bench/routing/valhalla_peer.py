@@ -1,7 +1,8 @@
-"""Valhalla's side of the comparison, run by the Python that has pyvalhalla.
+"""Time Valhalla's route searches. Run this script with a Python that has pyvalhalla.
 
 `python valhalla_peer.py MAP.osm.pbf FOLDER` builds tiles in FOLDER. It then reads one JSON request
-per line and prints [milliseconds in Actor.route, metres]. Metres are null if there is no walk.
+per line, and prints [milliseconds spent in Actor.route, length in metres]. The length is null if
+there is no walk.
 """
 
 import json

@@ -1,6 +1,7 @@
-"""The baseline: Starlette and asyncpg call the same SQL functions, and do nothing else.
+"""A minimal service for comparison, which only calls our SQL functions from Starlette and asyncpg.
 
-It checks no token and maps no errors. Its connections have a fixed role and fixed claims.
+It checks no token and does not translate SQL errors into HTTP statuses. Its database connections
+have a fixed role and fixed JWT claims.
 """
 
 import contextlib
@@ -27,7 +28,7 @@ async def _no_reset(_connection: asyncpg.Connection) -> None:
 
 @contextlib.asynccontextmanager
 async def lifespan(app: Starlette) -> AsyncIterator[None]:
-    """Open a pool with the same size and the same no-op reset as the API's."""
+    """Open a connection pool like the API's: of the same size, and with no reset on release."""
     size = int(os.environ["RPC_POOL_SIZE"])
     settings = {"role": "authenticated", "request.jwt.claims": os.environ["RPC_CLAIMS"]}
     async with asyncpg.create_pool(
@@ -41,20 +42,20 @@ async def lifespan(app: Starlette) -> AsyncIterator[None]:
 
 
 async def my_journeys(request: Request) -> Response:
-    """GET with one argument."""
+    """List journeys. This measures a GET with one argument."""
     limit = int(request.query_params["limit"])
     return _json(await request.app.state.pool.fetchval(MY_JOURNEYS, limit))
 
 
 async def start_journey(request: Request) -> Response:
-    """POST with three arguments."""
+    """Start a journey. This measures a POST with three arguments."""
     sent = orjson.loads(await request.body())
     arguments = (sent["journey_id"], sent["from_lon"], sent["from_lat"])
     return _json(await request.app.state.pool.fetchval(START_JOURNEY, *arguments))
 
 
 async def record_points(request: Request) -> Response:
-    """POST with a list of objects."""
+    """Store positions. This measures a POST with a list of objects."""
     sent = orjson.loads(await request.body())
     arguments = (sent["journey_id"], orjson.dumps(sent["points"]).decode())
     return _json(await request.app.state.pool.fetchval(RECORD_POINTS, *arguments))

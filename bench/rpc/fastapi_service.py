@@ -1,7 +1,8 @@
-"""A peer: the same three endpoints in FastAPI, Pydantic and asynchronous SQLAlchemy.
+"""The three benchmarked endpoints in FastAPI, Pydantic and async SQLAlchemy, for comparison.
 
-slowapi counts calls in the same Redis Cluster. The rules are in Python, and rows pass through the
-ORM. It does less than a real service: it has no quarantine, error table or row security.
+slowapi does the rate limiting, in the same Redis Cluster that our API uses. The business rules are
+in Python, and rows pass through the ORM. This service does less than a real one: it has no
+quarantine for invalid positions, no table of error responses and no row-level security.
 """
 
 import contextlib
@@ -27,7 +28,7 @@ Moment = DateTime(timezone=True)
 
 
 class Base(DeclarativeBase):
-    """Tables of schema core."""
+    """The base class for the tables in the schema `core`."""
 
     __table_args__ = {"schema": "core"}  # noqa: RUF012
 
@@ -101,7 +102,7 @@ class Batch(BaseModel):
 
 
 class Recorded(BaseModel):
-    """The response to a batch."""
+    """The response to an uploaded batch of positions."""
 
     accepted: int
     duplicates: int
@@ -165,7 +166,7 @@ async def my_journeys(
 async def start_journey(
     request: Request, response: Response, session: Session, person: Person, start: Start
 ) -> JourneyOut:
-    """Start a journey. A repeated call returns the first result."""
+    """Start a journey. Repeating the call returns the journey that the first call created."""
     origin = func.st_point(start.from_lon, start.from_lat, 4326)
     row = {
         "journey_id": start.journey_id,

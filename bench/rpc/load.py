@@ -1,4 +1,4 @@
-"""A cheap load generator: raw HTTP/1.1 over keep-alive connections."""
+"""A load generator that uses little CPU: it sends raw HTTP/1.1 over keep-alive connections."""
 
 import asyncio
 import itertools
@@ -10,7 +10,7 @@ from typing import cast
 
 @dataclass
 class Load:
-    """A fixed number of requests. `request(i)` returns the bytes of the i-th."""
+    """A fixed number of requests to send. `request(i)` returns the bytes of request number i."""
 
     request: Callable[[int], bytes]
     count: int
@@ -27,10 +27,10 @@ class Load:
         return self.request(number) if number < self.count else None
 
     def answer(self, answer: bytes) -> None:
-        """Count a response. Any error ends the run."""
+        """Count a response. If it is an error, stop the load by failing `finished`."""
         if self.finished.done():
             return
-        # GraphQL reports errors with status 200.
+        # Check the body too, because GraphQL reports errors with status 200.
         if not answer.startswith(b"HTTP/1.1 2") or b'"errors":' in answer:
             self.finished.set_exception(RuntimeError(answer.decode("latin-1")))
             return
@@ -48,7 +48,8 @@ class _Connection(asyncio.Protocol):
         self._transport: asyncio.Transport
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        # uvloop's transport is not a subclass.
+        # Cast instead of checking the type: uvloop's transport is not an asyncio.Transport
+        # subclass.
         self._transport = cast("asyncio.Transport", transport)
         self._send()
 
@@ -78,7 +79,7 @@ class _Connection(asyncio.Protocol):
 
 
 async def drive(port: int, request: Callable[[int], bytes], count: int, connections: int) -> float:
-    """Return the seconds that `count` requests take, with one in flight on each connection."""
+    """Send `count` requests, one at a time on each connection, and return the seconds taken."""
     elapsed, _ = await timed(port, request, count, connections)
     return elapsed
 
@@ -88,7 +89,8 @@ async def timed(
 ) -> tuple[float, list[float]]:
     """Like `drive`, but also return the latency of each request.
 
-    Each connection's first request is left out, because it includes the wait to be accepted.
+    Each connection's first request is left out, because its latency includes the wait for the
+    server to accept the connection.
     """
     return await spread([port], request, count, connections)
 
@@ -96,8 +98,9 @@ async def timed(
 async def spread(
     ports: Sequence[int], request: Callable[[int], bytes], count: int, connections: int
 ) -> tuple[float, list[float]]:
-    """Like `timed`, with `connections` to each of several servers. Faster ones get more
-    requests.
+    """Like `timed`, but open `connections` connections to each of several servers.
+
+    The servers share the `count` requests, so a faster server gets more of them.
     """
     loop = asyncio.get_running_loop()
     load = Load(request, count)

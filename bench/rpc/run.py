@@ -1,7 +1,9 @@
-"""Measure the CPU and throughput of one API process, including token, role and rate limit.
+"""Measure the CPU per request and the throughput of one API process.
 
-The peers are FastAPI with SQLAlchemy and PostGraphile, each with its ecosystem's rate limiter. The
-baselines are bare Starlette with asyncpg, and pgbench on the same functions.
+The figures include verifying the token, setting the database role and rate limiting. They are
+compared with two peers, each with its usual rate limiter: FastAPI with SQLAlchemy, and
+PostGraphile. Two baselines call the same SQL functions and do nothing else: Starlette with asyncpg,
+and pgbench.
 """
 
 import datetime
@@ -32,18 +34,19 @@ from bench.rpc.load import drive
 from tests.support.ports import free_port
 from tests.support.redis_cluster import TestCluster
 
-# Requests per service and round.
+# The number of requests that each service gets per endpoint in each round.
 REQUESTS = {"api": 2000, "FastAPI": 400, "PostGraphile": 2000, "bare": 2000}
 ROUNDS = 5
 POOL = CONNECTIONS = 16
 BATCH = 10
-SECONDS = 2  # per pgbench run
+SECONDS = 2  # The duration of each pgbench run.
 SECRET = "the-secret-of-the-benchmark-0123456789"
 PERSON = "00000000-0000-4000-8000-000000000001"
 JOURNEY = "00000000-0000-7000-8000-000000000001"
 CLAIMS = {"role": "authenticated", "sub": PERSON}
 LON, LAT = -1.98, 51.22
-# A new database has partitions for the last seven days. Older points would be quarantined.
+# The scripts for pgbench. Their positions are at most 500,000 s old, because a new database has
+# partitions only for the last seven days. Older positions would be quarantined instead of stored.
 QUERIES = {
     "my_journeys": 'select api.my_journeys("limit" => 20);',
     "start_journey": f"""
@@ -72,8 +75,9 @@ POSTGRAPHILE = Path(__file__).parent / "postgraphile"
 
 @dataclass(frozen=True)
 class Cores:
-    """The cores of the service, the load generator and PostgreSQL. With two, the last two share
-    one.
+    """The CPU cores assigned to the service, the load generator and PostgreSQL.
+
+    On a machine with only two cores, the load generator and PostgreSQL share one.
     """
 
     service: set[int]
@@ -160,10 +164,10 @@ class Requests:
 
 
 def fill(bench: BenchServer) -> None:
-    """Create the journey that receives points, and 20,000 earlier ones.
+    """Create the journey that receives the uploaded points, and 20,000 earlier journeys.
 
-    On an almost empty table, each connection would cache a sequential scan, which would get slower
-    as the benchmark adds journeys.
+    If the table were almost empty, each connection would cache a plan with a sequential scan. That
+    plan would get slower as the benchmark adds journeys.
     """
     with psycopg.connect(bench.conninfo(), autocommit=True) as connection:
         claims = json.dumps(CLAIMS)
@@ -177,7 +181,8 @@ def fill(bench: BenchServer) -> None:
             " select gen_random_uuid(), user_id, cell, started_at - n * interval '1 hour', origin"
             " from core.journeys, generate_series(1, 20000) as n"
         )
-        # As in the peers, calls are counted but never reach the limit.
+        # Raise the rate limits, so that calls are counted but never rejected. The peers do the
+        # same.
         connection.execute("update core.rate_limits set amount = 1000000 where not is_hard")
         connection.execute("vacuum analyze")
 
@@ -221,7 +226,7 @@ def command(name: str, port: int) -> list[str | Path]:
 
 @contextmanager
 def services(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[dict[str, Service]]:
-    """Run all services on the same core. Only one gets load at a time."""
+    """Run all services on the same CPU core. The benchmark sends requests to one at a time."""
     where = f"127.0.0.1:{bench.port}/saferoute"
     nodes = ",".join(f"127.0.0.1:{node.port}" for node in redis.nodes)
     environment = {
@@ -229,8 +234,8 @@ def services(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[d
         "SAFEROUTE_ENV_FILE": "/nonexistent",
         "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{bench.port}",
         "SAFEROUTE_AUTHENTICATOR_PASSWORD": bench.password,
-        # The pool gets four extra connections: one for monitoring, one spare, and two reserved for
-        # priority calls.
+        # Allow four connections more than POOL, so that POOL connections remain for ordinary calls.
+        # Of the four, one is for monitoring, one is spare, and two are reserved for priority calls.
         "SAFEROUTE_API_PROCESSES": "1",
         "SAFEROUTE_DATABASE_CONNECTIONS": str(POOL + 4),
         "SAFEROUTE_JWT_SECRET": SECRET,
@@ -260,13 +265,16 @@ Measured = dict[tuple[str, str], list[float]]
 
 
 async def measure(bench: BenchServer, started: dict[str, Service]) -> tuple[Measured, Measured]:
-    """Return each round's CPU per request in µs and its throughput, by endpoint and service."""
+    """Return the CPU per request (in µs) and the throughput, as two dictionaries.
+
+    Each maps (endpoint, service) to a list with one value per round.
+    """
     requests = Requests()
     cpu: Measured = defaultdict(list)
     throughput: Measured = defaultdict(list)
     for name, served in started.items():
         for endpoint in QUERIES:
-            # Warm up for long enough that V8 compiles its hot code.
+            # Warm up with a full round, so that Node's JIT compiler optimises PostGraphile's code.
             await drive(served.port, requests.of(name, endpoint), REQUESTS[name], CONNECTIONS)
     for _ in range(ROUNDS):
         for endpoint in QUERIES:
@@ -281,7 +289,7 @@ async def measure(bench: BenchServer, started: dict[str, Service]) -> tuple[Meas
 
 
 def pgbench(bench: BenchServer, endpoint: str) -> float:
-    """Return the calls per second of the same SQL function, without any service."""
+    """Return the calls per second that pgbench achieves on the endpoint's SQL function."""
     where = ["-h", "127.0.0.1", "-p", str(bench.port), "-U", "authenticator", "saferoute"]
     claims = json.dumps(CLAIMS, separators=(",", ":"))
     with tempfile.NamedTemporaryFile("w", suffix=".sql") as script:
@@ -326,7 +334,8 @@ def results(cpu: Measured, throughput: Measured) -> list[Result]:
 def main() -> None:
     """Measure and write the result."""
     cores = Cores.of_this_machine()
-    os.sched_setaffinity(0, cores.database)  # PostgreSQL inherits it.
+    # PostgreSQL inherits this CPU affinity when it is started below.
+    os.sched_setaffinity(0, cores.database)
     with bench_server() as bench, bench_redis() as redis:
         fill(bench)
         with services(bench, redis, cores) as started:

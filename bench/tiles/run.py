@@ -1,4 +1,8 @@
-"""Time risk tiles of Porto from a standby, from the gateway's cache, and from tipg."""
+"""Time requests for map tiles of street risk in Porto.
+
+Three sources are compared: our API reading from a standby, the nginx gateway's cache, and the tile
+server tipg.
+"""
 
 import http.client
 import math
@@ -30,9 +34,9 @@ SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
 CENTRE = (-8.6109, 41.1496)
 ZOOM, ACROSS, ROUNDS, SEED = 14, 5, 9, 20141205
-HOUR = 4 * 24 + 22  # Friday night
+HOUR = 4 * 24 + 22  # Friday at 22:00, as an hour of the week.
 PEER = "tipg"
-# tipg's best case: a dedicated table in which each street has its precomputed risk for that hour.
+# Give tipg its best case: a dedicated table that holds each street's precomputed risk at HOUR.
 FOR_TIPG = f"""
 create table public.risk as
 select
@@ -97,8 +101,9 @@ def main() -> None:
 
 @contextmanager
 def tipg(server: BenchServer) -> Iterator[int]:
-    """Run tipg and yield its port. It needs the primary, because it creates functions
-    at start-up.
+    """Run tipg and yield its port.
+
+    tipg must connect to the primary, because it creates SQL functions at start-up.
     """
     port = free_port()
     environment = {

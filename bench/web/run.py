@@ -1,4 +1,8 @@
-"""Measure how soon a slow phone can use the console, and how soon watchers see a new position."""
+"""Measure the web pages in a browser.
+
+The main figures are how soon the walker's page is usable on a slow phone, and how soon a person who
+watches a walk sees a new position.
+"""
 
 import asyncio
 import os
@@ -30,9 +34,14 @@ HERE = Path(__file__).parent
 ROUNDS, POSITIONS, SLOWER = 7, 100, 4
 FLAGS = ["--disable-background-networking", "--enable-unsafe-swiftshader"]
 WINDOW_S = 2
-"""Seconds to wait for Chromium's new window, which competes for CPU. A phone's is already open."""
-# This script types once the page's script has run, and logs when the street is shown. Playwright's
-# locators would run in the throttled page and inflate the result.
+"""Seconds to wait after opening a Chromium window, because its start-up competes with the page for
+CPU.
+
+On a phone the browser is already open, so that cost should not be measured.
+"""
+# This script types a street name as soon as the page's own script has run, and logs "found" when
+# the street is suggested. We avoid Playwright's locators, because they would run in the
+# CPU-throttled page and inflate the measured time.
 TYPE = """addEventListener("DOMContentLoaded", () => {
   const list = document.getElementById("to-list");
   const tell = () => requestAnimationFrame(() => setTimeout(() => console.log("found")));
@@ -57,7 +66,7 @@ async def chromium() -> AsyncIterator[Browser]:
 
 
 def packed(url: str) -> int:
-    """Return the compressed size in bytes of our scripts on the page that has the most."""
+    """Add up the compressed bytes of our scripts on each page, and return the largest total."""
     sizes = []
     with httpx.Client(base_url=url) as client:
         for name in CONSOLE:
@@ -68,7 +77,7 @@ def packed(url: str) -> int:
 
 
 async def usable(browser: Browser, url: str) -> float:
-    """Return the seconds from requesting the page until a typed street is found."""
+    """Return the seconds from requesting the page until it suggests a street that was typed in."""
     context = await browser.new_context(viewport=SCREEN)
     page = await context.new_page()
     await asyncio.sleep(WINDOW_S)
@@ -84,14 +93,18 @@ async def usable(browser: Browser, url: str) -> float:
 
 
 async def taps_to_walk_home(browser: Browser, url: str) -> int:
-    """Count a returning user's taps until her walk is watched. Fails if she has to scroll."""
+    """Count the taps that a returning user needs to start a watched walk home.
+
+    This fails if the user has to scroll.
+    """
     context = await browser.new_context(viewport=SCREEN)
     phone = Phone(await context.new_page(), url)
     home = {"place_id": str(uuid.uuid4()), "name": "Home", "lon": -77.027, "lat": 38.907}
     httpx.post(f"{url}/rpc/save_place", json=home, headers=phone.walker.headers).raise_for_status()
     await phone.move(-77.034, 38.9)
     await phone.sign_in()
-    # On her first walk she also chooses how she is watched, so it is not counted.
+    # Take a first walk without counting its taps, because on the first walk the user must also
+    # choose how to be watched.
     for name in ("Home", "Start", "Start", "I’ve arrived"):
         await phone.tap(name)
     await phone.page.locator("#ended").wait_for()
@@ -113,7 +126,8 @@ async def delays(page: Page, url: str, walk: Walk) -> list[float]:
     async with httpx.AsyncClient(base_url=url, headers=walk.headers) as client:
 
         async def move(step: int) -> float:
-            # Alternate by 40 m, which shows on the map but is too small to count as a GPS jump.
+            # Move back and forth by 40 m. That is enough to move the marker on the map, but too
+            # little to be treated as a GPS error.
             at = {"lon": -77.034, "lat": 38.9 + step % 2 * 0.00036}
             points = [{**at, "recorded_at": datetime.now(UTC).isoformat()}]
             sent = time.time() * 1000

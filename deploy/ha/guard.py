@@ -1,12 +1,13 @@
-"""Handles two failures that Patroni does not. It runs on each PostgreSQL host.
+"""A watchdog that runs on each PostgreSQL host, for two failures that Patroni does not handle.
 
 **A full disk.** PostgreSQL then rejects writes but keeps running, and Patroni considers it healthy.
 In tests/ha, no call for help was accepted during 130 s of a full disk, although the standbys were
 fine. So the guard switches over before the disk fills.
 
-**The etcd leader.** If a host that leads both PostgreSQL and etcd dies, the next etcd leader
-restarts the dead primary's lease after the election. That adds up to 3 s without a primary. So the
-guard moves etcd's leadership away from the primary's host.
+**The etcd leader.** Patroni promotes a standby only after the dead primary's lease in etcd expires.
+If the dead host was also etcd's leader, the newly elected leader restarts that lease's timer. This
+prolongs the time without a primary by up to 3 s. So the guard moves etcd's leadership away from the
+primary's host.
 
 Run it as `postgres` with Patroni's Python:
 
@@ -28,15 +29,19 @@ import urllib3
 import yaml
 
 LEAST = 512 * 1024 * 1024
-"""Minimum free bytes: 32 WAL segments, enough for the writes until another host takes over."""
+"""The guard requests a switchover if fewer bytes than this are free.
+
+It is room for 32 WAL segments, which is enough for the writes until another host takes over.
+"""
 EVERY_S = 1.0
 PAUSE_S = 60.0
-"""Pause after a switchover attempt, so that the primary does not keep moving if all
-disks are full.
+"""Seconds to pause after a switchover attempt.
+
+Without the pause, the primary role would move from host to host continually if all disks were full.
 """
 PATIENCE_S = 60.0
 ETCD_EVERY = 5
-"""etcd is checked once for this many disk checks."""
+"""The number of disk checks per check of etcd."""
 
 logger = logging.getLogger("guard")
 
@@ -86,8 +91,9 @@ class Etcd:
         )
 
     def give_up_lead(self) -> str | None:
-        """If this host leads both PostgreSQL and etcd, move etcd's leadership and return the new
-        leader's URL.
+        """If this host is both etcd's leader and the PostgreSQL primary, move etcd's leadership.
+
+        Return the new leader's URL, or None if the leadership was not moved.
         """
         own = self._ask(self._own, "maintenance/status")
         if own["leader"] != own["header"]["member_id"] or not self._is_primary():
@@ -144,7 +150,8 @@ def check_disk(folder: Path, settings: Path, name: str) -> None:
 def main(settings: Path) -> None:
     """Run the checks until the process is stopped."""
     known = yaml.safe_load(settings.read_text())
-    # The parent folder is on the same disk, and exists before the data directory does.
+    # Check the data directory's parent, which is on the same disk. The data directory itself may
+    # not exist yet.
     folder = Path(known["postgresql"]["data_dir"]).parent
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
     etcd = Etcd(known)

@@ -11,8 +11,10 @@ from ops.ai.texts import written
 
 _LETTERS_PER_TOKEN = 4
 _THOUGHT_TOKENS = 200
-"""The number of reasoning tokens billed for a Gemini request, unless its `thinkingLevel` is
-MINIMAL, and for an OpenAI request under the fault `thinking_apart`.
+"""The number of reasoning tokens that the fake provider bills per request.
+
+A Gemini request is billed for them unless its `thinkingLevel` is MINIMAL. An OpenAI request is
+billed for them only if the fault `thinking_apart` is injected.
 """
 _STOPPED = {"max_tokens": "MAX_TOKENS", "safety": "SAFETY", "recitation": "RECITATION"}
 _OPENAI_STOPPED = {"max_tokens": "length"} | dict.fromkeys(
@@ -146,10 +148,10 @@ def words(contents: Any) -> str:
 
 
 def _generate_text(prompt: str, most: int | None, thought: int, fault: str) -> tuple[str, bool]:
-    """Return the generated text, and whether the model is to report that it finished normally.
+    """Return the generated text, and whether the response should report a normal finish.
 
-    The text is truncated to `most` tokens, less the `thought` tokens spent on reasoning. An
-    injected `fault` may truncate or wrap the text instead.
+    The text is truncated to `most` tokens, minus the `thought` tokens spent on reasoning. An
+    injected `fault` may instead empty the text, halve it, or add markup around it.
     """
     text = written(prompt, lies=fault == "lies")
     if fault == "blocked":

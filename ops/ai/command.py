@@ -165,10 +165,11 @@ def reconcile(
     ] = None,
     as_json: console.AsJson = False,
 ) -> None:
-    """Compare the provider's invoice with our own count. This changes nothing.
+    """Compare the provider's invoice with the model calls that we recorded. This changes nothing.
 
-    The exit code is 1 if the difference is larger than can be explained by model calls with an
-    unknown outcome, batches around the end of the month, and 1 % for rounding.
+    The exit code is 1 if the difference is larger than three causes can explain: model calls with
+    an unknown outcome, batch jobs near a month's end that may be billed in either month, and 1 %
+    for rounding.
     """
     begins = None if month is None else _period(month, "month")[0]
     invoice = ai_invoices.read(file, begins, None if rate is None else _rate(rate), project)

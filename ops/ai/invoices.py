@@ -44,7 +44,10 @@ class Kind(Format):
     """
 
     def positions(self, header: Sequence[str]) -> dict[str, int]:
-        """Return each column's position, ignoring units: `Cost ($)` matches `Cost`."""
+        """Return each required column's 1-based position in the header.
+
+        A unit in a heading is ignored, so `Cost ($)` matches `Cost`.
+        """
         return super().positions([_UNIT.sub("", name) for name in header])
 
     def places(self, header: Sequence[str]) -> dict[str, int]:
@@ -196,8 +199,8 @@ def _invoice(
 def _lines(rows: Iterator[Row], places: Mapping[str, int]) -> Iterator[dict[str, str]]:
     """Yield each row as a dict with the keys of `places`.
 
-    Blank rows and notes of a single field are skipped. Raises FileError if the file looks
-    truncated.
+    Blank rows are skipped, and so are rows with a single field, which are notes. Raises FileError
+    if the file looks truncated.
     """
     needed = max(places[role] for role in places if role in ("item", "amount", "input", "output"))
     short = None

@@ -1,8 +1,8 @@
 """Fixed rules that generate the fake model provider's output, in place of a real model.
 
-For a route analysis, the findings about each segment obey the prompt in
-`worker.analyses.instructions`, unless the fault `lies` is injected. The module also answers the
-classification prompts of `worker.crime_names`.
+For a route analysis, the output lists findings about each segment of the route. They follow the
+prompt in `worker.analyses.instructions`, unless the fault `lies` is injected. The module also
+answers the classification prompts of `worker.crime_names`.
 """
 
 import json

@@ -4,9 +4,11 @@ from ops import upkeep
 from ops.progress import bar
 
 _STEP = 500
-"""The number of leaf partitions that one transaction reads and locks. It is large so that a nightly
-run usually needs only one transaction. Each transaction rounds the published counts at random
-again, and an analyst who saw many roundings of one count could infer its exact value.
+"""The number of leaf partitions that one transaction reads and locks.
+
+It is large, so that a nightly run usually needs only one transaction. That matters for privacy:
+every transaction publishes the counts with a new random rounding, and an analyst who saw many
+roundings of one count could infer its exact value.
 """
 _LEAVES = "select leaf::text, rows_written, day from core.uncounted_leaves()"
 _COUNT = "select core.count_people(%s::regclass, %s)"

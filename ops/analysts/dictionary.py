@@ -49,7 +49,7 @@ order by offence_class
 
 
 def page(connection: psycopg.Connection) -> str:
-    """Return the page: each view with its columns, then the crime classes and categories."""
+    """Return the Markdown page: each view with its columns, then crime classes and categories."""
     views = connection.execute(_VIEWS).fetchall()
     text = _HEAD + "".join(
         f"|[`{view}`](#analytics{view})|{meaning.partition('. ')[0].removesuffix('.')}.|\n"

@@ -16,8 +16,10 @@ from ops.servers.postgres import Server
 _TEMPLATE = FILES / "deploy" / "pgbackrest" / "pgbackrest.conf.j2"
 _LOCAL = Destination()
 QUEUE = "4GiB"
-"""If more WAL than this is waiting to be archived, pgBackRest drops it, so that a failing archive
-cannot fill the disk. PostgreSQL retains the same amount of WAL for a lagging standby.
+"""The maximum amount of WAL that may wait to be archived.
+
+Beyond it, pgBackRest drops WAL, so that a failing archive cannot fill the disk. The value matches
+`max_slot_wal_keep_size`, PostgreSQL's limit on the WAL kept for a lagging standby.
 """
 
 

@@ -99,8 +99,8 @@ def verify() -> None:
 def health(as_json: console.AsJson = False) -> None:
     """Show the health of the backups.
 
-    Each problem comes with advice. For monitoring, it exits with 0 if nothing is red, 1 if
-    something is, and 2 if the check itself failed. Red means that some point in time cannot be
+    Each problem comes with advice. For monitoring, the exit code is 0 if no problem is rated red, 1
+    if one is, and 2 if the check itself failed. Red means that some point in time cannot be
     restored: there is no backup from the last two days, WAL is not being archived, or some WAL was
     dropped.
     """

@@ -38,7 +38,7 @@ _S3_NEEDS = {
 
 @dataclass(frozen=True)
 class Destination:
-    """The value of --backup-to, and additional pgBackRest options."""
+    """Where backups go: the value of --backup-to (`url`), and pgBackRest options (`given`)."""
 
     url: str = "local"
     given: Mapping[str, str] = field(default_factory=dict, repr=False)

@@ -34,7 +34,7 @@ from pg_stat_archiver as a
 
 @dataclass
 class Health:
-    """The result of the health check: facts, and one sentence per problem."""
+    """The result of the health check: the values to display, and one sentence per problem."""
 
     facts: dict[str, Any]
     problems: list[str] = field(default_factory=list)

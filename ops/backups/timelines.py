@@ -13,14 +13,17 @@ from itertools import pairwise
 from ops.backups.pgbackrest import Backup, Repository, lsn
 from ops.errors import OperatorError
 
-_SEGMENTS_PER_LOG = 256  # The last part of a WAL file name wraps at 256 (4 GB).
+# The number of WAL segments per 4 GB. The last 8 hex digits of a WAL file name count the segments,
+# and wrap around at this number.
+_SEGMENTS_PER_LOG = 256
 
 
 @dataclass(frozen=True)
 class Timeline:
     """A WAL timeline that branched off an earlier timeline.
 
-    `forks` maps the number of each ancestor timeline to the LSN at which this history left it.
+    `forks` maps the number of each ancestor timeline to the LSN at which the next timeline in the
+    ancestry branched off it.
     """
 
     number: int
@@ -96,7 +99,8 @@ class Archive:
     def _live_at(self, moment: datetime) -> int:
         """Return the number of the timeline that recovery to `moment` should follow.
 
-        That is the primary's timeline at `moment`, or its latest continuation by failovers.
+        That is the timeline that the primary was on at `moment`. If later failovers continued that
+        timeline, it is the newest of their timelines.
         """
         last = [each for each in self.backups if each.ended <= moment][-1]
         number = last.timeline

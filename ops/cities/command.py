@@ -149,7 +149,10 @@ def remove_source(
     dry_run: DryRun = False,
     yes: Yes = False,
 ) -> None:
-    """Remove one source's crimes from a city, with its coverage and its rejected rows."""
+    """Remove one source's crimes from a city.
+
+    This also removes the source's rejected rows, and the record of the area and period it covers.
+    """
     with upkeep.connect() as connection:
         city_id = _city_id(connection, name)
         known = _sources_of(connection, city_id)

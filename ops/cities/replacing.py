@@ -24,10 +24,11 @@ where c.city_id = %s
 def check(
     connection: psycopg.Connection, city_id: int, bounds: Sequence[float], may_move: bool
 ) -> tuple[dict[str, int], bool]:
-    """Return counts of the rows that a new map would replace, and whether the map is elsewhere.
+    """Return counts of the rows that a new map would replace, and whether it is of another place.
 
-    `bounds` are the new map's west, south, east and north. The map is elsewhere if they do not
-    overlap the city's current bounds. In that case, raise OperatorError unless `may_move` is true.
+    `bounds` are the new map's west, south, east and north. The map is of another place if they do
+    not overlap the city's current bounds. In that case, raise OperatorError unless `may_move` is
+    true.
     """
     [old] = upkeep.rows(connection, _OLD_CITY, [*bounds, city_id])
     if not old["is_elsewhere"]:

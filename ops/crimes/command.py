@@ -83,11 +83,11 @@ def import_crime(
 
     Each file is imported separately. If one cannot be read, the others are still loaded.
 
-    The columns are guessed, and the guess is printed: `saferoute import crime download.zip --city
-    London`
+    By default the columns are guessed, and the guess is printed: `saferoute import crime
+    download.zip --city London`
 
-    To name them yourself: `saferoute import crime crimes.csv --city London --source example.org
-    --map "id=Number,time=Date,lon=Longitude,lat=Latitude,category=Offence"`
+    To name the columns yourself: `saferoute import crime crimes.csv --city London --source
+    example.org --map "id=Number,time=Date,lon=Longitude,lat=Latitude,category=Offence"`
     """
     wanted(format_name, mapping, source)  # Reject an invalid --map before any file is read.
     if encoding is not None:
@@ -167,7 +167,10 @@ def _one_line_summary(summary: Summary) -> str:
 
 
 def _combine(summaries: Sequence[tuple[str, Summary]]) -> Summary:
-    """Add up the files' summaries. Keep the first example of each rejection, with its file name."""
+    """Add up the files' summaries.
+
+    For each reason for rejecting rows, keep the first example and add the name of its file.
+    """
     rejected: Counter[str] = Counter()
     unknown: Counter[str] = Counter()
     areas: dict[str, dict[str, Any]] = {}

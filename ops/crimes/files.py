@@ -54,10 +54,11 @@ def rows(
     formats: Sequence[Format],
     decoding: crime_text.Decoding | None = None,
 ) -> Generator[Row, None, None]:
-    """Yield the header and then each row, as (number of the row's last line, fields).
+    """Yield the header and then each row, as (line number, fields).
 
-    Titles and blank rows are skipped; see `tables.table`. Raises FileError if the file is not a
-    table, has no header in one of the formats, or is truncated.
+    A row that spans several lines has the number of its last line. Titles and blank rows are
+    skipped; see `tables.table`. Raises FileError if the file is not a table, has no header that
+    matches one of `formats`, or is truncated.
     """
     most = most_unpacked(size(path))
     try:

@@ -1,4 +1,6 @@
-"""Crime file formats, which say which column plays which role (id, time, lon, lat, ...).
+"""Crime file formats.
+
+A format maps each role (id, time, lon, lat, ...) to the column that holds it.
 
 This module only locates the columns. Their values are parsed in SQL.
 """

@@ -193,8 +193,9 @@ def _guess_time_of_day(found: _Guess, columns: Sequence[Column], date: Column) -
             return 2 if column.counts(0, 24) else 3
         return 1 if column.share(lambda value: value.is_shift) > 0.6 else 0
 
-    # Require a minimum rank of the time column, so that the hour at which a crime was reported is
-    # not combined with the date on which it occurred.
+    # Skip time-of-day columns whose name ranks too low in `_time_rank`, such as "report time".
+    # Otherwise the hour at which a crime was reported could be combined with the date on which it
+    # occurred.
     least = min(_time_rank(date), _NEUTRAL)
     fitting = [c for c in columns if c is not date and fineness(c) and _time_rank(c) >= least]
     hours = _top_ranked(

@@ -73,8 +73,9 @@ def list_reports(
 ) -> None:
     """List reports, oldest first, with nearby reports grouped together.
 
-    Reports with the same number in `place` form a chain, each within 100 m of the next. `doubts`
-    lists signs of abuse. `crimes_nearby` counts the crimes within 75 m in the data's last year.
+    The column `place` numbers the groups. Each report in a group is within 100 m of another report
+    in that group. `doubts` lists signs of abuse. `crimes_nearby` counts the crimes within 75 m in
+    the last year of the crime data.
     """
     if state not in STATES:
         raise OperatorError(f"{state} is not a state of reports; there are {', '.join(STATES)}")

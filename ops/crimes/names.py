@@ -57,9 +57,9 @@ def list_names(
     ] = False,
     as_json: console.AsJson = False,
 ) -> None:
-    """List the names of loaded crimes that have no category.
+    """List the crime names that have no category, as they appear in the loaded files.
 
-    Such crimes are loaded as `other`, which has a low weight.
+    Crimes with such a name are loaded as `other`, which has a low weight in the risk of streets.
     """
     with upkeep.connect() as connection:
         rows = _rows(connection, _ALL if everything else _UNKNOWN)

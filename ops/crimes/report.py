@@ -39,7 +39,8 @@ def print_import(title: str, summary: Summary) -> None:
     For each crime name that has no category, also print the command that assigns a category.
     """
     if isinstance(sys.stdout, io.TextIOWrapper):
-        sys.stdout.reconfigure(errors="replace")  # Do not fail on "km²" in an ASCII locale.
+        # Replace characters that cannot be encoded, so that "km²" does not fail in an ASCII locale.
+        sys.stdout.reconfigure(errors="replace")
     figures: dict[str, int | str] = {
         "read": summary.read,
         "loaded": summary.loaded,

@@ -7,7 +7,8 @@ from itertools import chain, islice
 from ops.crimes.formats import FileError, Format, UnknownFormatError, choose, plain
 
 Row = tuple[int, list[str]]
-"""The number of the row's last line in the file, and the row's fields."""
+"""A row as (line number, fields). A row that spans several lines has the number of its last line.
+"""
 
 LOOKED_AT = 100
 """The number of leading rows that are used to find the header and the table's width."""
@@ -18,7 +19,7 @@ _WORD = re.compile(r"\w+")
 
 
 def find_header(rows: Sequence[Row], formats: Sequence[Format]) -> int | None:
-    """Return the index of the first row that is a header in one of the formats, or None."""
+    """Return the index of the first row that matches the header of one of `formats`, or None."""
     for place, (_, fields) in enumerate(rows):
         if len(fields) > 1 and any(not one.missing(fields) for one in formats):
             return place
@@ -38,7 +39,8 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
         raise _no_header(top, rows, formats)
     line, header = top[place]
     sample = [fields for _, fields in top[place + 1 :] if any(fields)]
-    is_spaced = len(top) - place - 1 >= 2 * len(sample)  # True if a blank row follows each row.
+    # True if the file is double-spaced, with a blank row after each row.
+    is_spaced = len(top) - place - 1 >= 2 * len(sample)
     width, full = _widths(header, sample)
     header = header[:width] + [""] * (width - len(header))
     yield line, header
@@ -87,8 +89,8 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
 def _widths(header: list[str], sample: list[list[str]]) -> tuple[int, int]:
     """Return two column counts: without the table's empty trailing columns, and with them.
 
-    Columns beyond the header count only if every row has them, because a single wider row usually
-    has a stray comma.
+    Columns to the right of the header's last name count only if every row has them. If only one row
+    is wider, the usual cause is a stray comma in that row.
     """
     named = max(place for place, name in enumerate(header, 1) if name.strip())
     full = min((len(fields) for fields in sample if len(fields) >= named), default=named)

@@ -17,10 +17,12 @@ from ops.crimes.tables import LOOKED_AT, Row, find_header
 
 _LONGEST_LINE = 1_000_000
 _SEPARATORS = ",;\t|"
-_SEPARATOR_LINE = re.compile(r'\s*"?sep=([^\r\n])', re.IGNORECASE)  # Excel's `sep=;` line.
+# Matches a first line such as `sep=;`, which tells Excel the separator.
+_SEPARATOR_LINE = re.compile(r'\s*"?sep=([^\r\n])', re.IGNORECASE)
 _BYTE_ORDER_MARKS = (
     (codecs.BOM_UTF8, "utf-8-sig"),
-    (codecs.BOM_UTF32_LE, "utf-32"),  # Check before UTF-16 LE, whose BOM is a prefix of this.
+    # UTF-32 LE must come before UTF-16 LE, because its BOM starts with the UTF-16 LE BOM.
+    (codecs.BOM_UTF32_LE, "utf-32"),
     (codecs.BOM_UTF32_BE, "utf-32"),
     (codecs.BOM_UTF16_LE, "utf-16"),
     (codecs.BOM_UTF16_BE, "utf-16"),
@@ -39,16 +41,17 @@ _NAME_IT = (
     "Name its encoding, such as --encoding windows-1250 or shift-jis, or save it as CSV UTF-8"
 )
 
-csv.field_size_limit(_LONGEST_LINE)  # Fields with polygons exceed the default of 131,072.
+# Raise the limit, because a field with a polygon can exceed the default of 131,072 characters.
+csv.field_size_limit(_LONGEST_LINE)
 
 
 @dataclass
 class Decoding:
-    """The operator's `--encoding`, if given. Readers set `assumed` if they had to guess instead."""
+    """The encoding of a file: the operator's `--encoding`, or a note that it had to be guessed."""
 
     encoding: str | None = None
     assumed: str | None = None
-    """A sentence for the operator, if the encoding of some text had to be assumed."""
+    """A note for the operator. The code that reads the file sets it if it guesses the encoding."""
 
 
 def rows(
@@ -145,7 +148,7 @@ def _as_windows_1252(line: str, number: int, decoding: Decoding) -> str:
 
 
 def _separator(sample: list[str], formats: Sequence[Format]) -> str | None:
-    """Return the separator that makes one of the rows a header in one of the formats, or None."""
+    """Return the separator that splits some line into the header of one of `formats`, or None."""
     said = _SEPARATOR_LINE.match(sample[0]) if sample else None
     for separator in (said[1] if said else "") + _SEPARATORS:
         top = list(_rows(sample, separator, is_strict=False))
@@ -155,7 +158,11 @@ def _separator(sample: list[str], formats: Sequence[Format]) -> str | None:
 
 
 def _likely_separator(sample: list[str]) -> str:
-    """Return the separator that cuts the most lines into the same, large number of fields."""
+    """Guess the separator, preferring one that splits many lines into equally many fields.
+
+    The score of a separator grows with both the number of such lines and their number of fields. A
+    first line such as `sep=;` overrides the guess.
+    """
 
     def fields_in_equal_rows(separator: str) -> int:
         widths = Counter(len(fields) for _, fields in _rows(sample, separator, is_strict=False))

@@ -19,7 +19,8 @@ from python_calamine import (
 from ops.crimes.formats import FileError
 from ops.crimes.tables import Row
 
-ZIP = (b"PK\x03\x04", b"PK\x05\x06")  # Signatures of a ZIP with members, and of an empty one.
+# The first bytes of a ZIP archive with members, and of an empty ZIP archive.
+ZIP = (b"PK\x03\x04", b"PK\x05\x06")
 _OLD_EXCEL = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _PARTS = {"xl/workbook.xml", "xl/workbook.bin", "content.xml"}
 _SAVE = "open it in a spreadsheet and save the sheet as CSV (UTF-8)"

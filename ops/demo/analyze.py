@@ -28,7 +28,7 @@ _console = Console(highlight=False, soft_wrap=True)
 
 
 def analyze() -> None:
-    """Analyse a walk through the newest city, and show each text, its model and the cost."""
+    """Analyse a walk in the newest city. Show each stretch's text, its AI model, and the cost."""
     profile, values = find_profile(), settings()
     if values.outbox_directory is None:
         raise OperatorError(

@@ -31,7 +31,7 @@ BANK = 45.0  # The minimum distance in metres from the middle of the river to a 
 PARKS = ((8, 38, 14, 44), (24, 37, 31, 43), (38, 8, 45, 14), (11, 4, 16, 8))
 PARK_NAMES = ("Abbey Gardens", "Victoria Park", "Mill Meadows", "Southbank Green")
 STATION = (33, 30)
-HILL = (44, 38)  # Beyond this column and row, some streets are steps.
+HILL = (44, 38)  # North-east of this grid column and row, some streets are flights of steps.
 FIRST_NAMES = (
     *("Abbey", "Alder", "Anvil", "Ash", "Barley", "Beacon", "Bell", "Birch", "Bishop", "Bridge"),
     *("Candle", "Castle", "Chalk", "Chapel", "Cooper", "Copper", "Corn", "Crane", "Dove", "Elder"),
@@ -125,7 +125,7 @@ class _City:
         return self.map
 
     def river(self, east: float) -> float:
-        """Return the river's position at this easting, in metres north of the centre."""
+        """Return the y of the river at x = `east`. Both are metres from the city centre."""
         return -250 + self.bend_river.at(east, 0)
 
     def _junction(self, column: int, row: int) -> tuple[float, float]:
