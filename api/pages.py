@@ -74,7 +74,10 @@ def _page(name: str, page: str, outside: str) -> Route:
 
 
 def _render(templates: Environment, name: str, *shared: str) -> str:
-    """Render a page with its own and the shared texts, in all its languages."""
+    """Render the page `name` with its texts in all its languages.
+
+    The texts come from the page's own JSON file and from the files named in `shared`.
+    """
     own, others = _texts(name), [_texts(file) for file in shared]
     words = {
         language: {key: text for texts in (*others, own) for key, text in texts[language].items()}

@@ -21,9 +21,9 @@ from redis.exceptions import RedisError
 from common.redis import BUDGET_S, Redis, RedisGoneError
 from common.redis_nodes import greeting
 
-# Wait for the last 10 ms of a command's timeout with a second timer. If the event loop was busy
-# until the first timer fired, this gives it a chance to read replies that have already arrived
-# before we give up on Redis.
+# The last 10 ms of a command's timeout run on a second timer. If the event loop was busy until the
+# first timer fired, replies may have arrived but not been read. The second timer lets the loop read
+# them before we treat Redis as unavailable.
 _GRACE_S = 0.01
 
 
@@ -79,7 +79,8 @@ class RedisPipeline:
         task.add_done_callback(lambda _: self._openings.pop(node.name))
 
     async def _connect(self, node: ClusterNode) -> None:
-        # If this fails, common.redis logs the problem, and a later request tries again.
+        # Ignore a failure to connect: common.redis logs the problem, and a later request tries
+        # again.
         with contextlib.suppress(OSError, RedisError, RedisGoneError):
             async with asyncio.timeout(self._redis.connect_timeout):
                 loop = asyncio.get_running_loop()
@@ -127,7 +128,7 @@ class _PipelinedConnection(asyncio.Protocol):
         self._reader.feed(data)
         while (found := self._reader.gets()) is not False:
             _, answer = self._waiting.popleft()
-            if not answer.done():  # its request may have been cancelled
+            if not answer.done():  # It is already done if the HTTP request was cancelled.
                 answer.set_result(found)
 
     def connection_lost(self, error: Exception | None) -> None:

@@ -1,4 +1,4 @@
-"""Run a benchmark at an earlier commit and at HEAD, in turns, and print the ratio of each figure.
+"""Run a benchmark alternately at an earlier commit and at HEAD, and print each figure's ratio.
 
 python -m bench.against 6ff6b81 alerts -- --chaos 0
 """
@@ -17,9 +17,9 @@ from statistics import median
 from bench.report import REPOSITORY, Result, show, update_result
 
 PREFIX = "in turns: "
-"""The start of each measure that this program records."""
+"""The prefix of the names under which this program records its figures in result.json."""
 SLOWDOWN = 1.15
-"""How much slower than the earlier commit a recorded figure may be."""
+"""The goal for recorded figures: HEAD may be slower than the earlier commit by this factor."""
 RECORDED = {
     "ingest": (
         "core.ingest",
@@ -35,7 +35,7 @@ RECORDED = {
 
 
 def measure(clone: Path, question: str, words: list[str]) -> dict[tuple[str, str], float]:
-    """The figures of one run in this clone, by measure and unit."""
+    """Run the benchmark once in `clone`, and return its figures keyed by name and unit."""
     file = clone / "bench" / question / "result.json"
     file.unlink(missing_ok=True)
     command = [sys.executable, "-m", f"bench.{question}.run", *words]
@@ -65,7 +65,8 @@ def main() -> None:
             found = subprocess.check_output(["git", "rev-parse", commit], cwd=REPOSITORY, text=True)
             subprocess.run(["git", "clone", "-qn", "--shared", REPOSITORY, clone], check=True)
             subprocess.run(["git", "checkout", "-q", found.strip()], cwd=clone, check=True)
-            # Both commits get today's server settings.
+            # Copy the working tree's bench/cluster.py, so that both commits use the same PostgreSQL
+            # settings.
             shutil.copy(REPOSITORY / "bench" / "cluster.py", clone / "bench")
         for number in range(given.rounds):
             for commit, clone in clones.items():
@@ -85,7 +86,10 @@ def main() -> None:
 
 
 def with_goal(result: Result) -> Result:
-    """Return a ratio to the earlier commit as it is recorded. For a rate, more is better."""
+    """Add the name prefix and the goal to a comparison with the earlier commit.
+
+    The goal is a lower bound for a rate, and an upper bound for any other figure.
+    """
     goal = f">= {1 / SLOWDOWN:.2f}" if result.unit.endswith("/s") else f"<= {SLOWDOWN}"
     against = f"commit {result.against}"
     return replace(result, measure=PREFIX + result.measure, against=against, goal=goal)

@@ -12,7 +12,7 @@ from tests.support.redis_cluster import TestCluster, start_cluster
 def bench_redis() -> Iterator[TestCluster]:
     """Start the cluster, and remove it afterwards."""
     with tempfile.TemporaryDirectory(prefix="saferoute-bench-redis-") as folder:
-        Path(folder).chmod(0o755)  # The nodes do not run as root.
+        Path(folder).chmod(0o755)  # The nodes do not run as root, and need access to the folder.
         cluster = start_cluster(Path(folder))
         try:
             yield cluster

@@ -12,14 +12,14 @@ from api.outside.outbound import NoAnswerError
 from common.waits import wait_s
 
 _MOST_BYTES = 1024 * 1024
-"""The largest response accepted. Three walks of 30 km take 0.1 MB."""
+"""The size limit of a response, in bytes. Three routes of 30 km each take only 0.1 MB."""
 _CONNECTIONS = httpx.Limits(max_connections=None, max_keepalive_connections=0)
 
 Json = dict[str, Any]
 
 
 class Outgoing:
-    """An HTTP client. The enclosing `Outbound.turn` sets the deadline of each request."""
+    """An HTTP client. Make each request inside `Outbound.turn`, which enforces the timeout."""
 
     def __init__(self) -> None:
         """Create the client, which connects on demand."""

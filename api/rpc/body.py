@@ -206,7 +206,7 @@ def _truncated_error(contents: Contents) -> RequestError:
 def _decoded(body: bytes, encoding: bytes, contents: Contents) -> bytes:
     if encoding in (b"", b"identity"):
         return body
-    if encoding not in (b"gzip", b"x-gzip"):  # RFC 9110 treats the two as equivalent.
+    if encoding not in (b"gzip", b"x-gzip"):  # RFC 9110 treats x-gzip as an alias of gzip.
         refusal = contents.error("SR032")
         refusal.extra["accept-encoding"] = "gzip"
         raise refusal

@@ -67,7 +67,7 @@ class Call:
     headers: str = "{}"
     """The request headers that the function can read, as JSON."""
     settings: Mapping[str, str] | None = None
-    """PostgreSQL settings for this call. See core.with_settings for `request.rows`."""
+    """PostgreSQL settings to apply during this call. `core.with_settings` documents them."""
     reads: bool = True
     """Whether the call runs in a read-only transaction."""
     is_newest: bool = False
@@ -164,9 +164,10 @@ class Dispatcher:
             call.path,
             call.headers,
             f"{APPLICATION}/{trace.request_id}",
-            # Put the trace id into a comment of the inner SQL, which PostgreSQL parses for every
-            # call anyway. In the outer statement, the id would make each statement's text unique,
-            # so prepared statements could not be reused.
+            # The trace id goes into a comment in the query that `core.call` executes, because
+            # PostgreSQL parses that query for every call anyway. In the outer statement (`select *
+            # from core.call(...)`), the id would make the text unique to each call, so the prepared
+            # statement could not be reused.
             f"{plan.text}/*action='{call.endpoint.action}',traceparent='{trace.traceparent}'*/",
             call.arguments,
         )

@@ -24,9 +24,10 @@ DEFAULT_TIMEOUT = 10.0
 """The call timeout in seconds for roles without their own `statement_timeout`."""
 logger = logging.getLogger("saferoute.api")
 _NOT_FOUND_CODES = frozenset(["SR021"])
-"""Error codes that are treated as "not found" although their status is not 404, so that a read that
-raises them on a standby is retried on the primary. SR021 says that a walk has no points, which may
-only mean that the standby lags.
+"""Error codes that count as "not found" although their HTTP status is not 404.
+
+If a read raises one of them on a standby, it is retried on the primary. For example, SR021 says
+that a walk has no points, but the points may simply not have reached the standby yet.
 """
 _MIN_RELOAD_INTERVAL_S = 1.0  # the minimum number of seconds between reloads triggered by requests
 _YIELD_EVERY = 10  # Yield to the event loop after this many functions (about 1 ms).
@@ -85,7 +86,8 @@ left join core.endpoints as e on e.endpoint = p.proname
 where n.nspname = any($1::text[]) and p.prokind = 'f'
 order by n.nspname, p.proname, p.oid
 """
-# Find views through pg_rewrite, because pg_class also holds many thousands of partitions.
+# Find views through pg_rewrite. Scanning pg_class would be slow, because it also holds many
+# thousands of partitions.
 _VIEWS = """
 select
     n.nspname::text as schema,
@@ -104,7 +106,8 @@ inner join pg_namespace as n on n.oid = c.relnamespace
 left join core.endpoints as e on e.endpoint = '/' || c.relname
 where w.rulename = '_RETURN' and n.nspname = any($1::text[])
 """
-# PostgreSQL applies a role's statement_timeout only at login, so the API reads and enforces it.
+# PostgreSQL applies a role's statement_timeout only at login, not when a session switches to the
+# role. The API therefore reads each role's timeout and enforces it itself.
 _ROLES = """
 select
     r.rolname::text as name,
@@ -232,8 +235,9 @@ class Catalogue:
         return refusal(error, self.contents.statuses, is_known=is_known)
 
     async def reload_if_old(self) -> None:
-        """Reload unless that was tried within the last second. The limit keeps requests for unknown
-        functions from overloading the database.
+        """Reload the catalogue, unless a reload was attempted within the last second.
+
+        This limit stops requests for unknown functions from overloading the database.
         """
         if time.monotonic() - self._tried_at > _MIN_RELOAD_INTERVAL_S:
             await self.reload()
@@ -241,8 +245,8 @@ class Catalogue:
     async def reload(self) -> None:
         """Reload the catalogue.
 
-        A load that is already running may miss a recent change. Callers therefore wait for it, and
-        then share one new load.
+        A load that is already running may have started before the change that the caller needs to
+        see. Callers therefore wait for that load to end, and then share one new load.
         """
         reading = self._reading
         if reading is not None and not reading.done():

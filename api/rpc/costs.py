@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-_POLYLINE_CHARACTERS = 5  # the average length of one encoded position
+_POLYLINE_CHARACTERS = 5  # the average number of characters per position in a polyline
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,9 +26,10 @@ class Cost:
         """Return how many ordinary calls a call with these arguments counts for."""
         size = self._size(named.get(self.argument))
         if not 0 < size <= self.largest_size:
-            # A size outside the allowed range costs only 1, because the SQL function rejects the
-            # call at once. The exception is too many positions, which get the largest cost: our
-            # count of them is only an estimate, so the function may still accept the call.
+            # If the size is outside the allowed range, the SQL function rejects the call at once,
+            # so the call costs only 1. A call with too many positions is the exception, and gets
+            # the largest cost. We only estimate the number of positions, so the function may still
+            # accept that call.
             return self.largest_cost if self.measure == "positions" and size > 0 else 1
         return math.ceil(self.largest_cost * math.pow(size / self.largest_size, self.exponent)) or 1
 

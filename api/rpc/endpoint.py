@@ -38,7 +38,8 @@ _KEY_ERRORS = ("SR080", "SR081")
 _QUOTED, _ESCAPED = re.compile(r'"((?:[^"\\]|\\["\\])*)"'), re.compile(r'\\(["\\])')
 _METHODS = ("OPTIONS", "GET", "HEAD", "POST")
 _VIEW_METHODS = b"OPTIONS,GET,HEAD"
-_SECRET_HEADERS = (b"authorization", b"cookie", HEADER, b"apikey")  # hidden from SQL functions
+# SQL functions cannot read these headers in `request.headers`.
+_SECRET_HEADERS = (b"authorization", b"cookie", HEADER, b"apikey")
 
 
 class Rpc(BareEndpoint):
@@ -145,7 +146,10 @@ class Rpc(BareEndpoint):
         return answered
 
     def _is_urgent(self, name: str) -> bool:
-        """Return whether rejecting this call would withhold help or cause a false alarm."""
+        """Return whether rejecting this call would withhold help or cause a false alarm.
+
+        That is true of an SOS, an upload of positions, a check-in and the end of a walk.
+        """
         contents = self._catalogue.contents
         endpoint = contents.endpoints.get(contents.schemas[0], {}).get(name)
         return endpoint is not None and (
@@ -186,7 +190,9 @@ class Rpc(BareEndpoint):
         return await self._dispatcher.call(call)
 
     async def _consistency_token(self) -> Headers:
-        # If the WAL position cannot be read, omit the token: the write has still succeeded.
+        # Return the header that lets the client's next read see this write. If the WAL position
+        # cannot be read, omit the header instead of failing, because the write has already
+        # succeeded.
         position = await self._servers.position()
         return [] if position is None else [(consistency.HEADER, str(position).encode())]
 

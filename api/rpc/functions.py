@@ -145,9 +145,10 @@ class Function:
         return f"{quoted(self.schema)}.{quoted(self.name)}({body})", ""
 
     def checked(self, names: Iterable[str]) -> str:
-        """Return the SQL that validates the raw arguments ($9) before the caller's role is set.
+        """Return the SQL expression that validates the JSON arguments ($9) and evaluates to them.
 
-        Timestamps pass through `core.zoned_arguments`; other arguments need no check.
+        It runs before the switch to the caller's role. `core.zoned_arguments` checks that each
+        timestamp has a time zone. Other arguments need no check.
         """
         used = [name for name in self.types if name in self.time_names and name in names]
         times = ", ".join(map(literal, used))
@@ -167,13 +168,18 @@ class Endpoint:
     """The function's name, or the view's name with a leading slash."""
     functions: tuple[Function, ...]
     endpoint_class: str
-    """The class from `core.endpoints`, which determines rate limits, scopes and
-    connection lanes.
+    """The endpoint's class in `core.endpoints`.
+
+    It determines the rate limits, the required scope and which database connections the call may
+    use.
     """
     is_repeatable: bool
     """Whether the call is idempotent, according to `core.endpoints`."""
     action: str
-    """The name, URL-encoded so that it is safe inside an SQL comment."""
+    """The endpoint's name for the tracing comment in its SQL.
+
+    It is URL-encoded so that it cannot end that comment.
+    """
     leaves_out: bool
     """Whether invalid arguments are dropped instead of rejected. The function receives their names
     in its `left_out` parameter.
@@ -189,7 +195,10 @@ class Endpoint:
     body_limit: int | None = None
     """The maximum size of the request body in bytes, or None if the general limit applies."""
     plans: dict[Any, Any] = field(default_factory=dict)
-    """Cached plans for calls without filters or paging, by argument names and content type."""
+    """Cached plans for calls without filters or paging.
+
+    The key is the set of argument names and the content type.
+    """
 
     @classmethod
     def of(cls, name: str, functions: Iterable[Function], row: Mapping[str, Any]) -> "Endpoint":

@@ -56,7 +56,7 @@ class GroupCommit:
         return await self._batches.add(_Call(caller.user_id, body, timeout))
 
     async def close(self) -> None:
-        """Store the pending batch."""
+        """Store the calls that are still waiting in the current batch."""
         await self._batches.close()
 
     async def _store(self, calls: list[_Call]) -> list[str | None]:

@@ -9,7 +9,7 @@ import orjson
 from api.errors import Headers, RequestError
 
 _NAME = re.compile(r"[A-Za-z0-9!#$%&'*+.^_`|~-]+")
-# Rejects line breaks, which would inject a header.
+# A header value must not contain line breaks, because they would allow header injection.
 _VALUE = re.compile(r"[^\x00-\x08\x0a-\x1f\x7f]*")
 
 

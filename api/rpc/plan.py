@@ -71,7 +71,7 @@ class Plan(NamedTuple):
     number of rows in it, and the total number of rows.
     """
     arguments: str
-    """The SQL expression that checks the raw arguments ($9) before the caller's role is set."""
+    """The SQL expression that validates the JSON arguments ($9). See `Function.checked`."""
     is_whole: bool
     """Whether the function's result is returned unchanged."""
 
@@ -109,7 +109,8 @@ def texts(function: Function, named: Mapping[str, Any], contents: Contents) -> s
     """Convert query-string or form arguments to JSON. PostgreSQL casts each string to its type."""
     given = dict(named)
     for name in function.time_names & given.keys():
-        # An unencoded "+01:00" arrives with a space instead of the plus sign.
+        # URL decoding turns the plus sign of an unescaped UTC offset ("+01:00") into a space.
+        # Restore the plus sign.
         given[name] = _LOST_PLUS.sub(r"\1+", given[name])
     for name in function.json_names & given.keys():
         text = given[name].encode()
@@ -149,7 +150,8 @@ def _text(function: Function, call: str, source: str, shape: Shape) -> str:
 
 def _whole(function: Function, call: str, source: str) -> str:
     if not function.returns_rows:
-        # Select even a void result, because the planner drops a STABLE call whose value is unused.
+        # Select the result even if it is void. If the value were unused, PostgreSQL's planner would
+        # skip the call of a STABLE function.
         value = call if function.is_void or function.is_json else f"to_json({call})"
         return f"select {value}::text" + (f" from {source}" if source else "")
     rows = _rows(function, call)

@@ -82,7 +82,7 @@ class Publications:
                 self._send(name, ("SPUBLISH", name, payload))
 
     async def close(self) -> None:
-        """Wait for the publications that are being sent through the regular Redis client."""
+        """Wait for the pending publications that use the regular Redis client, not the pipeline."""
         while self._tasks:
             await asyncio.wait(self._tasks)
 

@@ -13,7 +13,9 @@ from api.errors import RequestError
 from api.rpc.sql import literal, quoted
 
 _Found = TypeVar("_Found")
-_DEPTH_LIMIT = 64  # nesting of and(or(...)), far below the limits of Python and PostgreSQL
+# The maximum nesting depth of filters such as and(or(...)). It is far below the recursion limits of
+# Python and PostgreSQL.
+_DEPTH_LIMIT = 64
 _OPERATORS = {
     "eq": "=",
     "neq": "<>",
@@ -56,7 +58,9 @@ _CAST = re.compile(r"[\w $]+(?:\[\])?")
 _ITEM = re.compile(r"[^,)]*")
 _ARRAY = re.compile(r"\{[^{}]*\}")
 _WORD = re.compile(r"\w+")
-_AGGREGATE = re.compile(r"(?:\.\w+)?\(\)")  # Matches count() or risk.sum(), to reject them.
+# Matches an aggregate such as count() or risk.sum(). Aggregates are not supported, and are
+# recognised only in order to reject them.
+_AGGREGATE = re.compile(r"(?:\.\w+)?\(\)")
 
 
 def is_filter(text: str) -> bool:
@@ -184,7 +188,7 @@ def columns(relation: str, text: str) -> str:
 
 
 def names(text: str) -> list[str]:
-    """Return the keys that the `columns` parameter names."""
+    """Parse the `columns` parameter: the keys of the JSON body that are used as arguments."""
     scanner = _Scanner("", text, "columns parameter")
     return scanner.all(scanner.name)
 

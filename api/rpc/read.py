@@ -63,8 +63,9 @@ async def read(
     arguments, choices = _split(query, endpoint, method) if query else ([], [])
     wanted = shape(method, received, choices)
     if endpoint is not None and endpoint.is_paged_list and not wanted.is_whole:
-        # Treat `limit` as a result option instead of an argument, so that it applies after the
-        # filters and the order.
+        # If a request filters, orders or counts a paged list, do not pass `limit` to the function.
+        # Apply it to the result instead, so that it takes effect after the filters and the
+        # ordering.
         choices += [pair for pair in arguments if pair[0] == "limit" and pair[1].isdecimal()]
         arguments = [pair for pair in arguments if pair not in choices]
         wanted = shape(method, received, choices)

@@ -107,7 +107,8 @@ def refusal(
     headers = {"www-authenticate": "Bearer"} if status == 401 else None
     details = error.detail or None
     if details and details.startswith("Failing row contains"):
-        details = None  # Hide the row: it may have columns that the caller may not read.
+        # Hide the row that PostgreSQL quotes: it may have columns that the caller may not read.
+        details = None
     message, details = _shortened(error.message), details and _shortened(details)
     return RequestError(status, code, message, details, error.hint or None, headers=headers)
 

@@ -27,14 +27,18 @@ _TRACK, _GPSLOGGER = "/track", "/track/gpslogger.properties"
 PATHS = frozenset({_TRACK, f"{_TRACK}/", _GPSLOGGER})
 
 _CLASS = "trackers"
-_MOST_POINTS = 5000  # the limit of record_points; Overland's largest batch has 1,000
+# The most points that record_points accepts in one call. The largest batch that the Overland app
+# sends has 1,000.
+_MOST_POINTS = 5000
 # If the body has more bytes than this, the tracker key must be in a header or the query string, so
 # that it can be checked before the body is parsed. Only batches are this large, and the apps send
 # those with the key in a header.
 _LARGE_BODY = 32 * 1024
-_MOST_OWNERS = 100_000  # the most keys whose owners a process caches
+_MOST_OWNERS = 100_000  # the size limit of each process's cache of tracker keys and their owners
 
-_NO_COMMANDS = b"[]"  # OwnTracks expects a list of commands; other apps ignore the body.
+# The body of a successful response. OwnTracks expects a JSON list of commands for the app. Traccar
+# Client and GPSLogger ignore the body.
+_NO_COMMANDS = b"[]"
 _OVERLAND_OK = b'{"result":"ok"}'
 _OVERLAND_SETTINGS = orjson.dumps(
     {
@@ -68,11 +72,12 @@ class Track(BareEndpoint):
         self._catalogue, self._limits = backend.catalogue, backend.limits
         self._overload = backend.overload
         self._reports = Reports(backend.servers, backend.dispatcher, backend.publications)
-        # The owner of each key, cached only to choose the rate limit. SQL still checks every key.
+        # Maps the digest of a tracker key to its owner. This cache only decides whose rate limit a
+        # request counts against. The database still validates the key of every request.
         self._owners: dict[bytes, Caller] = {}
 
     async def close(self) -> None:
-        """Store the pending batch."""
+        """Store the messages that are still waiting for a group commit."""
         await self._reports.close()
 
     async def _answer(self, scope: Scope, receive: Receive, call: Call) -> Answer:

@@ -23,8 +23,11 @@ _KEY = re.compile(r"[A-Za-z0-9_-]{43}")
 _KNOT_MPS = 1852 / 3600
 _KMH_MPS = 1 / 3.6
 _MOST_FIELDS = 200
-_FIRST_MILLISECOND = 2**31 - 1  # As in Traccar, smaller timestamps are seconds, larger ones ms.
-_LARGEST = 1e15  # Numbers this large are invalid; even times in milliseconds are smaller.
+# As in Traccar, a numeric timestamp below this value is in seconds, and a larger one is in
+# milliseconds.
+_FIRST_MILLISECOND = 2**31 - 1
+# Numbers this large are treated as invalid. Even a timestamp in milliseconds is smaller.
+_LARGEST = 1e15
 
 
 @dataclass(slots=True)
@@ -32,7 +35,7 @@ class Report:
     """One request of a tracker app."""
 
     format: Format | None = None
-    """None if the body is empty or cannot be read."""
+    """The recognised message format, or None if the body is empty or cannot be read."""
     key: str | None = field(default=None, repr=False)
     points: list[Point] = field(default_factory=list, repr=False)
     is_unreadable: bool = False
@@ -41,8 +44,10 @@ class Report:
     sos_at: datetime | None = None
     """The timestamp of an SOS message. It stays the same when the app repeats the message."""
     wants_settings: bool = False
-    """Whether the URL comes from Overland's set-up link. That link cannot carry settings, so we
-    send them in the first response.
+    """Whether the URL has the `configure` parameter, which our set-up link for Overland adds.
+
+    That link cannot carry the app's settings, so we send them in the response to the app's first
+    message.
     """
 
     def add(
@@ -108,7 +113,10 @@ def _keys_outside_body(fields: Mapping[str, str], authorization: bytes | None) -
 
 
 def _first_key(candidates: Iterable[object]) -> str | None:
-    """Return the first value that looks like one of our keys. An app may also send its own id."""
+    """Return the first value that has the form of a tracker key, or None.
+
+    The other candidates may hold something else, such as the app's own device id.
+    """
     for candidate in candidates:
         if isinstance(candidate, str) and _KEY.fullmatch(key := candidate.strip()):
             return key
@@ -221,11 +229,12 @@ def _read_overland(report: Report, message: Mapping[str, Any]) -> None:
     features = message["locations"]
     if not isinstance(features, list):
         report.is_unreadable, features = True, []
-    # Include `current`: while the app uploads a backlog, its newest position is only there.
+    # Also read the `current` member. While the app uploads a backlog, its newest position is in
+    # `current` but not in `locations`.
     for feature in map(_object, [*features, message.get("current")]):
         geometry, properties = _object(feature.get("geometry")), _object(feature.get("properties"))
-        # Skip Overland's "visit" and "trip" events, because they combine an earlier place with the
-        # time of the event.
+        # Skip Overland's "visit" and "trip" events. Their coordinates are of an earlier place but
+        # their timestamp is that of the event, so they would give a false position.
         is_event = properties.get("action") == "visit" or properties.get("type") == "trip"
         if geometry.get("type") != "Point" or is_event:
             continue

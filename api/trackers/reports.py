@@ -24,7 +24,9 @@ _STORE = """
 select user_ids::text[], are_new_formats, calls, publications
 from core.store_reports($1, $2, $3, $4)
 """
-# Emit a WAL message, so that the commit waits for a standby even if a repeated SOS writes nothing.
+# A repeated SOS may write nothing, and PostgreSQL does not wait for a synchronous standby when it
+# commits such a transaction. Emitting a WAL message forces the wait, so that the alert is
+# replicated before we acknowledge it.
 _SOS = """
 select alert, publications, pg_logical_emit_message(true, 'saferoute', '')
 from tasks.raise_tracker_sos($1, $2, $3, $4)
@@ -47,7 +49,11 @@ class Receipt(NamedTuple):
     is_new_format: bool
     """Whether this is the tracker's first message in this format."""
     call: str | None
-    """The arguments for `record_points`, if the points could not be stored with the batch."""
+    """If the points could not be stored with the batch, the JSON arguments for a separate call of
+    `record_points`.
+
+    Otherwise None.
+    """
 
 
 class Reports:
@@ -102,7 +108,7 @@ class Reports:
         return alert
 
     async def confirm_sos(self, digest: bytes, alert: str) -> None:
-        """Notify the walker through another channel that this alert was raised."""
+        """Queue a notification that tells the walker that their SOS has arrived."""
         await self._servers.write(_CONFIRM, [digest, alert], _TIMEOUT, is_repeatable=True)
 
     async def track_url(self, digest: bytes) -> str | None:
@@ -113,7 +119,7 @@ class Reports:
         return url
 
     async def close(self) -> None:
-        """Store the pending batch."""
+        """Store the messages that are still waiting for a group commit."""
         await self._batches.close()
 
     async def _store(self, messages: list[_Message]) -> Sequence[Receipt | None]:
@@ -136,6 +142,9 @@ class Reports:
 
 
 def as_caller(user_id: str | None) -> Caller:
-    """Return the owner of a key as a caller, for rate limits and for `record_points`."""
+    """Return a `Caller` for the owner of a tracker key.
+
+    It is used to apply that user's rate limits and to call `record_points` as that user.
+    """
     claims = f'{{"role":"authenticated","sub":"{user_id}"}}'
     return Caller("authenticated", claims, True, float("inf"), user_id)

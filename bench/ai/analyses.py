@@ -30,7 +30,9 @@ _SAMPLE = 20
 
 
 async def measure(running: Platform) -> list[Result]:
-    """Measure the calls, the saving of each optimization, and the latency of a cached answer."""
+    """Measure the number of model calls, the saving from each optimisation, and the latency of a
+    cached analysis.
+    """
     cold, passes = await _all_ask(running)
     spent = running.db.execute(
         "select sum(cost)::float8, count(*) from core.ai_calls where state = 'settled'"
@@ -48,7 +50,11 @@ async def measure(running: Platform) -> list[Result]:
 
 
 async def _all_ask(running: Platform) -> tuple[int, int]:
-    """Send all requests. Return the number of model calls and of cells that the walks passed."""
+    """Request an analysis for every person at once.
+
+    Return the number of model calls, and the sum of the cells that the requested walks pass
+    through.
+    """
     httpx.delete(f"{running.provider}/stats")
     pick = random.Random(2)
     chosen = [pick.randrange(len(running.walks)) for _ in range(PEOPLE)]
@@ -62,7 +68,9 @@ async def _all_ask(running: Platform) -> tuple[int, int]:
             )
         )
     assert set(answers) == {200}
-    # Reviews are queued only after the light model has answered, so wait for 2 s without work.
+    # Wait until the queue has been empty for 2 s. It can be empty briefly before the work is done,
+    # because the strong model's review of a text is queued only after the light model has written
+    # that text.
     still = 0
     while still < 20:
         still = 0 if running.texts_awaited() else still + 1
@@ -87,7 +95,10 @@ async def _analyze(client: httpx.AsyncClient, api: str, walk: str) -> int:
 
 
 def _costs(running: Platform, passes: int, spent: float) -> list[Result]:
-    """Estimate the cost without each optimization, from a sample of calls to the stand-in."""
+    """Estimate what the analyses would cost if each optimisation were turned off.
+
+    The estimate is based on a sample of calls to the stand-in for the model provider.
+    """
     model = provider(
         Settings(ai_provider="stand-in", ai_url=running.provider, ai_key="benchmark")  # type: ignore[arg-type]
     )
@@ -139,7 +150,7 @@ def _costs(running: Platform, passes: int, spent: float) -> list[Result]:
 
 
 async def _cached(running: Platform) -> Result:
-    """Time a cached analysis against `route_safety` of the same walk, interleaved."""
+    """Compare the latency of a cached analysis with that of `route_safety` for the same walk."""
     times: dict[str, list[float]] = {"analyze_route": [], "route_safety": []}
     async with httpx.AsyncClient(base_url=running.api, timeout=60) as client:
         for number in range(_PAIRS):
@@ -168,9 +179,10 @@ async def _cached(running: Platform) -> Result:
 
 
 async def _in_redis(running: Platform) -> Result:
-    """Time reading the texts of 12 cells from PostgreSQL against copies in Redis Cluster.
+    """Compare reading the texts of 12 cells from PostgreSQL and from copies in Redis Cluster.
 
-    The PostgreSQL time includes a round trip that the API does not need.
+    The PostgreSQL time includes a round trip that the API does not need, because it reads the texts
+    within the SQL call that it makes anyway.
     """
     rows = running.db.execute(
         "select cell, findings::text from core.segment_texts where state = 'ready' limit 12"

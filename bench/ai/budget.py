@@ -34,7 +34,10 @@ BUDGET = 0.1
 MODEL, INPUT, OUTPUT = "gemini-3.5-flash-lite", 10_000, 4_000
 INPUT_PRICE, OUTPUT_PRICE = 0.30e-6, 2.50e-6
 MOST = INPUT * INPUT_PRICE + OUTPUT * OUTPUT_PRICE
-"""The highest cost of a call in US dollars. The budget has room for seven reservations."""
+"""The highest possible cost of a call, in US dollars.
+
+Each call reserves this amount, so BUDGET covers seven reservations at a time.
+"""
 LATENCY_S = 0.02
 KILLED = 4
 """One in this many processes is killed after its first call."""

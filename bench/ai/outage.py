@@ -1,5 +1,6 @@
-"""Measures analyses during a minute in which the provider is down, hangs and gives
-false answers.
+"""Measure analyses during a minute in which the model provider fails.
+
+The provider is down, hangs and gives false answers.
 """
 
 import asyncio
@@ -18,7 +19,9 @@ _RATE = 3.0
 
 
 async def measure(running: Platform) -> list[Result]:
-    """Measure users' errors and latency, and how soon texts are written again."""
+    """Measure the errors and latency that users see, and how soon after the outage the model's
+    texts are generated again.
+    """
     times: list[float] = []
     errors = 0
     tasks: set[asyncio.Task[None]] = set()

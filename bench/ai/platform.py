@@ -56,12 +56,12 @@ class Platform:
     db: psycopg.Connection
     stack: Stack
     provider: str
-    """The stand-in's URL."""
+    """The URL of the stand-in for the model provider."""
     walks: list[str]
-    """GeoJSON lines that together pass CELLS cells with crimes."""
+    """The walks as GeoJSON lines. Together they pass through CELLS grid cells that have crimes."""
     cells: int
     passes: list[int]
-    """How many of the cells each walk passes."""
+    """For each walk, the number of cells with crimes that it passes through."""
     redis: Settings
 
     @property
@@ -75,7 +75,7 @@ class Platform:
         return found
 
     def texts_awaited(self) -> int:
-        """Count the texts that are still queued."""
+        """Count the cell descriptions that are still queued for a model to write."""
         row = self.db.execute(
             "select count(*) from core.segment_texts where state = 'queued'"
         ).fetchone()

@@ -1,4 +1,4 @@
-"""Measure how often the watch raises a false alarm, and how soon it raises a true one."""
+"""Measure how often watching a walk raises a false alarm, and how soon it raises a true one."""
 
 import argparse
 import json
@@ -54,11 +54,16 @@ group by w.journey_id
 """
 
 Outcomes = dict[UUID, tuple[str, float | None, bool]]
-"""Maps each walk to its last reason, the second of its alarm, and whether the walker was warned."""
+"""Maps each walk's id to a tuple: the final `core.watches.reason`, the seconds from the start until
+the alarm (None if there was no alarm), and whether the walker was warned.
+"""
 
 
 def play(conninfo: str, walks: Sequence[Walk]) -> Outcomes:
-    """Watch all walks at once, with a simulated clock that jumps from sweep to sweep."""
+    """Replay all walks at once, and return the outcome of each.
+
+    A simulated clock jumps from one sweep (the periodic check of watched walks) to the next.
+    """
     start = datetime.now(UTC) - timedelta(seconds=EVENING_S)
     posts: defaultdict[int, defaultdict[int, list[Any]]] = defaultdict(lambda: defaultdict(list))
     for number, walk in enumerate(walks):
@@ -85,7 +90,8 @@ def play(conninfo: str, walks: Sequence[Walk]) -> Outcomes:
                 pass
             while _ask(db, "select core.sound_alarm(%s)", now):
                 pass
-            # Only the first alarm of a walk counts, so stop sweeping it.
+            # Only the first alarm of a walk is measured, so stop checking walks that have raised
+            # one.
             db.execute("update core.watches set next_look_at = 'infinity' where state = 'alarm'")
         return {row[0]: row[1:] for row in db.execute(_OUTCOMES)}
 
@@ -116,7 +122,7 @@ def install_commit(server: BenchServer, commit: str) -> str:
 
 
 def figures(walks: Sequence[Walk], outcomes: Outcomes) -> dict[tuple[str, str], float]:
-    """Return the figures of one version, keyed by measure and unit."""
+    """Compute the false-alarm rates and times to alarm, keyed by name and unit."""
     safe = [outcomes[walk.journey_id] for walk in walks if walk.story in ENDINGS]
     found = {
         ("false alarms to contacts", "in 1,000"): sum(o[1] is not None for o in safe),

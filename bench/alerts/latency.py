@@ -14,7 +14,10 @@ POINTS = 2000  # Positions per second.
 
 
 async def latency(running: Platform, watchers: Helper, calls: int, rate: float) -> list[Result]:
-    """Send `calls` SOS calls at `rate` per second, open loop, each from the next walker."""
+    """Send `calls` SOS calls at `rate` per second, and return the latencies of their notifications.
+
+    The walkers take turns to call, and no call waits for an earlier response.
+    """
     walkers = Helper("bench.alerts.walkers", str(POINTS), *running.stack.apis)
     try:
         walkers.say(running.journeys)
@@ -73,7 +76,7 @@ def of_calls(measured: Measured) -> list[Result]:
 def of_watchers(
     running: Platform, measured: Measured, shown: dict[str, list[list[object]]]
 ) -> list[Result]:
-    """Return, for each alert, the time until its last online contact received it."""
+    """Return percentiles of the time from an SOS until all its online contacts have received it."""
     at: dict[tuple[str, str], float] = {}
     for account, messages in shown.items():
         for _, alert_id, event, when in messages:
@@ -120,7 +123,10 @@ def of_texts(running: Platform, measured: Measured) -> list[Result]:
 
 
 def all_shown(running: Platform, watchers: Helper) -> dict[str, list[list[object]]]:
-    """Wait until each account has received its whole inbox, and return the messages."""
+    """Wait until each watching account has received every message in its inbox.
+
+    Return the messages by account.
+    """
     watchers.say({account: len(found) for account, found in inboxes(running.db).items()})
     assert watchers.heard() == "shown\n"
     watchers.say(None)

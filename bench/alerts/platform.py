@@ -143,6 +143,6 @@ def walks(db: psycopg.Connection) -> list[tuple[str, str]]:
 
 
 def percentile(values: Sequence[float], share: float) -> float:
-    """Return the percentile of the values at this share (0 to 1)."""
+    """Return a percentile of the values. `share` is from 0 to 1, so 0.99 gives the p99."""
     ordered = sorted(values)
     return ordered[min(len(ordered) - 1, int(len(ordered) * share))]

@@ -14,7 +14,10 @@ FALSE_ALARMS = "simulated walks: "
 
 
 def record(results: Sequence[Result]) -> None:
-    """Record the measured parts. The other parts keep their figures and their commit."""
+    """Write the results to result.json.
+
+    Parts of the benchmark that were not run keep their earlier figures and commit ids.
+    """
     file = Path(__file__).parent / "result.json"
     before = json.loads(file.read_text()) if file.exists() else []
     write_result(file.parent, "Alerts", results)

@@ -1,4 +1,4 @@
-"""Seeded walks on real streets, and the positions that their phones send."""
+"""Simulate reproducible walks on real streets, and the positions that the walkers' phones send."""
 
 import math
 import random
@@ -37,26 +37,28 @@ class Position:
 
 @dataclass
 class Walk:
-    """A simulated walk, with its route, story and positions."""
+    """A simulated walk, with its route, scenario and positions."""
 
     journey_id: uuid.UUID
     user_id: uuid.UUID
     route: list[list[float]]
     expected_s: float
     story: str
-    """One of ENDINGS, or of TROUBLES."""
+    """The scenario: one of ENDINGS if the walker gets home, or else one of TROUBLES."""
     is_round_trip: bool
     event_s: float = 0
-    """When the walker reaches the door, or when the trouble begins."""
+    """Seconds from the start until the walker arrives, or until the trouble begins."""
     ended_s: float | None = None
-    """When the walker ends the walk in the app."""
+    """Seconds from the start until the walker ends the walk in the app. None if they never do."""
     positions: list[Position] = field(default_factory=list)
 
 
 def recorded_noise(gpx: Path) -> Array:
-    """For each second of a recorded track: metres east and north of its mean over a minute.
+    """Extract the GPS noise from a recorded track, as metres east and north for each second.
 
-    Only minutes at walking pace count. In faster ones, braking and bends would pass for noise.
+    The noise is the offset of a position from the mean position of the surrounding minute. Only
+    minutes at walking pace are used, because at higher speeds braking and bends would be mistaken
+    for noise.
     """
     points = ElementTree.parse(gpx).findall(".//{*}trkpt")
     times = [datetime.fromisoformat(p.findtext("{*}time", "")).timestamp() for p in points]
@@ -71,7 +73,9 @@ def recorded_noise(gpx: Path) -> Array:
 
 
 def simulate(db: psycopg.Connection, noise: Array, safe: int, missing: int) -> list[Walk]:
-    """Walks through the city of this database: `safe` that get home, `missing` that do not."""
+    """Simulate walks in this database's city: `safe` walks that get home, and `missing` walks that
+    do not.
+    """
     chance = random.Random(20261226)
     routes = _routes(db, chance)
     stories = chance.choices(list(ENDINGS), list(ENDINGS.values()), k=safe)
@@ -85,7 +89,8 @@ def simulate(db: psycopg.Connection, noise: Array, safe: int, missing: int) -> l
         if is_round_trip:
             route, seconds = route + route[-2::-1], 2 * seconds
         journey_id, user_id = (uuid.UUID(int=chance.getrandbits(128), version=4) for _ in "ju")
-        # Like the console, allow 25 % more than the walking time, plus five minutes.
+        # Set the expected duration as the web console does: the walking time plus 25 %, plus five
+        # minutes.
         walk = Walk(journey_id, user_id, route, seconds * 1.25 + 300, story, is_round_trip)
         walk.positions = list(_positions(walk, _true_path(walk, chance), noise, chance))
         walks.append(walk)
@@ -114,8 +119,9 @@ def _routes(db: psycopg.Connection, chance: random.Random) -> Iterator[tuple[Any
 
 
 def _true_path(walk: Walk, chance: random.Random) -> Array:
-    """Return the walker's true position for each second, in metres from the start, and set the
-    times of `walk`.
+    """Return the walker's true position for each second, in metres from the start.
+
+    Also set `walk.event_s` and `walk.ended_s`.
     """
     corners = (np.array(walk.route) - walk.route[0]) * _scale(walk.route[0][1])
     along = np.concatenate([[0], np.cumsum(np.hypot(*np.diff(corners, axis=0).T))])
@@ -135,13 +141,14 @@ def _true_path(walk: Walk, chance: random.Random) -> Array:
         if walk.story == "walk ended in the app":
             walk.ended_s = walk.event_s + stays
         return np.vstack([path, np.tile(path[-1], (stays, 1))])
-    # The trouble begins on the way, at least 150 m from the door.
+    # The trouble begins during the walk, at least 150 m from the destination.
     on_the_way = np.flatnonzero((np.hypot(*(path - path[-1]).T) > 150) & (walked > 50))
     walk.event_s = int(on_the_way[chance.randrange(len(on_the_way))])
     path = path[: int(walk.event_s)]
     if walk.story.endswith("dies"):
         return path
-    # A car leaves at 10 m/s, away from the destination, and stops after five minutes.
+    # The walker is driven away from the destination at 10 m/s for five minutes. In the scenario
+    # "stops", they stay where they are instead.
     heading = (path[-1] - corners[-1]) / np.hypot(*(path[-1] - corners[-1]))
     driven = np.minimum(np.arange(3600), 300) * (0 if walk.story == "stops" else 10)
     return np.vstack([path, path[-1] + np.outer(driven, heading)])
@@ -166,11 +173,13 @@ def _positions(walk: Walk, path: Array, noise: Array, chance: random.Random) -> 
         if is_after and walk.story == "driven away, masts only":
             accuracy = chance.uniform(300, 1500)
         elif second > walk.event_s + 30 and walk.story == "phone stays on":
-            accuracy = chance.choice((20, 35, 65, 65, 150, 1400))  # indoors
+            # The phone is indoors, where accuracy is poor.
+            accuracy = chance.choice((20, 35, 65, 65, 150, 1400))
         elif second in canyon:
             accuracy = chance.uniform(40, 250)
         if accuracy != 1.5 * sigma + 3.0:
-            # Phones state the radius that holds 68 % of their errors.
+            # A phone's reported accuracy is the radius that contains 68 % of its errors, which is
+            # 1.5 standard deviations.
             error = np.array([chance.gauss(0, accuracy / 1.5), chance.gauss(0, accuracy / 1.5)])
         if chance.random() < 0.002:
             error = np.array([chance.uniform(-3000, 3000), chance.uniform(-3000, 3000)])
@@ -181,8 +190,9 @@ def _positions(walk: Walk, path: Array, noise: Array, chance: random.Random) -> 
 
 
 def _episode(walk: Walk, chance: random.Random) -> range:
-    """Pick a gap in the positions, with a median of 90 s. It ends before the last minute of the
-    walk.
+    """Pick a random period in which positions are missing or inaccurate.
+
+    Its median length is 90 s. It ends at least a minute before `walk.event_s`.
     """
     seconds = int(min(chance.lognormvariate(math.log(90), 1.2), _LONGEST_GAP_S))
     end = chance.randint(0, max(int(walk.event_s) - 60, 0))

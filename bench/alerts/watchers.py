@@ -1,9 +1,11 @@
 """Simulate contacts who watch for alerts: `python -m bench.alerts.watchers URL...`.
 
 The first line of standard input is a JSON array of accounts. The process prints `ready` once each
-has received a message. After that, an object of counts is answered with `shown` once every account
-has received that many messages, and null is answered with each account's messages as [[seq,
-alert_id, event, seconds since 1970]].
+account has received a message. Each further line of input is one of two commands.
+
+Given a JSON object that maps accounts to counts, the process prints `shown` once every account has
+received that many messages. Given `null`, it prints each account's messages as [[seq, alert_id,
+event, seconds since 1970]].
 """
 
 import asyncio

@@ -20,8 +20,9 @@ WALK_POSITIONS = 100
 """Positions per walk: one every 9 s for 15 minutes."""
 WALKS_OF_A_PERSON = 10
 """Walks per person and month."""
-# Neither the refresh nor analysts use the indexes or the WAL of positions, and writing them would
-# take most of the time.
+# Drop the indexes of the positions table (`fill` also makes its partitions unlogged). Neither the
+# analytics refresh nor the analysts' queries need the indexes or the WAL, and writing them would
+# take most of the loading time.
 _NO_INDEXES = """
 alter table core.journey_points drop constraint if exists journey_points_pkey;
 drop index if exists core.journey_points_cell
@@ -30,8 +31,8 @@ _LEAVES = """
 select l.leaf::text
 from core.periods('core.journey_points') as p cross join lateral core.leaves(p.period) as l
 """
-# One day of walks, which every day reuses. Each walk is a straight line from a street corner, and
-# corners with lower numbers are chosen more often.
+# One day of walks, which is copied to every day of the month. Each walk is a straight line from a
+# random street corner. The choice is skewed, so that some corners are much busier than others.
 _WALKS = """
 create unlogged table core.walked as
 with corners as materialized (
@@ -89,7 +90,11 @@ def build(server: BenchServer) -> None:
 
 
 def fill(server: BenchServer, positions: int, all_positions: int) -> None:
-    """Add `positions` to last month. `all_positions` sets the number of different people."""
+    """Add `positions` positions to last month.
+
+    `all_positions` is the total after this call. It determines how many different people the walks
+    belong to.
+    """
     owner = server.conninfo("saferoute_owner")
     days = list(enumerate(last_month()))
     walks = positions // WALK_POSITIONS // len(days)

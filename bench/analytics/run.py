@@ -102,7 +102,9 @@ def analysts(server: BenchServer) -> Iterator[None]:
 
 
 def _refreshes(server: BenchServer, size: int) -> list[Result]:
-    """Time a refresh of the whole month, and a second one after one late position."""
+    """Time the analytics refresh of the whole month, then time it again after adding one position
+    to the month's first day.
+    """
     (day, *_) = last_month()
     whole = seconds(analytics.refresh_analytics)
     with psycopg.connect(server.conninfo(), autocommit=True) as late:
@@ -129,7 +131,7 @@ def seconds(work: Callable[[], object]) -> float:
 
 
 def _times(server: BenchServer) -> dict[str, float]:
-    """Return the median seconds of each view's query. The queries take turns."""
+    """Return the median duration of each view's query in seconds. The queries are interleaved."""
     seen: dict[str, list[float]] = {view: [] for view in QUESTIONS}
     with psycopg.connect(export.analysts_conninfo(), autocommit=True) as analyst:
         for _ in range(ROUNDS):
@@ -165,7 +167,7 @@ def _anonymity(server: BenchServer) -> list[Result]:
 
 
 def _exports(server: BenchServer) -> list[Result]:
-    """Time a GeoParquet export of the streets and a plain COPY, in turns."""
+    """Compare the duration of a GeoParquet export of the streets with that of a plain COPY."""
     query = f"copy (select * from analytics.risk_by_street where city = '{NAME}') to stdout"
     parquet, copied = [], []
     with tempfile.TemporaryDirectory() as folder:

@@ -1,7 +1,7 @@
-"""How long `select count(*)` of each analysts' view takes with Washington loaded.
+"""Measure how long `select count(*)` takes on each analytics view, with Washington loaded.
 
-Run it with `python -m bench.analytics.whole_views`. It imports as the README does, so it also
-prints the health of the partitions afterwards.
+Run it with `python -m bench.analytics.whole_views`. It imports the data in the way that the README
+describes, and also prints the health of the partitions that this import leaves.
 """
 
 from statistics import median
@@ -28,7 +28,7 @@ where category in ('homicide', 'sexual offence', 'arson') group by 1
 
 
 def main() -> None:
-    """Load Washington, then count each view's rows in turns, each time in a new session."""
+    """Load Washington, then time a count of each view's rows, using a new session each time."""
     with bench_server(ANALYST_OPTIONS) as server, analysts(server):
         import_osm(STREETS, "Washington")
         import_crime([CRIMES], "Washington")

@@ -1,4 +1,7 @@
-"""A cheap HTTP client, and the record of its calls. It shares the processor with the server."""
+"""A minimal HTTP client, and the statistics of its calls.
+
+The client must use little CPU, because it runs on the same machine as the server being measured.
+"""
 
 import asyncio
 import time
@@ -9,13 +12,13 @@ from typing import NamedTuple, cast
 import httptools
 
 _REQUESTS_A_CONNECTION = 900
-"""nginx closes a connection after 1,000."""
+"""Replace a connection after this many requests, before nginx closes it at 1,000."""
 LOST = 0
 """The status of a call whose connection ended without a response."""
 
 
 class Response(NamedTuple):
-    """The parts of a response that the load needs."""
+    """The parts of an HTTP response that the load generator uses."""
 
     status: int
     body: bytes = b""
@@ -24,19 +27,19 @@ class Response(NamedTuple):
 
 @dataclass
 class Record:
-    """The calls that ended within one stretch of time, by kind."""
+    """Statistics of the calls that ended during one measurement, by kind of call."""
 
     seconds: defaultdict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
-    """The latencies of successful calls, from the moment they were due."""
+    """The latencies of successful calls, measured from each call's scheduled start."""
     refused: defaultdict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     """The latencies of calls that got 503 with Retry-After."""
     failures: Counter[str] = field(default_factory=Counter)
-    """Calls without success, including the refused ones, by kind and reason."""
+    """The number of unsuccessful calls, including those in `refused`, by kind and reason."""
     messages: int = 0
-    """Positions that watchers received."""
+    """The number of position messages that watchers received."""
 
     def add(self, kind: str, due: float, response: Response) -> None:
-        """Count a call that was due at this time of the monotonic clock."""
+        """Record a finished call. `due` is its scheduled start, on the monotonic clock."""
         seconds = time.monotonic() - due
         if 200 <= response.status < 300:
             self.seconds[kind].append(seconds)
@@ -86,15 +89,18 @@ class _Connection(asyncio.Protocol):
 
 
 class Client:
-    """Keep-alive connections to the gateway, as many as there are calls in flight."""
+    """A pool of keep-alive connections to the gateway, with one for each call in flight."""
 
     def __init__(self, port: int) -> None:
-        """Nothing is connected yet."""
+        """Create the client, which connects on demand."""
         self.port = port
         self._idle: list[tuple[float, _Connection]] = []
 
     async def send(self, request: bytes) -> Response:
-        """Send a whole request at once, without waiting for other calls."""
+        """Send a raw HTTP request and return its response.
+
+        If no connection is idle, open a new one instead of waiting.
+        """
         connection = self._idle_connection()
         if connection is None:
             try:
@@ -122,7 +128,8 @@ class Client:
     def _idle_connection(self) -> _Connection | None:
         while self._idle:
             since, connection = self._idle.pop()
-            # nginx closes a connection that was idle for 75 s, which a request must not run into.
+            # Do not reuse a connection that has been idle for 60 s. nginx closes it after 75 s, and
+            # a request sent at that moment would fail.
             if time.monotonic() - since < 60 and not connection.transport.is_closing():
                 return connection
             connection.transport.close()

@@ -1,7 +1,8 @@
-"""The load: people who walk, search, watch and call for help.
+"""The load generator: simulated people who walk, search, watch and call for help.
 
-Arrivals are open. A call is sent when it is due, however many others are waiting, and its latency
-counts from that moment. Every person has their own token and their own address.
+The load is open-loop: each call is sent at its scheduled time, however many others are still
+pending, and its latency is measured from that time. Every person has their own access token and IP
+address.
 """
 
 import asyncio
@@ -35,30 +36,37 @@ _POINT = (
     b'"speed_mps":1.3,"accuracy_m":8,"battery_pct":80}'
 )
 _ALERT_S = 5
-"""A caller says after this time that they are safe."""
+"""Seconds after an SOS until the caller reports that they are safe, which ends the alert."""
 _JOINING_AT_ONCE = 4
 _STARTED_TOGETHER = 50
 
 StartWalks = Callable[[list[dict[str, Any]]], Awaitable[list[str | None]]]
-"""Starts walks, given `Walk.arguments` of each, and returns the links of the watched ones."""
+"""A function that starts many walks, given the `Walk.arguments` of each.
+
+It returns each walk's share link, or None for a walk that is not watched.
+"""
 
 
 class Crowd:
-    """The users of the busiest hour. Use it as an asynchronous context manager."""
+    """Simulates the users in the busiest hour. Use it as an asynchronous context manager."""
 
     def __init__(self, port: int, mix: Mix, ways: Sequence[Way], people: int) -> None:
-        """`port` is the gateway's. The first `people` have a history and a contact."""
+        """Create a crowd that calls the gateway on `port`.
+
+        `people` is the number of users to draw from. The database holds past walks and a contact
+        for them.
+        """
         self.record = Record()
-        """Replace it to begin a measurement."""
+        """The statistics of the calls. Assign a new `Record` to begin a measurement."""
         self.users = 0
         self.is_paused = True
-        """While it is paused, walks begin and end but make no other calls."""
+        """While this is true, walks still begin and end, but the crowd makes no other calls."""
         self.run_id = f"{random.getrandbits(32):08x}"
-        """The first eight digits of the ids of this crowd's walks and alerts."""
+        """Eight hexadecimal digits that begin the id of every walk and alert of this crowd."""
         self.positions = 0
-        """Positions that the server has acknowledged."""
+        """The number of positions that the server has acknowledged."""
         self.alerts: dict[str, float] = {}
-        """The acknowledged calls for help, with the Unix time at which each was due."""
+        """Maps the id of each acknowledged SOS to the Unix time at which it was scheduled."""
         self._client = Client(port)
         self._mix, self._ways, self._people = mix, ways, people
         self._signing = Signing(settings())
@@ -68,7 +76,7 @@ class Crowd:
         self._walking: dict[Walk, asyncio.Task[None]] = {}
 
     async def __aenter__(self) -> "Crowd":
-        """Start the arrivals, with no users yet."""
+        """Start the tasks that schedule calls. They send nothing until `resize` adds users."""
         mix = self._mix
         streams: list[tuple[Callable[[], float], Callable[[float], Coroutine[Any, Any, None]]]] = [
             (lambda: self._walks_a_second, self._begin),
@@ -92,7 +100,7 @@ class Crowd:
 
     @property
     def watchers(self) -> int:
-        """How many friends follow a walk now."""
+        """The number of friends who are currently watching a walk."""
         return sum(len(walk.watchers) for walk in self._walks)
 
     @property
@@ -100,10 +108,12 @@ class Crowd:
         return self.users * self._mix.walks_a_second_a_user
 
     async def resize(self, users: int, start: StartWalks) -> list[str]:
-        """Bring the walks under way to the number that so many users have in a steady state.
+        """Add or remove walks until as many are in progress as `users` users have in a steady
+        state.
 
-        Added walks are at random points of their ways. `start` creates many of them at once, which
-        is faster than their calls would be. Returns the ids of surplus walks, which fall silent.
+        Each added walk begins at a random point along its route. `start` creates these walks in
+        bulk, which is faster than an API call for each. Returns the ids of the removed walks, which
+        stop sending positions but are not ended on the server.
         """
         self.users = users
         wanted = round(self._walks_a_second * self._mix.walk_minutes * 60)
@@ -152,7 +162,7 @@ class Crowd:
         return response
 
     async def _write(self, name: str, walk: Walk, **arguments: Any) -> Response:
-        """Make a call that the walk cannot do without. Like an app, repeat it after a 503."""
+        """Make a write call that the walk depends on. Retry after a 503, as an app would."""
         body = {"journey_id": walk.journey_id, **arguments}
         while (response := await self._call("write", name, walk.person, body)).status == 503:
             await asyncio.sleep(1)
@@ -247,7 +257,7 @@ class Crowd:
         await self._call("search", "safe_routes", person, random.choice(self._ways).trip, due)
 
     async def _read(self, due: float) -> None:
-        """Make one of the five reads of the planner's own load."""
+        """Make a random read call, out of the five that the capacity planner's load test uses."""
         walk = random.choice(self._walks)
         lon, lat = walk.place(due)
         of_walk = {"journey_id": walk.journey_id}

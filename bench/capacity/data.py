@@ -1,6 +1,7 @@
 """The made-up data of the benchmark: a large city, its crimes, and a month of walks.
 
-Each stage leaves a mark in the server's folder, so that an interrupted build goes on where it was.
+Each completed stage creates a `.done` file in the server's folder, so that an interrupted build
+resumes where it stopped.
 """
 
 import json
@@ -21,9 +22,16 @@ PERSON = "63617061-0000-4000-8000-"
 """The id of a person is this prefix and their number in twelve hexadecimal digits."""
 _MONTHS = 36
 _DAYS = 31
-"""One more than is kept, so that the first maintenance has a day to archive and drop."""
+"""Days of walks to load.
+
+This is one more than the retention period, so that the first maintenance run has a day to archive
+and drop.
+"""
 _WALKS_A_DAY = 0.24
-"""For each user: the planner's daily_share * walks_a_day. Half of the walks send positions."""
+"""Walks per user per day: the capacity planner's daily_share * walks_a_day.
+
+Half of the walks send positions.
+"""
 
 _CORNERS = """
 create unlogged table made_up_corners as
@@ -36,7 +44,7 @@ _PERIOD = "select core.make_period(%s, %s, array(select prefix from core.regions
 _PAST_MONTHS = """
 select date_trunc('month', now()) - n * interval '1 month' from generate_series(%s, 1, -1) as n
 """
-# The cube puts a fifth of the crimes at one corner in a hundred.
+# Cubing the random number creates hot spots: 1 % of the street corners get a fifth of the crimes.
 _CRIMES = """
 with drawn as materialized (
     select n, floor(power(random(), 3) * %(corners)s) as corner,
@@ -62,7 +70,7 @@ select 'made-up', city_id, st_multi(walkable_bounds), 'given',
 from core.cities
 on conflict do nothing
 """
-# One day of walks, which every day repeats. A walk is a straight line of 15 minutes.
+# One day of walks, which is copied to every day. Each walk follows a straight line for 15 minutes.
 _ONE_DAY = f"""
 create unlogged table made_up_walks as
 select n as walk,
@@ -121,10 +129,10 @@ class Size:
     """How much data is built."""
 
     copies: int = 10
-    """Copies of the map, side by side."""
+    """How many copies of the map are placed side by side to form the city."""
     crimes: int = 3_000_000
     users: int = 100_000
-    """The users whose ordinary month of walks is on disk."""
+    """The number of users. The database holds a typical month of walks for this many."""
 
 
 @dataclass(frozen=True)
@@ -208,7 +216,8 @@ def _load_crimes(server: OneServer, size: Size) -> None:
         periods = [_period(db, "core.crime_data", month) for month in months]
         corners, each = _corners(db), math.ceil(size.crimes / _MONTHS)
         db.execute("select setseed(0.31)")
-        db.execute("set session_replication_role = replica")  # The risk is summed up afterwards.
+        # Skip triggers during the load. A later stage computes the risk from all the crimes.
+        db.execute("set session_replication_role = replica")
         with db.transaction():
             db.execute(f"truncate core.crime_key, {', '.join(periods)}")
             for nth, (month, period) in enumerate(zip(months, periods, strict=True)):

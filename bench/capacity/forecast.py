@@ -16,11 +16,14 @@ from ops.plan import model
 FILE = Path(__file__).with_name("forecast.json")
 SCENARIO = "new-years-eve"
 SOS_A_SECOND = 2.0
-"""Far more than the scenario has (a few in an hour), because a percentile needs samples."""
+"""The rate of SOS calls.
+
+The scenario has only a few per hour, which would give too few samples for a percentile.
+"""
 TILES_A_SECOND = 1.0
-"""Tiles that miss the gateway's cache. The planner has no figure for them."""
+"""The rate of tile requests that miss the gateway's cache. The planner does not forecast it."""
 _MESSAGES_AN_SOS = 2
-"""One text for the alert and one for its end, to the caller's only contact."""
+"""Each SOS sends two text messages to the caller's only contact: the alert and its end."""
 _USERS = range(10_000, 500_001, 10_000)
 _PARTS = {
     "gateway": ("gateway_cores",),
@@ -29,7 +32,8 @@ _PARTS = {
     "routing": ("routing_cores",),
     "worker": ("worker_cores",),
     "redis": ("redis_cores",),
-    "primary": ("primary_cores", "read_cores"),  # One server has no standby.
+    # A single server has no standby, so the primary also serves the reads.
+    "primary": ("primary_cores", "read_cores"),
 }
 
 
@@ -48,7 +52,7 @@ class Mix:
 
 
 def write(conninfo: str) -> None:
-    """Write down the likeliest forecast of this database's planner."""
+    """Write forecast.json, using the likeliest value of each planner input in this database."""
     known = model.read(conninfo)
     scenario, provider = known.scenarios[SCENARIO], known.providers[0]
     messages = SOS_A_SECOND * _MESSAGES_AN_SOS
@@ -73,7 +77,7 @@ def write(conninfo: str) -> None:
 
 
 def mix() -> Mix:
-    """Return the behaviour that the forecast assumes, which the load then plays."""
+    """Return the user behaviour that the forecast assumes. The load generator simulates it."""
     return Mix(**_read()["mix"])
 
 

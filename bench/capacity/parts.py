@@ -1,4 +1,7 @@
-"""The three parts of the benchmark. Each returns what it measured, ready to be stored as JSON."""
+"""The three parts of the benchmark: `limit`, `hold` and `overload`.
+
+Each returns its measurements, ready to be stored as JSON.
+"""
 
 import asyncio
 import csv
@@ -20,7 +23,7 @@ HOLD_SHARE = 0.7
 OVERLOAD_FACTOR = 3
 _HOLD_STEPS = 30
 _QUIET_STEPS = 3
-"""The hold's first steps, which come before the maintenance and the import."""
+"""The number of steps that `hold` measures before it starts the maintenance and the import."""
 _IMPORTED_CRIMES = 20_000
 """About a week's crimes of the made-up city."""
 _RECOVERY_STEP_S = 5
@@ -28,7 +31,7 @@ _RECOVERY_STEPS = 12
 
 
 async def limit(session: Session, users: Iterable[int], seconds: float) -> Measured:
-    """Raise the number of users until a step fails."""
+    """Find the most users that the server can handle, by adding users until a load step fails."""
     steps: list[Step] = []
     for number in users:
         await session.load(number)
@@ -44,7 +47,7 @@ async def limit(session: Session, users: Iterable[int], seconds: float) -> Measu
 
 
 async def hold(session: Session, most_users: int, minutes: float) -> Measured:
-    """Keep 70 % of the limit while the daily maintenance and then a crime import run."""
+    """Sustain 70 % of `most_users` while the daily maintenance and then a crime import run."""
     crimes = _crime_file(session)
     await session.load(round(HOLD_SHARE * most_users))
     steps, memory, jobs = [], [], None
@@ -66,7 +69,7 @@ async def hold(session: Session, most_users: int, minutes: float) -> Measured:
 
 
 async def overload(session: Session, most_users: int, seconds: float) -> Measured:
-    """Apply three times the limit, then return to 70 % of it and time the recovery."""
+    """Run three times `most_users`, then drop to 70 % of `most_users` and time the recovery."""
     await session.load(OVERLOAD_FACTOR * most_users)
     overloaded = await _shown(session, seconds)
     await session.resize(round(HOLD_SHARE * most_users))
@@ -88,7 +91,10 @@ async def _shown(session: Session, seconds: float) -> Step:
 
 
 def _run_jobs(session: Session, crimes: Path, since: float) -> Measured:
-    """Run the commands one after the other. Return when each began and ended, and its error."""
+    """Run the partition maintenance and then the crime import.
+
+    Return the start time, end time and error (if any) of each. Times are in seconds after `since`.
+    """
     mapping = "id=id,time=time,lon=lon,lat=lat,category=category"
     commands: dict[str, tuple[str | Path, ...]] = {
         "maintenance": ("partitions", "maintain"),

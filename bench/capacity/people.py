@@ -17,7 +17,10 @@ from bench.capacity.data import PERSON
 from bench.capacity.ways import Way
 
 _WALKED = 0.85
-"""The share of its way that a walk covers. Any further, and the server would see it arrive."""
+"""The fraction of its route that a walk covers.
+
+If it went further, the server would detect that the walker has arrived.
+"""
 _TOKEN_S = 600
 """A phone renews its access token after this time."""
 
@@ -51,7 +54,7 @@ class Person:
 
 @dataclass(eq=False)
 class Walk:
-    """A walk under way. `began` is on the monotonic clock."""
+    """A walk in progress. `began` is its start time on the monotonic clock."""
 
     person: Person
     way: Way
@@ -76,7 +79,7 @@ class Walk:
 
 
 class Watcher(WSListener):
-    """A friend who follows a walk by its link."""
+    """A friend who follows a walk over a WebSocket, using its share link."""
 
     def __init__(self, record: Callable[[], Record], journey_id: str) -> None:
         self._record = record

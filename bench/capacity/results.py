@@ -17,12 +17,15 @@ from bench.report import Result, show
 HERE = Path(__file__).parent
 _MEASURED = HERE / "measured"
 FIRST = "first-limit"
-"""The search for the limit before anything was tuned. The forecast is about that code."""
+"""The name of the stored `limit` measurement that was made before any tuning.
+
+The forecast applies to the code as it was then.
+"""
 _KINDS = {"sos": "SOS", "position": "positions", "search": "searches", "read": "other reads"}
 
 
 def save(part: str, measured: Measured, origin: Measured) -> None:
-    """Store a part's measurements, one step to a line."""
+    """Write a part's measurements to a JSON file, with each load step on its own line."""
     lines = []
     for key, value in (origin | measured).items():
         text = json.dumps(value)

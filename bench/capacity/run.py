@@ -1,4 +1,6 @@
-"""How many users does one server carry? Without a part, all run in turn, in about an hour.
+"""Measure how many users one server can handle.
+
+If no part is named, limit, overload and hold run in turn, which takes about an hour.
 
 The data is built once and stays in --folder, which needs 25 GB. Delete the folder to rebuild it.
 """
@@ -49,7 +51,7 @@ def _arguments() -> argparse.Namespace:
 
 
 async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespace) -> None:
-    """Run these parts in one session, and store each as soon as it has ended."""
+    """Run the chosen parts without restarting the server, and save each result when it is ready."""
     code, stored = origin(), results.load("limit")
     if stored is None and "limit" not in chosen:
         raise SystemExit("the limit is not known yet: run the part `limit` first")
@@ -68,9 +70,9 @@ async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespa
 
 
 def main() -> None:
-    """Run the chosen part, or all that measure."""
+    """Run the chosen part. By default, run `limit`, `overload` and `hold`."""
     given = _arguments()
-    # Like Ctrl-C, SIGTERM must stop the server too.
+    # Treat SIGTERM like Ctrl-C, so that the clean-up code stops the server.
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
     server = OneServer(given.folder)
     if given.part != "publish" and data.contents(server) is None:

@@ -1,4 +1,4 @@
-"""The one-server set-up in a folder of its own, which keeps its data from one run to the next."""
+"""A single-server installation in its own folder, which keeps its data between runs."""
 
 import os
 import subprocess
@@ -22,7 +22,8 @@ from tests.support.ports import free_port
 
 FOLDER = Path("/var/tmp/saferoute-capacity")
 _LOADING = {
-    # Rows that go into a table that was emptied in the same transaction are written without WAL.
+    # At this level, PostgreSQL writes no WAL for rows that are inserted into a table that the same
+    # transaction has truncated.
     "wal_level": "minimal",
     "max_wal_senders": "0",
     "archive_mode": "off",
@@ -34,14 +35,15 @@ _LOADING = {
     "work_mem": "512MB",
     "maintenance_work_mem": "512MB",
 }
-"""PostgreSQL's settings while the data is loaded. Measurements use the product's own."""
+"""PostgreSQL's settings while the data is loaded. Measurements use the product's settings."""
 
 
 @dataclass(frozen=True)
 class OneServer:
-    """A public server behind a proxy: the load generator plays that proxy.
+    """A server that is set up to run behind a proxy. The load generator acts as that proxy.
 
-    It gets no system user and no systemd unit, because SAFEROUTE_ENV_FILE names its settings.
+    Because SAFEROUTE_ENV_FILE points to its settings, the set-up creates no system user and no
+    systemd unit.
     """
 
     folder: Path = FOLDER
@@ -112,7 +114,10 @@ class OneServer:
 
     @contextmanager
     def running(self) -> Iterator["subprocess.Popen[bytes]"]:
-        """Run the whole server on this clone's code. Yields the stand-in for the SMS provider."""
+        """Run the whole server from this checkout.
+
+        Yield the process of the SMS provider's stand-in.
+        """
         ports = ("--port", self._port("TWILIO_URL"), "--smtp-port", self._port("SMTP_URL"))
         command = [sys.executable, "-m", "tests.fixtures", *ports]
         with subprocess.Popen(command, cwd=REPOSITORY, stdout=subprocess.DEVNULL) as provider:

@@ -26,7 +26,9 @@ from ops.plan import usage
 SOS_P99_MS = 250
 _WARM_UP_S = 6
 _SWEEP_S = 15
-# Walks that were added together would all be looked at together. Real ones are spread over time.
+# Randomise the time of each watched walk's next check. Walks that were added together would
+# otherwise all be checked at the same moment, whereas the checks of real walks are spread over
+# time.
 _SPREAD_SWEEPS = f"""
 update core.watches set next_look_at = now() + random() * interval '{_SWEEP_S} s'
 where journey_id in (
@@ -91,15 +93,15 @@ class Step:
     failures: Mapping[str, int]
     """Calls that were refused or failed, by kind and reason."""
     cores: Mapping[str, float]
-    """CPU of each part of the server."""
+    """The CPU cores used by each component of the server."""
     generator_cores: float
-    """CPU of the load generator and of the stand-in for the SMS provider."""
+    """The CPU cores used by the load generator and the stand-in for the SMS provider."""
     idle_cores: float
-    """CPU that no program of the machine used."""
+    """The CPU cores of the machine that were idle."""
 
     @property
     def has_passed(self) -> bool:
-        """Whether every call was answered, and calls for help in time."""
+        """Whether every call succeeded, and the p99 latency of SOS calls is within SOS_P99_MS."""
         sos = self.calls["sos"].p99_ms
         return not self.failures and sos is not None and sos <= SOS_P99_MS
 
@@ -122,21 +124,21 @@ class Step:
 
 @dataclass(frozen=True)
 class Losses:
-    """Compares the requests that the server acknowledged with its stored rows and sent messages."""
+    """The positions and alerts that the server acknowledged, and how many of them it lost."""
 
     positions: int
     positions_lost: int
     alerts: int
     alerts_lost: int
-    """Alerts for which the provider got no text."""
+    """The number of alerts for which no text message reached the SMS provider."""
     text_p50_ms: float
     text_p99_ms: float
-    """From the moment a call for help was due until the provider had its text."""
+    """The p99 of the time from a scheduled SOS call until the SMS provider had its message."""
 
 
 @dataclass(frozen=True)
 class Session:
-    """The server while it runs."""
+    """A running server and the simulated crowd that puts load on it."""
 
     server: OneServer
     contents: data.Contents
@@ -146,7 +148,7 @@ class Session:
     provider: psutil.Process
 
     async def load(self, users: int) -> None:
-        """Change the number of users, and wait until their load is even."""
+        """Pause the crowd, change the number of users, resume, and wait for the load to settle."""
         self.crowd.is_paused = True
         await self.resize(users)
         await asyncio.to_thread(self.db.execute, _SPREAD_SWEEPS)
@@ -154,7 +156,10 @@ class Session:
         await asyncio.sleep(_WARM_UP_S)
 
     async def resize(self, users: int) -> None:
-        """Change the number of users without a pause. The watches of those who leave end."""
+        """Change the number of users without pausing the crowd.
+
+        The server stops watching the walks that this removes.
+        """
         async with AsyncConnectionPool(
             self.db.info.dsn,
             min_size=2,
@@ -171,7 +176,7 @@ class Session:
                 await db.execute(f"{_END_WATCHES} and journey_id = any(%s::uuid[])", [surplus])
 
     async def measure(self, seconds: float) -> Step:
-        """Measure the present load for so long."""
+        """Measure the server under the current load for `seconds`."""
         before, began = await asyncio.to_thread(self._cpu_s), time.monotonic()
         record = self.crowd.record = Record()
         await asyncio.sleep(seconds)
@@ -187,7 +192,7 @@ class Session:
         )
 
     def memory_mb(self) -> dict[str, float]:
-        """Return the proportional set size of each part of the server."""
+        """Return the memory (proportional set size) of each component of the server, in MB."""
         found = dict.fromkeys(self.programs.values(), 0.0)
         for pid, part in self.programs.items():
             root = psutil.Process(pid)
@@ -197,9 +202,10 @@ class Session:
         return {part: round(size, 1) for part, size in found.items()}
 
     async def losses(self) -> Losses:
-        """Pause the crowd, let the queues run empty, and look for everything acknowledged.
+        """Check that every acknowledged position was stored, and every acknowledged alert was sent.
 
-        The counts are of the whole session so far.
+        This first pauses the crowd and lets the queues drain. The counts cover the whole session so
+        far.
         """
         crowd = self.crowd
         crowd.is_paused = True
@@ -228,13 +234,13 @@ class Session:
 
 @contextlib.asynccontextmanager
 async def session(server: OneServer) -> AsyncIterator[Session]:
-    """Start the server, with a crowd of no users yet. At the end, end all walks and stop it."""
+    """Start the server and an empty crowd. On exit, end all walks and stop the server."""
     contents = data.contents(server)
     assert contents is not None, "the data has not been built"
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with server.running() as provider, server.connect() as db:
-        db.execute(_END_ALL)  # A run that was killed has left its walks.
+        db.execute(_END_ALL)  # End any walks and alerts that a killed run has left open.
         route_engine.wait_for_streets(server.profile)
         crowd = Crowd(server.profile.gateway.port, forecast.mix(), ways(server), contents.users)
         try:

@@ -13,7 +13,7 @@ from bench.capacity.server import OneServer
 _TRIPS = 1500
 _PLACES = 100
 _METRES = 1000, 1800
-# From a random corner to a point 1 km away.
+# Each trip leads from a random street corner to a point 1 km away.
 _CORNERS = """
 select st_x(v.geom), st_y(v.geom), st_x(e.geom), st_y(e.geom)
 from (select geom from core.road_vertices order by md5(vertex_id::text) limit %s) as v,
@@ -34,7 +34,10 @@ class Way:
 
 
 def ways(server: OneServer) -> list[Way]:
-    """Return the ways. The running server is asked for them the first time."""
+    """Return the trips with their routes.
+
+    The first call requests the routes from the running server, and caches them in ways.json.
+    """
     path = server.folder / "ways.json"
     if not path.exists():
         path.write_text(json.dumps([asdict(way) for way in _search(server)]))

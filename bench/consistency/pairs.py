@@ -63,7 +63,7 @@ class Client:
 
 
 async def write_and_read(port: int, pairs: int, *, with_token: bool) -> Outcome:
-    """Run `pairs` pairs, from clients that each have one request in flight."""
+    """Run `pairs` write-then-read pairs. Each concurrent client has one request in flight."""
     outcome = Outcome()
     numbers = itertools.count()
 

@@ -24,7 +24,7 @@ from bench.report import Result, write_result
 PAIRS = 10_000
 DELAY_MS = 30
 ROUNDS = 15
-READS, WRITES = 2000, 1000  # per variant and round
+READS, WRITES = 2000, 1000  # calls per variant in each round
 IN_FLIGHT = (1, 16)
 CLAIMS = f'{{"role":"authenticated","sub":"{uuid.uuid4()}"}}'
 CALL = "select * from core.call($1, $2, $3, $4, $5, $6, $7, $8, $9)"
@@ -58,7 +58,10 @@ async def timed(way: Way, count: int, in_flight: int) -> tuple[float, float]:
 
 
 async def alternate(ways: dict[str, Way], count: int, in_flight: int) -> dict[str, list[float]]:
-    """Time the variants in turns. Return µs per call under `NAME`, and CPU under `NAME cpu`."""
+    """Time the variants alternately, and return the µs per call of each round.
+
+    The elapsed times are under the variant's name, and the CPU times under that name plus " cpu".
+    """
     figures: dict[str, list[float]] = defaultdict(list)
     for _ in range(ROUNDS):
         for name, way in ways.items():
@@ -73,7 +76,9 @@ async def connected(servers: Pair):
     """Open the API's connection router in this process, and an asyncpg pool to the standby."""
     routed = Servers(servers.settings, lambda: None)
     await routed.open()
-    direct = await asyncpg.create_pool(  # 16 of its connections serve as the bare connections.
+    # `reads` takes 16 of this pool's connections for its baseline without pooling. The other 16
+    # serve its baseline with pooling.
+    direct = await asyncpg.create_pool(
         host="127.0.0.1",
         port=servers.standby_port,
         user="authenticator",

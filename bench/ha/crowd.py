@@ -1,10 +1,11 @@
 """A process with many WebSocket watchers that only count messages.
 
 `python -m bench.ha.crowd` reads its connections as one line of JSON and prints `ready`. For each
-further line of input, it prints the number of positions received since the last one.
+further line of input, it prints the number of positions received since the previous line.
 
-It polls every 50 ms, so that one read returns several messages. With one read per message (11 µs
-with picows), it would saturate its core before two gateways (15 µs each) do.
+It polls every 50 ms, so that one read returns several messages. Reading each message separately
+costs 11 µs with picows, while each of the two gateways needs 15 µs to send one. This process would
+then be the bottleneck instead of the gateways.
 """
 
 import json

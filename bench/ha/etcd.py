@@ -27,7 +27,9 @@ class Seen:
 
 @contextmanager
 def watched(scene: Scene, holder: Host) -> Iterator[Seen]:
-    """Poll the key through the other hosts while the block runs."""
+    """Record changes of the leader key during the `with` block, by polling etcd on the hosts other
+    than `holder`.
+    """
     seen, over = Seen(), threading.Event()
     watching = threading.Thread(target=_watch, args=(scene, holder, seen, over))
     watching.start()
@@ -39,7 +41,7 @@ def watched(scene: Scene, holder: Host) -> Iterator[Seen]:
 
 
 def remove_key(scene: Scene, holder: Host) -> None:
-    """Delete the leader key. Unless the holder is certainly off, this risks two primaries."""
+    """Delete the leader key. Unless `holder` is certainly down, this risks two primaries."""
     url = f"http://{_others(scene, holder)[0].at(ETCD_PORT)}/v3/kv/deleterange"
     httpx.post(url, json=_key(scene), timeout=5).raise_for_status()
 

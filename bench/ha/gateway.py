@@ -28,11 +28,11 @@ ROUNDS = 12
 CALLS, CONNECTIONS = 5000, 16
 FLOODS, FLOOD_S = 10, 5
 RATE, BURST = 200, 400
-"""The product's default limit per client address."""
+"""The product's default rate limit per client address: calls per second, and burst size."""
 FLOODING = 48
 """The number of connections of the flooding address."""
 WELL_BEHAVED, CALLS_A_SECOND = 20, 5
-"""The addresses that call normally during a flood, and the rate of each."""
+"""The number of addresses that call normally during a flood, and the call rate of each."""
 
 
 def gateway() -> list[Result]:
@@ -76,8 +76,8 @@ def overhead(served: Service, cores: Cores) -> list[Result]:
     """Compare the CPU per call of nginx and of the API process, each at saturation.
 
     One API process cannot saturate nginx, so nginx is measured in front of a stub with a fixed
-    response. For comparison, a minimal proxy is measured too, and so is nginx in front of one API
-    process, where wake-ups raise its cost.
+    response. Two more set-ups are measured for comparison: a minimal proxy, and nginx in front of
+    one API process. In the latter, nginx is often idle, and waking it up raises its cost per call.
     """
     limits: dict[str, Any] = {"calls_per_s": 1_000_000, "burst": 1_000_000, "connections": 10_000}
     with ExitStack() as running:
@@ -179,8 +179,9 @@ class Caller(asyncio.Protocol):
 
     request: bytes
     answered: list[tuple[float, int]]
-    """The time at which each request was sent, and its status. The time of the response would be
-    biased, because rejections return sooner.
+    """The send time and the response status of each request.
+
+    Using the arrival time of the response would bias the rates, because rejections return sooner.
     """
     pause: float = 0
     """Seconds between a response and the next request."""
@@ -194,7 +195,7 @@ class Caller(asyncio.Protocol):
 
     def data_received(self, data: bytes) -> None:
         if not data.startswith(b"HTTP/1.1 "):
-            return  # This is the rest of a response.
+            return  # This data continues a response that has already been counted.
         self.answered.append((self._sent_at, int(data[9:12])))
         asyncio.get_running_loop().call_later(self.pause, self._call)
 
@@ -233,7 +234,7 @@ def _itself(caller: Caller) -> Caller:
 
 
 def floods(served: Service, cores: Cores) -> list[Result]:
-    """Flood from several addresses in turn, so that each starts with its full burst."""
+    """Run several floods, each from a new address so that it has its full burst allowance."""
     rates, bursts, offered, refused, calls = [], [], [], 0, 0
     with running_gateway(api=(served.port,), workers=1) as front:
         os.sched_setaffinity(0, cores.load)
@@ -277,7 +278,9 @@ def floods(served: Service, cores: Cores) -> list[Result]:
 
 
 def admitted(answers: Sequence[tuple[float, int]]) -> tuple[float, float]:
-    """Return the admitted rate after the burst was used up, and the size of the burst."""
+    """Return the rate of admitted calls once the burst allowance was used up, and the size of that
+    allowance.
+    """
     begun = answers[0][0]
     used_up = next(when for when, status in answers if status == 429)
     passed = [when for when, status in answers if status == 200]

@@ -1,4 +1,4 @@
-"""A client that follows the primary by libpq's host list alone.
+"""A client that finds the current primary using only libpq's multi-host connection string.
 
 `python -m bench.ha.host_list FOLDER` inserts one row after another until SIGTERM.
 """
@@ -33,7 +33,7 @@ _CONNINFO = "BENCH_CONNINFO"
 
 @contextmanager
 def writing(scene: Scene, folder: Path) -> Iterator[None]:
-    """Run the client while the block runs. `read` returns its history."""
+    """Run the client during the `with` block. Call `read` to get its history of writes."""
     conninfo = scene.conninfo().replace(" connect_timeout=3", _IMPATIENT)
     with subprocess.Popen(
         [sys.executable, "-m", "bench.ha.host_list", str(folder)],

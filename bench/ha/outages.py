@@ -54,7 +54,10 @@ def _host_dead_and_removed(scene: Scene, primary: Host) -> Iterator[None]:
 
 
 def _with_etcd(scene: Scene, primary: Host) -> None:
-    """Make the primary's host etcd's leader too, which the guard normally prevents."""
+    """Make the primary's host the leader of etcd too.
+
+    The host's `guard` process normally prevents this, so it is stopped first.
+    """
     scene.cluster.supervisor(primary).stop_process("guard")
     scene.faults.let_lead_etcd(primary)
 
@@ -82,7 +85,10 @@ VARIANTS = {
     "postmaster killed, loop_wait 10": Fault(_postmaster_killed, settings={"loop_wait": 10}),
     "host dead, its key removed after 2 s": Fault(_host_dead_and_removed),
 }
-"""Variants that show what determines the outage, and the trade-offs of settings."""
+"""Variants of the faults.
+
+They show what determines the length of an outage, and the trade-offs of Patroni's settings.
+"""
 
 
 def run(scene: Scene, what: str) -> Run:

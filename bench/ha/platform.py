@@ -13,7 +13,7 @@ from ops.ha.cluster import Cluster
 from ops.ha.inventory import Inventory
 from tests.ha.scene import Scene
 
-# It has its own network, so that it can run beside other simulated clusters.
+# This cluster has its own subnet, so that it can run beside other simulated clusters.
 INVENTORY = Inventory.model_validate(
     {
         "name": "bench",
@@ -32,7 +32,7 @@ def platform() -> Iterator[Scene]:
     # Do not log every status request.
     logging.getLogger("httpx").setLevel(logging.WARNING)
     folder = Path(tempfile.mkdtemp(prefix="saferoute-bench-"))
-    folder.chmod(0o755)  # PostgreSQL's user must be able to enter it.
+    folder.chmod(0o755)  # PostgreSQL's system user needs access to this folder.
     cluster = Cluster(INVENTORY, folder / "state")
     scene = Scene(cluster, folder / "histories")
     try:

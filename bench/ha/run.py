@@ -56,7 +56,7 @@ def main() -> None:
 
 
 def break_things(parts: Sequence[str], outage_runs: int, *, again: bool) -> None:
-    """Make the fault runs that `runs.jsonl` does not have yet."""
+    """Perform the fault-injection runs that are not yet recorded in `runs.jsonl`."""
     wanted = dict.fromkeys(outages.FAULTS, outage_runs) if "outages" in parts else {}
     wanted |= losses.RUNS if "loss" in parts else {}
     wanted |= dict.fromkeys(outages.VARIANTS, outages.VARIANT_RUNS) if "variants" in parts else {}
@@ -74,7 +74,11 @@ def break_things(parts: Sequence[str], outage_runs: int, *, again: bool) -> None
 
 
 def attempt(scene: Scene, what: str) -> Run:
-    """Make one run. A violated rule is recorded, but a cluster that does not recover is fatal."""
+    """Perform one fault-injection run.
+
+    If a rule of the checker is violated, return that in the result. If the cluster does not
+    recover, raise an error.
+    """
     make: Callable[[Scene, str], Run] = losses.run if what in losses.STRIKES else outages.run
     before = len(scene.measured)
     try:

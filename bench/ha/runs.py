@@ -21,9 +21,13 @@ class Run:
     what: str
     failovers: int = 1
     seconds: dict[str, float] = field(default_factory=dict)
-    """Timings. For a kind of call, this is the longest time without an acknowledgement."""
+    """Durations by name.
+
+    If the name is a kind of call, the value is the longest time for which no such call was
+    acknowledged.
+    """
     counts: dict[str, int] = field(default_factory=dict)
-    """Numbers of calls."""
+    """Counters by name, such as the number of SOS calls or of lost points."""
     broken: dict[str, int] = field(default_factory=dict)
     """The violated rules of tests/ha/checker.py, with the number of violations."""
     why: str = ""
@@ -65,12 +69,18 @@ def forget(kinds: Collection[str]) -> None:
 
 
 def origin_of(measure: str) -> dict[str, Any]:
-    """Return the origin of the oldest run behind a measure, so that no figure looks newer."""
+    """Return the commit, machine and date of the oldest run that a figure is based on.
+
+    Using the oldest run ensures that no figure looks more recent than its data.
+    """
     return min(of(measure.partition(":")[0]) or known(), key=lambda run: run.at).origin
 
 
 def missing(wanted: dict[str, int]) -> list[str]:
-    """Return the kinds of the runs that are still missing, interleaved."""
+    """Return the kind of each run that is still needed to reach the counts in `wanted`.
+
+    The list alternates between the kinds.
+    """
     left = {what: number - len(of(what)) for what, number in wanted.items()}
     turns = range(max(left.values(), default=0))
     return [what for turn in turns for what, number in left.items() if turn < number]

@@ -1,4 +1,4 @@
-"""Measure the throughput that a second API process and live gateway add, given their own CPU."""
+"""Measure how much throughput a second API process and live gateway add on separate CPU."""
 
 import asyncio
 import os
@@ -34,17 +34,17 @@ PostgreSQL, Redis and the load generators.
 _GROUPS = Path("/sys/fs/cgroup/cpu")
 _PERIOD_US = 10_000
 CALLED = "my_contacts"
-"""Of the endpoints that every app calls, this one has the cheapest SQL."""
+"""The endpoint to call. Of those that every app uses, it has the cheapest SQL."""
 CALLS_ALONE = "calls alone"
 QUESTIONS = {CALLS_ALONE: (1500, 0), "watchers alone": (0, 2000), "both": (750, 2000)}
-"""For each workload, the calls and the published positions per instance and round."""
+"""For each workload: the number of calls and of published positions, per instance and round."""
 IN_FLIGHT = 16
 """Concurrent calls to each API process."""
 WALKS, WATCHERS = 25, 40
 PER_SECOND = 2000
 """The publishing rate, which is more than two gateways can deliver."""
 _SILENCE_S = 2.0
-"""If no message arrives for this long, the rest counts as dropped."""
+"""If no message arrives for this long, the outstanding messages count as dropped."""
 EVERYWHERE = os.sched_getaffinity(0)
 CORES = len(EVERYWHERE)
 _PYTHON = (sys.executable, "-m")
@@ -86,7 +86,7 @@ class Watched:
 
 
 class Audience:
-    """Connected watchers, with walks that no other audience watches."""
+    """A group of connected watchers. No other group watches the same walks."""
 
     def __init__(self, watchers: Process, publisher: Process, topics: Sequence[str]) -> None:
         self._watchers = watchers
@@ -113,9 +113,13 @@ class Audience:
 
 
 def scale() -> list[Result]:
-    """Compare two instances with one, in turns: calls alone, watchers alone, and both."""
+    """Compare the throughput of two instances with that of one.
+
+    There are three workloads: only calls, only watchers, and both.
+    """
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))  # Child processes inherit it.
+    # Raise the limit on open files, for the child processes too.
+    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with bench_server() as bench, bench_redis() as redis, hosts() as groups:
         topics = peers.walks(bench, INSTANCES * WALKS)
         # All watchers of a walk use the same share link.
@@ -123,7 +127,7 @@ def scale() -> list[Result]:
             (topic, peers.shares(bench, topic, walker)[0]) for walker, topic in enumerate(topics)
         ]
         with psycopg.connect(bench.conninfo(), autocommit=True) as db:
-            # Calls are still counted, but never reach the limit.
+            # Raise the rate limits, so that calls are still counted but are never rejected.
             db.execute("update core.rate_limits set amount = 1000000 where not is_hard")
             db.execute("vacuum analyze")
         with services(bench, redis, groups) as running, ExitStack() as stack:
@@ -142,7 +146,8 @@ def services(bench: BenchServer, redis: TestCluster, groups: Sequence[Path]) -> 
         "SAFEROUTE_ENV_FILE": os.devnull,
         "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{bench.port}",
         "SAFEROUTE_AUTHENTICATOR_PASSWORD": bench.password,
-        # Live gateways count as processes that share the database connections.
+        # The database connections are divided among this many processes. The number includes the
+        # live gateways.
         "SAFEROUTE_API_PROCESSES": str(2 * INSTANCES),
         "SAFEROUTE_DATABASE_CONNECTIONS": "80",
         "SAFEROUTE_JWT_SECRET": peers.SECRET,

@@ -1,4 +1,4 @@
-"""Time the import of 400,000 crimes, in turns with an earlier commit.
+"""Compare the time to import 400,000 crimes with that of an earlier commit, in alternating runs.
 
 `python -m bench.import.crimes [ROUNDS [ROWS]]`
 """
@@ -41,7 +41,9 @@ def main(rounds: int = 3, rows: int = FULL_SIZE) -> None:
     for key, (measure, unit, goal) in MEASURES.items():
         theirs, ours = (median(one[side][key] for one in turns) for side in (0, 1))
         against = f"commit {PEER}: {theirs:.1f} {unit}"
-        if rows != FULL_SIZE:  # A smaller file only shows how memory grows.
+        # The goals apply only to the full size. A smaller file just shows how memory use grows with
+        # size.
+        if rows != FULL_SIZE:
             goal = None
         results.append(
             Result(
@@ -58,7 +60,7 @@ def main(rounds: int = 3, rows: int = FULL_SIZE) -> None:
 
 
 def turn(tree: Path, streets: Path, crimes: Path) -> dict[str, float]:
-    """Import with the code and schema of `tree` into a server of its own."""
+    """Run one import on a new server, with the code and schema of the checkout `tree`."""
     script = Path(__file__).with_name("crimes_turn.py")
     output = subprocess.check_output(
         [sys.executable, script, streets, crimes, json.dumps(OPTIONS)],

@@ -1,4 +1,7 @@
-"""One turn of `crimes.py`. It uses the product that PYTHONPATH names, and prints JSON."""
+"""Run and measure one import for `crimes.py`, and print the figures as JSON.
+
+PYTHONPATH selects the checkout whose code is measured.
+"""
 
 import json
 import re
@@ -30,7 +33,7 @@ def timed_import(conninfo: str, crimes: Path) -> dict[str, float]:
 def megabytes(process: int | str, field: str) -> float:
     try:
         found = re.search(rf"{field}:\s*(\d+)", Path(f"/proc/{process}/status").read_text())
-    except OSError:  # The session has just ended.
+    except OSError:  # The process has just exited.
         return 0
     return int(found[1]) / 1000 if found else 0
 

@@ -32,13 +32,15 @@ from ops.streets.network import cut, read
 
 ROUNDS = 3
 GOAL_SECONDS = 10
-SETTLE_SECONDS = 0.5  # By then the postmaster has reaped the backend of a finished session.
+# After a session ends, wait this long for the postmaster to reap its backend. Only then does
+# `reaped` include the backend's CPU time.
+SETTLE_SECONDS = 0.5
 SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
 WASHINGTON = SHARED / "data" / "osm" / "washington-dc-nw.osm.pbf"
 CRIMES = SHARED / "data" / "crime" / "washington-dc-mpd-2012-2017.csv.gz"
 ROWS, YEARS = 400_000, range(1990, 1993)
-"""The crime file covers 36 months that have no partitions yet."""
+"""The crime file's number of rows, and its years. These 36 months have no partitions yet."""
 WALKS_PER_SECOND = 5
 TRIPS, TRIP_M = 200, 2000
 QUIET_SECONDS = 60
@@ -178,7 +180,7 @@ def choose_trips(connection: psycopg.Connection) -> list[dict[str, float]]:
 
 @contextmanager
 def asked_for(port: int, trips: list[dict[str, float]]) -> Iterator[Walks]:
-    """Request routes while the block runs. The yielded object is filled when it exits."""
+    """Request routes during the `with` block. The yielded `Walks` is filled in when it ends."""
     found = Walks()
     url = f"http://127.0.0.1:{port}"
     command = [sys.executable, "-m", "bench.import.walkers", str(WALKS_PER_SECOND), url]
@@ -228,7 +230,7 @@ def cpu_seconds(server: BenchServer, work: Callable[[], object]) -> tuple[float,
 
 
 def reaped(server: BenchServer) -> float:
-    """CPU seconds of the children the postmaster has waited for (proc(5): cutime and cstime)."""
+    """Return the CPU seconds of the postmaster's exited children (cutime and cstime in proc(5))."""
     pid = (server.server.data / "postmaster.pid").read_text().split()[0]
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")

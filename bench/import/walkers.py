@@ -16,7 +16,7 @@ import uvloop
 
 
 async def main(rate: float, url: str) -> dict[str, list[object]]:
-    """Send the requests, and time each from the moment it was due."""
+    """Send the requests, and measure the latency of each from its scheduled start."""
     trips = itertools.cycle(json.loads(sys.stdin.readline()))
     ended = asyncio.create_task(asyncio.to_thread(sys.stdin.readline))
     seconds: list[object] = []

@@ -47,7 +47,8 @@ class Posts:
                 [(journey, person, LON, LAT) for journey, person in people],
             )
             connection.execute("vacuum analyze core.journeys")
-            # bench/limits measures rate limiting. Here it would hide the cost of storing.
+            # Remove the rate limit, which would hide the cost of storing positions. bench/limits
+            # measures rate limiting separately.
             connection.execute("delete from core.rate_limits where class = 'ingest'")
             connection.execute("notify saferoute_catalogue")
         self._heads = [request_head(person) for _, person in people]

@@ -74,7 +74,10 @@ class Walk:
 
 
 class Bench:
-    """Times each contender on one connection, each with its own walks."""
+    """Times the ways of storing a batch (the contenders) on one connection.
+
+    Each contender writes to its own walks.
+    """
 
     def __init__(self, connection: psycopg.Connection) -> None:
         self.connection = connection
@@ -215,7 +218,8 @@ def _prepare(link: psycopg.Connection) -> None:
 def _json(points: list[Point]) -> str:
     names = ("recorded_at", "lon", "lat", "speed_mps", "accuracy_m", "battery_pct")
     objects = [dict(zip(names, point, strict=True)) for point in points]
-    return json.dumps(objects, separators=(",", ":"))  # Browsers send no spaces.
+    # Omit spaces, as JSON.stringify does in a browser.
+    return json.dumps(objects, separators=(",", ":"))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The CPU cost of one position through `/track`, against `record_points` with one point.
+"""Compare the CPU cost of one position sent to `/track` with one sent to `record_points`.
 
 Run it alone with `python -m bench.ingest.trackers`, which prints the result and writes no file.
 """
@@ -26,9 +26,9 @@ from bench.rpc.run import Cores, Service, service
 from tests.support.ports import free_port
 
 PEER, TRACK = "record_points", "/track"
-REQUESTS = {1: 1000, 32: 3000, 256: 4000}  # in each round, by the number of clients
+REQUESTS = {1: 1000, 32: 3000, 256: 4000}  # maps the number of clients to requests per round
 ROUNDS = 5
-PEOPLE = 1000  # for each contender
+PEOPLE = 1000  # `record_points` and `/track` each get this many walkers.
 
 _FORM_HEAD = (
     "POST /track HTTP/1.1\r\nHost: 127.0.0.1\r\nUser-Agent: ktor-client\r\nAccept: */*\r\n"
@@ -68,7 +68,7 @@ class Walkers:
         self._since = datetime.datetime.now(datetime.UTC) - datetime.timedelta(hours=1)
 
     def by_rpc(self, _number: int) -> bytes:
-        """The next position as a call of `record_points`."""
+        """Return an HTTP request that sends the next position to `record_points`."""
         who, at = self._next()
         body = (
             f'{{"journey_id":"{self._people[who]["journey"]}","points":[{{"recorded_at":'
@@ -78,7 +78,7 @@ class Walkers:
         return f"{self._heads[who]}{len(body)}\r\n\r\n{body}".encode()
 
     def by_tracker(self, _number: int) -> bytes:
-        """The next position as Traccar Client 10 sends it."""
+        """Return a request that sends the next position to `/track`, like Traccar Client 10."""
         who, at = self._next()
         body = (
             f"id={self._people[who]['key']}&lat={LAT}&lon={LON}&timestamp={at.timestamp():.0f}"
@@ -103,7 +103,7 @@ def _database_cpu(link: psycopg.Connection) -> dict[int, float]:
 
 
 async def _measure(bench: BenchServer, api: Service) -> dict[tuple[str, int], list[float]]:
-    """Seconds of CPU for one position in every round, in the API and PostgreSQL together."""
+    """Return the CPU seconds per position in each round, for the API and PostgreSQL together."""
     seconds = defaultdict(list)
     with psycopg.connect(bench.conninfo(), autocommit=True) as link:
         contenders: dict[str, Callable[[int], bytes]] = {
@@ -119,7 +119,8 @@ async def _measure(bench: BenchServer, api: Service) -> dict[tuple[str, int], li
                 await timed(api.port, request, count, clients)
                 used = sum(now - before.get(pid, 0) for pid, now in _database_cpu(link).items())
                 seconds[name, clients].append((used + api.cpu() - api_before) / count)
-        # /track also answers 200 for a position that it discards.
+        # Check that every position was stored. Status 200 does not prove that, because /track also
+        # returns it for a position that it discards.
         sent = len(contenders) * (2 * PEOPLE + ROUNDS * sum(REQUESTS.values()))
         assert link.execute("select count(*) from core.journey_points").fetchone() == (sent,)
     return seconds

@@ -23,13 +23,13 @@ from common.settings import settings
 
 AMOUNT, WINDOW = 100, 2
 KINDS = {"moving window": "routes", "counter": "reads"}
-"""The endpoint class that is used for each kind of limit."""
+"""Maps each rate-limiting algorithm to the endpoint class that is used to test it."""
 _PAUSE = 0.004
 _BURST = 0.5  # seconds
 
 
 async def main(seconds: float) -> dict[str, Any]:
-    """Call against both kinds of limit concurrently."""
+    """Make calls that are checked by each of the two rate-limiting algorithms, concurrently."""
     redis = Redis(settings())
     await redis.warm()
     lines = RedisPipeline(redis)

@@ -25,7 +25,7 @@ from common.redis import Redis, RedisGoneError
 from common.settings import Settings
 
 STOCK = "the library's counter"
-CALLS = 400  # per contender and round
+CALLS = 400  # calls per contender in each round
 CALLERS = 500
 
 
@@ -96,7 +96,8 @@ async def measure(settings: Settings, rounds: int, in_flight: int) -> dict[str, 
         "counter": lambda n: limits.admit("reads", people[n % CALLERS], "127.0.0.1"),
         "moving window": lambda n: limits.admit("codes", people[n % CALLERS], "127.0.0.1"),
     }
-    # redis-py 8.1 fails if it opens several connections at once.
+    # Grow the connection pool by one connection at a time, because redis-py 8.1 fails if it opens
+    # several at once.
     for ever_more in range(in_flight):
         await asyncio.gather(*(stock.hit(item, "warm") for _ in range(ever_more + 1)))
     found = defaultdict(list)

@@ -69,7 +69,7 @@ def costs(running: TestCluster) -> list[Result]:
 
 
 class Callers:
-    """Processes that call against shared limits for a fixed time."""
+    """Processes that make calls for a fixed time, and share the same rate limits."""
 
     def __init__(self, running: TestCluster, seconds: float) -> None:
         """Start the processes, and give them a common start time."""
@@ -101,7 +101,7 @@ class Callers:
 
 
 def bounds(running: TestCluster) -> list[Result]:
-    """Measure the most calls admitted in any window, without failures."""
+    """Measure the largest number of calls admitted in any window while Redis is healthy."""
     found = Callers(running, SECONDS).results()
     results = []
     for kind, goal in (("moving window", "<= 105"), ("counter", "<= 200")):

@@ -1,4 +1,4 @@
-"""Run two gateways and a publisher each for Safe Route and socket.io, on one Redis Cluster."""
+"""Run Safe Route and socket.io on one Redis Cluster, each with two gateways and a publisher."""
 
 import sys
 import time
@@ -20,7 +20,7 @@ GATEWAYS = 2
 OURS, PEER = "saferoute", "socket.io"
 SECRET = "the-secret-of-the-benchmark-0123456789"
 SHARES = 10
-"""The number of share links. One link admits 100 watchers per gateway."""
+"""The number of share links to create for a walk. Each admits 100 watchers per gateway."""
 _SOCKETIO = Path(__file__).parent / "socketio"
 _NODE = _SOCKETIO / "node_modules" / ".bin" / "node"
 
@@ -56,8 +56,10 @@ class Peer:
         return sum(gateway.cpu() for gateway in self.gateways)
 
     def end(self) -> None:
-        """Kill the gateways before the watchers leave, because socket.io's crash when a last room
-        empties.
+        """Kill the gateways.
+
+        Call this before the watchers disconnect, because a socket.io gateway crashes when its last
+        room becomes empty.
         """
         for gateway in self.gateways:
             gateway.end()

@@ -40,7 +40,7 @@ class Process:
         return line.strip()
 
     def expect(self, line: str) -> None:
-        """Read the next line, which must be this one."""
+        """Read the next line of output, and assert that it equals `line`."""
         heard = self.hear()
         assert heard == line, f"{self._process.args!r} said {heard}"
 
@@ -50,7 +50,7 @@ class Process:
         return (int(fields[11]) + int(fields[12])) / TICKS
 
     def memory(self) -> int:
-        """Return its resident memory in bytes."""
+        """Return the process's resident memory in bytes."""
         pages = Path(f"/proc/{self._process.pid}/statm").read_text().split()[1]
         return int(pages) * os.sysconf("SC_PAGE_SIZE")
 

@@ -1,4 +1,4 @@
-"""Compare two live gateways with two of socket.io: CPU, latency and memory per watcher."""
+"""Compare our live gateways with socket.io's, two of each: CPU, latency and memory per watcher."""
 
 import json
 import os
@@ -197,7 +197,7 @@ def idle(bench: BenchServer, redis: TestCluster, cores: Cores) -> list[Result]:
         for of_peer in (peers.theirs(redis, cores), peers.ours(bench, redis, cores)):
             peer = stack.enter_context(of_peer)
             before = peer.gateways[0].memory()
-            # Connect them all to the first gateway.
+            # Connect these watchers only to the first gateway, whose memory is measured.
             first = [peer.watcher(0, *watcher) for watcher in watchers[:IDLE]]
             stack.enter_context(audience(peer, first, cores))
             taken[peer.name] = (peer.gateways[0].memory() - before) / IDLE / 1024
@@ -218,7 +218,8 @@ def idle(bench: BenchServer, redis: TestCluster, cores: Cores) -> list[Result]:
 def main() -> None:
     """Measure and write the result."""
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))  # Child processes inherit it.
+    # Raise the limit on open files, for the child processes too.
+    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     cores = Cores.of_this_machine(sorted(os.sched_getaffinity(0)))
     os.sched_setaffinity(0, cores.rest)
     with bench_server() as bench, bench_redis() as redis:

@@ -1,4 +1,4 @@
-"""Measure how much the place in words delays the first message of an SOS call."""
+"""Measure how much describing the location in words delays the first message of an SOS."""
 
 import tempfile
 from contextlib import aclosing
@@ -22,7 +22,7 @@ _WITHOUT = _WITH.replace("if p_city.city_id is null or", "if true or")
 
 
 def results(washington: Path) -> list[Result]:
-    """Call for help in Washington, with and without the place in words in turns."""
+    """Time SOS calls in Washington, alternately with and without a description of the location."""
     with (
         tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder,
         platform(Path(folder)) as running,
@@ -40,7 +40,8 @@ async def _measure(running: Platform) -> tuple[float, float]:
         for number in range(ROUNDS + 1):
             for function, measured in calls.items():
                 running.db.execute(function.encode())
-                # A walker's second call would join the first, so every call is by another one.
+                # Use different walkers each time, because a walker's second SOS would be merged
+                # into their open alert.
                 walkers[:] = walkers[CALLS:] + walkers[:CALLS]
                 found = await call_all(running, caller, CALLS, RATE)
                 wait_until_sent(running, 60)

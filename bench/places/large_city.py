@@ -15,10 +15,11 @@ _FIRST_ID = 10**11
 
 
 def write(streets: Path, path: Path, places: int, queries: int, rng: Random) -> list[Case]:
-    """Write the map, half addresses and half named places, and return queries for some of them.
+    """Write the map, and return search queries for some of its places.
 
-    Words of names follow Zipf's law over 100,000 made-up ones. One name in three begins with its
-    kind, as in "Cafe Lomar". Places stand beside the nodes of named streets.
+    Half of the places are addresses, and half have names. The names are drawn from 100,000 made-up
+    words, with frequencies that follow Zipf's law. One name in three begins with the kind of place,
+    as in "Cafe Lomar". Each place lies beside a node of a named street.
     """
     sites = list(_sites(streets))
     words = ["".join(rng.choices(_SYLLABLES, k=rng.randint(2, 3))) for _ in range(100_000)]

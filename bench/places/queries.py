@@ -23,7 +23,7 @@ Box = tuple[float, float, float, float]
 
 @dataclass(frozen=True)
 class Case:
-    """A query, where it is typed, and what it means."""
+    """A search query, the location it is made from, and the place that it should find."""
 
     query: str
     lon: float
@@ -31,10 +31,13 @@ class Case:
     name: str
     house_number: str | None
     boxes: Sequence[Box]
-    """Where the map has this name or address. No query can tell a chain's branches apart."""
+    """The bounding box of every place with this name or address.
+
+    Any of them is a correct result, because a query cannot distinguish the branches of a chain.
+    """
 
     def is_right(self, found: dict[str, Any]) -> bool:
-        """Whether a result is the drawn address or name, within 60 m of where the map has it."""
+        """Whether a search result has the expected name or address, and is within 60 m of it."""
         if self.house_number is None:
             is_named = plain(found["name"]) == plain(self.name)
         else:
@@ -47,7 +50,10 @@ class Case:
 
 
 def cases(path: Path, bounds: Box, count: int, number_first: bool, rng: Random) -> list[Case]:
-    """Draw half addresses and half named places within the bounds, each at most once."""
+    """Pick `count` different places within the bounds, and return a search case for each.
+
+    Half of them are addresses, and half are named places.
+    """
     found: dict[tuple[str, str | None], list[Box]] = defaultdict(list)
     reader = osmium.FileProcessor(str(path), osmium.osm.NODE | osmium.osm.WAY).with_locations()
     for entity in reader.with_filter(osmium.filter.KeyFilter("name", "addr:housenumber")):

@@ -38,7 +38,7 @@ def map_of(city: str) -> Path:
 
 
 def load(server: BenchServer, city: str) -> list[Case]:
-    """Import a city and draw queries from its file."""
+    """Import a city, and generate search queries from its OSM file."""
     osm.load(server.conninfo("saferoute_owner"), map_of(city), city)
     query = "select core.bounds_array(walkable_bounds)::float8[] from core.cities where name = %s"
     with psycopg.connect(server.conninfo(), autocommit=True) as connection:
@@ -57,7 +57,10 @@ def accuracy(city: str, drawn: Sequence[Case], answers: Sequence[Any]) -> Iterat
 
 
 def p95(calls: Mapping[str, Sequence[Call]]) -> dict[str, float]:
-    """Make the calls in turns. Return the 95th percentile, in ms, of each call's best time."""
+    """Run all calls several times, alternating between the named groups.
+
+    For each group, return the 95th percentile of its calls' fastest times, in ms.
+    """
     times: dict[str, list[float]] = defaultdict(list)
     turns = list(zip(*calls.values(), strict=True))
     for _ in range(ROUNDS):
@@ -118,7 +121,10 @@ def search() -> Iterator[Result]:
 
 
 def million() -> Iterator[Result]:
-    """Compare a million places with Helsinki, each on a server of its own, without HTTP."""
+    """Compare search times in a map of a million places and in Helsinki.
+
+    Each map is on its own server, and is queried without HTTP.
+    """
     with bench_server() as small, bench_server() as large, tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "large.osm.pbf"
         many = large_city.write(map_of("Porto"), path, MILLION, DRAWN, Random(SEED))

@@ -1,4 +1,4 @@
-"""A private local profile on free ports, so that it can run beside other profiles."""
+"""A private local installation (profile) on free ports, so that it can run beside others."""
 
 import os
 import subprocess
@@ -13,12 +13,12 @@ from ops.servers.ports import is_free
 from tests.support.ports import free_port
 
 _COMMAND = "from ops.command import main; main()"
-_TO_BUS = 10_000  # The offset of a Redis node's cluster bus port.
+_TO_BUS = 10_000  # A Redis node's cluster bus port is its client port plus this.
 
 
 @dataclass(frozen=True)
 class Platform:
-    """The environment by which `saferoute` finds this profile."""
+    """Runs `saferoute` commands with the environment variables that select this profile."""
 
     environment: dict[str, str]
 

@@ -1,4 +1,4 @@
-"""Measure the planner's errors: calibrate it, then validate it on three other mixes of load."""
+"""Measure the capacity planner's errors: calibrate it, then test it on three other workloads."""
 
 import json
 from pathlib import Path

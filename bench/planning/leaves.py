@@ -1,4 +1,4 @@
-"""Grow a partition set to a number of leaves."""
+"""Add partitions to a partitioned table until it has a given number of leaf partitions."""
 
 import itertools
 from collections.abc import Iterator
@@ -21,9 +21,10 @@ _REGIONS_OF_A_MONTH = 9
 
 
 def grow(admin: psycopg.Connection, parent: str, leaves: int) -> None:
-    """Add leaves until `parent` has exactly `leaves`.
+    """Add leaf partitions until the table `parent` has exactly `leaves` of them.
 
-    Positions get more regions in each day, and crimes get older months with regions.
+    The positions table gets more regional partitions within each day. The crimes table gets earlier
+    months, each with regional partitions.
     """
     missing = leaves - _scalar(admin, _COUNT, parent)
     regions = [prefix for (prefix,) in admin.execute(_REGIONS)]

@@ -43,13 +43,14 @@ _SHARED = (
     "select api.revoke_share((s ->> 'share_id')::uuid) from api.share_journey(%(journey)s) as s"
 )
 _REPORT = "api.request_report(%(new_id)s, 'export')"
-# The caller must be somebody other than the walker.
+# Switch to another user first, because a walker cannot connect as their own contact.
 _CONNECT = (
     "select set_config('request.jwt.claims', json_build_object('sub', %(contact)s)::text, true), "
     "api.connect_contact(%(token)s)"
 )
 _SOS = "select api.raise_sos(%(new_id)s, %(journey)s)"
-# Act as the accepted contact, whose user id equals the contact's id.
+# Act as the contact who has accepted the invitation. In this benchmark, that person's user id is
+# the same as their contact id.
 _AS_CONTACT = "set_config('request.jwt.claims', json_build_object('sub', %(accepted)s)::text, true)"
 _KEYS = "repeat('A', 87), repeat('B', 22)"
 _AREA = "select api.add_geofence(%(journey)s, %(journey)s, 'risk', min_risk => 1)"
@@ -120,15 +121,18 @@ CALLS_OF = {
     "search_streets": "select api.search_streets('street')",
     "who_can_see_me": "select api.who_can_see_me()",
 }
-# A query without time or cell bounds. Its planning time must grow, which proves that the method can
-# detect growth.
+# The control is a query without time or cell bounds, so no partition can be pruned. Its planning
+# time must grow with the partitions, which proves that the benchmark can detect such growth.
 CONTROL = "no bounds (control)"
 _CONTROL = "select count(*) from core.journey_points where journey_id = %(journey)s"
 Position = tuple[float, float]
 
 
 class Database:
-    """A copy of the database with `leaves` leaves in each partition set, and a connected caller."""
+    """A copy of the database, and a connection that calls it as a signed-in user.
+
+    Its positions table and its crimes table each have `leaves` leaf partitions.
+    """
 
     def __init__(self, server: BenchServer, leaves: int) -> None:
         name = f"leaves_{leaves}"
@@ -283,7 +287,7 @@ def _command(server: BenchServer, name: str) -> Result:
             check=False,
         )
         times.append(time.perf_counter() - began)
-        if process.returncode not in (0, 1):  # 1 means unhealthy.
+        if process.returncode not in (0, 1):  # Exit status 1 only reports unhealthy partitions.
             raise SystemExit(f"saferoute partitions {name} failed")
     measure = f"saferoute partitions {name}, two sets of {LEAVES[-1]:,} leaves"
     return Result(measure, median(times), "s", goal="<= 2", rounds=CALLS)

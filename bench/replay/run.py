@@ -1,4 +1,7 @@
-"""How fast does a standby replay the WAL of watched walks? Pause it, write WAL, and resume it."""
+"""Measure how fast a standby replays the WAL of watched walks.
+
+The benchmark pauses replay, writes WAL on the primary, and then resumes replay.
+"""
 
 import argparse
 import time
@@ -25,20 +28,23 @@ from tests.support.ports import free_port
 
 _TICKS_A_MINUTE = 60 // TICK_S
 _REAL_TICKS = 6
-"""The last ticks use the product's functions: three uploads and two checks of every walk."""
+"""How many simulated 5 s ticks at the end use the product's functions instead of bulk SQL.
+
+They make three uploads and two checks of every walk.
+"""
 _REAL = "the product's functions"
 
 
 @dataclass(frozen=True)
 class Span:
-    """A part of the WAL, and the number of ticks, uploads or checks that wrote it."""
+    """A range of the WAL, and the number of ticks, uploads or checks that wrote it."""
 
     first: int
     until: int
     count: int
 
     def record_bytes(self, server: Server) -> float:
-        """Return its size without full-page images, which is how the planner counts WAL."""
+        """Return the range's size without full-page images, as the capacity planner counts WAL."""
         first, until = (f"{lsn >> 32:X}/{lsn & 0xFFFFFFFF:X}" for lsn in (self.first, self.until))
         return wal_record_bytes(server.data, first, until)
 
@@ -64,7 +70,10 @@ def _standby(primary: BenchServer) -> Iterator[Server]:
 
 
 def _write_in_bulk(primary: BenchServer, walks: Walks, seconds: float) -> list[Span]:
-    """Write whole simulated minutes until the walks or the time run out. Return their spans."""
+    """Write the WAL of whole simulated minutes, until the walks end or `seconds` have passed.
+
+    Return the WAL range of each minute.
+    """
     minutes: list[Span] = []
     with (
         psycopg.connect(primary.conninfo(), autocommit=True) as api,
@@ -78,7 +87,8 @@ def _write_in_bulk(primary: BenchServer, walks: Walks, seconds: float) -> list[S
                 sweeping = pool.submit(walks.sweep_in_bulk, worker, tick)
                 walks.upload_in_bulk(api, tick)
                 sweeping.result()
-            # Autovacuum would come once a minute, but it does not follow the simulated clock.
+            # Vacuum after each simulated minute. In production autovacuum would do that, but it
+            # does not follow the simulated clock.
             worker.execute("vacuum analyze core.watches, core.live_positions")
             minutes.append(Span(first, _lsn(api), _TICKS_A_MINUTE))
             print(f"minute {minute + 1}: {(_lsn(api) - began) / 1e9:.2f} GB", flush=True)
@@ -92,12 +102,16 @@ def _write(
     db: psycopg.Connection, step: Callable[[psycopg.Connection, int], int], tick: int
 ) -> Span:
     first, count = _lsn(db), step(db, tick)
-    db.execute("select pg_logical_emit_message(true, 'flush', '')")  # Uploads do not wait for WAL.
+    # Force a WAL flush before reading the flushed position, because uploads commit without waiting
+    # for one.
+    db.execute("select pg_logical_emit_message(true, 'flush', '')")
     return Span(first, _lsn(db), count)
 
 
 def _replay(standby: psycopg.Connection, marks: Sequence[int]) -> list[float]:
-    """Resume replay, and return the seconds that it took from each mark to the next."""
+    """Resume replay, and return the seconds that it took to reach each WAL position in `marks` from
+    the previous one.
+    """
     times = [time.monotonic()]
     standby.execute("select pg_wal_replay_resume()")
     for mark in marks:
@@ -109,7 +123,8 @@ def _replay(standby: psycopg.Connection, marks: Sequence[int]) -> list[float]:
 
 def measure(walks: Walks, writing_s: float) -> list[Result]:
     """Collect WAL on a paused standby, and time its replay."""
-    # fsync is off on the primary only, where it has no effect on what the WAL contains.
+    # fsync is off only on the primary. That does not change the contents of the WAL, and the
+    # standby being measured still uses fsync.
     with (
         bench_server({**POSTGRES_OPTIONS, "fsync": "off"}) as primary,
         psycopg.connect(primary.conninfo(), autocommit=True) as db,
