@@ -29,7 +29,8 @@ begin
         if not v_alert.holds_contacts then
             perform core.copy_contacts(array[v_alert.alert_id], p_user_id, null);
         end if;
-        -- Wrong codes count towards the same limit as they do when cancelling an alert.
+        -- A wrong cancel code counts towards the alert's limit of five, as it does when somebody tries to cancel the
+        -- alert.
         update core.alerts as a set
             holds_contacts = true,
             wrong_codes = least(5, a.wrong_codes + (

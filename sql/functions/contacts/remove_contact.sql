@@ -6,8 +6,8 @@ declare
     v_follows uuid [] := core.hold_contacts(p_user_id, p_code);
 begin
     delete from core.held_contacts as h where h.alert_id = any(v_follows) and h.contact_id = p_contact_id;
-    -- If the contact was removed earlier without the cancel code, only its copy in an alert's snapshot was left to
-    -- delete.
+    -- Stop here if the contact existed only in an alert's snapshot. That is the case if it was removed earlier without
+    -- the cancel code.
     if found and not exists (select from core.contacts as c where c.contact_id = p_contact_id) then
         return;
     end if;

@@ -36,8 +36,8 @@ begin
         perform core.fail('SR052');
     end;
     if (v_new.channel, v_new.address) <> (v_contact.channel, v_contact.address) then
-        -- The new address may belong to another person, so the owner of the old one loses their links and their consent
-        -- no longer counts.
+        -- The new address may belong to another person. So record that the consent given from the old address has
+        -- ended, delete the links sent there, and invite the new address.
         perform core.record_consent(v_contact, 'removed', null);
         delete from core.contact_links as l where l.contact_id = p_contact_id;
         update core.contacts as c set answered_at = null, contact_user_id = null, blocked_by = null
@@ -51,6 +51,6 @@ end
 $$;
 
 comment on function core.update_contact(uuid, uuid, text, text, text, text, text, text) is
-'Updates the fields of a contact whose arguments are not null. A new address is asked for consent again, and the links sent to the old one stop working. It raises the same errors as core.add_contact. p_code is the walker''s cancel code, which is needed for the change to apply to open alerts (see core.hold_contacts).';
+'Updates a contact. A null argument leaves its field unchanged. If the address changes, a new invitation asks for consent again, and the links sent to the old address stop working. Raises the same errors as core.add_contact. p_code is the walker''s cancel code, which is needed for the change to apply to open alerts (see core.hold_contacts).';
 revoke all on function core.update_contact(uuid, uuid, text, text, text, text, text, text) from public;
 grant execute on function core.update_contact(uuid, uuid, text, text, text, text, text, text) to saferoute_api;

@@ -8,8 +8,8 @@ begin
     if v_contact.state = 'accepted' then
         return core.contact_summary(v_contact);
     end if;
-    -- Reject a code that has expired or had five wrong attempts. If the contact has declined, the stored code was
-    -- deleted, so the comparison below fails and an old code cannot override their answer.
+    -- Reject a code that has expired or had five wrong attempts. A contact who has declined needs no check here:
+    -- declining deletes the stored code, so the comparison below fails.
     if v_contact.code_expires_at <= now() or v_contact.code_tries >= 5 then
         return core.refuse('SR042');
     end if;

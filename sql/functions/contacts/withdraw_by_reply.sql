@@ -6,8 +6,8 @@ declare
     v_word text := lower(btrim(p_text, E' \t\r\n.!"'''));
     v_withdraws boolean := v_word ~
         '^(stop|stopall|unsubscribe|optout|revoke|quit|stopp|abmelden|baja|alto|parar|sair|arret|arrêt|बंद|रोकें)$';
-    -- After one of these words, Twilio blocks further SMS from our number to this person. It does so only if our number
-    -- is an ordinary one, not a short code.
+    -- When a person sends one of these words, Twilio blocks further SMS from our number to them. It does so only if our
+    -- number is an ordinary phone number, not a short code.
     v_blocks boolean := v_word ~ '^(stop|stopall|unsubscribe|cancel|end|quit|revoke|optout)$' and p_sender like '+%';
     v_numbers text [] := core.sender_numbers(p_number);
     v_contact core.contacts;
@@ -27,7 +27,8 @@ begin
     end if;
     if v_blocks then
         perform core.note_blocked_number(n, p_sender) from unnest(v_numbers) as n;
-    -- Clear the block after START, UNSTOP or YES. Twilio does not accept YES for this if our number is toll-free.
+    -- START, UNSTOP and YES make Twilio lift its block, so clear our record of the block. YES has no effect at Twilio
+    -- if our number is toll-free.
     elsif v_word in ('start', 'unstop') or (v_word = 'yes' and p_sender !~ '^\+18(00|33|44|55|66|77|88)') then
         update core.contacts as c set blocked_by = null
         where c.channel = 'sms' and c.address = any(v_numbers)

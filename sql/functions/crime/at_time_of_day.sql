@@ -4,8 +4,8 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_text text := regexp_replace(regexp_replace(lower(p_time_of_day), '^(\d+)\.0$', '\1'), '^(\d\d?)h(?=\d\d$)', '\1:');
-    -- Extract the date. If it has a time and a zone, convert it to local time first, because the city's midnight
-    -- written in UTC may fall on another day.
+    -- Extract the date. If p_time also has a time of day and a zone, convert it to local time first, because local
+    -- midnight written in UTC may fall on another date.
     v_day text := case
         when p_time ~ ':.*([zZ]|[-+][\d:]+)$' and p_time !~ '[ T]00:00' then to_char(core.local_time(p_time, p_time_zone) at time zone p_time_zone, 'YYYY-MM-DD')
         when strpos(p_time, ':') > 0 then rtrim(rtrim(left(p_time, strpos(p_time, ':') - 1), '0123456789'), ' T')

@@ -12,7 +12,8 @@ begin
             coalesce((select string_agg(c.name, ', ' order by c.name) from core.cities as c), 'none')
         );
     end if;
-    -- Only one import of crimes or maps runs at a time, so the second sees what the first has loaded.
+    -- Allow only one import of crimes or maps at a time, so that each import sees everything that the previous one
+    -- loaded.
     perform pg_advisory_xact_lock(hashtext('saferoute import'));
     return v_city_id;
 end

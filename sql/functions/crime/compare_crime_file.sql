@@ -5,7 +5,7 @@ create or replace function core.compare_crime_file(
 ) returns core.crime_loads
 language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
-set jit = 'off' -- JIT compilation took 1.5 s of a 10 s import of 45,808 rows.
+set jit = 'off' -- Disable JIT, because compiling took 1.5 s of a 10 s import of 45,808 rows.
 as $$
 declare
     v_city core.cities;
@@ -38,5 +38,5 @@ end
 $$;
 
 comment on function core.compare_crime_file(integer, text, text[], jsonb, integer, text, text, text, boolean, boolean) is
-'Parses the crime file in core.crime_staging, compares it with the stored crimes, and records the action for each row in core.crime_candidates. Returns the settings used to read the file, for core.store_crime_file. See core.import_crimes for the arguments, and core.judge_crimes for p_keeps_piles.';
+'Parses the crime file in core.crime_staging and compares it with the stored crimes. Records in core.crime_candidates what is to be done with each row, such as loading or rejecting it. Returns the settings used to read the file, which the caller passes to core.store_crime_file. See core.import_crimes for the arguments, and core.judge_crimes for p_keeps_piles.';
 revoke all on function core.compare_crime_file(integer, text, text[], jsonb, integer, text, text, text, boolean, boolean) from public;

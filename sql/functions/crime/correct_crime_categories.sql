@@ -27,5 +27,5 @@ end
 $$;
 
 comment on function core.correct_crime_categories(text) is
-'Reassigns stored crimes to the category that their published name maps to now, and returns the changes. p_name limits this to one name, in any spelling. Imports wait meanwhile. The caller must refresh the risk afterwards.';
+'Updates the category of stored crimes to the one that the publisher''s name for the crime currently maps to, and returns the changes. If p_name is given, only crimes with that name, in any spelling, are updated. Imports are blocked until the transaction ends. The caller must refresh the risk afterwards.';
 revoke all on function core.correct_crime_categories(text) from public;

@@ -20,5 +20,5 @@ where not v.rejected_by_month @> excluded.rejected_by_month
 $$;
 
 comment on function core.count_rejected_violence(core.crime_loads) is
-'Records in core.source_violence how many violent crimes of each month were rejected from the imported file. A later file replaces the counts of its months.';
+'Records in core.source_violence how many violent crimes of each month were rejected from the imported file. The counts replace those that an earlier file gave for the same months.';
 revoke all on function core.count_rejected_violence(core.crime_loads) from public;

@@ -42,8 +42,8 @@ begin
         end,
         area_method = least(v.area_method, excluded.area_method),
         covered_period = core.join_periods(v.covered_period + excluded.covered_period, p_time_zone)
-        -- Skip the update if nothing changes. Growth of less than about 100 square metres (1e-8 square degrees) does
-        -- not count, because rounding in a union moves the corners.
+        -- Skip the update if the coverage would not change. Ignore growth of less than about 100 square metres (1e-8
+        -- square degrees), which comes from rounding errors in the union of the areas.
         where not v.covered_period @> excluded.covered_period
             or (excluded.area_method = 'given' and not st_orderingequals(v.area, excluded.area))
             or (v.area_method = 'hull' and st_area(st_difference(excluded.area, v.area)) > 1e-8);

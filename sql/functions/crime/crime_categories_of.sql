@@ -28,8 +28,8 @@ told as materialized (
 gravest as (
     select distinct on (t.name) t.name, t.category
     from told as t
-    -- Ignore a matching keyword rule if a longer rule with the same words also matches, so that "attempted murder" is
-    -- not classed as "murder".
+    -- Ignore a matching keyword rule if a more specific rule, with the same words and more, also matches. This keeps
+    -- "attempted murder" from being classed as "murder".
     where not exists (select from told as m where m.name = t.name and m.words @> t.words and m.words <> t.words)
     order by t.name, t.category is not null, t.severity desc, t.category
 )

@@ -60,5 +60,5 @@ from core.crime_candidates as c
 $$;
 
 comment on function core.crime_import_summary(core.cities) is
-'Returns the summary of an import: rows by action, rejected rows by reason with the first example of each ({"time": {"line": 12, "value": "Date is ''2019-W10''"}}), notes on how the file was read, crimes by local hour and without an hour, rows outside the walkable bounds, unknown categories, and each source''s coverage.';
+'Returns the summary of an import as JSON. It counts the rows by action and the rejected rows by reason, with the first example of each reason ({"time": {"line": 12, "value": "Date is ''2019-W10''"}}). It also counts the crimes in each local hour, those without an hour, and those outside the city''s walkable bounds. Finally it lists notes on how the file was read, the crime names that map to no category, and each source''s coverage.';
 revoke all on function core.crime_import_summary(core.cities) from public;

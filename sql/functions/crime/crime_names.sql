@@ -15,5 +15,5 @@ inner join core.crime_categories_of(array(select distinct a.published_category f
 $$;
 
 comment on function core.crime_names() is
-'Lists the published names of the stored crimes, with their stored category and the category that core.crime_categories_of gives now (null if the name is unknown).';
+'Lists the names that publishers gave to the stored crimes. Each name comes with its stored category and with the category that core.crime_categories_of currently maps it to (null if the name is unknown).';
 revoke all on function core.crime_names() from public;

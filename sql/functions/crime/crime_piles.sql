@@ -27,9 +27,10 @@ mix as materialized (
     inner join core.crime_categories as k on k.category = c.category
     group by b.lon, b.lat, b.crimes, c.category, k.offence_class
 ),
--- Find violent crimes that were moved to protect the victims: some police forces publish a whole category at the
--- addresses of their stations. A point is suspect if the category's share there is three times its share of the file.
--- The suspect points are placeholders if together they hold 80 % of the category and at least 20 crimes.
+-- Find violent crimes that were published at a false location to protect the victims: some police forces place a whole
+-- category at their police stations. A point is suspect if the category is at least three times as common there as in
+-- the whole file. The suspect points are placeholders if together they hold 80 % of the category and at least 20
+-- crimes.
 masked as (
     select
         m.lon, m.lat, m.category, m.crimes,
@@ -39,7 +40,8 @@ masked as (
     where m.offence_class = 'violence' and m.crimes >= 10 and m.crimes::float8 / m.point_crimes >= 3.0 * k.crimes / k.file_crimes
 ),
 -- Find points with far more crimes than the tenth busiest point, because a geocoder puts every address that it cannot
--- find on one point. A point with 80 % property crime or more is taken for a shop, not a placeholder.
+-- find on one point. If 80 % or more of a point's crimes are property crimes, assume that it is a shop and not a
+-- placeholder.
 towering as (
     select
         m.lon, m.lat, m.point_crimes as crimes,
@@ -67,5 +69,5 @@ where not exists (select from masked as m where m.is_placeholder and m.lon = w.l
 $$;
 
 comment on function core.crime_piles() is
-'Returns the points on which core.crime_candidates has suspiciously many crimes, either of one category or of all (category is null). is_placeholder is true if the point stands for a secret or unknown place. Otherwise it may be a real hot spot.';
+'Returns the points at which core.crime_candidates has suspiciously many crimes ("piles"). A pile consists either of one category or of all categories, in which case category is null. is_placeholder is true if the publisher seems to use the point for crimes whose real location is secret or unknown. Otherwise the point may be a real hot spot.';
 revoke all on function core.crime_piles() from public;

@@ -54,8 +54,9 @@ begin
                 st_distance(s.geom::geography, p_position::geography) as distance_m
             from core.crime_data as d
             cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, v_city.time_zone) as s
-            -- Filter on the stored values first, so that partition pruning and the index apply. The result depends only
-            -- on the coarsened values.
+            -- Filter on the stored time and position first, so that partition pruning and the index apply. These bounds
+            -- are deliberately too wide: only the coarsened values from core.shown_crime decide which crimes are
+            -- returned.
             where (d.occurred_at >= v_since and d.occurred_at < v_stored_until or d.occurred_at = any(v_reported) and d.source = 'people')
                 and d.cell = any(v_cells)
                 and d.geom && v_box
@@ -85,6 +86,6 @@ end
 $$;
 
 comment on function core.crimes_near(geometry, float8, timestamptz, timestamptz) is
-'Returns at most 1,000 reported crimes within p_radius_m of a position (EPSG:4326) in [p_since, p_until) as GeoJSON, nearest first. The default period is the last 12 months that the city''s data covers, whatever today''s date is, skipping months that no source published. Newer reports by people are included. Positions and times are coarsened by core.shown_crime.';
+'Returns at most 1,000 reported crimes within p_radius_m of a position (EPSG:4326) in [p_since, p_until) as GeoJSON, nearest first. The default period is the last 12 months that the city''s data covers, whatever today''s date is, skipping months that no source published. Users'' incident reports are included even if they are newer than the police data. Positions and times are coarsened by core.shown_crime.';
 revoke all on function core.crimes_near(geometry, float8, timestamptz, timestamptz) from public;
 grant execute on function core.crimes_near(geometry, float8, timestamptz, timestamptz) to saferoute_api;

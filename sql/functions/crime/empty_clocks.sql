@@ -40,7 +40,8 @@ begin
                     or (core.local_time(a.as_time, p_load.time_zone) at time zone p_load.time_zone)::time = '00:00'
                 ) as is_midnight_or_noon,
                 min((core.local_time(a.as_time, 'UTC') at time zone 'UTC')::time) as in_utc
-            -- Try a winter and a summer day, because daylight saving time moves the city's midnight in UTC.
+            -- Test the time on a winter and a summer day, because the UTC time of local midnight changes with daylight
+            -- saving time.
             from unnest(array['2019-01-15', '2019-07-15']) as y (day)
             cross join lateral core.at_time_of_day(y.day, w.clock, p_has_hours, p_load.time_zone) as a (as_time)
         ) as d

@@ -16,5 +16,5 @@ where c.position is not null
 $$;
 
 comment on function core.fields_in_words(core.crime_loads, text[], text[]) is
-'Formats a row''s values in the columns with these roles for an error message, using the file''s own column names.';
+'Formats some fields of a crime file''s row for an error message, using the file''s own column names. p_roles selects the columns by their meaning, such as time, lon or lat.';
 revoke all on function core.fields_in_words(core.crime_loads, text[], text[]) from public;

@@ -27,7 +27,8 @@ missing as materialized (
             select from core.crime_candidates as c
             where c.source = k.source and c.source_id = k.source_id and c.action <> 'rejected'
         )
-        -- Keep a crime that an operator fixed from a rejected row, if the file still has that row.
+        -- Do not remove a crime that was loaded from a rejected row after an operator fixed it, as long as the file
+        -- still contains the unfixed row.
         and not exists (
             select
             from core.known_rejects(p_city.city_id, p_load.header) as n
@@ -35,8 +36,8 @@ missing as materialized (
             where r.replayed_source = k.source and r.replayed_as = k.source_id
         )
 ),
--- Consider only cells within the import's limit of 300 km from the city. Use 295 km, because the centre of a cell is up
--- to 3.5 km from its crimes.
+-- Consider only geohash cells within 300 km of the city, because an import rejects crimes that are further away. Test
+-- for 295 km, because a crime can be up to 3.5 km from the centre of its cell.
 near as materialized (
     select c.cell
     from (select distinct m.cell from missing as m) as c
@@ -49,5 +50,5 @@ from missing as m inner join near as n on n.cell = m.cell
 $$;
 
 comment on function core.find_missing_crimes(core.cities, core.crime_loads) is
-'Finds the stored crimes that are missing from the file although they lie in its months and time span and near this city. Adds them to core.crime_candidates with the action removed.';
+'Finds the stored crimes that the imported file should contain but does not: those near this city that lie within the file''s months and time span. Adds them to core.crime_candidates with the action "removed".';
 revoke all on function core.find_missing_crimes(core.cities, core.crime_loads) from public;

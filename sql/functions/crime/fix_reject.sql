@@ -33,5 +33,5 @@ end
 $$;
 
 comment on function core.fix_reject(bigint, jsonb) is
-'Changes fields of a quarantined row, on top of earlier fixes. p_changes maps column names to text. The original row stays in content. A row that is too short is padded, and one that is too long is truncated.';
+'Changes fields of a quarantined crime row, on top of earlier fixes. p_changes maps column names to their new text. The original row is kept in core.crime_rejects.content. A row with fewer fields than the header is padded, and one with more is truncated.';
 revoke all on function core.fix_reject(bigint, jsonb) from public;

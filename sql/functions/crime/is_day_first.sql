@@ -10,8 +10,8 @@ begin
         min(d.line_number) filter (where d.first_part between 1 and 12 and d.second_part between 13 and 31) as month_first,
         count(*) filter (where d.first_part between 13 and 31 and d.second_part <= 12) as day_first_dates,
         count(*) filter (where d.first_part <= 12 and d.second_part between 13 and 31) as month_first_dates,
-        -- Detect dates that begin with a two-digit year. A file has fewer distinct years than days, so a last part that
-        -- varies more than the first is really the day.
+        -- Detect dates that begin with a two-digit year, such as 19/03/25. A file has fewer distinct years than days of
+        -- the month, so if the last number has more distinct values than the first, the last number is the day.
         count(distinct d.year) filter (where length(d.year) = 2) > count(distinct d.first_part) filter (where length(d.year) = 2)
         and count(distinct d.year) filter (where length(d.year) = 2) >= count(distinct d.second_part) filter (where length(d.year) = 2)
         or 2 * count(*) filter (where d.first_part > 31) > count(*) as has_year_first,
@@ -43,7 +43,8 @@ begin
     return case
         when v_found.day_first is not null then true
         when v_found.month_first is not null then false
-        -- Rule out the order that would put a crime in the future.
+        -- If every date could be read either way, rule out the order of day and month that would put a crime in the
+        -- future.
         when v_found.day_first_is_future and not v_found.month_first_is_future then false
         when v_found.month_first_is_future and not v_found.day_first_is_future then true
     end;
@@ -51,5 +52,5 @@ end
 $$;
 
 comment on function core.is_day_first(integer, date) is
-'Returns whether dates such as 3/2/2017 in this column of the staged file have the day first, judging by the unambiguous dates. Returns null if there are none, and raises an error if they contradict each other.';
+'Returns whether dates such as 3/2/2017 in column p_column of the staged file have the day first. It judges by the dates that can be read in only one way, such as 25/2/2017. Returns null if there are no such dates, and raises an error if they contradict each other.';
 revoke all on function core.is_day_first(integer, date) from public;

@@ -10,7 +10,9 @@ where v.is_usable <> (
             select from core.crime_data as d
             where d.source = v.source
                 and d.category = any(array(select k.category from core.crime_categories as k where k.is_street_violence))
-            limit r.rejected + 1 -- Stop early, because more rows could not change the result.
+            -- Stop counting once there are more loaded crimes than rejected ones, because further rows could not change
+            -- the result.
+            limit r.rejected + 1
         ) as loaded
     ), r.rejected)
     from (select coalesce(sum(m.value::bigint), 0)::bigint as rejected from jsonb_each_text(v.rejected_by_month) as m) as r
@@ -18,5 +20,5 @@ where v.is_usable <> (
 $$;
 
 comment on function core.judge_sources() is
-'Updates core.source_violence.is_usable from the stored crimes and their categories.';
+'Recomputes whether each source has enough stored violent crimes to be usable (see core.is_enough_violence), and stores the result in core.source_violence.is_usable.';
 revoke all on function core.judge_sources() from public;

@@ -99,5 +99,5 @@ end
 $$;
 
 comment on function core.keep_missing_crimes(core.crime_loads) is
-'Stops the import of a partial extract from deleting stored crimes. A stored crime that the file lacks is deleted only if three conditions hold. It lies within the time span of the stored crimes that the file still has. The file has two thirds of the 20 crimes nearest to it in time. And the file lacks at most two, or 10 %, of the crimes of the same kind and of the same cell. The function adds a note to the import summary that says how many crimes were kept.';
+'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. The function adds a note to the import summary that says how many crimes were kept.';
 revoke all on function core.keep_missing_crimes(core.crime_loads) from public;

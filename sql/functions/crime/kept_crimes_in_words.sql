@@ -18,5 +18,5 @@ having count(*) > 0
 $$;
 
 comment on function core.kept_crimes_in_words(text) is
-'Returns the note that says how many crimes of which months were kept although the file lacks them, or null if there are none.';
+'Returns a note for the import summary that says how many stored crimes were kept although they are missing from the file, and from which months. Returns null if there are none.';
 revoke all on function core.kept_crimes_in_words(text) from public;

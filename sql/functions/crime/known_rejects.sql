@@ -20,13 +20,14 @@ inner join (
         r.reject_id,
         l.source,
         r.content,
-        -- If several stored rejects are identical, first match those that an operator has fixed and loaded. Their
-        -- crimes are then kept even if the file now has fewer copies of the row.
+        -- If several stored rejects are identical, first match those that an operator has fixed and loaded. A loaded
+        -- crime is kept only while its reject matches a line, and the new file may have fewer copies of that line.
         row_number() over (partition by l.source, r.content order by r.replayed_as is null, r.reject_id) as nth
     from core.crime_rejects as r
     inner join core.crime_loads as l on l.load_id = r.load_id
     where l.city_id = p_city_id
-        -- If the fixed crime has been removed since, its row counts as a new reject.
+        -- Ignore a stored reject if the crime that was loaded from it has since been removed. The line then counts as a
+        -- new reject.
         and (
             r.replayed_as is null
             or exists (select from core.crime_key as k where k.source = r.replayed_source and k.source_id = r.replayed_as)
@@ -35,5 +36,5 @@ inner join (
 $$;
 
 comment on function core.known_rejects(integer, text[]) is
-'Returns the rejected lines of the imported file that are already in core.crime_rejects, whether quarantined or settled. Equal rows are matched one to one.';
+'Returns the rejected lines of the imported file that are already in core.crime_rejects, whether they are still in the quarantine or have been replayed or discarded. If several lines are identical, each is matched to a different stored reject.';
 revoke all on function core.known_rejects(integer, text[]) from public;

@@ -15,8 +15,8 @@ begin
     elsif v_mark in ('+', '-', 'Z', 'z') then
         return p_text::timestamptz;
     end if;
-    -- Abbreviations are ambiguous: CST is both Chicago and Shanghai. Accept one only if it is within an hour of the
-    -- city's zone.
+    -- Time zone abbreviations are ambiguous: CST is used for both Chicago and Shanghai. Accept an abbreviation only if
+    -- its offset is within an hour of the city's.
     v_zone := substring(p_text from '[^ ]+$');
     v_moment := left(p_text, -length(v_zone))::timestamp at time zone v_zone;
     if v_zone in ('utc', 'gmt') or v_zone like '%/%'
@@ -31,5 +31,5 @@ end
 $$;
 
 comment on function core.local_time(text, text) is
-'Parses a text from core.usual_time, in its own zone if it states one and otherwise in p_time_zone. A day or month gives its first moment. Returns null for an invalid time. DateStyle decides whether 3/2/2019 has the day first.';
+'Parses a time that core.usual_time has normalised. It uses the time zone given in the text, or else p_time_zone. For a date or a month without a time of day, it returns the start of that day or month. Returns null for an invalid time. DateStyle decides whether 3/2/2019 has the day first.';
 revoke all on function core.local_time(text, text) from public;

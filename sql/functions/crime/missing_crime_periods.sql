@@ -9,8 +9,8 @@ from (
     where n.action in ('loaded', 'replaced')
 ) as c
 left join core.regions as r on c.cell >= r.prefix and c.cell < r.prefix || '~'
--- Skip months that already have a partition, because adding a leaf partition for a new region would lock that month.
--- Such rows go into the month's default partition for now.
+-- Skip months that already have a partition, because adding a leaf partition for a new region would lock that month's
+-- partition. The rows of a new region go into the month's default partition instead.
 where not exists (select from core.periods('core.crime_data') as p where p.lower_bound = c.month)
 group by c.month
 order by c.month

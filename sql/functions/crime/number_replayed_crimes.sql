@@ -15,13 +15,14 @@ begin
     select min(c.occurred_at), max(c.occurred_at) into v_since, v_until
     from core.crime_candidates as c where c.action = 'loaded';
 
-    -- Give fixed rows a suffix of their own, so that no row of a later file can get the same id.
+    -- End the id of each replayed row with #fixed and its reject_id, so that no row of a later file can get the same
+    -- id.
     update core.crime_candidates as c
     set source_id = regexp_replace(c.source_id, '#[^#]*$', '#fixed' || c.line_number)
     where c.action = 'loaded';
 
-    -- Match equal rejects and equal stored crimes one to one, so that one stored crime does not account for two
-    -- rejects.
+    -- Find the replayed rows that are already stored as crimes. If several rows are identical, pair each with a
+    -- different stored crime, so that one crime does not make two rows look like duplicates.
     with waiting as (
         select
             c.line_number, c.source, c.cell, c.occurred_at,

@@ -23,7 +23,8 @@ begin
 
     v_file.is_day_first := coalesce(
         p_load.is_day_first, core.is_day_first(v_reported),
-        case when p_load.header::text ~* '\mREPORT_DAT\M' then false end -- Washington's police write the month first.
+        -- The police of Washington, DC, whose files have a REPORT_DAT column, write the month first.
+        case when p_load.header::text ~* '\mREPORT_DAT\M' then false end
     );
     if v_file.is_day_first is null and not core.has_months(p_load) then
         select d.written, d.line_number, make_date(2000, d.second_part, d.first_part) as one, make_date(2000, d.first_part, d.second_part) as other

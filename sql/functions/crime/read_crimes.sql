@@ -94,9 +94,10 @@ begin
         select
             p.*,
             coalesce(p.reported_at, p.started_at) as published_at,
-            -- Distrust a crime's start time if it is later than the time of its report. The exception is a report at
-            -- midnight of the same day, which gives only a date. In Washington's data, 188 of 281 rows with a later
-            -- start were reported on the same day, and all but four of those were homicides.
+            -- Distrust a crime's start time if it is later than the time of its report. Make an exception if the report
+            -- is at midnight of the same day, because midnight means that only the date of the report is known. In
+            -- Washington's data, 188 of the 281 rows that start after their report were reported on the same day, and
+            -- all but four of those were homicides.
             p.started_at is not null and (
                 p.reported_at is null or p.started_at <= p.reported_at
                 or (
@@ -149,8 +150,8 @@ begin
     left join core.crime_categories_of(array(select distinct d.published_category from placed as d)) as n
         on n.published_category = j.published_category;
 
-    -- When rejects are replayed, keep rejecting rows that lay on a placeholder point (reason "pile") until an operator
-    -- fixes them. A replay has too few rows to detect such a point again.
+    -- When rejected rows are replayed, keep rejecting those that lay on a placeholder point (reason "pile", see
+    -- core.crime_piles) until an operator fixes them. A replay has too few rows to detect such a point again.
     if p_load.load_id is not null then
         update core.crime_candidates as c set action = 'rejected', reason = r.reason
         from core.crime_rejects as r

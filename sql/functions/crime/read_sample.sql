@@ -27,5 +27,5 @@ left join core.crime_categories_of(array(select w.trimmed from fields as w where
 $$;
 
 comment on function core.read_sample(text[]) is
-'Tries to parse each field as a coordinate, a date, a time of day, a shift and the name of a crime. The import uses the results to guess the columns of a file.';
+'Tries to parse each of the sample values as a coordinate, a date, a time of day, a police shift and the name of a crime. The import uses the results to guess what each column of a file contains.';
 revoke all on function core.read_sample(text[]) from public;

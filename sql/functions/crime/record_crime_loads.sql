@@ -8,7 +8,8 @@ set enable_mergejoin = 'off'
 set work_mem = '64MB'
 as $$
 begin
-    -- Fill in the reading settings of loads recorded by earlier versions, which lack them.
+    -- If an earlier release imported this file without recording how it was read (header, columns, time zone and so
+    -- on), fill in those settings.
     update core.crime_loads as l
     set (publisher, header, columns, srid, time_zone, is_day_first)
         = (p_load.publisher, p_load.header, p_load.columns, p_load.srid, p_load.time_zone, p_load.is_day_first)

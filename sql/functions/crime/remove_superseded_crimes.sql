@@ -17,5 +17,5 @@ end
 $$;
 
 comment on function core.remove_superseded_crimes(regclass) is
-'Deletes from a partition restored from the archive the crimes that the publisher has since corrected or withdrawn. Returns the number of rows.';
+'Deletes outdated crimes from a partition that was restored from the archive, namely those that the publisher has since corrected or withdrawn. Returns the number of deleted rows.';
 revoke all on function core.remove_superseded_crimes(regclass) from public;

@@ -7,8 +7,8 @@ declare
     v_has_areas boolean := exists (
         select from core.crime_candidates as c where c.source = p_source and c.action <> 'rejected' and c.area is not null
     );
-    -- In a file of more than 50,000 rows, merge the points within each square of about 50 m, because the hull of
-    -- 400,000 points takes 9 s.
+    -- In a file of more than 50,000 rows, merge the points within each grid square of about 50 m, because computing the
+    -- hull of 400,000 points takes 9 s.
     v_square float8 := case when exists (select from core.crime_candidates offset 50000) then 0.0005 else 1e-9 end;
 begin
     return (
@@ -43,8 +43,8 @@ begin
                 r.area,
                 case when r.places < 4 then st_collect(p.geom) else st_concavehull(st_collect(p.geom), 0.5) end as geom
             from reaches as r
-            -- Leave out outliers, so that one stray row does not stretch the area. With fewer than four places there is
-            -- no hull, only a buffer around each.
+            -- Leave out outliers, so that one stray row does not stretch the area. An area with fewer than four
+            -- distinct points keeps them all, and gets a buffer around each point instead of a hull.
             inner join places as p on p.area = r.area and (r.places < 4 or st_dwithin(p.geom, r.geom, r.metres))
             group by r.area, r.places
         )
@@ -58,5 +58,5 @@ end
 $$;
 
 comment on function core.reporting_area(text, integer) is
-'Returns the area that a source reports on (EPSG:4326 multipolygon): the concave hull of the crimes in each of its reporting areas, widened by 50 m and joined across gaps of up to 500 m. Crimes further from the centre than four times the 75th percentile of the distances are left out.';
+'Returns the area for which a source reports crimes (EPSG:4326 multipolygon). It takes the concave hull of the crimes in each district that the file names, widens the hulls by 50 m and joins them across gaps of up to 500 m. A crime is left out as an outlier if its distance from the district''s centre is more than four times the 75th percentile of those distances.';
 revoke all on function core.reporting_area(text, integer) from public;

@@ -3,12 +3,13 @@ language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Normalise word processors' minus signs and apostrophes, and drop thousands spaces and degree signs.
+    -- Convert typographic minus signs and apostrophes to ASCII, and remove degree signs and the spaces that separate
+    -- thousands.
     v_text text := upper(translate(p_text, E'\u2212\u2013\u2019 \u00a0\u2009\u202f\u00b0\u00ba', '--'''));
     v_side text := substring(v_text from '^[NSEW]|[NSEW]$');
 begin
     if p_is_degrees and p_text ~ '\d\s+\d' then
-        return null; -- "51 30" means degrees and minutes, not 5130.
+        return null; -- Reject "51 30", which means degrees and minutes and would otherwise be read as 5130.
     elsif v_side is not null then
         v_text := btrim(v_text, v_side);
         if v_text !~ '^[\d.,]+$' then

@@ -11,7 +11,7 @@ begin
     if v_text ~ '^\d+(\.\d*)?$' then
         return core.time_of_number(v_text);
     end if;
-    -- Turn "5. 3. 2019" into "5.3.2019".
+    -- Remove the spaces within a date, so that "5. 3. 2019" becomes "5.3.2019".
     v_text := rtrim(replace(regexp_replace(v_text, ' +', ' ', 'g'), '. ', '.'), '., ');
 
     -- Handle month names: Tuesday, March 5th, 2019; 05-Mar-19; 2019 March 5; 5 de marzo de 2019; 05MAR2019:22:40;

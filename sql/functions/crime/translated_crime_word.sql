@@ -2,9 +2,10 @@ create or replace function core.translated_crime_word(p_word text) returns text
 language sql immutable parallel safe security invoker
 -- This function is not STRICT and sets no search_path, because either would prevent inlining.
 as $$
--- Words whose meaning depends on their neighbours (robo, viol) are in core.crime_category_words instead. Words for a
--- negligent act map to "culposo", not to English, because English-language crime lists count negligent manslaughter as
--- homicide and lists in these languages do not.
+-- Words whose meaning depends on the words around them (robo, viol) are not listed here but in
+-- core.crime_category_words. Words for "negligent" map to the Spanish "culposo", not to an English word, so that they
+-- can be classed differently: English-language crime lists count negligent manslaughter as homicide, and lists in these
+-- other languages do not.
 select '{
     "homicidio": "homicide", "asesinato": "homicide", "assassinato": "homicide", "assassinio": "homicide",
     "feminicidio": "homicide", "femicidio": "homicide", "parricidio": "homicide", "latrocinio": "homicide",

@@ -25,5 +25,5 @@ select array(
 $$;
 
 comment on function core.unread_starts(core.crime_loads) is
-'Returns a note for the operator if some staged rows have an unreadable time and were dated by their report instead. Otherwise returns an empty array.';
+'Returns a note for the operator if the start time of some staged crimes could not be read, so that the date of the report was used instead. Otherwise returns an empty array.';
 revoke all on function core.unread_starts(core.crime_loads) from public;

@@ -3,8 +3,8 @@ language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    -- Return early if all of the city's sources have usable violent crime. That is the usual case, and it then costs
-    -- one lookup.
+    -- Return early if every source of the city has enough data on violent crime. That is the usual case, and it then
+    -- costs only one lookup.
     if not exists (select from core.source_violence as v where v.city_id = p_city_id and not v.is_usable) then
         return null;
     end if;
@@ -20,6 +20,6 @@ end
 $$;
 
 comment on function core.violence_notice(integer, geometry) is
-'Returns a warning for a walk (EPSG:4326) that is rated by a source without usable violent crime. Returns null if there is no such source, or another source covers about as much of the walk.';
+'Returns a notice that a walk''s risk leaves out violent crime, if the walk (EPSG:4326) is covered by a source with too little data on violent crime. Returns null if there is no such source, or if a source that has such data covers about as much of the walk.';
 revoke all on function core.violence_notice(integer, geometry) from public;
 grant execute on function core.violence_notice(integer, geometry) to saferoute_api, saferoute_tasks;

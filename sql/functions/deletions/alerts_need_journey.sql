@@ -6,5 +6,5 @@ select exists (select from core.alerts as a where a.journey_id = p_journey_id an
 $$;
 
 comment on function core.alerts_need_journey(uuid) is
-'Returns whether an open alert needs the positions of this walk. This includes a hidden alert, that is, one cancelled under duress.';
+'Returns whether an open alert needs the positions of this walk. An alert that was cancelled with the duress code counts too, because it stays open although the walker sees it as ended.';
 revoke all on function core.alerts_need_journey(uuid) from public;

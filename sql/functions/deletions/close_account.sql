@@ -20,8 +20,8 @@ begin
         union all
         select r.walked from core.removed_journeys as r where r.user_id = p_user_id and r.erased_at is null
     ) as w (walked)
-    -- Reopen a finished record, because a person who signs in through another token issuer can come back after an
-    -- erasure and delete their data again.
+    -- If this user has been erased before, reopen that record. A person who signs in through an external token issuer
+    -- can come back with the same id after an erasure, and delete their data again.
     on conflict (id_digest) do update set
         person_id = excluded.person_id, walked = excluded.walked, deleted_at = excluded.deleted_at, emptied_at = null, erased_at = null
     where a.erased_at is not null;
@@ -41,9 +41,9 @@ begin
             v_erasure_id, v_entry.relation, core.erase_rows(v_entry.relation, v_entry.user_column, p_user_id, 1000000)
         );
     end loop;
-    -- Delete the contact links that were created during an open alert, because an attacker with the phone could invite
-    -- themselves and see whether that link outlives the account. Older links remain, so that those contacts can still
-    -- withdraw.
+    -- Delete the contact links that were created during an open alert. Otherwise an attacker with the phone could
+    -- invite themselves as a contact, delete the account, and infer from the still working link that an alert is open.
+    -- Older links remain, so that those contacts can still withdraw their consent.
     delete from core.contact_links as l
     using core.alerts as a
     where l.user_id = p_user_id and a.user_id = p_user_id and a.ended_at is null and not a.is_drill

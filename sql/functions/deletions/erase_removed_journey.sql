@@ -18,8 +18,9 @@ begin
     delete from core.journey_events as e where e.journey_id = p_journey_id;
     delete from core.watches as w where w.journey_id = p_journey_id;
     delete from core.point_quarantine as q where q.journey_id = p_journey_id;
-    -- Keep exports that were requested after the removal. They do not contain the walk, and deleting them when an alert
-    -- that was cancelled under duress ends would reveal that alert.
+    -- Keep data exports that were requested after the walk was removed, because they do not contain it. This function
+    -- runs again when an alert that was cancelled under duress ends, and an export that vanished at that moment would
+    -- reveal the alert.
     delete from core.reports as r
     where r.user_id = v_journey.user_id and r.asked_at <= v_journey.erasing_since
         and (r.kind = 'export' or lower(r.parameters ->> 'journey_id') = p_journey_id::text);
@@ -35,6 +36,6 @@ end
 $$;
 
 comment on function ops.erase_removed_journey(uuid) is
-'Erases a walk that is listed in core.removed_journeys from the tables. While an alert needs the walk, the walk and its positions are only hidden from the walker. Does nothing for a walk that is not listed.';
+'Erases the rows of a walk that its walker has deleted (core.removed_journeys). While an open alert needs the walk, the walk and its positions are kept but hidden from the walker. Does nothing for a walk that is not listed in core.removed_journeys.';
 revoke all on function ops.erase_removed_journey(uuid) from public;
 grant execute on function ops.erase_removed_journey(uuid) to saferoute_api;

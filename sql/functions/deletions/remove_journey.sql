@@ -5,7 +5,8 @@ as $$
 declare
     v_journey core.journeys;
 begin
-    -- Wait for uploads that have already read the journey. Later uploads will not find it.
+    -- Take the user's upload lock, to wait for position uploads that have already read the journey. Later uploads will
+    -- not find the journey.
     perform pg_advisory_xact_lock(core.uploads_key(p_user_id));
     if exists (select from core.removed_journeys as r where r.journey_id = p_journey_id and r.user_id = p_user_id) then
         return;

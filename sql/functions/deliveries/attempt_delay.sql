@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return greatest(
-        -- Full jitter keeps attempts that failed together from being retried together.
+        -- Randomise the whole delay ("full jitter"), so that attempts that failed together are not retried together.
         random() * least(p_policy.longest_wait, p_policy.first_wait * power(2, least(p_attempts, 30) - 1)),
         -- Use CASE to keep a null p_retry_after_s null. least() would ignore the null and return the longest delay.
         case

@@ -23,6 +23,6 @@ begin
 end
 $$;
 comment on function core.charge_delivery(core.alert_deliveries, integer) is
-'Records the cost of a message about an alert, once per claim. p_parts is the worker''s count of SMS parts. It is null if the provider''s callback comes first, and the parts are then estimated.';
+'Records the cost of a message about an alert, once for each claim of the delivery by a worker. p_parts is the number of SMS parts that the worker counted. It is null if the provider''s status callback arrives before the worker''s report, and the number is then estimated.';
 revoke all on function core.charge_delivery(core.alert_deliveries, integer) from public;
 grant execute on function core.charge_delivery(core.alert_deliveries, integer) to saferoute_tasks;

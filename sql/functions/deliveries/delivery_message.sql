@@ -66,15 +66,16 @@ begin
         ),
         'idempotency_key', p_delivery.delivery_id,
         'attempts', p_delivery.attempts,
-        -- Pass the digests of this delivery's links, so that the worker can find an earlier attempt at the provider.
-        -- The wording alone is not enough, because another alert may have the same text.
+        -- Pass the digests of this delivery's links. Before a retry, the worker looks for these links among the
+        -- provider's messages, to see whether an earlier attempt got through. The wording alone is not enough, because
+        -- another alert may have the same text.
         'links', (
             select json_agg(encode(l.digest, 'hex')) from core.alert_links as l where l.delivery_id = p_delivery.delivery_id
         ),
         'provider', p_delivery.provider,
         'provider_id', p_delivery.provider_id,
-        -- The worker ignores messages at the provider from before this time, because an earlier tier may have sent the
-        -- same text.
+        -- When the worker looks for an earlier attempt at the provider, it ignores messages from before this time,
+        -- because an earlier escalation step may have sent the same text.
         'queued_at', greatest(p_delivery.queued_at, p_delivery.due_at),
         'keys', json_strip_nulls(json_build_object(
             'p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth, 'secret', v_endpoint.secret

@@ -16,13 +16,13 @@ begin
         return false;
     end if;
     v_is_dead := core.put_off_delivery(v_delivery, p_error, p_retry_after_s, p_is_final, p_is_account_problem);
-    -- Unregister a browser or app if the push service says that it is gone for good. Keep a webhook, which may only be
-    -- misconfigured.
+    -- Unregister a browser or app if the push service reports that it no longer exists. Keep a webhook, which may
+    -- merely be misconfigured.
     if p_is_final and p_error = 'endpoint gone' and v_delivery.channel in ('web_push', 'fcm') then
         delete from core.notification_endpoints as e where e.endpoint_id = v_delivery.endpoint_id and e.url = v_delivery.address;
     end if;
-    -- Record an account problem in the alert's ledger only once, because the message can be retried hundreds of times
-    -- with the same error.
+    -- Record a problem with our account at the provider only once in the alert's event log, because the message can be
+    -- retried hundreds of times with the same error.
     if p_is_account_problem and not v_is_dead and v_delivery.error = left(p_error, 200) then
         return true;
     end if;

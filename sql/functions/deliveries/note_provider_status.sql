@@ -16,8 +16,8 @@ begin
     where d.provider = p_provider and d.provider_id = p_provider_id
     for update;
     if not found then
-        -- Match by delivery id instead. The callback came before the worker recorded the provider's message id, or the
-        -- worker was killed before it could.
+        -- No delivery has this provider message id, so match by delivery id instead. Either the callback arrived before
+        -- the worker recorded the message id, or the worker was killed before it could do so.
         update core.alert_deliveries as d set
             state = 'sent', sent_at = clock_timestamp(), provider = p_provider, provider_id = p_provider_id,
             claimed_until = null, error = null
@@ -53,7 +53,8 @@ begin
             p_is_account_problem
         );
         if not v_is_dead then
-            -- Clear the claim, so that a repeated note_sent from its worker cannot mark the delivery as sent again.
+            -- Clear the claim, so that the delivery is not marked as sent again if the worker repeats its call of
+            -- core.note_sent.
             update core.alert_deliveries as d set claim_id = null, sent_at = null where d.delivery_id = v_delivery.delivery_id;
         end if;
     else

@@ -26,6 +26,6 @@ end
 $$;
 
 comment on function core.nudge(integer) is
-'Queues a task for up to p_limit deliveries and p_limit messages that are due and unclaimed, and returns their number. Because of this, a broker that loses all its tasks delays messages by only a few seconds.';
+'Queues a task for each delivery and message that is due and unclaimed, up to p_limit of each kind, and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds.';
 revoke all on function core.nudge(integer) from public;
 grant execute on function core.nudge(integer) to saferoute_tasks;

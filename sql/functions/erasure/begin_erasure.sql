@@ -5,7 +5,8 @@ as $$
 declare
     v_erasure_id uuid;
 begin
-    -- Wait for uploads that have already read their journey. Later uploads will not find it.
+    -- Take the user's upload lock, to wait for position uploads that have already read their journey. Later uploads
+    -- will not find the journey.
     perform pg_advisory_xact_lock(core.uploads_key(p_user_id));
     update core.journeys set erasing_since = clock_timestamp() where user_id = p_user_id and erasing_since is null;
 
@@ -25,5 +26,5 @@ end
 $$;
 
 comment on function core.begin_erasure(uuid) is
-'Starts a user''s erasure and returns the id of its receipt, or of the receipt that is already open. It hides the user''s journeys, so that uploads fail with SR002, and lists in the receipt the archives that may contain their data.';
+'Starts a user''s erasure and returns the id of its receipt (core.erasures). If an erasure is already under way, it returns the id of that receipt. It hides the user''s journeys, so that uploads fail with SR002, and lists in the receipt the archives that may contain the user''s data.';
 revoke all on function core.begin_erasure(uuid) from public;

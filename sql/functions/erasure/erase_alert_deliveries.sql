@@ -6,8 +6,8 @@ set search_path = core, public, pg_temp
 as $$
 begin
     leaf := 'core.alert_deliveries'::regclass;
-    -- A user who is a contact of other walkers has received their alerts, so also erase them as the recipient of those.
-    -- The arrays let each condition use its index.
+    -- Also anonymise the deliveries that the user received as another walker's contact. `= any(array(...))` lets each
+    -- condition use its index.
     update core.alert_deliveries as d set
         user_id = nullif(d.user_id, p_user_id),
         recipient_id = nullif(d.recipient_id, p_user_id),

@@ -14,5 +14,5 @@ end
 $$;
 
 comment on function core.erase_alert_events(uuid, bigint) is
-'Anonymises up to p_limit events of a user''s alerts. The digests are kept, so that the hash chain can still be verified. They reveal nothing without the salt.';
+'Anonymises up to p_limit events of a user''s alerts. The events'' digests are kept, so that the hash chain can still be verified. The digests reveal nothing without their salt.';
 revoke all on function core.erase_alert_events(uuid, bigint) from public;

@@ -14,5 +14,5 @@ end
 $$;
 
 comment on function core.erase_leftovers(uuid, regclass, bigint) is
-'Deletes up to p_limit of a user''s rows from one table of core.user_tables() by scanning all of it. This finds rows that no journey refers to. Returns the number deleted, and adds it to the open receipt.';
+'Deletes up to p_limit of a user''s rows from one table of core.user_tables(). It scans the whole table, so it also finds rows that cannot be reached through the user''s journeys. Returns the number of deleted rows, and adds it to the open erasure receipt.';
 revoke all on function core.erase_leftovers(uuid, regclass, bigint) from public;

@@ -14,8 +14,8 @@ begin
         select from core.erasures as e, jsonb_each(e.archives) as a (file_name, entry)
         where e.erasure_id = v_erasure_id and a.entry ->> 'result' in ('pending', 'rewriting')
     ) then
-        -- The archives must be processed first, because the journeys are needed to find the archives that may contain
-        -- the user.
+        -- Refuse until the archives have been processed. This function deletes the user's journeys, which are needed to
+        -- find the archives that may contain the user's data.
         raise exception using
             errcode = 'object_not_in_prerequisite_state',
             message = 'archives that can hold this person have not been dealt with',

@@ -6,5 +6,5 @@ as $$
 select to_jsonb(e) from core.erasures as e where e.erasure_id = p_erasure_id
 $$;
 
-comment on function core.erasure_receipt(uuid) is 'Returns an erasure receipt as it is handed out: the row of core.erasures as JSON, with times in UTC.';
+comment on function core.erasure_receipt(uuid) is 'Returns an erasure receipt in its exported form: the row of core.erasures as JSON, with times in UTC.';
 revoke all on function core.erasure_receipt(uuid) from public;

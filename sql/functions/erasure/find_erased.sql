@@ -17,5 +17,5 @@ end
 $$;
 
 comment on function core.find_erased(text) is
-'Returns the user whose id has the digest in an erasure receipt, or null if the database has no rows of that user. It is for a database that was restored from a backup older than the erasure. It scans every table with user data.';
+'Returns the id of the user with the digest p_user_digest, taken from an erasure receipt, or null if the database has no rows of that user. Use it after restoring a backup that is older than the erasure, to find the user who must be erased again. It scans every table with user data.';
 revoke all on function core.find_erased(text) from public;

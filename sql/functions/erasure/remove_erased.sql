@@ -25,7 +25,8 @@ begin
     if not exists (select from core.erasures) then
         return v_of_walks;
     end if;
-    -- A user who was erased and has come back keeps their new walks, which still have a row in core.journeys.
+    -- If an erased user has come back under the same id, keep the rows of their new walks. Those are the walks that
+    -- still have a row in core.journeys.
     execute format(
         $q$
         with erased as materialized (

@@ -20,8 +20,8 @@ where a.superseded_by is null and (
         select from core.removed_journeys as r
         where r.user_id = p_user_id and r.erased_at is null and r.walked && tstzrange(a.lower_bound, a.upper_bound)
     )
-    -- Also include a file that an earlier erasure could not access. That erasure has already deleted the journeys that
-    -- would point to it.
+    -- Also include an archive that an earlier erasure could not access. It cannot be found through the user's journeys,
+    -- because that erasure has already deleted them.
     or exists (
         select from core.erasures as e
         where e.user_digest = core.user_digest(p_user_id) and e.archives -> a.file_name ->> 'result' = 'out of reach'

@@ -17,8 +17,8 @@ begin
     end if;
     foreach v_bearing in array coalesce(p_after.fork_bearings, '{}') loop
         v_other := core.turn_angle(p_bearing_before, v_bearing);
-        -- Ignore a way that diverges by less than 15 degrees, because it runs alongside, as a cycle path does beside a
-        -- footpath.
+        -- Ignore a side path that diverges from the route by less than 15 degrees, because it runs alongside the route,
+        -- as a cycle path does beside a footpath.
         if abs(v_other) < least(35, abs(v_own) + 10) and abs(v_own - v_other) >= 15 then
             return case when v_own < v_other then 'left' else 'right' end;
         end if;
@@ -28,6 +28,6 @@ end
 $$;
 
 comment on function core.fork_side(core.walk_segment, core.walk_segment, float8, float8) is
-'Return left or right if the walker has to keep to that side between two segments, because another way leads on about as straight as theirs, or straighter. Otherwise return null. The bearings are those of the walk before and after the junction.';
+'Returns left or right if the junction between two segments is a fork at which the walker must keep to that side, and otherwise null. It is a fork if another street or path continues about as straight as the route does, or straighter. The bearings are those of the route before and after the junction.';
 revoke all on function core.fork_side(core.walk_segment, core.walk_segment, float8, float8) from public;
 grant execute on function core.fork_side(core.walk_segment, core.walk_segment, float8, float8) to saferoute_api;

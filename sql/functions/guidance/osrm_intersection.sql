@@ -19,6 +19,6 @@ end
 $$;
 
 comment on function core.osrm_intersection(point, float8, float8, float8[]) is
-'Builds OSRM''s Intersection for a walker who arrives and leaves with these bearings; p_before is null at the start of a leg and p_after at its end. p_sides are the bearings of the other ways.';
+'Builds OSRM''s Intersection for a walker who arrives with the bearing p_before and leaves with the bearing p_after. p_before is null at the start of a leg, and p_after is null at its end. p_sides are the bearings of the other streets and paths that meet there.';
 revoke all on function core.osrm_intersection(point, float8, float8, float8[]) from public;
 grant execute on function core.osrm_intersection(point, float8, float8, float8[]) to saferoute_api;

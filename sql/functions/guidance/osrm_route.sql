@@ -17,8 +17,9 @@ declare
     v_route jsonb;
 begin
     for v_n in 2..cardinality(p_stops) loop
-        -- Find the first segment after the previous stop that ends at this stop. Distances under 5 cm count as equal,
-        -- so that the earliest such segment wins.
+        -- Find the segment at which the route reaches this stop: of the segments after the previous stop, the one whose
+        -- end is nearest. All distances under 5 cm count as equal, so that the first visit wins if the route passes the
+        -- stop twice.
         if v_n = cardinality(p_stops) then
             v_walked := cardinality(v_segments);
         elsif core.metres_apart(p_stops[v_n - 1]::geometry, p_stops[v_n]::geometry) > 0.001 then

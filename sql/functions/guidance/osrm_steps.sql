@@ -9,7 +9,7 @@ declare
     v_maneuvers constant core.maneuver[] := core.walk_maneuvers(p_segments, p_destination);
     v_goal constant text := case when p_is_last then 'destination' else 'stop' end;
     v_end constant core.walk_segment := p_segments[cardinality(p_segments)];
-    -- Append a segment of zero length for the arrival step, whose line is the last position twice.
+    -- Append a segment of zero length for the arrival step. The geometry of that step is the last position, repeated.
     v_segments constant core.walk_segment[] := p_segments || (
         v_end.to_at, v_end.to_at, v_end.starts_m + v_end.length_m, 0, v_end.name, v_end.kind, v_end.risk, 0, null, null
     )::core.walk_segment;

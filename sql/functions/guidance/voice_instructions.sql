@@ -18,7 +18,7 @@ declare
     -- position can be off by 10 m.
     v_now_m constant numeric := 15;
     v_reminder_m constant numeric := 60;
-    -- Announcements that would be closer together than this are merged.
+    -- This is the minimum distance between two announcements. Announcements that would be closer are merged.
     v_pause_m constant numeric := 25;
     v_has_pause constant boolean := p_length_m >= v_now_m + v_pause_m;
     v_has_reminder constant boolean := p_length_m >= 200;

@@ -11,13 +11,13 @@ declare
     -- On paths, corners must be closer together to form one bend, because a walker who misses a wider sidestep ends up
     -- on another path.
     v_widest_path_jog_m constant float8 := 16;
-    -- Crossing to the other side of the same street is one bend up to the width of an avenue.
+    -- Crossing to the other side of the same street counts as one bend if the street is at most this wide (an avenue).
     v_widest_street_m constant float8 := 40;
     v_far_m constant float8 := 60;
     v_corners integer[] := '{}';
     v_angles float8[] := '{}';
-    -- Each bend is a run of consecutive entries of v_corners. For the first and last corner of a run, this array holds
-    -- the index of the opposite end.
+    -- Each bend is a run of consecutive entries of v_corners. At the index of a bend's first corner, this array holds
+    -- the index of its last corner, and vice versa.
     v_other_end integer[];
     v_angle float8;
     v_gap record;
@@ -34,7 +34,8 @@ begin
     for v_n in 2..cardinality(p_segments) loop
         v_angle := core.turn_angle(core.bearing(p_points[v_n - 1], p_points[v_n]), core.bearing(p_points[v_n], p_points[v_n + 1]));
         continue when abs(v_angle) < 10;
-        -- Measuring over 8 m to each side detects a rounded corner and ignores small wobbles in the map.
+        -- Measure the angle again over 8 m before and after the point. This detects a rounded corner and ignores small
+        -- wobbles in the map.
         v_angle := core.turn_angle(core.bearing_along(p_points, p_metres, v_n, -8), core.bearing_along(p_points, p_metres, v_n, 8));
         continue when abs(v_angle) < 25;
         v_corners := v_corners || v_n;
@@ -61,7 +62,8 @@ begin
         v_after := p_segments[last_corner];
         v_is_straight := core.turn_modifier(v_angle) = 'straight';
         if (case
-            -- Do not merge two turns to the same side: "turn around" would send the walker back the way they came.
+            -- Do not merge two turns to the same side into a U-turn, unless they are under 5 m apart. The instruction
+            -- "turn around" would send the walker back the way they came.
             when v_angle >= 130 then v_width_m < 5
             when v_is_straight and array[v_before.kind, v_after.kind] <@ '{footway,path,track,steps}'
                 then v_gap.metres <= v_widest_path_jog_m and v_width_m <= v_widest_bend_m
@@ -78,12 +80,14 @@ begin
         v_last := v_other_end[v_first];
         first_corner := v_corners[v_first];
         last_corner := v_corners[v_last];
-        -- Measure the bearings before and after the bend no farther than the neighbouring bends.
+        -- Measure the bearings before and after the bend over a stretch that ends at the neighbouring bends, if those
+        -- are close.
         bearing_before := core.bearing_along(
             p_points, p_metres, first_corner, -least(v_short_m, p_metres[first_corner] - p_metres[v_corners[v_first - 1]]));
         bearing_after := core.bearing_along(
             p_points, p_metres, last_corner, least(v_short_m, p_metres[v_corners[v_last + 1]] - p_metres[last_corner]));
-        -- Streets curve into a large junction and out again. That is not a turn if the walk is straight over 60 m.
+        -- Streets often curve into a large junction and out again. Do not count such a slight bend as a turn if the
+        -- route is straight when measured over 60 m on each side.
         if core.turn_modifier(core.turn_angle(bearing_before, bearing_after)) like 'slight %' then
             v_far_before := core.bearing_along(p_points, p_metres, first_corner, -v_far_m);
             v_far_after := core.bearing_along(p_points, p_metres, last_corner, v_far_m);
@@ -93,8 +97,8 @@ begin
                 bearing_after := v_far_after;
             end if;
         end if;
-        -- Measure a gentle bend from the start of the gentle bends just before it, because together they can add up to
-        -- a turn.
+        -- If a gentle bend closely follows other gentle bends, measure its angle from the bearing before the first of
+        -- them, because together they can add up to a turn.
         if core.turn_modifier(core.turn_angle(bearing_before, bearing_after)) = 'straight'
             and p_metres[first_corner] - p_metres[v_corners[v_first - 1]] <= v_widest_street_m then
             bearing_before := coalesce(v_drifts_from, bearing_before);

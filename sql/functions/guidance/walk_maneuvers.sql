@@ -7,7 +7,8 @@ declare
     v_near_m constant float8 := 10;
     -- A step is named after the street or path that makes up most of its first 60 m.
     v_sight_m constant float8 := 60;
-    -- When the walk goes straight on, a new way gets an instruction only if the walk follows it this far.
+    -- When the route goes straight on into another street or path, that gets an instruction only if the route follows
+    -- it at least this far.
     v_least_named_m constant float8 := 30;
     v_least_unnamed_m constant float8 := 50;
     v_count constant integer := cardinality(p_segments);
@@ -36,7 +37,8 @@ begin
             select b.first_corner, b.main_corner, b.last_corner, b.modifier, b.bearing_before, b.bearing_after
             from bends as b
             where b.modifier <> 'straight' and v_metres[b.main_corner] < v_metres[v_count + 1] - v_near_m
-                -- A bend where the walker has no choice, and stays on the same street, needs no instruction.
+                -- Give no instruction at a bend that has no side street and stays on the same street, unless it is a
+                -- U-turn.
                 and (b.modifier = 'uturn' or p_segments[b.first_corner - 1].name is distinct from p_segments[b.last_corner].name
                     or exists (select from unnest(p_segments[b.first_corner:b.last_corner]) as s where s.side_bearings is not null))
         )
@@ -47,7 +49,8 @@ begin
         window walked as (order by t.main_corner)
         order by t.main_corner
     loop
-        -- A turn right after the start takes the place of the departure.
+        -- If there is a turn right after the start, skip the start. The departure instruction then gives the direction
+        -- after that turn.
         continue when v_turn.is_replaced;
         v_seen_m := least(v_sight_m, v_metres[v_turn.next_corner] - v_metres[v_turn.last_corner]);
         v_way := core.main_way(p_segments, v_metres, v_turn.last_corner, v_metres[v_turn.last_corner] + v_seen_m);

@@ -42,8 +42,8 @@ begin
         v_best_for := v_feature #> '{properties,best_for}';
         v_features := v_features || jsonb_set(v_feature, '{properties,guidance}', core.osrm_route(
             p_trip,
-            -- Search for the walk again if p_found lacks it. That happens if no risk is known, because core.tell_walks
-            -- then adds a cautious walk of its own.
+            -- Search for the walk again if it is not in p_found. That can happen if no crime data covers the trip,
+            -- because core.tell_walks then offers the shortest walk even if the original search did not include it.
             coalesce((select w from unnest(p_found) as w where w.aversion = v_best_for limit 1), core.find_walk(p_trip, v_best_for)),
             v_stops,
             p_options || jsonb_build_object(

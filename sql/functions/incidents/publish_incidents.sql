@@ -26,8 +26,8 @@ begin
         where r.state = 'accepted'
             and not exists (select from core.crime_key as c where c.source = 'people' and c.source_id = r.report_id::text)
     loop
-        -- Maintenance creates the partitions for all months that can be reported. If this month has been retired since,
-        -- skip the report instead of recreating the partition.
+        -- The maintenance job creates a partition for every month in which an incident can be reported. If the report's
+        -- month has no partition, it has been retired since, so skip the report instead of recreating the partition.
         continue when not exists (
             select from core.periods('core.crime_data') as p
             where v_crime.occurred_at >= p.lower_bound and v_crime.occurred_at < p.upper_bound

@@ -32,7 +32,7 @@ begin
         values (p_report_id, p_user_id, p_kind, p_position, p_occurred_at, v_note)
         on conflict (report_id) do nothing
         returning r.* into v_report;
-        if not found then -- A concurrent retry inserted it first, or the id belongs to another user.
+        if not found then -- A concurrent retry inserted the report first, or the id belongs to another user.
             select r.* into v_report from core.incident_reports as r where r.report_id = p_report_id and r.user_id = p_user_id;
         end if;
     end if;

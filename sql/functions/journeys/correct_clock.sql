@@ -22,8 +22,8 @@ begin
         where p.recorded_at <@ core.accepted_times(p_now)
         window earlier as (order by p.recorded_at)
     ) as t;
-    -- Reuse the journey's previous correction if it still fits, so that a repeated batch is recognised as a duplicate
-    -- and points keep their spacing.
+    -- Reuse the journey's previous correction if the phone's clock is still ahead by about that much. A repeated batch
+    -- then gets the same timestamps and is recognised as a duplicate, and the intervals between points are preserved.
     ahead_by := case
         when ahead_at = p_journey.clock_ahead_at
             or ahead_at - p_journey.clock_ahead_by between p_now - core.clock_tolerance() and p_now + core.clock_tolerance()

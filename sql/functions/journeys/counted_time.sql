@@ -14,5 +14,5 @@ where t.at <@ core.accepted_times(p_received_at)
 $$;
 
 comment on function core.counted_time(json, timestamptz) is
-'Reads recorded_at as seconds, milliseconds or microseconds since 1970. Returns the reading that is plausible for p_received_at, or null if none is.';
+'Interprets a point''s recorded_at as a Unix timestamp in seconds, milliseconds or microseconds. Returns the result that is plausible for a point that arrived at p_received_at, or null if none of the three is.';
 revoke all on function core.counted_time(json, timestamptz) from public;

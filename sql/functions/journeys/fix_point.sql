@@ -20,7 +20,7 @@ begin
     end if;
     v_kept.fixed := core.changed_point(v_kept, p_changes);
     if core.recheck_point(v_kept, null) = 'unreadable' then
-        -- Leave the values out of the message, because it is logged.
+        -- Leave the point's values out of the error message, because the message is logged.
         raise exception using errcode = 'invalid_parameter_value', message = format('point:%s cannot be read with these values', p_quarantine_id);
     end if;
     update core.point_quarantine as q set
@@ -31,5 +31,5 @@ end
 $$;
 
 comment on function core.fix_point(bigint, json) is
-'Changes values of a quarantined point, on top of earlier fixes. The original stays in the column point. Raises an error if the result cannot be read.';
+'Changes values of a quarantined point, on top of earlier fixes. The original is kept in core.point_quarantine.point. Raises an error if the changed point cannot be parsed.';
 revoke all on function core.fix_point(bigint, json) from public;

@@ -3,7 +3,8 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    -- Lock before reading: if an erasure holds the lock, the journey is already hidden when the wait ends.
+    -- Take the lock before reading the journey. If an erasure holds the lock, it will have hidden the journey by the
+    -- time we get the lock, so the upload fails.
     perform pg_advisory_xact_lock_shared(core.uploads_key(p_user_id));
     return core.own_journey(p_user_id, p_journey_id);
 end

@@ -3,7 +3,8 @@ language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    c_impossible constant float8 := 70; -- The highest possible speed, in m/s. It exceeds that of nearly every train.
+    -- The highest speed that we consider possible, in m/s. It exceeds that of nearly every train.
+    c_impossible constant float8 := 70;
     -- After a jump, look this many positions ahead to see whether the track jumps back. A GPS receiver recovers from an
     -- error within that many positions.
     c_ahead constant integer := 5;

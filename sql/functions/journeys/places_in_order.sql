@@ -3,8 +3,9 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    -- Return early unless several positions share a second. core.store_points stores such positions up to 8,192
-    -- microseconds after the full second, in no particular order.
+    -- Return early unless several positions were recorded in the same second. They can be recognised by their
+    -- timestamps, because core.store_points moves the additional ones up to 8,192 microseconds past the full second, in
+    -- no particular order.
     if not exists (
         select from unnest(p_times) as t (at)
         where t.at > date_trunc('second', t.at) and t.at <= date_trunc('second', t.at) + interval '8192 microseconds'
@@ -38,6 +39,6 @@ end
 $$;
 
 comment on function core.places_in_order(geometry[], timestamptz[]) is
-'Takes a walk''s positions (EPSG:4326) in time order, and sorts those of the same second by their distance from the previous second. Many phones report only whole seconds.';
+'Takes a walk''s positions (EPSG:4326) in time order, and returns them in walking order. Many phones report only whole seconds, so several positions can have the same time. Those are sorted by their distance from the preceding position.';
 revoke all on function core.places_in_order(geometry[], timestamptz[]) from public;
 grant execute on function core.places_in_order(geometry[], timestamptz[]) to saferoute_api, saferoute_live, saferoute_tasks;

@@ -11,8 +11,9 @@ declare
     v_usable integer := 0;
     v_last integer;
 begin
-    -- Look for jumps only among positions with an accuracy of 200 m or better (good or poor). Worse ones scatter widely
-    -- or repeat one cell tower, and would make true positions look like jumps.
+    -- Look for jumps only among positions with an accuracy of 200 m or better (rated "good" or "poor"). Less accurate
+    -- ones scatter widely or keep giving the location of one cell tower, and would make correct positions look like
+    -- jumps.
     for v_n in 1..cardinality(p_places) loop
         if core.position_quality(p_accuracies[v_n]) in ('good', 'poor') then
             v_places := array_append(v_places, p_places[v_n]);

@@ -54,8 +54,8 @@ begin
             where a.reason is not null
         ) as j
         inner join json_array_elements(p_points) with ordinality as e (point, nth) on e.nth = j.nth
-        -- Store a point whose only problem is a missing partition even if the user's quarantine is full, because the
-        -- point itself is valid.
+        -- If a point's only problem is a missing partition, quarantine it even when the user's quarantine is full,
+        -- because the point itself is valid.
         where j.reason = 'period' or j.number <= v_room
         on conflict do nothing
     )

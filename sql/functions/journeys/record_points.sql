@@ -21,8 +21,8 @@ declare
     v_newest core.journey_points [];
     v_quarantined json := '[]';
 begin
-    -- Commit without waiting for a standby, which positions do not need. A SET clause on the function would not work,
-    -- because its effect ends before the commit.
+    -- Commit without waiting for a standby, because positions do not need that guarantee. A SET clause on the function
+    -- would not work, because its effect ends before the commit.
     perform set_config('synchronous_commit', 'local', true);
     v_points := core.count_points(p_points);
     if not core.is_place(st_x(v_journey.origin), st_y(v_journey.origin)) then
@@ -34,7 +34,8 @@ begin
         begin
             select s.accepted, s.newest into v_accepted, v_newest
             from core.store_points(p_user_id, p_journey_id, v_storable, v_since, v_until, v_near) as s;
-            -- Detect a fast clock after the insert and roll back. Checking first would parse every batch twice.
+            -- If the phone's clock turns out to be fast, raise an error to roll back the insert, and retry with
+            -- corrected times. Checking before the insert would parse every batch twice.
             if v_ahead_by is null and v_newest[cardinality(v_newest)].recorded_at > p_now + core.clock_tolerance() then
                 raise exception 'the clock of the phone is ahead';
             end if;
@@ -44,8 +45,8 @@ begin
             from core.correct_clock(v_journey, v_readable, p_now) as c;
             v_storable := coalesce(core.points_within(v_readable, v_times), v_readable);
         when data_exception or check_violation then
-            -- A row without a partition raises a check violation. Any other violation recurs on the retry and is raised
-            -- then.
+            -- A row without a partition raises a check violation, so retry with only the points that have a partition.
+            -- Any other check violation recurs on the retry and is raised then.
             v_found_times := core.period_times('core.journey_points');
             if v_times = v_found_times then
                 raise;
@@ -79,6 +80,6 @@ end
 $$;
 
 comment on function core.record_points(uuid, uuid, json, timestamptz) is
-'Stores a batch of positions of the user''s own journey, and publishes the live position. Points that cannot be stored are quarantined with a reason, and the rest are kept. A repeated batch is counted as duplicates. Points recorded before the journey ended are accepted afterwards too, because phones upload late.';
+'Stores a batch of positions of the user''s own journey, and publishes the live position. Points that cannot be stored are quarantined with a reason, and the rest are kept. If a batch is sent again, its points are counted as duplicates. Points recorded before the journey ended are accepted afterwards too, because phones upload late.';
 revoke all on function core.record_points(uuid, uuid, json, timestamptz) from public;
 grant execute on function core.record_points(uuid, uuid, json, timestamptz) to saferoute_api;

@@ -16,11 +16,11 @@ begin
         return array_fill(null::text, array[cardinality(p_user_ids)]);
     end if;
     perform
-        -- Commit without waiting for a standby, which positions do not need. A SET clause on the function would not
-        -- work, because its effect ends before the commit.
+        -- Commit without waiting for a standby, because positions do not need that guarantee. A SET clause on the
+        -- function would not work, because its effect ends before the commit.
         set_config('synchronous_commit', 'local', true),
-        -- One user's lock must not delay the whole group. On a timeout, the API retries each call through
-        -- api.record_points.
+        -- Limit lock waits, so that a lock on one user's rows cannot delay all the calls. After a timeout, the API
+        -- retries each call separately through api.record_points.
         set_config('lock_timeout', '500ms', true);
     -- Take each user's upload lock, which blocks an erasure, before reading the journeys. Do not wait for it: skip
     -- users who are being erased.
@@ -34,7 +34,8 @@ begin
             from core.store_calls(v_user_ids, v_calls, v_times) as s;
             exit;
         exception
-            when check_violation then -- A row has no partition.
+            -- A point has no partition, so retry with the time ranges of the existing partitions.
+            when check_violation then
                 v_found_times := core.period_times('core.journey_points');
                 if v_times = v_found_times then
                     raise;
@@ -48,7 +49,7 @@ begin
                 v_is_read := true;
         end;
     end loop;
-    -- Update the journeys in id order, or two groups could deadlock.
+    -- Update the journeys in id order, or two concurrent runs of this function could deadlock.
     if v_widened is not null then
         perform core.widen_journey(w.journey_id, w.since, w.until, w.cells)
         from json_to_recordset(v_widened) as w (journey_id uuid, since timestamptz, until timestamptz, cells text []);
@@ -59,7 +60,7 @@ end
 $$;
 
 comment on function core.record_points_together(uuid[], json) is
-'Runs many small api.record_points calls in one transaction. p_calls is an array of their JSON bodies, and p_user_ids gives the caller of each. Returns each call''s response as JSON text. The response is null, and nothing of the call is stored, if it has no new point or needs special handling (not the user''s journey, a point to quarantine, two points of one moment, a jump, a future time, unreadable input); the API then runs it through api.record_points. Live positions are left in response.publications, as by core.publish. It is SECURITY DEFINER because row security can check only one caller. That is safe because its owner, saferoute_ingest, may only add points, widen journeys and move live positions; only the API, which can act as any user anyway, may call it; and each call is joined with its own user''s journey.';
+'Runs many small api.record_points calls in one transaction. p_calls is an array of their JSON bodies, and p_user_ids gives the caller of each. Returns each call''s response as JSON text. If a call has no new point or needs special handling, its response is null and none of its points is stored; the API then runs it through api.record_points. Special handling is needed for another user''s journey, a point to quarantine, two points with the same time, an implausible jump, a future time and input that cannot be parsed. The new live positions are appended to the setting response.publications, as core.publish does. The function is SECURITY DEFINER because row security can check only one user at a time. That is safe for three reasons. Its owner, saferoute_ingest, may only add points, extend a journey''s recorded days and cells, and update live positions. Only the API may call it, and the API can act as any user anyway. And each call can reach only a journey of its own user.';
 alter function core.record_points_together(uuid[], json) owner to saferoute_ingest;
 revoke all on function core.record_points_together(uuid[], json) from public;
 grant execute on function core.record_points_together(uuid[], json) to authenticator;

@@ -9,7 +9,8 @@ begin
         select q.quarantine_id
         from core.point_quarantine as q
         where q.reason = p_reason
-            -- Run the cheap test first, because many points may be older than the retention period.
+            -- Check for a partition before the expensive recheck, because many points may be older than the retention
+            -- period and so have none.
             and coalesce(v_times @> q.recorded_at, true)
             and core.recheck_point(q, v_times) is null
         order by q.quarantine_id

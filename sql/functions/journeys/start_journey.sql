@@ -31,7 +31,8 @@ begin
     )
     on conflict do nothing;
 
-    -- Row security hides other users' journeys, so their ids give the same error as a conflicting retry.
+    -- Row security hides other users' journeys. An id that belongs to another user therefore raises the same error,
+    -- SR003, as a retry with different arguments.
     select j.* into v_journey
     from core.journeys as j
     where j.journey_id = p_journey_id

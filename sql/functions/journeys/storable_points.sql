@@ -18,6 +18,6 @@ where p.recorded_at >= p_since and p.recorded_at < p_until and point(p.lon, p.la
 $$;
 
 comment on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) is
-'Returns the points of a JSON array that lie in [p_since, p_until) and p_near (degrees), as rows of core.journey_points. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns the points of a JSON array as rows of core.journey_points. It keeps only points that were recorded in [p_since, p_until) and lie within the box p_near (in degrees). The function sets no search_path, so that PostgreSQL can inline it.';
 revoke all on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) from public;
 grant execute on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) to saferoute_api;

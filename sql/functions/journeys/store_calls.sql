@@ -18,7 +18,8 @@ begin
             select i.*
             from core.journeys as i
             where i.journey_id = c.journey_id
-            -- Force one index lookup per call. A plain join would be planned as a hash of all journeys.
+            -- OFFSET 0 forces one index lookup per call. For an ordinary join, the planner would build a hash table of
+            -- all journeys.
             offset 0
         ) as j
         left join lateral (select i.* from core.live_positions as i where i.journey_id = c.journey_id offset 0) as l on true
@@ -40,8 +41,8 @@ begin
                     p.recorded_at between lower(core.accepted_times(now())) and now() + core.clock_tolerance()
                     and (c.ended_at is null or p.recorded_at <= c.ended_at)
                     and (p_times is null or p_times @> p.recorded_at)
-                    -- Test a square of 2.5 degrees around the origin, because the exact limit (core.journey_reach) is
-                    -- far slower to compute. The square lies within that limit.
+                    -- Accept only points within 2.5 degrees of the journey's origin in each direction. This square lies
+                    -- inside the exact limit (core.journey_reach), which is far slower to compute.
                     and abs(p.lon - c.lon) < 2.5 and abs(p.lat - c.lat) < 2.5
                     and core.is_place(p.lon, p.lat),
                     false
@@ -64,7 +65,7 @@ begin
         ))
     ),
 
-    -- Insert in key order, or two groups could deadlock.
+    -- Insert in key order, or two concurrent runs of this function could deadlock.
     plain as materialized (
         select distinct on (u.journey_id, u.recorded_at, u.cell) u.*
         from (
@@ -92,7 +93,8 @@ begin
         )::text as answer
         from points as p
         -- Return no response for a request without any new point, so that the API runs it through core.record_points.
-        -- It may hold a different position with the same time as a stored one.
+        -- What looks like a duplicate here may be a different position with the same time as a stored one, which that
+        -- function keeps.
         inner join (
             select l.nth, count(*) as points
             from plain as l
@@ -134,6 +136,6 @@ end
 $$;
 
 comment on function core.store_calls(uuid[], json, tstzmultirange) is
-'Stores the points of many record_points calls in one statement; see core.record_points_together. answers has each call''s response as JSON text, or null if the call needs special handling or had no new point; none of its points is stored then. widened lists, in order, the journeys whose days and cells must be extended. newest has the new live position of each journey that moved, in order. p_times are the time ranges of the existing partitions, or null to assume that every point has one.';
+'Stores the points of many api.record_points calls in one statement; see core.record_points_together. `answers` has each call''s response as JSON text. A response is null, and none of the call''s points is stored, if the call needs special handling or has no new point. `widened` lists the journeys to pass to core.widen_journey, and `newest` has the new live position of each journey that moved; both are in journey_id order. p_times are the time ranges of the existing partitions, or null to assume that every point has a partition.';
 revoke all on function core.store_calls(uuid[], json, tstzmultirange) from public;
 grant execute on function core.store_calls(uuid[], json, tstzmultirange) to saferoute_ingest;

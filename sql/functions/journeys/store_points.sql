@@ -9,8 +9,8 @@ declare
     v_stored record;
     v_beside bigint := 0;
 begin
-    -- Insert in key order, or two uploads of the same points could deadlock. Try without ON CONFLICT first: it looks up
-    -- every key twice, which costs a third of the time of a batch without duplicates.
+    -- Insert in key order, or two uploads of the same points could deadlock. Try without ON CONFLICT first, because
+    -- that clause looks up every key twice, which accounts for a third of the time for a batch without duplicates.
     begin
         with stored as (
             insert into core.journey_points
@@ -44,8 +44,9 @@ begin
                 order by n.recorded_at
             ) as newest
         into v_stored from stored as s;
-        -- Many phones report whole seconds. A different position of the same second is stored a few microseconds after
-        -- the first. The offset depends only on the position, so that a repeated upload is recognised.
+        -- Many phones report only whole seconds, so two different positions can have the same timestamp. Store the
+        -- second one with a timestamp some microseconds later. The offset is a hash of the position, so that a repeated
+        -- upload gets the same timestamp and is recognised as a duplicate.
         insert into core.journey_points
         select
             s.journey_id, s.recorded_at + (1 + (hashtext(st_astext(s.geom)) & 8191)) * interval '1 microsecond', s.cell, s.user_id,
@@ -54,7 +55,7 @@ begin
         cross join lateral (
             select p.geom from core.journey_points as p
             where p.journey_id = p_journey_id and p.recorded_at = s.recorded_at and p.cell = s.cell
-            -- Force one index lookup per point. A plain join would read every partition.
+            -- OFFSET 0 forces one index lookup per point. An ordinary join would read every partition.
             offset 0
         ) as first
         where (st_x(first.geom), st_y(first.geom)) <> (st_x(s.geom), st_y(s.geom))
@@ -71,6 +72,6 @@ end
 $$;
 
 comment on function core.store_points(uuid, uuid, json, timestamptz, timestamptz, box) is
-'Stores the points of one journey that lie in [p_since, p_until) and p_near, and extends the journey''s days and cells if needed. Returns the number of new points, and the last ten of them in order, without the battery. Different positions with the same time are all kept. Idempotent.';
+'Stores the points of one journey that were recorded in [p_since, p_until) and lie within the box p_near. Calls core.widen_journey to record their days and geohash cells. Returns the number of new points, and the last ten of them in time order, without their battery charge. Different positions with the same time are all kept. Idempotent.';
 revoke all on function core.store_points(uuid, uuid, json, timestamptz, timestamptz, box) from public;
 grant execute on function core.store_points(uuid, uuid, json, timestamptz, timestamptz, box) to saferoute_api;

@@ -6,7 +6,7 @@ set search_path = core, public, pg_temp
 set timezone = 'UTC'
 as $$
 begin
-    -- The range is kept in whole days, so most batches need no update of the journey's row.
+    -- The time range is rounded outwards to whole days, so that most batches need no update of the journey's row.
     update core.journeys as j set
         points_from = least(j.points_from, date_trunc('day', p_since)),
         points_until = greatest(j.points_until, date_trunc('day', p_until) + interval '1 day'),

@@ -6,7 +6,7 @@ select core.closed_shares(p_share_ids)
 $$;
 
 comment on function live.closed_shares(uuid[]) is
-'Return the given share ids whose links no longer work, because they expired or were revoked, or the walk is over.';
+'Returns those of the given share ids whose links no longer work, because the link has expired or was revoked, or because the walk is over.';
 alter function live.closed_shares(uuid[]) owner to saferoute_live;
 revoke all on function live.closed_shares(uuid[]) from public;
 grant execute on function live.closed_shares(uuid[]) to authenticator;

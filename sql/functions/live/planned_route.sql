@@ -17,6 +17,6 @@ where j.journey_id = p_journey_id
 $$;
 
 comment on function core.planned_route(uuid, text) is
-'Return {route, destination} for a link with show_route. route is a list of [lon, lat], and null unless the link is exact and the watch has a route. destination is [lon, lat] on the grid of p_precision, or null if the walk has none.';
+'Returns {route, destination} for a share link that has show_route set. `route` is the planned route as a list of [lon, lat]. It is null unless p_precision is "exact" and the walk''s watch has a route. `destination` is [lon, lat], coarsened to p_precision, or null if the walk has none.';
 revoke all on function core.planned_route(uuid, text) from public;
 grant execute on function core.planned_route(uuid, text) to saferoute_live;

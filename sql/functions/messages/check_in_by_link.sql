@@ -24,6 +24,6 @@ begin
 end
 $$;
 comment on function core.check_in_by_link(text) is
-'Checks a walker in with the link of a warning. Raises SR054 if the link is unknown or has expired. The result does not reveal who or where the walker is.';
+'Checks in a walker who has opened the link in a warning message. Raises SR054 if the link is unknown or has expired. The result does not reveal who or where the walker is.';
 revoke all on function core.check_in_by_link(text) from public;
 grant execute on function core.check_in_by_link(text) to saferoute_api;

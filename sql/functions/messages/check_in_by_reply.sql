@@ -26,6 +26,6 @@ begin
 end
 $$;
 comment on function core.check_in_by_reply(text, text, timestamptz, timestamptz, boolean) is
-'Treats an SMS from a walker''s own number as the answer to a warning. Returns the same fields as core.note_reply, or null if the SMS is not about a warning. If the number is also a contact in an open alert (p_has_open_alert), the warning must still be unanswered, and newer than any unanswered message of that alert (p_alert_asked_at).';
+'Treats an SMS from a walker''s own number as the answer to a warning that asked them to check in. Returns the same fields as core.note_reply, or null if the SMS is not about a warning. The sender may also be a contact in an open alert (p_has_open_alert). The SMS then counts as a check-in only if the warning is still unanswered and is newer than any unanswered message about that alert (sent at p_alert_asked_at).';
 revoke all on function core.check_in_by_reply(text, text, timestamptz, timestamptz, boolean) from public;
 grant execute on function core.check_in_by_reply(text, text, timestamptz, timestamptz, boolean) to saferoute_tasks;

@@ -28,8 +28,8 @@ select a.scope, a.subject, a.period, a.amount, a.counted
 from (
     select l.* from limits as l
     union all
-    -- Let invitations and arrival messages use only a share of each shared limit. The rest is reserved for one-time
-    -- codes, without which nobody can sign up or reset a password.
+    -- Let invitations and arrival messages use only a fraction of the per-country and spending limits. The rest is
+    -- reserved for one-time codes, without which nobody can sign up or reset a password.
     select 6, 'invitation_share', l.subject, l.period, l.amount * s.invitation_share, l.counted
     from limits as l
     cross join core.site as s

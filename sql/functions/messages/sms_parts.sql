@@ -5,7 +5,8 @@ as $$
 select case when s.size <= s.alone then 1 else (s.size + s.joined - 1) / s.joined end
 from (
     select
-        -- Characters of the GSM 03.38 extension count twice, as do characters beyond 16 bits in UCS-2.
+        -- Some characters count twice: those of the extension table in a GSM 03.38 text, and those beyond 16 bits, such
+        -- as emoji, in a UCS-2 text.
         length(p_text) + regexp_count(p_text, case when g.is_gsm then '[\f^{}\\\[~\]|€]' else '[\U00010000-\U0010ffff]' end) as size,
         case when g.is_gsm then 160 else 70 end as alone,
         case when g.is_gsm then 153 else 67 end as joined
@@ -13,6 +14,6 @@ from (
 ) as s
 $$;
 comment on function core.sms_parts(text) is
-'Returns how many parts a provider bills for an SMS. One character outside the GSM alphabet makes the whole text UCS-2.';
+'Returns how many parts a provider bills for an SMS. A single character outside the GSM alphabet forces the whole text into the UCS-2 encoding, which fits fewer characters into a part.';
 revoke all on function core.sms_parts(text) from public;
 grant execute on function core.sms_parts(text) to saferoute_api, saferoute_auth, saferoute_tasks;
