@@ -20,8 +20,8 @@ returning public_url
 def write(connection: psycopg.Connection) -> str | None:
     """Write SAFEROUTE_PUBLIC_URL to the database. Return the URL if it changed, and otherwise None.
 
-    If that setting is missing, SAFEROUTE_ISSUER is written instead, but only if the URL in the
-    database is still the default, `_INSTALLED`.
+    If SAFEROUTE_PUBLIC_URL is not set, SAFEROUTE_ISSUER is written instead, but only while the
+    database still has its default URL, `_INSTALLED`.
     """
     values = settings()
     wanted = values.public_url or values.issuer.rstrip("/")
@@ -34,13 +34,16 @@ def write(connection: psycopg.Connection) -> str | None:
         with connection.transaction():
             row = connection.execute(_WRITE, parameters).fetchone()
     except (psycopg.errors.CheckViolation, psycopg.errors.UndefinedTable):
-        return None  # The issuer is not a URL, or the database predates `core.site`.
+        # SAFEROUTE_ISSUER is not a URL, or the database is too old to have `core.site`.
+        return None
     return str(row[0]) if row else None
 
 
 def warning(server: tuple[str, int]) -> str | None:
-    """Return a warning if links in messages use a loopback URL although the installation is
-    reachable from other machines. Return None otherwise.
+    """Return a warning if other machines could not open the links in messages, or else None.
+
+    That is the case if the installation serves other machines, but its public URL is a loopback
+    address.
     """
     if not _is_reached_by_others(settings()):
         return None
@@ -48,7 +51,8 @@ def warning(server: tuple[str, int]) -> str | None:
         with upkeep.connect(server) as connection:
             row = connection.execute("select public_url from core.site").fetchone()
     except psycopg.Error:
-        return None  # The status output already reports that the server is down.
+        # No warning is needed, because the status output already reports that the server is down.
+        return None
     if row is None or not _is_loopback(urlsplit(row[0]).hostname or ""):
         return None
     return (

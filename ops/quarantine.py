@@ -1,6 +1,7 @@
 """`saferoute quarantine`: list, explain, fix, replay or discard rows that could not be stored.
 
-Journey points are in `core.point_quarantine`, and rows of crime files in `core.crime_rejects`. SQL
+Rejected journey points (walkers' positions) are kept in `core.point_quarantine`, and rejected rows
+of imported crime files in `core.crime_rejects`. To replay a row is to try again to store it. SQL
 functions diagnose each row, suggest a fix, and decide whether it can be stored now.
 """
 
@@ -78,7 +79,7 @@ def list_rows(
 ) -> None:
     """List the quarantined rows, oldest first.
 
-    It shows each row's id, reason, arrival time and origin.
+    The list shows each row's id, why it was quarantined, when it arrived and where it came from.
     """
     query = f"""
         select kind || ':' || number as id, reason, arrived_at, origin, is_fixed
@@ -98,7 +99,7 @@ def list_rows(
 def explain(ids: Ids = None, as_json: console.AsJson = False) -> None:
     """Explain why rows are in quarantine.
 
-    It shows their values, the limits and a suggested fix.
+    The output shows each row's values, the limits that apply to them, and a suggested fix.
     """
     chosen = _parse(ids)
     if not chosen:
@@ -130,11 +131,12 @@ def fix(
     crimes: Crimes = False,
     dry_run: console.DryRun = False,
 ) -> None:
-    """Correct the values of rows.
+    """Correct the values of quarantined rows.
 
-    The original values are kept too. Corrected rows are stored only when you run `replay`. Keys are
-    the point's fields (recorded_at, lon, lat, ...) or the columns of the crime file. To fix a whole
-    group: fix --reason far --swap.
+    The original values are kept too. Corrected rows stay in quarantine until you run `replay`. The
+    KEY of --set is a field of a point (recorded_at, lon, lat, ...) or a column of the crime file.
+    To swap longitude and latitude in all rows that were quarantined for one reason, run for
+    example: fix --reason far --swap.
     """
     chosen = _parse(ids)
     if bool(chosen) == bool(reason) or bool(chosen) != bool(changes) or bool(reason) != swap:
@@ -160,9 +162,10 @@ def replay(
     dry_run: console.DryRun = False,
     as_json: console.AsJson = False,
 ) -> None:
-    """Try again to store rows.
+    """Try again to store quarantined rows.
 
-    It replays all quarantined rows, or those that you name, with any corrections.
+    This applies to the rows that you name, or else to all quarantined rows. Corrections made with
+    `fix` are used.
     """
     chosen = _parse(ids)
     if chosen and reason:
@@ -199,7 +202,7 @@ def discard(
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
     dry_run: console.DryRun = False,
 ) -> None:
-    """Discard rows.
+    """Discard quarantined rows.
 
     Points are deleted. Crimes are marked as discarded, so that a later import does not bring them
     back.

@@ -24,11 +24,13 @@ Yes = Annotated[bool, typer.Option("--yes", help="Do not ask.")]
 def status(as_json: console.AsJson = False) -> None:
     """Show the replication status of each server.
 
-    It shows each server's lag and problems, with advice. For monitoring, it exits with 0 if nothing
-    is red, 1 if something is, and 2 if the check itself failed. Red means that reads or writes are
-    affected, or would be if the primary failed now. "Unflushed" is the data that such a failure
-    would lose, unless commits are synchronous. "Late" is how long a write takes to become visible.
-    "WAL kept" is what the primary retains for that server. The views ops.replication_health and
+    The output gives each server's lag and problems, with advice. A server is red if reads or writes
+    are affected, or would be if the primary failed now. For monitoring, the exit code is 0 if no
+    server is red, 1 if any is, and 2 if the check itself failed.
+
+    The column "unflushed" is the data that a failure of the primary would lose, unless commits are
+    synchronous. "Late" is how long a write takes to become visible on that server. "WAL kept" is
+    the WAL that the primary retains for that server. The views ops.replication_health and
     ops.replay_health document each column.
     """
     is_managed = _is_managed()
@@ -62,9 +64,11 @@ def add(
 ) -> None:
     """Add a replica, or bring one back.
 
-    In the local profile, the command copies the primary and lets the API read from the copy, or
-    completes an interrupted `add`. With Patroni, it starts a removed member, or recopies the
-    primary to a broken member. To add a host, change the inventory: see deploy/README.md.
+    In the local profile, the command copies the primary and lets the API read from the copy. If an
+    earlier `add` was interrupted, it completes that one instead.
+
+    In a Patroni cluster, it starts a member that was removed, or rebuilds a broken member from a
+    new copy of the primary. To add a host, change the inventory: see deploy/README.md.
     """
     if _is_managed():
         if name is None or port is not None:
@@ -116,9 +120,10 @@ def switchover(
     ] = None,
     yes: Yes = False,
 ) -> None:
-    """Make a replica the primary. Nothing is lost, and the old primary follows the new one.
+    """Make a replica the primary.
 
-    Writes pause for a few seconds, while reads continue. If it is interrupted, run it again.
+    No data are lost, and the old primary becomes a replica of the new one. Writes pause for a few
+    seconds, while reads continue. If the command is interrupted, run it again.
     """
     if _is_managed():
         leader, next_one = members.candidate(to)

@@ -1,4 +1,4 @@
-"""Refresh the risk of streets after a command has changed crimes."""
+"""Recompute the streets' risk scores after a command has changed the crime data."""
 
 import psycopg
 
@@ -17,9 +17,10 @@ def refresh(connection: psycopg.Connection) -> None:
 
 
 def refresh_risk() -> None:
-    """Bring the risk of streets up to date.
+    """Bring the risk scores of streets up to date.
 
-    Use it after you have changed crimes by hand: commands that change crimes do it themselves.
+    Run this after you have edited the crime data by hand. The commands that change crime data
+    update the scores themselves.
     """
     with upkeep.connect() as connection:
         refresh(connection)

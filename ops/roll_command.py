@@ -39,10 +39,10 @@ def roll(
 
 @contextmanager
 def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
-    """Yield two lists: the processes to restart, and their peers on other hosts.
+    """Yield two lists: the processes to restart, and the equivalent processes on other hosts.
 
-    A local installation or a simulated cluster stays locked against other commands meanwhile. Only
-    a host of a real cluster has peers.
+    The second list is empty unless this machine is a host of a real cluster. A local installation
+    or a simulated cluster is locked against other commands until the `with` block ends.
     """
     platform = target.current()
     match platform.kind:

@@ -56,8 +56,9 @@ def run(
 ) -> None:
     """Run one program, or all, in the foreground until SIGTERM.
 
-    With the settings of `saferoute install`, `all` runs the API, the live gateway, the route
-    engine, the workers and nginx. Otherwise it runs the local profile, with PostgreSQL and Redis.
+    If the settings were written by `saferoute install`, `all` runs the API, the live gateway, the
+    route engine, the workers and nginx, and uses your own PostgreSQL and Redis. Otherwise `all`
+    runs the whole local profile, including PostgreSQL and Redis.
     """
     if (program is Program.WORKER) != (queue is not None):
         raise OperatorError(f"`worker`, and only `worker`, takes a queue: {', '.join(Queue)}")

@@ -1,4 +1,4 @@
-"""Make this process read its settings from a given file, overriding a conflicting environment."""
+"""Make this process read its settings from a given file, even if environment variables conflict."""
 
 import os
 from pathlib import Path
@@ -26,8 +26,9 @@ def is_anything_known() -> bool:
 def is_contradicted(file: Path) -> bool:
     """Return whether the environment variables describe a different installation than `file`.
 
-    That is assumed if both the database hosts and a password differ. If only the hosts or only the
-    passwords differ, the variables count as an override of the file's settings.
+    They do if both the database hosts and a password differ from the file's. If only the hosts or
+    only the passwords differ, the variables are taken to override single settings of the same
+    installation.
     """
     found = known(file)
     return _differs(found, _HOSTS) and any(_differs(found, name) for name in _PASSWORDS)

@@ -1,10 +1,12 @@
 """Choose the platform (an installation of Safe Route) that a command acts on.
 
-The first of these that exists decides: `saferoute --on`, SAFEROUTE_ENV_FILE, database settings in
-the environment (as in a systemd unit), and the platforms found on this machine. If several
-platforms are found, commands that change something are refused, and read-only commands use the
-first platform and print its name. Stopped platforms count too, so that an outage does not redirect
-commands to another platform.
+The platform is taken from the first of these sources that is present: `saferoute --on`,
+SAFEROUTE_ENV_FILE, database settings in the environment (as in a systemd unit), and a search of
+this machine.
+
+If the search finds several platforms, commands that change something are refused, and read-only
+commands use the first platform and print its name. The search also finds stopped platforms, so that
+an outage does not redirect commands to another platform.
 """
 
 import os
@@ -77,9 +79,9 @@ class Target:
 
 
 def name(on: str, *, is_new: bool = False) -> None:
-    """Select the platform given to --on: a kind, or the path of a settings file.
+    """Select the platform that `--on` names, either by its kind or by its settings file's path.
 
-    With `is_new`, the platform need not exist, because the command may create it.
+    If `is_new` is true, the platform need not exist, because the command may create it.
     """
     os.environ.pop("SAFEROUTE_ENV_FILE", None)
     if on in list(Kind):
@@ -100,14 +102,16 @@ def name(on: str, *, is_new: bool = False) -> None:
 def settle(*, changes: bool) -> None:
     """Choose a platform unless the operator has named it, and print the platform's name.
 
-    `changes` says whether the command modifies anything. The name is printed if there were several
-    platforms to choose from, or if standard error is a terminal. In other cases nothing is printed,
-    because cron would mail the output and monitoring would take it for a failure.
+    `changes` says whether the command modifies anything. The name is printed to standard error, but
+    only if there were several platforms to choose from, or if standard error is a terminal.
+    Printing it always would make cron send mail, and monitoring would mistake the output for a
+    failure.
     """
     others: list[Kind] = []
     if "SAFEROUTE_ENV_FILE" in os.environ:
-        # Fail if the file is missing and the environment has no settings either. The defaults could
-        # connect to another platform on this machine.
+        # Fail if the settings file is missing and the environment has no settings either. Otherwise
+        # the default settings would apply, and they could point to another platform on this
+        # machine.
         if not settings_file.is_anything_known():
             raise OperatorError(
                 f"SAFEROUTE_ENV_FILE names {environment_file()}, which is not there"
@@ -150,10 +154,10 @@ def current() -> Target:
 
 
 def guard(app: typer.Typer, reads: frozenset[str], own: frozenset[str], above: str = "") -> None:
-    """Wrap every command so that it chooses its platform first.
+    """Wrap every command so that it chooses its platform before it runs.
 
-    `reads` names the read-only commands. `own` names the commands and groups that choose their
-    platform themselves, or need none.
+    `reads` names the read-only commands. `own` names the commands and groups that are not wrapped,
+    because they choose their platform themselves or need none.
     """
     for command in app.registered_commands:
         function = command.callback
@@ -175,7 +179,8 @@ def guard(app: typer.Typer, reads: frozenset[str], own: frozenset[str], above: s
 def _with_platform(function: Callable[..., Any], path: str, *, changes: bool) -> Callable[..., Any]:
     @wraps(function)
     def settled(**given: Any) -> Any:
-        # Skip a group's callback if a subcommand follows, because the subcommand is wrapped too.
+        # Do not choose a platform in a group's callback if a subcommand follows, because the
+        # subcommand's own wrapper will choose it.
         if getattr(given.get("context"), "invoked_subcommand", None) is None:
             settle(changes=changes)
             if path == "restore" and given["yes"] and service.is_meant() and os.geteuid() == 0:
@@ -204,7 +209,11 @@ def _is_here(kind: Kind) -> bool:
 
 
 def _settings_of(kind: Kind) -> Path:
-    """Return the settings file of this kind of platform. SAFEROUTE_ENV_FILE must be unset."""
+    """Return the path of the settings file for this kind of platform.
+
+    The caller must unset SAFEROUTE_ENV_FILE first, because it would override the local profile's
+    path.
+    """
     match kind:
         case Kind.LOCAL:
             return environment_file()

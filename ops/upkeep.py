@@ -27,7 +27,8 @@ ATTEMPTS = 100
 """How often a statement is tried before the command gives up. Attempts are 50 to 300 ms apart."""
 _KEY = "saferoute upkeep"
 _OPTIONS = (
-    # Check the connection every second, so that a killed command frees its locks quickly.
+    # Have the server check every second that we are still connected, so that the locks of a killed
+    # command are released quickly.
     "-c client_connection_check_interval=1000 -c timezone=UTC -c client_min_messages=warning "
     # Turn JIT off: compiling our catalogue views took 8 s, while running them took 0.4 s.
     "-c jit=off"

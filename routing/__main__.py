@@ -1,8 +1,8 @@
 """`python -m routing`: run the route engine for the API processes of this host.
 
 One engine serves all API processes, over a Unix socket whose latency is small compared with a
-search. If each API process had its own engine, each would hold a copy of the street networks, and
-would block its requests while it computed new link costs.
+search. If each API process had its own engine, each would hold a copy of the street networks. Each
+would also stall its requests whenever it recomputed the costs of the streets.
 """
 
 import asyncio
@@ -44,7 +44,8 @@ class Keeper:
             try:
                 await self.follow()
                 has_failed = False
-            # Catch every error, because changed networks would never be loaded if this loop ended.
+            # Catch every error and keep polling. If this loop ended, the engine would never load a
+            # changed network again.
             except Exception as error:
                 if not has_failed:  # log once per outage
                     logger.warning("%s while reading networks", type(error).__name__)
@@ -77,7 +78,8 @@ class Keeper:
                 self._conninfo,
                 autocommit=True,
                 application_name="saferoute-routing",
-                # Loading a large city can exceed the role's usual timeout of 15 s.
+                # Raise the timeout, because loading a large city can take longer than the role's
+                # usual 15 s.
                 options="-c statement_timeout=5min",
             )
         return self._connection

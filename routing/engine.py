@@ -1,7 +1,7 @@
 """Finds the least-cost walks between the stops of a trip.
 
 The domain rules are in SQL: routing.plan_walks builds the request, and routing.tell_walks describes
-the result. If the engine cannot handle a request, SQL runs the search instead.
+the result. If the engine cannot handle a request, the search runs in PostgreSQL instead.
 """
 
 from bisect import bisect_left
@@ -18,17 +18,23 @@ from routing.network import Network
 from routing.walks import Piece, Point, least_walk
 
 UNKNOWN = b"null"
-"""The response which means that SQL must run the search."""
+"""The response to a request that the engine cannot handle. The search then runs in SQL."""
 _BYTES_PER_ARC, _BYTES_PER_NODE = 12, 30
-"""Bytes per arc and per node, for estimating the memory of a cost set (`_Costs`). For Porto the
-estimate is 4.5 MiB, and we measured 4.3 MiB.
+"""Bytes per arc and per node of the contraction hierarchy, for estimating the memory of a cost set
+(`_Costs`).
+
+For Porto the estimate is 4.5 MiB, and we measured 4.3 MiB.
 """
 _Key = tuple[int, int, bool, float, tuple[int, ...], tuple[int, ...]]
 
 
 @dataclass(frozen=True)
 class _Costs:
-    """A cost set: the link costs of a city for one hour and one aversion to risk."""
+    """A cost set: the cost of every link (street segment) in a city.
+
+    The costs apply to one hour of the week and one risk aversion, which is the weight of risk
+    relative to distance.
+    """
 
     exact: Sequence[float]
     weights: Weights
@@ -111,10 +117,10 @@ class Engine:
         latest: list[Piece] = []
         serialized: dict[str, Any] = {}
         longest = float("inf")
-        # If the request limits the detour, first search the shortest walk (risk aversion 0),
-        # because the maximum length is derived from it. Then search with each requested aversion.
-        # If that walk is too long, try lower aversions until a walk fits, because
-        # core.fitting_walks falls back to those walks.
+        # If the request limits the detour, first find the shortest walk (risk aversion 0), because
+        # the maximum length is a multiple of its length. Then find a walk for each requested
+        # aversion. If a walk exceeds the maximum length, also search with ever lower aversions
+        # until a walk is short enough. core.fitting_walks then offers that walk instead.
         is_limited = asked["max_detour"] is not None
         for wanted in [0, *asked["asked"]] if is_limited else asked["asked"]:
             for aversion in asked["aversions"]:
@@ -136,8 +142,9 @@ class Engine:
         return list(found.values())
 
     def _pieces(self, trip: _Trip, aversion: float) -> list[Piece] | None:
-        """Return the link pieces of the best walk through all stops, or None if SQL must search.
+        """Return the best walk through all stops, or None if the search must run in SQL.
 
+        The walk is a list of pieces, each of which is the part of one link that the walk uses.
         Pieces of zero length are dropped. If all pieces have zero length, the first is kept.
         """
         found = []
@@ -155,9 +162,9 @@ class Engine:
             return walk
         if end[0] in trip.closed:
             return None  # The destination is closed. Only SQL has the rules for that case.
-        # The search above ignored closures. Repeat it with closures only if the walk uses a closed
-        # or avoided link or a closed gate. Closures only raise costs, so any other walk is still
-        # the best.
+        # The search above ignored closures. Repeat it with closures only if its walk uses a closed
+        # link, a link to avoid or a closed gate. Otherwise that walk is still the best, because
+        # closures can only make other walks more expensive.
         if not _is_barred(trip, walk, start, end):
             return walk
         if not _corners(trip.network, (start, end)).isdisjoint(trip.gates):
@@ -205,7 +212,10 @@ def _trip(network: Network, asked: dict[str, Any]) -> _Trip | None:
 
 
 def _corners(network: Network, points: Iterable[Point]) -> set[int]:
-    """Return the node of each point that lies exactly at an end of its link. Skip other points."""
+    """Return the network nodes on which these points lie.
+
+    A point lies on a node if it is exactly at an end of its link. Other points are skipped.
+    """
     ends = (network.links.source, network.links.target)
     return {ends[int(fraction)][link] for link, fraction in points if fraction in (0, 1)}
 
@@ -213,7 +223,8 @@ def _corners(network: Network, points: Iterable[Point]) -> set[int]:
 def _is_barred(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool:
     """Return whether a walk passes a closed way, a closed gate or a street to avoid.
 
-    The first and the last link, and gates at the start and the destination, do not count.
+    The links on which the walk starts and ends are exempt, and so are gates at its start and
+    destination.
     """
     passed = {link for link, _, _ in walk} - {start[0], end[0]}
     if not passed.isdisjoint(trip.closed + trip.avoided):

@@ -1,7 +1,8 @@
 """Measure the unit costs of this software on this machine, such as the CPU time per request.
 
-The model's formulas derive resource use from load and unit costs. Calibration applies different
-loads, and finds the unit costs that explain the measurements best, by non-negative least squares.
+The capacity model's formulas compute resource use from the load and the unit costs. Calibration
+works backwards: it applies several known loads, measures the resource use, and finds the unit costs
+that best explain it, by non-negative least squares.
 """
 
 import re
@@ -42,8 +43,10 @@ FITTED = (
     *("routing_cores", "primary_cores", "read_cores", "replay_cores", "wal_mb_second"),
     *WAITS,
 )
-"""The quantities that are measured in each run. The unit costs in their formulas are fitted to
-those measurements.
+"""The model quantities that are measured in each run.
+
+Calibration adjusts the unit costs in each quantity's formula until the formula best matches the
+measurements.
 """
 _NEGLIGIBLE = 1e-3
 """A fitted cost below this share of its previous value is treated as noise and set to zero."""
@@ -55,7 +58,10 @@ _INSERT = "insert into core.plan_calibrations (machine, commit_id, runs) values 
 
 
 def measure(platform: Platform, rounds: int, seconds: float) -> Iterator[tuple[Run, str]]:
-    """Apply all loads in turn, `rounds` times. Yield each run and its most frequent warning."""
+    """Apply all of `LOADS` in turn, `rounds` times.
+
+    For each load, yield the measurements and the most frequent warning of k6, the load generator.
+    """
     for number in range(rounds):
         for wanted in LOADS.values():
             run, complaint = platform.run(wanted, seconds)
@@ -65,8 +71,9 @@ def measure(platform: Platform, rounds: int, seconds: float) -> Iterator[tuple[R
 def fit(model: Model, runs: Sequence[Run]) -> dict[str, Range]:
     """Fit the unit costs to the runs, and return a `Range` for each cost.
 
-    `likely` is fitted to all runs together. Each round is also fitted separately, and `low` and
-    `high` are the extremes of all these fits.
+    The range's `likely` value is fitted to all runs together. The costs are also fitted to each
+    round (one pass through `LOADS`) separately, and `low` and `high` are the extremes of all these
+    fits.
     """
     by_round = [
         _fit(model, [run for run in runs if run["round"] == number])
@@ -107,8 +114,9 @@ def _fit(model: Model, runs: Sequence[Run]) -> dict[str, float]:
 
 
 def _solve(model: Model, quantity: str, runs: Sequence[Run]) -> dict[str, float]:
-    """Return the unit costs of one formula that best fit the measurements of its quantity."""
-    from scipy.optimize import least_squares  # Imported late, because SciPy takes a second.
+    """Return the unit costs with which the formula of `quantity` best matches its measurements."""
+    # Imported late, because importing SciPy takes a second.
+    from scipy.optimize import least_squares
 
     formula = expanded(model, quantity, runs[0])
     needed = formulas.names(formula)
@@ -122,11 +130,11 @@ def _solve(model: Model, quantity: str, runs: Sequence[Run]) -> dict[str, float]
         )
         for name in needed - set(sought)
     }
-    # Solve for multiples of the previous costs, so that all unknowns have a similar scale. If a
-    # previous cost is zero, use 1, because any multiple of zero would stay zero.
+    # Solve for the factors by which the stored unit costs change, so that all unknowns have a
+    # similar scale. Replace a stored cost of zero by 1, because no factor could change a zero.
     usual = np.array([model.inputs[name].likely or 1 for name in sought])
     measured = np.array([run[quantity] for run in runs], dtype=np.float64)
-    # Use relative errors, so that a quiet run counts as much as a busy one.
+    # Use relative errors, so that a run under light load weighs as much as one under heavy load.
     weight = 1 / (np.abs(measured) + 0.05 * np.abs(measured).max() + 1e-12)
 
     def errors(shares: Values) -> Values:
@@ -152,9 +160,9 @@ def _solve(model: Model, quantity: str, runs: Sequence[Run]) -> dict[str, float]
 
 
 def expanded(model: Model, quantity: str, run: Run) -> str:
-    """Return a quantity's formula in terms of inputs and of the quantities measured in `run`.
+    """Expand a quantity's formula until it refers to no quantity that `run` has not measured.
 
-    Every other quantity in the formula is replaced by its own formula, recursively.
+    Each such quantity is replaced by its own formula, recursively.
     """
     formula = model.quantities[quantity].formula
     while inner := (formulas.names(formula) & model.quantities.keys()) - run.keys():

@@ -24,7 +24,7 @@ _DRIVERS = {
 def draw(model: Model, wish: Wish, folder: Path, notes: Sequence[str]) -> Path:
     """Write the charts and the page, and return the page's path."""
     with optional.imports():
-        import matplotlib  # Imported late, because it takes a second.
+        import matplotlib  # Imported late, because importing Matplotlib takes a second.
 
     matplotlib.use("Agg")
     from matplotlib import pyplot

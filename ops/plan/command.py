@@ -146,7 +146,7 @@ def show_limits(
     as_json: AsJson = False,
     as_csv: AsCsv = False,
 ) -> None:
-    """Show at how many users adding machines no longer helps, and what to do then."""
+    """Show the numbers of users beyond which more machines do not help, and what to do then."""
     known = _model()
     scenarios = [scenario] if scenario else list(known.scenarios)
     tier, provider = next(iter(known.tiers)), known.providers[0]
@@ -250,7 +250,7 @@ def optimise(
     as_json: AsJson = False,
     as_csv: AsCsv = False,
 ) -> None:
-    """Find the cheapest machines that are fast enough, and show what each change would save."""
+    """Find the cheapest machines that are fast enough, and list other ways to save money."""
     known = _model()
     wish = Wish(tier, scenario, provider, ranges(known, given or []), shape=shape)
     best = questions.cheapest(known, wish, within)
@@ -312,8 +312,10 @@ def _show(known: Model, wish: Wish, title: str, form: Format, *, of_money: bool)
 
 
 def _price_notes(known: Model, wish: Wish) -> list[str]:
-    """Return notes with the total cost of each deployment shape, and the SMS and language model
-    prices that were used.
+    """Return the notes that are printed below the cost table.
+
+    They give the total cost of each deployment shape (such as one server or a cluster), and the SMS
+    and language model prices that the forecast used.
     """
     totals = ", ".join(
         f"{name} {number(replace(wish, shape=name).forecast(known).share('total_cost', 50))}"

@@ -1,4 +1,4 @@
-"""Find the numbers of users at which the limits of `core.plan_limits` are reached."""
+"""Find how many users it takes to reach each bottleneck ("limit") in `core.plan_limits`."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -15,7 +15,7 @@ _SAMPLES = 1000
 
 @dataclass(frozen=True)
 class Reached:
-    """The numbers of users at which a limit is reached in one scenario."""
+    """The number of users at which a limit is reached in one scenario, as p10, p50 and p90."""
 
     limit: Limit
     scenario: str
@@ -23,8 +23,10 @@ class Reached:
     p50: float
     p90: float
     stretch: float | None
-    """How far the forecast extrapolates: the value of the quantity `limit.scale` at the limit,
-    divided by the largest value that a benchmark has measured. None if there is no such benchmark.
+    """How far the forecast extrapolates beyond what a benchmark has measured.
+
+    It is the forecast value of the quantity `limit.scale` when the limit is reached, divided by the
+    largest value of that quantity in the benchmark. None if the limit has no benchmark.
     """
 
     def row(self) -> dict[str, object]:
@@ -59,7 +61,7 @@ class Reached:
 
 
 def reached(model: Model, wish: Wish, scenarios: Iterable[str]) -> list[Reached]:
-    """Return when each limit is reached, starting with the limit that takes the fewest users.
+    """Return the number of users at which each limit is reached, lowest first.
 
     Each limit appears once, with the scenario in which the fewest users reach it. Limits that are
     never reached are left out.
@@ -91,7 +93,8 @@ def busiest_scenario(model: Model, wish: Wish) -> str:
 def _in_scenario(model: Model, wish: Wish, limits: Sequence[Limit]) -> Iterator[Reached]:
     """Find the number of users at which each limit is reached, by bisection.
 
-    All limits and samples are bisected at once, in an array with one row per limit.
+    The bisection is vectorised: its arrays have a row for each limit and a column for each Monte
+    Carlo sample.
     """
     size = (len(limits), _SAMPLES)
     most = np.array([[limit.most] for limit in limits])

@@ -30,8 +30,11 @@ START_S = 6
 cached.
 """
 _CONNECTS_PER_S = 40
-"""The number of watchers that connect per second during the warm-up."""
-# k6 sends from 16 source addresses, because the gateway's rate limit applies per address.
+"""The number of watchers (clients that follow a walk live) that connect per second during the
+warm-up.
+"""
+# k6 spreads its requests over 16 source addresses, to stay below the gateway's rate limit for a
+# single address.
 _ADDRESSES = "127.0.0.2-127.0.0.17"
 
 
@@ -40,12 +43,14 @@ class Load:
     """The request rates, walks and watchers of one run."""
 
     rates: Mapping[str, float]
-    """Requests per second for each of CLASSES."""
+    """The requests per second for each class of request in `CLASSES`."""
     positions_a_post: float = 1
     watchers: int = 0
     """The number of open WebSockets that watch a walk. They are spread evenly over the walks."""
     walks: int = 0
-    """The number of active walks. Positions are posted for them, and the workers check them."""
+    """The number of active walks. k6 posts positions for these walks, and the workers check whether
+    they need an alert.
+    """
 
 
 @dataclass(frozen=True)

@@ -98,7 +98,7 @@ def validate(
     as_json: AsJson = False,
     as_csv: AsCsv = False,
 ) -> None:
-    """Apply the busiest hour of a forecast to the local profile, and show the forecast's errors."""
+    """Test a forecast: apply its peak load to the local profile, and show the forecast's errors."""
     known = model.read(settings().owner_conninfo)
     wish = Wish(tier, scenario, known.providers[0], ranges(known, given or []))
     number = wish.users(known) if users is None else users

@@ -50,7 +50,7 @@ class Range:
 
     @property
     def only(self) -> "Range":
-        """A plain Range with the same three numbers, without the fields of a subclass."""
+        """This range's three numbers as a `Range`, without the fields that a subclass adds."""
         return Range(self.low, self.likely, self.high)
 
     def drawn(self, random: np.random.Generator, draws: int) -> Values:
@@ -62,7 +62,7 @@ class Range:
 
 @dataclass(frozen=True)
 class Input(Range):
-    """A row of `core.plan_inputs`."""
+    """An assumption of the forecast, with its range: a row of `core.plan_inputs`."""
 
     name: str = ""
     unit: str = ""
@@ -74,7 +74,7 @@ class Input(Range):
 
 @dataclass(frozen=True)
 class Quantity:
-    """A row of `core.plan_quantities`."""
+    """A value that the forecast computes with a formula: a row of `core.plan_quantities`."""
 
     quantity: str
     place: int
@@ -99,7 +99,11 @@ class Price:
 
 @dataclass(frozen=True)
 class Limit:
-    """A row of `core.plan_limits`, with its row of `core.plan_evidence` if it has one."""
+    """A bottleneck: a row of `core.plan_limits`.
+
+    `scale`, `measured` and `source` come from `core.plan_evidence`. They say how close a benchmark
+    has come to the limit, and are None if there is no benchmark.
+    """
 
     quantity: str
     most: float
@@ -126,7 +130,10 @@ class Shape:
 
 @dataclass(frozen=True)
 class Scenario:
-    """A row of `core.plan_scenarios`, with the factors by which it changes the inputs."""
+    """A situation to forecast, such as New Year's Eve: a row of `core.plan_scenarios`.
+
+    `factors` maps the name of an input to the factor by which the scenario multiplies that input.
+    """
 
     scenario: str
     busiest_hour: int
@@ -137,7 +144,7 @@ class Scenario:
 
 @dataclass(frozen=True)
 class Calibration:
-    """The newest row of `core.plan_calibrations`."""
+    """The machine and commit of the last calibration, from `core.plan_calibrations`."""
 
     machine: str
     commit_id: str
@@ -152,12 +159,12 @@ class Model:
     """The quantities, sorted so that each comes after those that it depends on."""
     prices: tuple[Price, ...]
     tiers: Mapping[str, float]
-    """The number of users in each tier, smallest first."""
+    """The number of users in each tier (a size that `--tier` selects), smallest first."""
     scenarios: Mapping[str, Scenario]
     shapes: Mapping[str, Shape]
     limits: tuple[Limit, ...]
     hours: Values
-    """The share of a week's walks that begin in each of its 168 hours."""
+    """For each of the 168 hours of the week, the share of all walks that begin in that hour."""
     calibration: Calibration | None
     """The machine and commit of the last calibration, or None if there was none."""
 
@@ -184,7 +191,9 @@ class Model:
         return replace(self, quantities=_in_order(quantities), limits=tuple(limits))
 
     def offers(self, provider: str, shape: Shape) -> bool:
-        """Return whether a provider has all prices that the shape's own formulas need."""
+        """Return whether the provider has a price for every item in the formulas that this
+        deployment shape overrides.
+        """
         needed = {name for each in shape.formulas.values() for name in formulas.names(each)}
         return needed & {each.item for each in self.prices} <= self.prices_of(provider).keys()
 
@@ -297,8 +306,9 @@ def forecast(
 def _drawn(
     name: str, usual: Range, factor: Range | None, draws: int, seed: int
 ) -> tuple[Values, Values]:
-    """Return two arrays of samples of an input: for an ordinary day, and multiplied by the
-    scenario's `factor` if there is one.
+    """Return two arrays of samples of an input: one for an ordinary day, and one for the scenario.
+
+    The scenario's samples are the ordinary samples multiplied by `factor`, if there is one.
     """
     random = np.random.default_rng([seed, *name.encode()])
     usually = usual.drawn(random, draws)

@@ -10,17 +10,19 @@ from ops.plan.model import Model, Price
 
 _SOURCE = "genai-prices"
 _TOKENS = 1000
-"""The number of tokens whose price is looked up and then scaled to a million. It is small because
-some models charge more per token for very long prompts.
+"""The price is looked up for this number of tokens, and then scaled to a million tokens.
+
+Looking up a million directly would be wrong for models that charge more per token for very long
+prompts.
 """
 
 
 def with_listed_prices(model: Model, settings: Settings, now: datetime) -> Model:
     """Return the capacity model with today's prices of the configured language models.
 
-    `core.plan_prices` holds the prices of the default language models at the time of the release,
-    because `ops.plan` in SQL needs them. The returned model has current prices instead, except for
-    rows that an operator has changed.
+    `core.plan_prices` stores the default language models' prices as of the release, because the SQL
+    forecast `ops.plan` can only read them from there. This function replaces those stored prices
+    with current ones, but keeps any price that an operator has edited.
     """
     prices = (_current(each, settings, now) if _is_listed(each) else each for each in model.prices)
     return replace(model, prices=tuple(prices))

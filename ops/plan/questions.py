@@ -17,17 +17,18 @@ not hold above that.
 
 
 def sensitivity(model: Model, wish: Wish, quantity: str) -> list[dict[str, object]]:
-    """Rank the inputs by the share of a quantity's uncertainty that each explains.
+    """Rank the inputs by how much of a quantity's uncertainty each of them explains.
 
-    The share is the squared rank correlation. That is valid because the formulas are monotonic in
-    each input.
+    An input's share is the squared rank correlation between its samples and the quantity's samples.
+    Rank correlation is a valid measure here, because the formulas are monotonic in each input.
     """
     found = wish.forecast(model)
     ranks = _ranks(found.values[quantity])
     rows = []
     for name, each in model.inputs.items():
-        # A scenario may multiply the input by a random factor, and formulas can use the value with
-        # or without that factor (`NAME_usually`). Try both, and keep the stronger correlation.
+        # A scenario may multiply the input by a random factor. Formulas can use the multiplied
+        # value (`NAME`) or the original value (`NAME_usually`), so correlate both with the quantity
+        # and keep the stronger correlation.
         for values in (found.values[name], found.values[f"{name}_usually"]):
             if np.ptp(values) == 0:
                 continue
@@ -93,7 +94,10 @@ def cheapest(model: Model, wish: Wish, most_ms: float) -> dict[str, object]:
 
 
 def savings(model: Model, wish: Wish) -> Iterator[dict[str, object]]:
-    """Yield the effect of each possible change on the monthly cost, one change at a time."""
+    """Yield how much each cost-cutting option would save per month, if applied on its own.
+
+    The options include another provider, another deployment shape and a shorter retention.
+    """
     found, prices = wish.forecast(model), model.prices_of(wish.provider)
     usual = found.share("total_cost", 50)
     for provider in _providers(model, wish):
@@ -105,8 +109,9 @@ def savings(model: Model, wish: Wish) -> Iterator[dict[str, object]]:
         if other != shape and model.offers(wish.provider, other):
             cost = replace(wish, shape=other.shape).forecast(model).share("total_cost", 50)
             yield _saving(f"--shape {other.shape}. {other.meaning}", usual, cost)
-    # Offer spot machines, and discounts on database cores, only for a cluster. No other shape runs
-    # PostgreSQL on separate rented machines, or survives the loss of a spot machine.
+    # Only a cluster can use spot machines, because no other deployment shape survives the loss of a
+    # machine. Likewise, only a cluster gets the reservation discount on its database cores, because
+    # no other shape runs PostgreSQL on separate rented machines.
     discounts = [("reserved", "machines reserved for a year", app_cores)]
     if shape.shape == "cluster":
         discounts = [

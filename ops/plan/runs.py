@@ -46,7 +46,7 @@ class Platform:
     walkers: walkers.Walkers
 
     def run(self, wanted: Load, seconds: float) -> tuple[Run, str]:
-        """Apply a load. Return the run, and its most frequent warning or an empty string."""
+        """Apply a load. Return the measurements, and k6's most frequent warning (may be empty)."""
         walking = self.walkers.under_way(self.connection, wanted.walks)
         before = self._counts()
         found = load.run(self.profile, self.programs, self.connection, walking, wanted, seconds)
@@ -57,10 +57,10 @@ class Platform:
         return quantities, found.complaint
 
     def _counts(self) -> dict[str, float]:
-        """Read the group commit counters, summed over all API processes.
+        """Read the API's metrics on group commit, summed over all API processes.
 
-        They count the transactions that store positions, the seconds that those transactions took,
-        and the requests that they contained.
+        The API stores the positions of several requests in one transaction. The metrics count those
+        transactions, their total seconds, and the requests that they contained.
         """
         found = {_GROUPS: 0.0, _GROUP_SECONDS: 0.0, "posts": 0.0}
         for process in self.profile.processes:
@@ -148,11 +148,12 @@ def _as_quantities(found: Measured, wanted: Load, counts: Mapping[str, float], w
         "connections": wanted.watchers,
         "watchers_a_walk": wanted.watchers / walks,
         "deliveries": found.messages / found.seconds,
-        # The counters of commits and posts include the warm-up, so their totals are too high.
-        # Multiply the measured rate of posts by their ratio instead.
+        # `counts` includes the warm-up, so dividing its commits by the measured seconds would
+        # overstate the rate. Multiply the measured rate of position posts by the commits per post
+        # instead.
         "ingest_commits": posts * commits / counts["posts"] if counts["posts"] else 0,
         "redis_operations": calls + posts,
-        "messages_hour": 3600 * rate["drill"],  # Each drill notifies one contact.
+        "messages_hour": 3600 * rate["drill"],  # Each drill (test alert) notifies one contact.
         "walks_second": 0,
         "gateway_cores": cpu["gateway"],
         "api_cores": cpu["api"],
@@ -160,8 +161,8 @@ def _as_quantities(found: Measured, wanted: Load, counts: Mapping[str, float], w
         "routing_cores": cpu["routing"],
         "worker_cores": cpu["worker"],
         "primary_cores": cpu["primary"],
-        # The cost of reads is the difference between the API's standby, which serves reads and
-        # replays WAL, and the analysts' standby, which only replays.
+        # The API's standby serves reads and replays WAL, whereas the analysts' standby only replays
+        # WAL. The difference in their CPU use is therefore the cost of the reads.
         "read_cores": cpu["standby"] - cpu["replay"],
         "replay_cores": cpu["replay"],
         "redis_cores": cpu["redis"],

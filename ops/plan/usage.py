@@ -33,9 +33,10 @@ _PARTS = {
     "redis": "redis",
     "analysts": "replay",
 }
-# Measure the size of a position in a copy of the table, because the real table may reuse the space
-# of erased rows. The copy has the same indexes and is filled in the same order. The rows are
-# repeated until the table's fixed overhead is negligible.
+# Measure the disk space per position in a fresh copy of the table. The real table's growth would be
+# misleading, because it may reuse the space of erased rows. The copy has the same indexes and is
+# filled in the same order. The rows are inserted repeatedly, until the table's fixed overhead is
+# negligible.
 _COPY = """
 create temporary table plan_copy (like core.journey_points including all);
 create temporary table plan_points as
@@ -66,7 +67,10 @@ class Used:
     replay.
     """
     wal_bytes: float
-    """Bytes of WAL, without full-page images, whose number depends on when checkpoints happen."""
+    """The bytes of WAL written.
+
+    Full-page images are excluded, because their number depends on when checkpoints happen.
+    """
 
 
 def roots(profile: Profile) -> dict[int, str]:
@@ -123,7 +127,7 @@ def bytes_a_position(connection: psycopg.Connection, since: float, until: float)
 
 
 def redis_bytes_a_walk(profile: Profile) -> float:
-    """Return the mean Redis memory of a walk's newest position, including its key."""
+    """Return the mean bytes that Redis uses to store a walk's newest position, with its key."""
     password, sizes = logins.password("redis_password"), []
     for node in profile.redis:
         state = node.state(password)
@@ -155,8 +159,9 @@ def _cpu(programs: Mapping[int, str]) -> dict[str, float]:
         pid = int(path.parent.name)
         try:
             fields = path.read_text().rpartition(")")[2].split()
-            # Read the process's CPU clock, with the id that clock_getcpuclockid(3) would return.
-            # /proc counts in ticks of 10 ms, which is too coarse for an almost idle process.
+            # Read the process's CPU-time clock rather than /proc, whose ticks of 10 ms are too
+            # coarse for an almost idle process. The expression computes the clock id that
+            # clock_getcpuclockid(3) would return.
             own = time.clock_gettime(~pid << 3 | 2)
         except OSError:  # The process has just exited.
             continue

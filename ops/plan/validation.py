@@ -14,7 +14,7 @@ from ops.plan.wishes import Wish
 _WALKS, _WATCHERS = 1000, 4000
 """The most walks and watchers that one machine can simulate while it also runs the servers."""
 BUSIEST = 0.7
-"""The highest utilisation at which the formula for latency holds."""
+"""The highest CPU utilisation at which the model's latency formula is valid."""
 _SERVER_SHARE = 0.5
 """The share of the cores that the servers may use. The load generator needs the rest."""
 _CORES = (
@@ -28,7 +28,11 @@ _SHOWN = {
     **dict.fromkeys(("wal_mb_second", "disk_bytes"), 10),
     **dict.fromkeys(runs.WAITS, 50),
 }
-"""The quantities to compare, each with its allowed error in percent, or None if it has no goal."""
+"""The quantities to compare.
+
+Each maps to the forecast error that is acceptable, in percent, or to None if the error is shown but
+not judged.
+"""
 
 
 @dataclass(frozen=True)
@@ -39,8 +43,10 @@ class Compared:
     predicted: float
     measured: float
     within: int | None
-    """The allowed error in percent. None if there is no goal: for request rates, which are inputs
-    of the run, and for a p99 from too few samples.
+    """The acceptable error in percent.
+
+    None if the error is not judged. That applies to request rates, which the run sets itself, and
+    to a p99 latency from too few requests.
     """
 
     @property
@@ -70,9 +76,9 @@ def validate(
 
 
 def compare(model: Model, wish: Wish, users: float, run: Run) -> list[Compared]:
-    """Compare the forecast's values with those that `run` measured under the forecast load."""
-    # Forecast with the measured utilisation. Latency depends on the utilisation of the whole
-    # machine, and the model does not account for the load generator's share.
+    """Compare the forecast's values with the measurements in `run`, taken under the same load."""
+    # Give the forecast the measured CPU utilisation as an input. Latency depends on how busy the
+    # whole machine is, and the model does not know about the CPU that the load generator uses.
     busy = Range(run["utilisation"], run["utilisation"], run["utilisation"])
     known = replace(wish, given={**wish.given, "utilisation": busy})
     values = _likeliest(model, known, users)

@@ -27,7 +27,7 @@ from ops.local.first_route import City
 from ops.people import erasure
 from ops.progress import bar
 
-PREFIX = "706c616e"  # "plan" in hexadecimal
+PREFIX = "706c616e"  # "plan" in ASCII, written in hexadecimal
 _IDS = {"first": uuid.UUID(PREFIX.ljust(32, "0")), "last": uuid.UUID(PREFIX.ljust(32, "f"))}
 _PACE = 1.3  # metres per second
 _TRIPS = 30
@@ -63,9 +63,10 @@ select
     'accepted'
 from unnest(%s::uuid []) as p (user_id)
 """
-# Sets when the workers next check each simulated walk. The walks all start at the same moment, so
-# this statement staggers their checks, as those of real walks would be. For simulated walks that
-# the current load does not use, it postpones the check.
+# Sets when the workers next check whether each simulated walk needs an alert. The walks all start
+# at the same moment, so their checks would come in bursts. This statement spreads the checks out,
+# as they would be for real walks. It postpones the checks of walks that the current load does not
+# use.
 _SPREAD_CHECKS = """
 update core.watches as w
 set next_look_at = now() + coalesce(
@@ -109,10 +110,10 @@ class Walkers:
     trips: Sequence[Trip]
 
     def under_way(self, connection: psycopg.Connection, count: int) -> "Walkers":
-        """Let the workers check `count` of the walks, and postpone the checks of all the others.
+        """Make `count` of the walks active: the workers check only these, and not the others.
 
-        Return the walks for which the load generator should send requests: those `count` walks, or
-        all walks if `count` is zero.
+        Return the walks for which the load generator should send requests: the active walks, or all
+        walks if `count` is zero.
         """
         walks = self.walks[len(self.walks) - count :]
         ids = [walk.journey_id for walk in walks]
@@ -178,8 +179,8 @@ def _begin(url: str, city: City, people: int, walks: int) -> Walkers:
             walk = str(uuid.uuid4())
             lon, lat = ways[way][0]
             _call(client, bearer, "start_journey", journey_id=walk, from_lon=lon, from_lat=lat)
-            # Expect a late arrival and turn off the silence alarm, so that pauses between loads
-            # raise no alert.
+            # Set the expected arrival far in the future, and turn off the alarm for a phone that
+            # stops sending positions. Otherwise the pauses between loads could raise alerts.
             soon = (datetime.now(UTC) + _ARRIVAL).isoformat()
             _call(
                 client,
@@ -211,7 +212,7 @@ def _trips(connection: psycopg.Connection, city: City) -> list[Trip]:
 
 
 def _beyond(metres: float) -> float:
-    """Return by how many metres a distance is below `_SHORTEST` or above `_LONGEST`, or else 0."""
+    """Return by how many metres a distance is outside `_SHORTEST` to `_LONGEST`, or 0 if inside."""
     return max(_SHORTEST - metres, metres - _LONGEST, 0)
 
 

@@ -45,7 +45,10 @@ def page(command: Any) -> str:
 
 
 def leaves(command: Any, path: str = "saferoute") -> Iterator[tuple[str, Any]]:
-    """Yield (full name, command) for each visible command, except groups that need a subcommand."""
+    """Yield (full name, command) for each command that can be run and is not hidden.
+
+    A group of commands is included only if it can be run without a subcommand.
+    """
     below = getattr(command, "commands", {})
     if not below or getattr(command, "invoke_without_command", False):
         yield path, command
@@ -83,9 +86,10 @@ def _usage(parameter: Any) -> str:
 
 
 def _default(parameter: Any) -> str:
-    """Return "required", or the default if it is a number or a text.
+    """Return the text for a parameter's default: "required", or the default value.
 
-    Other defaults are left out: a path, for example, differs from one machine to the next.
+    Only numbers and strings are shown. Other defaults are left out: a path, for example, differs
+    from one machine to the next.
     """
     if parameter.required:
         return "required"

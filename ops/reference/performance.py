@@ -121,13 +121,15 @@ HEADLINES = {
     },
     "ai": {"an analysis whose texts are there, p50": "analysis with existing texts, p50"},
 }
-"""The figures to show in the page's first table, by benchmark. Each key is a glob that matches the
-start of a measure's name in `result.json`, and each value is the label to show.
+"""The figures to show in the page's first table, grouped by benchmark.
+
+Within a benchmark, each key is a glob that matches the start of a measurement's name in
+`result.json`, and each value is the label to show.
 """
 
 
 def page(bench: Path = REPOSITORY / "bench") -> str:
-    """Return the page: the headline figures, all missed goals, and where each was measured."""
+    """Return the page: the headline figures, the missed goals, and when and where they were run."""
     results: dict[str, list[Entry]] = {name: [] for name in HEADLINES}
     for file in sorted(bench.glob("*/result.json")):
         results[file.parent.name] = json.loads(file.read_text())
@@ -152,9 +154,10 @@ def page(bench: Path = REPOSITORY / "bench") -> str:
 def _headlines(
     entries: Sequence[Entry], labels: Mapping[str, str]
 ) -> Iterator[tuple[str, list[Entry]]]:
-    """Yield the label of each headline figure with its result entries, one entry for each peer.
+    """Yield the label of each headline figure, with its entries from `result.json`.
 
-    If `labels` is empty, yield every entry that has a goal, labelled with its measure's name.
+    A figure has one entry for each peer (an alternative that the benchmark compares us with). If
+    `labels` is empty, yield every entry that has a goal, labelled with the name of its measurement.
     """
     if not labels:
         yield from ((entry["measure"], [entry]) for entry in entries if entry["goal"])
@@ -186,7 +189,8 @@ def _goal(entry: Entry) -> str:
     miss = _miss(entry)
     if not miss:
         return goal
-    # Goals of zero or of 100 % are promises of correctness, so the tolerance does not apply.
+    # A goal of zero or of 100 % is about correctness, not speed, so a miss is never excused as
+    # measurement noise (`TOLERANCE`).
     if math.isinf(miss) or (goal, entry["unit"]) == (">= 100", "%"):
         return f"{goal}: **missed**"
     noise = ", within the tolerance" if miss <= TOLERANCE else ""

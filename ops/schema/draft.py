@@ -2,7 +2,8 @@
 
 `saferoute migrate` reruns the changed files in `sql/`. That creates new objects and replaces
 functions, views, policies and triggers, but never alters an existing table. The draft therefore has
-an ALTER for each new column. Every other difference appears as a comment, to be replaced by hand.
+an ALTER TABLE for each new column. Any other change to a table appears in the draft as a comment,
+which the developer must replace with SQL.
 """
 
 import difflib
@@ -55,7 +56,11 @@ def write(title: str, anew: bool = False, root: Path = REPOSITORY) -> Draft:
 
 
 def _merge_with_manual_edits(text: str, found: list[str]) -> tuple[str, list[str]]:
-    """Return the migration without its diff comments, and the lines of `found` that it lacks."""
+    """Prepare an existing migration for redrafting, keeping what was written by hand.
+
+    Return its `text` without the generated diff comments, and the newly drafted lines (`found`)
+    that the text does not contain yet.
+    """
     lines = [line for line in text.splitlines() if not line.startswith(_DIFF_PREFIX.strip())]
     return "\n".join(lines).rstrip() + "\n", [line for line in found if line not in lines]
 

@@ -25,8 +25,8 @@ def install() -> bool:
         if changed or not all(logins.signs_in(role, secret) for role, secret in passwords.items()):
             sources.set_passwords(values.admin_conninfo, passwords)
         with psycopg.connect(values.admin_conninfo) as connection:
-            # Create this extension here, not in sql/: it needs a preloaded library, which only
-            # servers that we configure are sure to have.
+            # Create pg_stat_statements here rather than in sql/. It needs a library in
+            # shared_preload_libraries, and we can rely on that only on servers that we configure.
             connection.execute("create extension if not exists pg_stat_statements schema public")
         with psycopg.connect(values.owner_conninfo) as connection:
             # Create missing partitions: the platform may have been down for days, and new positions

@@ -18,8 +18,8 @@ from ops.schema.statements import Statement, is_column, made, parts, statements
 
 SCHEMAS = ("api", "auth", "live", "tasks", "core", "analytics", "ops")
 EARLIER = "an earlier release"
-"""The placeholder for `core.installed_files.path`, for objects that were installed by a release
-that did not yet record its files.
+"""The value of `core.installed_files.path` for objects whose source file is unknown, because the
+release that installed them did not record its files.
 """
 _RECORD_EXISTING_OBJECTS = """
 insert into core.installed_files (path, digest, makes)
@@ -40,9 +40,9 @@ from pg_proc where pronamespace::regnamespace::text = any(%s)
 _COLUMNS = """
 select attname from pg_attribute where attrelid = %s::regclass and attnum > 0 and not attisdropped
 """
-# Lists the objects that DROP ... CASCADE would remove. PostgreSQL records a view's dependencies on
-# the view's rewrite rule, so the query also follows internal dependencies (deptype 'i') from the
-# rule to the view.
+# Lists the objects that DROP ... CASCADE would remove. In pg_depend, it is a view's rewrite rule
+# that depends on other objects, not the view itself. The query therefore also follows the internal
+# dependency (deptype 'i') from each rule to its view.
 _DEPENDENTS = """
 with recursive used_by (classid, objid) as (
     select %(classid)s::regclass::oid, %(objid)s::oid
@@ -101,8 +101,9 @@ def outdated(connection: psycopg.Connection, found: Sequence[Source]) -> list[So
 
 
 def obsolete(connection: psycopg.Connection, found: Sequence[Source]) -> list[str]:
-    """Return the obsolete objects: those recorded in `core.installed_files` that no file in `found`
-    creates any more.
+    """Return the installed objects that none of the files in `found` creates any more.
+
+    The installed objects are those recorded in `core.installed_files`.
     """
     return sorted(_recorded_objects(connection) - _created_objects(found))
 
@@ -129,8 +130,8 @@ def drop(connection: psycopg.Connection, obsolete: Sequence[str]) -> None:
     """Drop the obsolete objects, and delete the records of files that no longer exist."""
     for kind in _DROPPED:
         names = [name for each, name in map(_kind_and_name, obsolete) if each == kind]
-        # Drop all views in a single statement, and likewise all functions, because they may depend
-        # on each other. Policies and triggers can only be dropped one at a time.
+        # Drop all views in a single statement, because they may depend on each other, and do the
+        # same for functions. DROP POLICY and DROP TRIGGER accept only one name at a time.
         several = kind not in ("policy", "trigger")
         for some in filter(None, [names] if several else [[name] for name in names]):
             connection.execute(f"drop {kind} if exists {', '.join(some)}".encode())
@@ -160,15 +161,15 @@ def _run_all(
 
 
 def _run(connection: psycopg.Connection, source: Source, ours: set[str]) -> bool:
-    """Run one file. Return whether anything had to be dropped for it."""
+    """Run one file. Return whether old functions or views had to be dropped to make it succeed."""
     role = f"set local role {source.role}"
     if source.has_tables:
         connection.execute(role.encode())
         _run_what_is_new(connection, source)
         connection.execute("reset role")
         return False
-    # Send the whole file and its surrounding commands in one round trip, because there are hundreds
-    # of files. The commands before the file's text contain no line break, so the line numbers in
+    # Send the file together with the savepoint and role commands in one round trip, because there
+    # are hundreds of files. The commands are put on the file's first line, so that line numbers in
     # errors still match the file.
     text = Statement(1, f"savepoint file; {role}; {source.text}; reset role; release file")
     try:
@@ -186,8 +187,8 @@ def _run(connection: psycopg.Connection, source: Source, ours: set[str]) -> bool
 def _run_what_is_new(connection: psycopg.Connection, source: Source) -> None:
     """Run a file's statements, except those that create a table or index that already exists.
 
-    They are skipped because even `create ... if not exists` can wait for locks. Raise OperatorError
-    if an existing table lacks a column that the file defines.
+    Those statements are skipped because even `create ... if not exists` can wait for locks. Raise
+    OperatorError if an existing table lacks a column that the file defines.
     """
     for statement in statements(source.text):
         kind, name = made(statement.text) or ("", "")
@@ -223,9 +224,12 @@ def _refuse_missing_columns(connection: psycopg.Connection, table: str, text: st
 def _drop_old_functions(
     connection: psycopg.Connection, before: dict[str, int], ours: set[str]
 ) -> bool:
-    """Drop the old version of each function whose arguments changed, and return whether any did.
+    """Drop the old version of each function whose arguments changed.
 
-    Our functions are never overloaded, so a second function of the same name is always a new
+    Return whether any was dropped.
+
+    If the arguments differ, `create or replace` adds an overload and keeps the old function. We
+    never overload functions on purpose, so a second function of the same name is always a new
     version. `before` maps each function's name to its OID before the files were run.
     """
     now = connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()
@@ -241,8 +245,9 @@ def _drop_old_functions(
 def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[str]) -> None:
     """Drop a function or view, together with the objects from `sql/` that depend on it.
 
-    Raise OperatorError instead if an object that is not in `ours` depends on it. Dependent policies
-    and triggers always count as ours.
+    `ours` lists the objects from `sql/`. If any other object depends on the function or view, raise
+    OperatorError and drop nothing. Dependent policies and triggers are always assumed to come from
+    `sql/`.
     """
     catalogue, find = (
         ("pg_class", "to_regclass")

@@ -59,8 +59,10 @@ class Migration:
 
     @property
     def checksums(self) -> set[str]:
-        """The checksums that count as this migration: the file's own, and those of earlier versions
-        that the file lists in `-- also applied as` comments.
+        """The checksums that a database may have recorded for this migration.
+
+        They are the file's current checksum, and the checksums of its earlier versions, which the
+        file lists in `-- also applied as` comments.
         """
         return {self.checksum, *_EARLIER.findall(self.text)}
 
@@ -82,8 +84,10 @@ def known(directory: Path = DIRECTORY) -> list[Migration]:
 
 
 def read(path: Path) -> Migration:
-    """Read a migration file, and check its name, its header and that it has no
-    transaction control.
+    """Read and validate a migration file.
+
+    Its name and header must be well formed, and it must not contain transaction control statements
+    such as BEGIN or COMMIT.
     """
     if not _NAME.fullmatch(path.stem):
         raise OperatorError(f"migrations/{path.name} is not named like 0007_add_a_thing.sql")

@@ -12,8 +12,9 @@ NAMES = ("alarm", "default", "bulk")
 `bulk` for long jobs.
 """
 SENDERS = ("saferoute_api", "saferoute_auth", "saferoute_tasks")
-"""The owners of the SQL functions that enqueue tasks. These roles can insert and count tasks, but
-cannot read their contents.
+"""The roles that own the SQL functions that enqueue tasks.
+
+These roles can insert and count tasks, but cannot read the tasks' contents.
 """
 _REVISION = 2
 """Increase this whenever `install` changes, so that existing databases are updated."""
@@ -45,8 +46,9 @@ def install(connection: psycopg.Connection) -> None:
         senders = sql.SQL(", ").join(map(sql.Identifier, SENDERS))
         connection.execute(sql.SQL("grant usage on schema pgmq to {}").format(senders))
         for name in NAMES:
-            # Senders may read two columns: msg_id, which pgmq.send returns, and vt, which shows how
-            # long a task has been waiting.
+            # The roles in `SENDERS` may read only two columns: msg_id, because pgmq.send returns
+            # it, and vt (the time at which a task becomes visible), which shows how long a task has
+            # been waiting.
             grant = sql.SQL("grant insert, select (msg_id, vt) on pgmq.{} to {}")
             connection.execute(grant.format(sql.Identifier(f"q_{name}"), senders))
         comment = sql.SQL("comment on schema pgmq is {}")

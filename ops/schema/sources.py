@@ -54,7 +54,7 @@ class Source:
 
     @cached_property
     def makes(self) -> list[str]:
-        """The objects that rerunning the file replaces, such as `function core.geohash_box`."""
+        """The objects that a rerun of the file replaces, such as `function core.geohash_box`."""
         return [f"{kind} {name}" for kind, name in all_made(self.text) if kind in _REPLACED]
 
     @property
@@ -67,8 +67,9 @@ class Source:
 
     @property
     def has_tables(self) -> bool:
-        """Whether the file is among those that create tables. Rerunning it alters no existing
-        table.
+        """Whether the file is one of the `sql/schema` files that create tables.
+
+        Rerunning such a file does not alter the tables that already exist.
         """
         return self._number is not None and _SUPERUSER_FILES <= self._number < _LAST_FILES
 
@@ -97,7 +98,8 @@ def files() -> list[Source]:
 def connect_to_server(conninfo: str, name: str) -> psycopg.Connection:
     """Open an autocommit session in the database `name`, or else in a maintenance database.
 
-    Providers differ in which databases an administrator may connect to.
+    The fallback is needed because hosting providers differ in which databases an administrator may
+    connect to.
     """
     try:
         return psycopg.connect(conninfo, dbname=name, autocommit=True)
@@ -165,8 +167,8 @@ def note(connection: psycopg.Connection, installed: Iterable[Source]) -> None:
     """Record these files in core.installed_files."""
     connection.cursor().executemany(
         "insert into core.installed_files as f (path, digest, makes) values (%s, %s, %s)"
-        # Add to the recorded objects instead of replacing them, so that an object that the file no
-        # longer creates can still be found and dropped later.
+        # Keep the objects that earlier versions of the file created in the list `makes`. An object
+        # that the file no longer creates can then still be found and dropped later.
         " on conflict (path) do update set digest = excluded.digest, installed_at = now(),"
         " makes = array(select distinct unnest(f.makes || excluded.makes))"
         " where f.digest <> excluded.digest",

@@ -32,7 +32,9 @@ from ops.schema.migrations import Migration
 from ops.schema.sources import Source
 
 PHASES = ("pre", "post")
-"""The phases of a rolling deployment: before the new code serves, and after the old code stops."""
+"""The phases of a rolling deployment: `pre` runs before the new code starts serving, and `post`
+runs after the old code has stopped.
+"""
 _KEY = "saferoute migrate"
 _LOCK_ERRORS = (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
 
@@ -63,9 +65,10 @@ class State:
 
 @dataclass(frozen=True)
 class Patience:
-    """The lock timeout of one attempt in seconds, and the number of attempts.
+    """How long a migration waits for locks: the seconds per attempt, and the number of attempts.
 
-    Keep the timeout short: readers of a table queue behind a migration that is waiting for it.
+    Keep the timeout short: while a migration waits for a table's lock, queries that read the table
+    queue behind it.
     """
 
     lock_timeout: float = 0.1
@@ -85,13 +88,15 @@ class Step:
     in_transaction: bool = True
     joins: bool = False
     """If true, this step runs in the same transaction as the neighbouring steps that also set
-    `joins`. Tables and the functions that use them then change together.
+    `joins`.
+
+    A table and the functions that use it are then changed atomically.
     """
 
 
 @dataclass(frozen=True)
 class Done:
-    """A finished step and its duration. The name `schema` means a full install."""
+    """A finished step and its duration. A full install is reported as one step named `schema`."""
 
     name: str
     seconds: float
@@ -108,7 +113,7 @@ def bring_up_to_date(
     patience: Patience = PATIENT,
     on_progress: OnProgress = lambda _: None,
 ) -> Iterator[Done]:
-    """Bring the database up to date, or through one phase. Yield each step as it finishes.
+    """Bring the database up to date, or apply only one `phase`. Yield each step as it finishes.
 
     `conninfo` connects as the admin, and `found` lists all migrations. `on_progress` receives
     progress messages.
@@ -202,9 +207,9 @@ def _locked_session(conninfo: str, on_progress: OnProgress) -> Iterator[psycopg.
         application_name="saferoute migrate",
         options="-c timezone=UTC -c client_min_messages=warning",
     ) as connection:
-        # Poll for the lock instead of blocking on it. If the session that holds the lock runs
-        # CREATE INDEX CONCURRENTLY, it waits for every running statement, and would deadlock with a
-        # statement that is blocked on this lock.
+        # Poll for the lock instead of blocking on it, to avoid a deadlock. The lock's holder may
+        # run CREATE INDEX CONCURRENTLY, which waits for all running statements to finish. That
+        # would include our statement, which in turn would be waiting for the lock.
         Retrying(
             retry=retry_if_result(lambda locked: not locked),
             wait=wait_fixed(0.2),
@@ -291,8 +296,8 @@ def _apply(connection: psycopg.Connection, migration: Migration) -> None:
 def _begin(connection: psycopg.Connection, migration: Migration) -> None:
     """Record the migration in `core.migrations` before it runs.
 
-    Raise OperatorError if another session has finished it. If that session's transaction is still
-    open, the insert waits for it first.
+    Raise OperatorError if another session has already applied it. If another session is applying it
+    in an open transaction, the insert waits until that transaction ends.
     """
     noted = connection.execute(
         "insert into core.migrations as m (number, name, checksum) values (%s, %s, %s)"
@@ -333,10 +338,10 @@ def _failure_message(step: Step, patience: Patience, error: psycopg.Error) -> st
 
 
 def _check_applied_migrations(applied: Sequence[Applied], found: Sequence[Migration]) -> None:
-    """Raise OperatorError if the applied migrations do not match the files.
+    """Raise OperatorError if the applied migrations do not match the files in `migrations/`.
 
-    Applied migrations with a lower number than the first file are accepted. They belong to the
-    first release, whose migration files are no longer shipped.
+    An applied migration needs no file if its number is lower than that of the first file. Such
+    migrations belong to the first release, and their files are no longer shipped.
     """
     known = {migration.number: migration for migration in found}
     first, newest = min(known, default=1), max(known, default=0)

@@ -5,8 +5,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 NOBODY = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-"""An empty TLS context for plain HTTP requests. Without it, httpx would load all public CA
-certificates for each request, which takes longer than the request itself.
+"""A TLS context without certificates, to pass to httpx for plain HTTP requests.
+
+Otherwise httpx would load all public CA certificates for each request, which takes longer than the
+request itself.
 """
 
 

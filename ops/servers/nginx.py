@@ -29,7 +29,7 @@ VITAL = (
     "alert_status",
     "alerts_since",
 )
-"""The API functions of the rate-limit class `sos`. The gateway never rate-limits them."""
+"""The API functions for emergencies (the rate-limit class `sos`). nginx never rate-limits them."""
 _MOST_FILES = 65536
 
 
@@ -61,8 +61,9 @@ class Gateway:
     identity: Identity | None = None
     """If set, nginx connects to the processes over TLS, with this client certificate and CA."""
     process_name: str = ""
-    """The DNS name that the certificates of the API and live processes must contain. nginx cannot
-    verify a certificate against an IP address.
+    """The DNS name that the certificates of the API and live processes must contain.
+
+    We connect to them by IP address, but nginx can verify a certificate only against a name.
     """
     redirect: tuple[str, ...] = ()
     """The addresses that redirect plain HTTP to HTTPS."""
@@ -117,7 +118,7 @@ class Gateway:
 
     @property
     def privilege(self) -> list[str]:
-        """The prefix for `command` that runs nginx as its user, with the right to open low ports.
+        """The prefix for `command` that runs nginx as its user, but lets it open ports below 1024.
 
         Empty unless we run as root and a `listen` or `redirect` port is below 1024.
         """

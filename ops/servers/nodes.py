@@ -15,20 +15,23 @@ OPTIONS = {
     # leaf partition in that range.
     "max_locks_per_transaction": "512",
     "max_wal_senders": "10",
-    # Cap the WAL kept for an absent standby, so that it cannot fill the disk. `saferoute stack up`
-    # recopies a standby that has fallen further behind.
+    # Cap the WAL that a replication slot retains for a disconnected standby, so that it cannot fill
+    # the disk. If a standby falls further behind than this, `saferoute stack up` rebuilds it from a
+    # new copy of the primary.
     "max_slot_wal_keep_size": "4GB",
-    # Keep the primary's vacuum from cancelling the API's reads on the replica. Those reads end
-    # within the API's timeout, so they delay vacuum only by seconds.
+    # Turn on standby feedback, so that the primary's vacuum does not cancel the API's reads on a
+    # replica. Those reads end within the API's timeout, so they delay vacuum only by seconds.
     "hot_standby_feedback": "on",
     # %a is the application name, which contains the API's request id.
     "log_line_prefix": "%m [%p] %q%u@%d %a ",
     # Turn JIT off, because compiling a route search takes longer than running it.
     "jit": "off",
-    # Track nested statements too, because every API call runs inside core.call.
+    # Track statements inside functions too. Every API request runs inside core.call, so the
+    # top-level statements alone would all look the same.
     "shared_preload_libraries": "pg_stat_statements",
     "pg_stat_statements.track": "all",
-    # Skip utility statements: they would be stored verbatim, with the password of ALTER ROLE.
+    # Do not track utility statements. They would be stored verbatim, including the password in an
+    # ALTER ROLE.
     "pg_stat_statements.track_utility": "off",
 }
 """Settings of the primary and of the API's replicas, which may become primary."""
@@ -38,10 +41,10 @@ ANALYST_OPTIONS = {
     # Turn off standby feedback, so that an analyst's hour-long query does not hold back the
     # primary's vacuum.
     "hot_standby_feedback": "off",
-    # Without standby feedback, WAL replay must wait for conflicting queries or cancel them. Let it
-    # wait four times the analysts' statement_timeout, so that a query is cancelled only if
-    # overlapping queries have blocked replay for hours. Meanwhile WAL accumulates on this standby's
-    # disk, not on the primary's.
+    # Without standby feedback, WAL replay must either wait for a conflicting query or cancel it.
+    # Let replay wait four times as long as the analysts' statement_timeout. A query is then
+    # cancelled only if a series of overlapping queries has blocked replay for hours. While replay
+    # waits, WAL accumulates on this standby's disk, not on the primary's.
     "max_standby_streaming_delay": "4h",
     # Allow the same delay for WAL that was received before a restart and is replayed from disk.
     "max_standby_archive_delay": "4h",

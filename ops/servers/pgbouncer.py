@@ -24,8 +24,9 @@ SOS calls.
 """
 _OLDEST = (1, 21)
 _RESERVED = 8
-"""One connection in 8 is reserved for priority requests. The API's own pools reserve the same
-share.
+"""One in this many connections is reserved for priority requests.
+
+The API's own connection pools reserve the same share.
 """
 _CLIENTS_PER_PROCESS = 16
 
@@ -43,8 +44,8 @@ def pooler(
 
     The command fails if PgBouncer is older than 1.21. PgBouncer listens at the server's address, on
     SAFEROUTE_POOLER_PORT. Run this command with the same SAFEROUTE_DATABASE_CONNECTIONS,
-    SAFEROUTE_API_PROCESSES and SAFEROUTE_AUTHENTICATOR_PASSWORD as the API. The pool gets all
-    connections except one per API process, which monitors the server.
+    SAFEROUTE_API_PROCESSES and SAFEROUTE_AUTHENTICATOR_PASSWORD as the API. Each API process keeps
+    one of those connections for monitoring the server, and PgBouncer's pool gets the rest.
     """
     known = settings()
     check(program)
@@ -79,7 +80,10 @@ def check(program: str) -> None:
 
 
 def render(settings: Settings, server: tuple[str, int], folder: Path) -> dict[str, str]:
-    """Return the text of PgBouncer's files by file name. Paths in them point into `folder`."""
+    """Return PgBouncer's configuration files, as a dict of file name to text.
+
+    The paths in the configuration assume that the files are written to `folder`.
+    """
     if settings.authenticator_password is None:
         raise OperatorError("SAFEROUTE_AUTHENTICATOR_PASSWORD is not set")
     connections = settings.pooled_connections

@@ -31,7 +31,9 @@ host  replication replicator 127.0.0.1/32 scram-sha-256
 """
 """The pg_hba.conf of the primary and of the API's standbys."""
 HBA_WITH_ANALYSTS = "".join(line for line in HBA.splitlines(True) if "nalyst" not in line)
-"""The pg_hba.conf that also admits analysts, for installations without a standby for them."""
+"""A pg_hba.conf that also admits analysts, for installations that have no separate standby for
+analysts.
+"""
 
 
 def postgres_user() -> str:
@@ -40,9 +42,10 @@ def postgres_user() -> str:
 
 
 def servers_folder(folder: Path) -> Path:
-    """Return the folder for the servers' data of the local installation in `folder`.
+    """Return the folder in which a local installation keeps its PostgreSQL data.
 
-    It is inside `folder` if the user `postgres` can enter that, and otherwise in `SYSTEM_STATE`.
+    `folder` is the installation's own folder. The result is inside it if the user `postgres` has
+    access to it, and otherwise inside `SYSTEM_STATE`.
     """
     if _postgres_reaches(folder):
         return folder / "servers"
@@ -50,10 +53,11 @@ def servers_folder(folder: Path) -> Path:
 
 
 def make_parent(servers: Path) -> None:
-    """Create SYSTEM_STATE if it is the parent of the servers' folder."""
+    """Create the folder `SYSTEM_STATE`, if the servers' data are to be kept in it."""
     if servers.parent == SYSTEM_STATE:
         SYSTEM_STATE.mkdir(exist_ok=True)
-        SYSTEM_STATE.chmod(0o755)  # Whatever the umask is, `postgres` must be able to enter it.
+        # Set the mode explicitly, so that the user `postgres` has access whatever the umask.
+        SYSTEM_STATE.chmod(0o755)
 
 
 def _postgres_reaches(folder: Path) -> bool:
@@ -149,8 +153,8 @@ class Server:
     ) -> None:
         """Copy the primary with pg_basebackup, creating a replication slot for streaming.
 
-        `password` belongs to the role `replicator`. It is stored in the standby's settings, so it
-        must not be a superuser's.
+        `password` is that of the role `replicator`. A superuser must not be used here, because the
+        password is stored in the standby's settings.
         """
         self._empty()
         run(
@@ -161,7 +165,7 @@ class Server:
         )
         self.become_standby()
         self.configure({**options, **following(primary, password, name)})
-        self.admit(hba)  # Replace the copy of the primary's pg_hba.conf.
+        self.admit(hba)  # Overwrite the pg_hba.conf that was copied from the primary.
         self._mark.touch()
 
     def adopt(self) -> None:

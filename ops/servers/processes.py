@@ -12,8 +12,9 @@ _COUNT = 2
 """The number of API processes, of live gateways, and of alarm workers."""
 STAND_IN = "model-stand-in"
 _STAND_IN_PORT = 18102
-"""The default port of the fake language model. It is the next port after those of the fake message
-providers that `python -m tests.fixtures` starts.
+"""The default port of the fake language model.
+
+It follows the ports of the fake message providers, which `python -m tests.fixtures` starts.
 """
 
 
@@ -51,11 +52,11 @@ def answers(url: str) -> bool:
 
 
 def processes(values: Settings, *, is_small: bool = False) -> tuple[Process, ...]:
-    """Return all processes of the local installation. Those of a kind have consecutive ports.
+    """Return all processes of the local installation. Processes of one kind have consecutive ports.
 
-    A small installation has only one live gateway and one alarm worker, because watchers reconnect
-    and alarms wait in their queue during a restart. It keeps two API processes, because HTTP
-    requests cannot wait.
+    A small installation has only one live gateway and one alarm worker. That is enough even for a
+    restart, because watchers reconnect and alarms wait in their queue. It still has two API
+    processes, so that one can answer HTTP requests while the other restarts.
     """
     count = 1 if is_small else _COUNT
     return (

@@ -21,11 +21,12 @@ from ops.servers.waiting import wait
 
 SLOTS = 16384
 OPTIONS = {
-    # 16 MB per node is enough for the sessions, plus the output buffers of stalled live gateways.
+    # 16 MB per node is enough for the sign-in sessions, plus the messages that are buffered for
+    # live gateways that have stopped reading.
     "maxmemory": "16mb",
-    # Disconnect a stalled live gateway once 1 MB of messages is waiting for it; it reconnects
-    # later. That buffer counts against maxmemory, so the default limit of 32 MB would fill Redis
-    # and stop all sign-ins.
+    # Disconnect a live gateway that has stopped reading, once 1 MB of messages is buffered for it.
+    # It reconnects later. The buffer counts towards maxmemory, so with the default limit of 32 MB
+    # it could fill Redis, and nobody could sign in.
     "client-output-buffer-limit": "pubsub 1mb 0 0",
     # Never evict: losing a session signs somebody out, and losing a counter resets a rate limit. A
     # full node rejects writes, which callers see as RedisGoneError.
@@ -34,8 +35,9 @@ OPTIONS = {
     "appendonly": "yes",
     "appendfsync": "everysec",
     "save": "",
-    # Rewrite the append-only file once it reaches 1 MB, instead of the default 64 MB. Deleted data,
-    # such as an erased person's sessions, stay in that file until it is rewritten.
+    # Rewrite the append-only file once it reaches 1 MB, instead of the default 64 MB. This removes
+    # deleted data from the disk sooner: an erased person's sessions, for example, stay in that file
+    # until it is rewritten.
     "auto-aof-rewrite-min-size": "1mb",
     "cluster-node-timeout": "2000",
     # If a shard has no master, keep serving the keys of the other shards.
@@ -67,7 +69,8 @@ def program() -> Path:
 class NodeState:
     """A node's role (master or replica) and health.
 
-    `is_whole` is true if all hash slots are served and, for a replica, its master is connected.
+    `is_whole` is true if the node sees all hash slots served. A replica must also be connected to
+    its master.
     """
 
     role: str

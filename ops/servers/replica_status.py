@@ -23,9 +23,9 @@ class ServerStatus:
     address: str
     timeline: int | None = None
     here: dict[str, Any] = field(default_factory=dict)
-    """The server's own row of ops.replay_health."""
+    """The row that this server itself returns from the view ops.replay_health."""
     there: dict[str, Any] = field(default_factory=dict)
-    """The primary's row for this server in ops.replication_health."""
+    """The row about this server in the primary's view ops.replication_health."""
     state: str = "green"
     problems: list[str] = field(default_factory=list)
 
@@ -79,8 +79,8 @@ class _ServerReport:
 def look(names: Mapping[str, str]) -> list[ServerStatus]:
     """Return the status of every configured server, with the primary first.
 
-    Replication slots and standbys that the primary reports but that match no configured server are
-    included too. `names` maps addresses to names, overriding those that the servers report.
+    If the primary reports a replication slot or standby that is not configured, that is included
+    too. `names` maps addresses to display names, which override the names that the servers report.
     """
     values = settings()
     found: list[ServerStatus] = []

@@ -16,8 +16,9 @@ from ops.servers.processes import answers
 from ops.servers.waiting import wait
 
 READY_S = 120
-"""The timeout in seconds for a new process to become ready. That takes 2 seconds on an idle
-machine, but can take much longer under load.
+"""The timeout in seconds for a new process to become ready.
+
+Starting takes 2 seconds on an idle machine, but can take much longer under load.
 """
 
 
@@ -34,7 +35,7 @@ class Keeper(Protocol):
     """The process manager of a host: supervisord or systemd."""
 
     def start_process(self, name: str) -> bool:
-        """Start a program without waiting, and return whether it was down."""
+        """Start a program without waiting for it. Return False if it was already running."""
 
     def stop_process(self, name: str) -> None:
         """Stop a program and wait until it has exited."""
@@ -51,17 +52,21 @@ class Keeper(Protocol):
 
 @dataclass(frozen=True)
 class Member:
-    """A process that takes part in a rolling restart. Its peers keep serving while it restarts."""
+    """A process that takes part in a rolling restart.
+
+    Its peers, which are the other processes that do the same job, keep serving while it restarts.
+    """
 
     program: str
     keeper: Keeper
     url: str | None
-    """The URL that returns 200 while the process is ready. If None, only the process manager is
-    asked.
+    """The URL that returns 200 while the process is ready.
+
+    If None, the process manager alone decides whether the process is ready.
     """
     host: str | None = None
     may_pause: bool = False
-    """Whether the process may be restarted even if no peer can serve meanwhile."""
+    """Whether the process may be restarted even if it has no peer, which interrupts its service."""
 
     @property
     def name(self) -> str:
@@ -91,10 +96,11 @@ class Member:
 def roll(
     members: Sequence[Member], on_progress: Callable[[str], None], others: Sequence[Member] = ()
 ) -> None:
-    """Restart `members` one by one. `others` are their peers that are not to be restarted.
+    """Restart `members` one by one. `others` are peers that keep serving and are not restarted.
 
-    Raise OperatorError, and restart nothing further, if a needed peer is missing or not ready, or
-    if a new process fails to start.
+    Raise OperatorError and stop if a restarted process does not become ready. Do the same if the
+    next process cannot safely be stopped, because a peer is not ready or because it needs a peer
+    and has none.
     """
     for member in members:
         _check_others(member, [*members, *others])
@@ -127,8 +133,8 @@ def _check_others(member: Member, members: Sequence[Member]) -> None:
         raise OperatorError(
             f"{', '.join(missing)} is not ready: {member.name} has to go on serving"
         )
-    # Unless `may_pause` is set, only a worker or a route engine may be restarted without a peer.
-    # Tasks wait in their queue and PostgreSQL can find routes meanwhile, but HTTP requests cannot
-    # wait.
+    # A worker or a route engine may be restarted without a peer: meanwhile, tasks wait in their
+    # queue and PostgreSQL finds the routes. Other processes answer HTTP requests, which cannot
+    # wait, so they need a peer unless `may_pause` is set.
     if not others and not member.may_pause and member.kind not in (Kind.WORKER, Kind.ROUTING):
         raise OperatorError(f"{member.name} is the only one: nobody would serve meanwhile")

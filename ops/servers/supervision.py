@@ -1,4 +1,7 @@
-"""Control a local installation's supervisord through its socket. Each state folder has its own."""
+"""Control a local installation's supervisord through its Unix socket.
+
+Each installation has its own supervisord, whose socket is in the installation's state folder.
+"""
 
 import contextlib
 import os
@@ -20,7 +23,7 @@ from ops.servers.waiting import wait
 
 TEMPLATES = FILES / "deploy" / "local"
 _SECONDS_TO_START = 60  # A worker that has run this long is assumed to be ready.
-_LOG_END = 2**16  # bytes at the end of a log that are searched for the "ready" line
+_LOG_END = 2**16  # This many bytes at the end of a log are searched for the "ready" line.
 _SECONDS_TO_STOP = 90  # Must exceed every program's stopwaitsecs.
 
 
@@ -122,8 +125,8 @@ class Supervisor:
     def stop(self, at_once: Iterable[str] = ()) -> None:
         """Stop all programs in reverse start order, then supervisord itself.
 
-        The programs in `at_once` do not wait for their turn: they are all signalled at the
-        beginning.
+        The programs in `at_once` are an exception to that order: they all get their stop signal
+        first, at the same time.
         """
         for name in at_once:
             self.stop_process(name, wait=False)
@@ -148,7 +151,7 @@ class Supervisor:
                 self.start_process(name)
 
     def start_process(self, name: str) -> bool:
-        """Start a program without waiting, and return whether it was down."""
+        """Start a program without waiting for it. Return False if it was already running."""
         try:
             self._call("startProcess", _in_group(name), False)
         except Fault as fault:

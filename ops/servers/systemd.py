@@ -11,7 +11,7 @@ class Systemd:
     """This host's systemd. The program `api-1` is the unit `saferoute-api-1.service`."""
 
     def start_process(self, name: str) -> bool:
-        """Start a program without waiting, and return whether it was down."""
+        """Start a program without waiting for it. Return False if it was already running."""
         was_down = self._query("is-active", name) != "active"
         self._systemctl("start", "--no-block", name)
         return was_down

@@ -17,7 +17,8 @@ Rule = Callable[[Tags], bool]
 class Closure(NamedTuple):
     """The hours at which an edge or a vertex of `Streets` is closed.
 
-    `closed` maps each month (1 to 12) to the ranges of closed minutes since Monday 00:00.
+    `closed` maps each month (1 to 12) to the times of the week that are closed in that month. Each
+    is a range (start, end) in minutes since Monday 00:00.
     """
 
     edge: int | None
@@ -26,8 +27,9 @@ class Closure(NamedTuple):
 
 
 def closures(streets: Streets, clock: Clock) -> tuple[list[Closure], int]:
-    """Return all closures, and the number of conditions that were ignored because they are not
-    times, such as "wet".
+    """Return all closures, and the number of ignored conditions.
+
+    A condition in an OSM tag is ignored if it is not a time, as in `no @ (wet)`.
     """
     hours = Hours(clock)
     # Cache the computed hours, because many ways have the same tags.
@@ -57,8 +59,9 @@ def _refuses(tags: Tags) -> bool:
 
 
 def _parks(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
-    """Yield each path that has no hours of its own and whose midpoint is in a park, with that
-    park's hours.
+    """Yield each path in a park, with the park's opening hours.
+
+    A path is in a park if its midpoint is. Paths that have opening hours of their own are skipped.
     """
     if not streets.parks:
         return

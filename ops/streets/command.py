@@ -65,7 +65,7 @@ class Loaded:
     places: dict[str, int | str]
     broken_areas: int
     replaced: dict[str, int]
-    """Counts of the city's old data that this import replaces."""
+    """The number of the city's existing rows that this import replaces, such as "old edges"."""
 
 
 def import_osm(
@@ -130,8 +130,10 @@ def load(
     """Replace the city's streets with the file's walkable network, in one transaction.
 
     Importing the same file again changes nothing, and a failure leaves the database as it was.
-    Imports wait for each other. `conninfo` must log in as the owner. A map that does not overlap
-    the city's old map is rejected, unless `replace` is true, which removes the old city.
+    Concurrent imports run one after another. `conninfo` must log in as the owner.
+
+    A map that does not overlap the city's existing map is rejected, unless `replace` is true. In
+    that case the existing city is removed first.
     """
     if not name.strip():
         raise OperatorError("a city needs a name")
@@ -162,8 +164,8 @@ def load(
             city_id = city.city_id if city else None
             if not unchanged and not dry_run:
                 city_id = _save(connection, name, zone, centre, bounds, digest)
-                # Compute the route engine's node order in the background, while PostgreSQL loads
-                # the streets.
+                # Compute the node order for the route engine's contraction hierarchy in a
+                # subprocess, while PostgreSQL loads the streets.
                 with node_order.computing(*_crossings(streets)) as order:
                     _replace(connection, city_id, streets, closed, order, bars)
                 places.replace(connection, city_id, None if streets_only else path, clock, bars)
@@ -185,7 +187,10 @@ def load(
 
 
 def _digest(path: Path, streets_only: bool) -> str:
-    """Return a digest of the file and the reader versions, to detect an unchanged import."""
+    """Return a digest of the file and of the importer's versions (`READER`, `places.READER`).
+
+    If it equals the city's stored digest, the import would yield the same data again.
+    """
     with path.open("rb") as file:
         digest = hashlib.file_digest(file, "sha256")
     digest.update(f"reader {READER}, places {0 if streets_only else places.READER}".encode())
@@ -313,7 +318,11 @@ def _replace(
 
 
 def _crossings(streets: Streets) -> tuple[Integers, Integers, Floats, Floats]:
-    """Return each edge's source and target index, and each used vertex's longitude and latitude."""
+    """Return the street graph as the arrays (source, target, x, y) that `node_order` takes.
+
+    `x` and `y` are the longitude and latitude of each vertex that has an edge. `source` and
+    `target` give the two ends of each edge, as indexes into `x` and `y`.
+    """
     ends = np.concatenate([streets.source, streets.target])
     used, numbers = np.unique(ends, return_inverse=True)
     source, target = np.split(numbers, 2)

@@ -20,10 +20,15 @@ from ops.errors import OperatorError
 # not a city, and its distances would be wrong.
 MOST_DEGREES = 6
 _QUICK_BYTES = 50_000_000
-"""Files up to this size are read in seconds, so their extent is checked only after reading."""
+"""A file up to this size is read in seconds, so the area that it covers is checked only after
+reading.
+
+A larger file is sampled first, to reject a map of a whole country quickly.
+"""
 _SAMPLED_NODES = 500_000
-"""The number of nodes from the start of a larger file that are used to estimate its extent. They
-are a fair sample, because nodes are sorted by creation time and not by position.
+"""The area that a large file covers is estimated from this many of its first nodes.
+
+They are a fair sample, because nodes are sorted by creation time and not by position.
 """
 _HEAD_BYTES = 4096
 _PACKED: dict[bytes, tuple[str, Callable[[Path], Any]]] = {
@@ -87,8 +92,10 @@ def _format(path: Path) -> str:
 
 
 def _refuse_marked(path: Path) -> None:
-    """Raise OperatorError if the XML contains objects deleted in the JOSM editor, invisible objects
-    from a history file, or an error message from the Overpass API.
+    """Raise OperatorError if the XML shows that it is not a complete and current map.
+
+    The signs are objects marked as deleted by the JOSM editor, objects marked as invisible (which
+    come from a history file), and an error message from the Overpass API.
     """
     with path.open("rb") as file, mmap(file.fileno(), 0, access=ACCESS_READ) as text:
         if re.search(rb"""\saction=["']delete["']""", text):

@@ -38,8 +38,8 @@ def hazard(tags: Tags, length_m: Callable[[], float]) -> str | None:
         return None
     if is_tunnel:
         longest_m = _LONGEST_MAIN_UNDERPASS_M if highway in _MAIN else _LONGEST_UNDERPASS_M
-        # Treat a one-way main road as fast: in a tunnel, it is usually a carriageway that passes
-        # under a junction.
+        # Assume that traffic on a one-way main road is fast. In a tunnel, such a road is usually a
+        # carriageway that passes under a junction.
         is_fast = highway in _TRUNK or (highway in _MAIN and tags.get("oneway") in ("yes", "-1"))
         if sidewalk is False or is_fast or length_m() > longest_m:
             return CAR_TUNNEL
@@ -52,8 +52,8 @@ def is_deep_ford(tags: Tags) -> bool:
     """Return whether a way or a node leads through water that is more than ankle-deep."""
     if tags.get("ford") in (None, "no", "stepping_stones"):
         return False
-    # A number without a unit takes the unit of the last number, as in "20-60 cm". The default is
-    # metres.
+    # A number without a unit takes the unit of the last number in the tag, so that the 20 in "20-60
+    # cm" is in centimetres. If the last number has no unit either, the unit is metres.
     depths = _QUANTITY.findall(tags.get("depth") or "")
     return any(
         _number(depth) * _METRES.get(unit or depths[-1][1], 1) > _DEEPEST_M

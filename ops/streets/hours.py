@@ -58,12 +58,14 @@ class Hours:
         self._minutes = lru_cache(maxsize=16)(self._open_minutes)
 
     def closed(self, tags: Tags, is_closed: Callable[[Tags], bool]) -> dict[int, Ranges]:
-        """Return the closed ranges for each month, in minutes since Monday 00:00.
+        """Return, for each month, the ranges of the week at which these tags close a way or gate.
 
-        `is_closed` is called with the tags that apply at a given minute. A minute of the week
-        counts as closed if it is closed in at least two weeks of the month. Single holidays thus
-        have no effect, and a gate that closes at sunset counts as closed from the second-earliest
-        sunset on that weekday of the month.
+        The ranges are in minutes since Monday 00:00. `is_closed` is called with the tags that apply
+        at a given minute.
+
+        A minute of the week is reported as closed if it is closed in at least two weeks of the
+        month, so that a single holiday has no effect. A gate that closes at sunset is thus reported
+        as closed from the month's second-earliest sunset on that weekday.
         """
         timed = [
             (key, value, minutes)
@@ -71,8 +73,8 @@ class Hours:
             for value, condition in clauses(tags, key)
             if (minutes := self._all_hold(condition)) is not None
         ][:MOST_CLAUSES]
-        # Encode the active clauses of each minute as a bit mask, so that `is_closed` runs only once
-        # for each of the few combinations that occur.
+        # For each minute, record which conditional clauses apply as a bit mask. Only a few
+        # different masks occur, so `is_closed` is called once per mask rather than once per minute.
         holding = np.zeros(len(self._days) * DAY, np.int64)
         for bit, (_, _, minutes) in enumerate(timed):
             holding |= minutes.astype(np.int64) << bit
@@ -102,10 +104,10 @@ class Hours:
                 yield month, list(zip(edges[::2], edges[1::2], strict=True))
 
     def _all_hold(self, condition: str) -> Flags | None:
-        """Return a flag for each minute of the year: whether all AND-joined parts of `condition`
-        hold.
+        """Return, for each minute of the year, whether `condition` is true at that minute.
 
-        Return None if any part cannot be parsed as a time.
+        The condition may have several parts joined by AND. Return None if any part cannot be parsed
+        as a time.
         """
         parts = [self._minutes(part) for part in re.split(r"\s+AND\s+", condition, flags=re.I)]
         known = [part for part in parts if part is not None]
@@ -128,7 +130,8 @@ class Hours:
                 rule,
                 timezone=ZoneInfo(clock.time_zone),
                 coords=(clock.lat, clock.lon),
-                auto_country=False,  # Ignore public holidays, which are not weekly.
+                # Ignore public holidays, because a weekly schedule cannot express them.
+                auto_country=False,
             )
             for start, end, state, _ in hours.intervals(begin, begin + timedelta(len(self._days))):
                 if state == State.OPEN:
@@ -166,7 +169,8 @@ def tidy(text: str) -> str:
         r"\1\2:00-\3:00",
         text.strip(" ;"),
     )
-    # Mark a bare comment, such as "by appointment", as unknown, so that it does not count as open.
+    # Put "unknown" before a rule that is only a quoted comment, such as "by appointment". Otherwise
+    # the parser would read the rule as "open".
     text = re.sub(r'(^|;)\s*(?=")', r"\1 unknown ", text).strip()
     # If all rules only say when the place is closed, such as "Sa-Su off", put "24/7" before them.
     # The mapper means that it is open at all other times, but the parser would read it as always

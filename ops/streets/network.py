@@ -28,10 +28,12 @@ TOO_SHORT = "fewer than two nodes in the file"
 class Ways:
     """The walkable ways of a file, with their nodes concatenated into flat arrays.
 
-    For position i, `way[i]` is the index into `ways`, `node[i]` the OSM node, and `lonlat[i]` the
-    coordinates (EPSG:4326; NaN if the file lacks the node). Longitudes continue across the date
-    line: 180.1 follows 179.9. `barriers` are impassable nodes. `gates` are nodes that are closed at
-    some hours, and `parks` are areas that are closed at some hours.
+    An index i into these arrays is called a position. `way[i]` is the index into `ways`, `node[i]`
+    is the OSM node, and `lonlat[i]` holds the coordinates (EPSG:4326; NaN if the file lacks the
+    node). Longitudes continue across the date line: 180.1 follows 179.9.
+
+    `barriers` are impassable nodes. `gates` are nodes that are closed at some hours, and `parks`
+    are areas that are closed at some hours.
     """
 
     ways: list[Way]
@@ -72,8 +74,9 @@ class Streets:
     ways_read: int
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
-    """The land use, buildings and roads nearby. An area whose outline is broken has an
-    empty shape.
+    """The land use, buildings and roads around the streets.
+
+    If an area's outline does not close, its shape is empty.
     """
 
     @property
@@ -99,7 +102,7 @@ def read(path: Path, advance: Callable[[int], object] = lambda _: None) -> Ways:
 
 
 def _ways(reader: MapReader) -> Ways:
-    """Convert the reader's lines to `Ways`.
+    """Convert the polylines that the reader has collected to `Ways`.
 
     Station platforms that touch no other walkable way are dropped, and straight paths across
     squares are added.
@@ -178,7 +181,10 @@ def _surroundings(reader: MapReader, lonlat: Floats, start: Integers) -> Iterato
 
 
 def _join_at_date_line(node: Integers, x: Integers, y: Integers) -> None:
-    """Merge nodes at the same latitude on 180 and -180 degrees, where OSM splits ways."""
+    """Rejoin ways that cross the date line, where OSM splits them in two.
+
+    Nodes that have the same latitude and a longitude of 180 or -180 get the same id.
+    """
     at_line = np.abs(x) == 1_800_000_000
     _, first, place = np.unique(y[at_line], return_index=True, return_inverse=True)
     node[at_line] = node[at_line][first][place]
@@ -195,9 +201,9 @@ def _continuous(lonlat: Floats) -> Floats:
 
 
 def _shared(node: Integers, line: Integers) -> Flags:
-    """Return, for each position, whether its node occurs in at least two different lines.
+    """Return, for each entry of `node`, whether that node is on at least two walkable lines.
 
-    A `line` of -1 marks a line that is not walkable, and does not count.
+    `line[i]` is the number of the line that `node[i]` is on, or -1 if that line is not walkable.
     """
     nodes, index = np.unique(node, return_inverse=True)
     last = np.full(len(nodes), -1)
@@ -218,9 +224,8 @@ def _among(values: Integers, few: Integers) -> Flags:
 def cut(ways: Ways) -> Streets:
     """Cut ways into edges at shared nodes, barriers, gates and missing nodes.
 
-    A closed barrier gets a separate vertex for each edge that ends there, so that no route can pass
-    through it. A loop is cut in two, because the route search ignores edges from a vertex to
-    itself.
+    At an impassable barrier, each edge ends at a separate vertex, so that no route can pass
+    through. A loop is cut in two, because the route search ignores edges from a vertex to itself.
     """
     way, part, node, lonlat = _runs(ways)
     nodes, node_index, uses = np.unique(node, return_inverse=True, return_counts=True)
@@ -238,8 +243,9 @@ def cut(ways: Ways) -> Streets:
 
     order = np.argsort(_z_order(lonlat[first]), kind="stable")
     first, last = first[order], last[order]
-    # Reserve two unused vertex keys for each edge. An edge that ends at a barrier takes its own key
-    # instead of the node's, which disconnects it from the other edges there.
+    # Edge ends that have the same key become one vertex. The key is normally the node's index. An
+    # end at a barrier gets a unique key instead (`own` or `own + 1`), which disconnects the edge
+    # from the other edges at that barrier.
     own = len(nodes) + 2 * np.arange(len(first))
     keys = np.column_stack(
         (
@@ -274,11 +280,11 @@ def cut(ways: Ways) -> Streets:
 
 
 def _runs(ways: Ways) -> tuple[Integers, Integers, Integers, Floats]:
-    """Return arrays of the way, run number, node and coordinates of every position.
+    """Split the ways into runs, which are stretches without any node missing from the file.
 
-    Positions whose node is missing from the file are left out. A run is a stretch of one way
-    without missing nodes. Adjacent nodes at the same place are merged, so that no edge has zero
-    length.
+    Return four arrays, with the way, run number, node and coordinates of every position. Positions
+    whose node is missing are left out. Adjacent nodes at the same place are merged, so that no edge
+    has zero length.
     """
     known: Flags = ~np.isnan(ways.lonlat[:, 0])
     new_run = np.concatenate(([True], ways.way[1:] != ways.way[:-1])) | ~known
@@ -291,9 +297,7 @@ def _runs(ways: Ways) -> tuple[Integers, Integers, Integers, Floats]:
 
 
 def _merge(node: Integers, one: Integers, other: Integers) -> Integers:
-    """Return the ids in `node`, changed so that `one[i]` and `other[i]` get the same id for every
-    i.
-    """
+    """Return the node ids in `node`, with each pair `one[i]` and `other[i]` merged into one id."""
     if not len(one):
         return node
     nodes = np.union1d(one, other)
@@ -308,17 +312,18 @@ def _merge(node: Integers, one: Integers, other: Integers) -> Integers:
 def _pairs(cuts: Integers, part: Integers) -> tuple[Integers, Integers]:
     """Return the first and the last position of each edge.
 
-    An edge lies between two consecutive `cuts` that have the same run number in `part`.
+    `cuts` lists the positions at which ways are cut, and `part` gives the run number (see `_runs`)
+    of every position. Two consecutive cuts form an edge if they are in the same run.
     """
     same = part[cuts[:-1]] == part[cuts[1:]]
     return cuts[:-1][same], cuts[1:][same]
 
 
 def _numbered(keys: Integers) -> tuple[Integers, Integers]:
-    """Renumber the keys from 0, in order of first appearance.
+    """Renumber the distinct keys from 0, in order of first appearance.
 
-    Return the position at which each distinct key first appears, and the new number at every
-    position.
+    Return two arrays: the index in `keys` at which each distinct key first appears, and `keys` with
+    every key replaced by its new number.
     """
     places = np.arange(len(keys))
     first = np.full(keys.max() + 1, len(keys))

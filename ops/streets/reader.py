@@ -17,7 +17,10 @@ _TIMED = ("opening_hours", *(f"{key}:conditional" for key in walkable.CONDITIONA
 _KINDS = ("highway", "railway", "public_transport")
 _OUTLINES = {"multipolygon", "boundary"}
 _CORNERS = 4
-"""At most this many corners of a building are read. Reading all would take three times as long."""
+"""At most this many corners of a building are read.
+
+Reading all corners would take three times as long.
+"""
 
 
 class Way(NamedTuple):
@@ -85,8 +88,9 @@ class MapReader:
         self.gates: dict[int, TimedTags] = {}
         """Nodes that are closed at some hours."""
         self.signs = {"building": array("i"), "shop": array("i")}
-        """The points of buildings and shops, which suggest that people are nearby. Each array
-        alternates x and y, in degrees times 10^7.
+        """The locations of buildings and shops, which are signs that people are nearby.
+
+        Each array alternates x and y, in degrees times 10^7.
         """
         self.other_lines: list[tuple[int, surroundings.Surrounding]] = []
         """Ferry routes, and roads that are not walkable. Each item is the line's index in `lines`,
@@ -99,8 +103,9 @@ class MapReader:
         # Keep a reference to the index of node positions. `NodeLocationsForWays` uses the index,
         # but does not protect it from garbage collection.
         self._table = osmium.index.create_map("flex_mem")
-        # Use the same handler in all passes. It notices in the node pass if the nodes are out of
-        # order, and then sorts the index before it looks up the first way.
+        # Use this one handler in all passes over the file. While reading nodes it detects whether
+        # they are out of order, and if so, it sorts the index before it locates the first way's
+        # nodes.
         self._positions = osmium.NodeLocationsForWays(self._table)
         self._positions.ignore_errors()
 
@@ -211,7 +216,7 @@ class MapReader:
             self.areas.append(Area(way, hours, kind, members))
 
     def _read_outlines(self, handlers: list[Any]) -> None:
-        """Read the outlines of areas. The outline of a square is walkable too."""
+        """Read the ways that outline areas, and mark the outlines of squares as walkable."""
         wanted = {member for area in self.areas for member in area.members} - self._line_of.keys()
         if wanted:
             for way in self._entities(osmium.osm.WAY, *handlers, osmium.filter.IdFilter(wanted)):
@@ -257,6 +262,6 @@ def _way(number: int, tags: Tags) -> Way | None:
 
 
 def _length_m(nodes: Any) -> float:
-    """Return the length of a way along those of its nodes that the file holds."""
+    """Return the length of a way in metres, skipping any nodes that are missing from the file."""
     places = [osmium.geom.Coordinates(node.location) for node in nodes if node.location.valid()]
     return sum(osmium.geom.haversine_distance(*ends) for ends in pairwise(places))

@@ -13,15 +13,18 @@ MOST_ENTRANCES = 40
 still connected by the walkable outline.
 """
 WORTH_IT = 1.2, 1e-4
-"""For a square with a single outline, a straight path is added only if the walk along the outline
-is longer than 1.2 times the path, plus 1e-4 degrees (about 10 m).
+"""The thresholds for adding a straight path across a square that has a single outline.
+
+The path is added only if walking along the outline is longer than 1.2 times the path, plus 1e-4
+degrees (about 10 m).
 """
 
 
 def area_within(lines: list[Floats]) -> Any:
-    """Return the area that the lines enclose, less its holes. It is empty if they do not close.
+    """Return the area that the lines enclose, without its holes.
 
-    Points that are missing from the file (NaN) are skipped.
+    The area is empty if the lines do not form a closed ring. Points that are missing from the file
+    (NaN) are skipped.
     """
     # Imported late, so that other `saferoute` commands start faster.
     import shapely

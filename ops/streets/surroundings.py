@@ -17,7 +17,10 @@ Floats = NDArray[np.float64]
 
 NODE_KEYS = ("shop", "amenity", "tourism", "addr:housenumber")
 AREA_KEYS = ("building", "shop", "amenity", "landuse", "leisure", "natural")
-"""The keys that `land` and `sign_of_people` need. The reader skips objects without any of them."""
+"""The OSM tag keys that mark an area as relevant to `land` or `sign_of_people`.
+
+The reader filters by these keys, so that it can skip other areas.
+"""
 
 _LAND = {
     "woods": {
@@ -85,7 +88,8 @@ def sign_of_people(tags: Tags) -> str | None:
 def is_public_road(tags: Tags) -> bool:
     """Return whether a way is a public road that is not underground.
 
-    Even if such a road is closed to walkers, a separately mapped sidewalk may run beside it.
+    Such a road is stored even if it is closed to walkers, because a separately mapped sidewalk may
+    run beside it.
     """
     return tags.get("highway") in _PUBLIC_ROADS and level(tags) >= 0
 

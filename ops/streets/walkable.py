@@ -1,8 +1,9 @@
 """Decide which OSM ways a person on foot may use, and in which direction.
 
 Source of the tags: the OSM wiki, "OSM tags for routing/Access restrictions" and "Key:foot". The
-most specific tag decides: `foot` before `access` before the kind of way. The plain `oneway` tag is
-for vehicles, and applies to walkers only on escalators.
+most specific tag decides: `foot` overrides `access`, which overrides the default for the kind of
+way. The tag `oneway` (unlike `oneway:foot`) is for vehicles, and applies to walkers only on
+escalators.
 """
 
 import re
@@ -35,8 +36,8 @@ WALKABLE = {
     *("service", "track", "pedestrian", "footway", "path", "steps", "corridor", "platform"),
     *("crossing", "elevator"),
 }
-# These kinds of way are walkable only if tagged as open to walkers or as having a sidewalk, because
-# the law differs between countries.
+# Whether people may walk on these kinds of way differs between countries. They are therefore
+# walkable only if tagged as open to walkers or as having a sidewalk.
 NEEDS_INVITATION = {"cycleway", "bridleway"}
 
 ALLOWED = {"yes", "designated", "permissive", "destination", "official", "customers"}
@@ -114,7 +115,7 @@ def direction(tags: Tags) -> int:
     """Return 0 if walkers may go both ways, 1 if only forwards, and -1 if only backwards."""
     oneway = tags.get("oneway:foot") or tags.get("foot:oneway")
     conveying = tags.get("conveying")
-    # On an escalator, the plain `oneway` tag applies to walkers.
+    # On an escalator, `oneway` applies to walkers, although elsewhere it is only for vehicles.
     if oneway is None and conveying == "yes":
         oneway = tags.get("oneway")
     if oneway is not None:
@@ -142,8 +143,8 @@ def level(tags: Tags) -> int:
         return -1
     if tags.get("bridge") not in (None, "no", "boardwalk", "low_water_crossing"):
         return 1
-    # Do not rely on `layer` alone, which only orders crossing ways: a street under a bridge often
-    # has layer=-1.
+    # A negative `layer` alone does not mean underground. That tag only says which of two crossing
+    # ways is on top, and a street under a bridge often has layer=-1.
     floor, layer = tags.get("level") or "", tags.get("layer") or ""
     if _BELOW.fullmatch(floor) or tags.get("location") == "underground":
         return -1
@@ -198,7 +199,7 @@ def closes(tags: Tags) -> bool:
 
 
 def is_passage(tags: Tags) -> bool:
-    """Return whether a node is a barrier, door or entrance, rather than e.g. a stop or a sign."""
+    """Return whether a node is a barrier, door or entrance, and not, say, a bus stop or a sign."""
     is_entrance = tags.get("railway") == "subway_entrance" or tags.get("highway") == "elevator"
     return is_entrance or any(tags.get(key) for key in ("barrier", "entrance", "door"))
 
@@ -241,7 +242,8 @@ def hours(tags: Tags) -> TimedTags | None:
     if is_business or tags.get("barrier") == "toll_booth":
         found.pop("opening_hours", None)
     if "opening_hours" in found:
-        found.pop("locked", None)  # A gate with opening hours is locked only outside them.
+        # Ignore `locked`: a gate with opening hours is locked only outside those hours.
+        found.pop("locked", None)
     if is_indoor and not found.keys() & _HOURS:
         found["opening_hours"] = INDOOR_HOURS
     return TimedTags(tuple(found.items())) if found.keys() & _HOURS else None
