@@ -15,7 +15,7 @@ _END = "\non conflict"
 
 
 def renewed(text: str) -> str:
-    """Return the file's text with its rows regenerated from the library."""
+    """Return the SQL file's `text` with its rows regenerated from `phonenumbers`."""
     head, _, rest = text.partition(_BEGIN)
     return head + _BEGIN + ",\n".join(_rows()) + _END + rest.partition(_END)[2]
 
@@ -23,7 +23,8 @@ def renewed(text: str) -> str:
 def _rows() -> list[str]:
     rows = []
     for code, regions in sorted(phonenumbers.COUNTRY_CODE_TO_REGION_CODE.items()):
-        # Use the first region, because its patterns cover all regions that share the calling code.
+        # Several regions can share a calling code, such as +1. Use the first region, because its
+        # patterns cover the others too.
         plan = PhoneMetadata.metadata_for_region_or_calling_code(code, regions[0])
         assert plan is not None
         assert plan.general_desc is not None

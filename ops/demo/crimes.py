@@ -1,7 +1,8 @@
-"""Generate three years of crimes in Wexbourne, in the file formats of two publishers.
+"""Generate three years of crimes in Wexbourne, the demo city, and write them to two files.
 
-Each category clusters at its own hot spots and hours of the week. The code uses only basic
-arithmetic, so that a seed gives the same files on every machine.
+One file is an incident log, and the other imitates data.police.uk. Each crime category clusters at
+its own hot spots and hours of the week. The code uses only basic arithmetic, so that a seed gives
+the same files on every machine.
 """
 
 import csv
@@ -17,7 +18,7 @@ from random import Random
 from ops.demo.city import position
 from ops.demo.street_map import Block, Map
 
-START, WEEKS = datetime(2023, 1, 2), 156  # a Monday, in local time
+START, WEEKS = datetime(2023, 1, 2), 156  # START is a Monday, in local time.
 INCIDENTS, STREET_CRIMES = 7_000, 4_000
 POLICE_COLUMNS = (
     *("Crime ID", "Month", "Reported by", "Falls within", "Longitude", "Latitude", "Location"),
@@ -40,16 +41,18 @@ CLOCKS: Mapping[str, Sequence[int]] = {
     "day": (0, 0, 0, 0, 0, 0, 1, 2, 5, 9, 12, 14, 15, 14, 14, 14, 13, 10, 6, 3, 1, 1, 0, 0),
     "asleep": (10, 12, 13, 13, 10, 7, 4, 2, 2, 2, 2, 2, 2, 2, 2, 3, 3, 4, 4, 5, 6, 7, 8, 9),
 }
-NIGHT_OUT = 3.0  # Multiplies the `night` rates from Friday 20:00 to Sunday 05:00.
+# Weekend factor: the `night` rates are multiplied by it from Friday 20:00 to Sunday 05:00.
+NIGHT_OUT = 3.0
 
 
 @dataclass(frozen=True)
 class Kind:
     """A crime category of the demo, and how its crimes are distributed.
 
-    `of_incidents` and `of_street_crimes` are the category's percentages of the rows in the two
-    generated files. `clock` names its hourly pattern in `CLOCKS`. `hot_spots` gives the percentage
-    of its crimes at each hot spot, and the rest are spread over the city.
+    `of_incidents` is the category's percentage of the rows in the incident log, and
+    `of_street_crimes` is its percentage in the street-level file. `clock` names the category's
+    hourly pattern in `CLOCKS`. `hot_spots` gives the percentage of its crimes at each hot spot. Its
+    remaining crimes are spread over the city.
     """
 
     category: str

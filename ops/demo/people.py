@@ -18,7 +18,7 @@ _MAIL_TIMEOUT_S = 30
 
 
 class Mail:
-    """Reads messages from the development outbox."""
+    """Reads the outbox folder, to which a development installation writes its messages."""
 
     def __init__(self, folder: Path) -> None:
         """Read from `folder`, which need not exist yet."""

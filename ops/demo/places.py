@@ -1,4 +1,4 @@
-"""The houses, shops, water and railway of the demo city. They change none of its streets."""
+"""The houses, shops, water and railway of the demo city. Adding them changes no street."""
 
 from collections import Counter
 from collections.abc import Callable, Mapping
@@ -9,8 +9,10 @@ from ops.demo.street_map import Block, Map
 Point = tuple[float, float]
 
 CENTRE_M = 600
-"""Every block within this many metres of the centre has houses on both sides. Farther out, one
-block in five has a single address.
+"""Every block (a segment of a street) within this many metres of the centre has houses on both
+sides.
+
+Farther out, one block in five has a single address, and the others have none.
 """
 _PLACES: tuple[tuple[Point, Mapping[str, str]], ...] = (
     ((-150, 250), {"amenity": "pub", "name": "The Swan", "opening_hours": "12:00-01:00"}),

@@ -1,4 +1,4 @@
-"""The demo city's nodes and ways, in metres from its centre."""
+"""The demo city's OpenStreetMap nodes and ways, with positions in metres from its centre."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -7,7 +7,7 @@ from itertools import pairwise
 
 @dataclass(frozen=True)
 class Block:
-    """A straight piece of a named street: its ends in metres east and north of the centre."""
+    """A straight segment of a named street. Its ends are in metres east and north of the centre."""
 
     start: tuple[float, float]
     end: tuple[float, float]
@@ -30,11 +30,11 @@ class Map:
         return len(self.places) - 1
 
     def way(self, nodes: Sequence[int], tags: Mapping[str, str]) -> None:
-        """Add a way through existing nodes."""
+        """Add an OpenStreetMap way that connects the existing nodes with these indexes."""
         self.ways.append((list(nodes), tags))
 
     def line(self, places: Sequence[tuple[float, float]], tags: Mapping[str, str]) -> list[int]:
-        """Add a way through new nodes, and return the nodes."""
+        """Add a node at each position and a way that connects them. Return the nodes' indexes."""
         nodes = [self.node(east, north) for east, north in places]
         self.way(nodes, tags)
         return nodes

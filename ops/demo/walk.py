@@ -196,9 +196,9 @@ def _places(corners: list[list[float]]) -> list[tuple[float, float]]:
 
 
 def _call_for_help(robin: Person, alert_id: str, journey_id: str, lon: float, lat: float) -> bool:
-    """Raise a drill alert, and return True.
+    """Raise a drill (a practice alert), and return True.
 
-    If the daily limit of three drills is used up, raise a real SOS alert and return False.
+    If the daily limit of three drills is used up, raise a real SOS alert instead and return False.
     """
     where = {"alert_id": alert_id, "journey_id": journey_id, "lon": lon, "lat": lat}
     try:
@@ -212,7 +212,7 @@ def _call_for_help(robin: Person, alert_id: str, journey_id: str, lon: float, la
 
 
 def _wait_for_deliveries(robin: Person, alert_id: str) -> dict[str, Any]:
-    """Wait until all due messages have been sent, and return the alert's status."""
+    """Wait until no message of the alert is overdue, or time out. Return the alert's status."""
     deadline = time.monotonic() + _DELIVERY_TIMEOUT_S
     while True:
         status: dict[str, Any] = robin.call("alert_status", alert_id=alert_id)
@@ -231,7 +231,8 @@ def _wait_for_deliveries(robin: Person, alert_id: str) -> dict[str, Any]:
 async def _wait_until(is_so: Callable[[], bool]) -> None:
     """Wait until `is_so()` is true, or give up silently after 10 s.
 
-    A live event that never arrived is shown as missing in the demo's final summary.
+    Giving up needs no error, because the demo's final summary shows any live event that never
+    arrived as missing.
     """
     with contextlib.suppress(TimeoutError):
         async with asyncio.timeout(10):

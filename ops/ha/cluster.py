@@ -56,7 +56,8 @@ _WORKER_CONNECTIONS = 20
 class Cluster:
     """A cluster's inventory and files. The hosts are simulated or real, and need not be running.
 
-    The members that deal with supervisord or network namespaces apply only to simulated hosts.
+    The methods and properties that deal with supervisord or network namespaces apply only to
+    simulated hosts.
     """
 
     inventory: Inventory
@@ -101,7 +102,7 @@ class Cluster:
 
     @property
     def operator(self) -> Place:
-        """The folder layout for the operator's own files, whose `etc` is the `state` folder."""
+        """The folder layout for the operator's own files. Its `etc` folder is `self.state`."""
         return replace(place.simulated(self.state, "a"), etc=self.state)
 
     @property
@@ -173,19 +174,23 @@ def of(path: Path) -> Cluster:
     """Return the cluster that an inventory file describes."""
     found, folder = inventory.read(path), environment_file().parent
     if folder.name == found.name and (folder / "shared").is_dir() and not is_anothers(folder):
-        return Cluster(found, folder)  # SAFEROUTE_ENV_FILE is in this cluster's folder.
+        # SAFEROUTE_ENV_FILE already points into this cluster's state folder, so use that folder.
+        return Cluster(found, folder)
     # Put the cluster's folder next to the data folder of the local installation, because the system
     # user `postgres` can access that location.
     state = servers_folder(folder).parent / "ha" / found.name
-    # If this Git clone created the cluster under SYSTEM_STATE, before the clone had a local
-    # installation, keep using that folder.
+    # This Git clone may have created the cluster before it had a local installation. The cluster's
+    # folder is then under SYSTEM_STATE (/var/lib/saferoute), so keep using it there.
     elsewhere = SYSTEM_STATE / "ha" / found.name
     is_there = not state.exists() and is_anothers(elsewhere) is False
     return Cluster(found, elsewhere if is_there else state)
 
 
 def is_anothers(state: Path) -> bool | None:
-    """Return whether another Git clone created the cluster in this folder, or None if unknown."""
+    """Return whether the cluster in this folder was created from a different Git clone.
+
+    Return None if the folder has no readable record of the clone that created it.
+    """
     with contextlib.suppress(OSError):
         return (state / _CLONE).read_text() != str(REPOSITORY)
     return None
@@ -270,8 +275,9 @@ def members(cluster: Cluster) -> list[Member]:
 def is_whole(cluster: Cluster) -> bool:
     """Return whether PostgreSQL is fully up on all hosts.
 
-    There must be exactly one primary, and all other servers must stream from it. Every standby
-    except the analysts' must also be synchronous, so that it can be promoted.
+    There must be exactly one primary, and all other servers must stream from it. Every standby must
+    also be synchronous, so that it can be promoted. The read-only standby for analysts is exempt
+    from that last condition.
     """
     found = members(cluster)
     wanted = len(cluster.inventory.hosts) + (cluster.inventory.analysts is not None)
@@ -349,7 +355,9 @@ def _prepare_backups(cluster: Cluster) -> None:
         return
     host = next(each for each in cluster.inventory.hosts if each.name == primary.name)
     config = cluster.place(host).etc / "pgbackrest.conf"
-    if not config.exists():  # Real hosts: the first backup initializes the repository instead.
+    # On real hosts this file is not in the state folder. Their first backup initializes the
+    # repository instead.
+    if not config.exists():
         return
     with step("Repository of backups"):
         variables = {"PGHOST": str(host.address), "PGPASSWORD": cluster.secrets.admin}
@@ -369,8 +377,9 @@ def _join_redis(cluster: Cluster) -> None:
             silent = f"{node.name} at {node.host} does not answer"
             wait(partial(node.answers, password), 30, silent)
         if not mark.exists():
-            # Do not reset a healthy Redis Cluster just because `redis.ready` is missing: it may
-            # have been created from another state folder, and may hold live data.
+            # Do not reset a healthy Redis Cluster just because the marker file `redis.ready` is
+            # missing. The Redis Cluster may have been created by a command that used another state
+            # folder, and may hold live data.
             states = [node.state(password) for node in nodes]
             if not all(state and state.is_whole for state in states):
                 # Reset the nodes first. After an interrupted attempt they already know each other,
@@ -407,7 +416,8 @@ def _diagnosis(cluster: Cluster) -> str:
     found = members(cluster)
     if not found:
         host = cluster.inventory.hosts[0]
-        if not cluster.supervisor(host).runs:  # Assume real hosts, which run systemd instead.
+        # If supervisord is not running, assume that the hosts are real ones, which use systemd.
+        if not cluster.supervisor(host).runs:
             return "Patroni does not answer: on each host, systemctl status saferoute-patroni"
         log = cluster.supervisor(host).log("patroni")
         last = log.read_text(errors="replace").splitlines()[-1:] if log.exists() else []

@@ -28,8 +28,8 @@ _BUS_OFFSET = 10_000  # Redis's default cluster bus port is the client port plus
 POSTGRES_OPTIONS = {
     **OPTIONS,
     "shared_buffers": "128MB",
-    # 300 connections are enough for the workers of seven hosts. The value is generous because
-    # raising it requires restarting every server.
+    # 300 connections are enough for the workers of seven hosts. The limit is deliberately generous,
+    # because raising it later requires restarting every server.
     "max_connections": "300",
     "wal_level": "replica",
     "wal_log_hints": "on",
@@ -73,9 +73,9 @@ DCS: dict[str, Any] = {
 def dcs(inventory: Inventory) -> dict[str, Any]:
     """Return Patroni's dynamic configuration for this cluster.
 
-    A commit waits until half of the standbys have confirmed it, for example either of the two
-    standbys in a cluster of three hosts. The next primary therefore has every acknowledged commit,
-    as long as a majority of the hosts survives.
+    A commit waits until half of the standbys have confirmed it. In a cluster of three hosts, for
+    example, one of the two standbys is enough. After a failover, the new primary therefore has
+    every acknowledged commit, as long as a majority of the hosts survives.
     """
     return {**DCS, "synchronous_node_count": len(inventory.hosts) // 2}
 
@@ -207,8 +207,8 @@ def _environment(values: Mapping[str, object]) -> File:
 
 def _patroni(values: Mapping[str, Any], member: str) -> File:
     if member == "patroni":
-        # Every server except the analysts' standby gets the WAL archiving settings, because it may
-        # become the primary. `restore_command` is left unset on purpose: a standby would run it
+        # Every server except the analysts' standby may become the primary, and therefore gets the
+        # WAL archiving settings. `restore_command` is left unset on purpose: a standby would run it
         # before a promotion, so an unreachable archive would delay the failover.
         own = archiving.options(values["place"].etc / "pgbackrest.conf")
     else:

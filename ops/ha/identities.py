@@ -16,7 +16,7 @@ _SERVERS = {"etcd": "etcd", "postgres": "postgres", "redis": "redis"}
 
 
 def make(inventory: Inventory, issued: Path) -> list[str]:
-    """Create missing certificates and renew expiring ones. Return the names of the new ones."""
+    """Create missing certificates and renew expiring ones. Return the names of those issued."""
     return certificates.make(issued, _names(inventory))
 
 
@@ -33,9 +33,9 @@ def identity(place: Place, reader: str) -> Identity:
 
 
 def process_name(inventory: Inventory) -> str:
-    """Return the DNS name by which nginx verifies the API's and the live gateway's certificates.
+    """Return the host name that nginx expects in the API's and the live gateway's certificates.
 
-    Every host's certificate includes this name, because nginx cannot verify an upstream's
+    Every host's certificate includes this DNS name, because nginx cannot verify an upstream's
     certificate by IP address.
     """
     return f"api.{inventory.name}"
@@ -71,8 +71,8 @@ def _readers(inventory: Inventory, host: Host | None, place: Place) -> dict[str,
 
 
 def _names(inventory: Inventory) -> dict[str, list[str]]:
-    # The hosts' certificates include the public address, because HAProxy passes PostgreSQL's TLS
-    # connections through to the hosts.
+    # The hosts' certificates include the cluster's public address. PostgreSQL clients connect to
+    # that address, but HAProxy passes TLS through, so the certificate that they verify is a host's.
     shared = [str(inventory.public)]
     hosts = {
         host.name: [str(host.address), host.name, process_name(inventory), *shared]

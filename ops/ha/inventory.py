@@ -48,7 +48,7 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     network: IPv4Network
     """The cluster's network. Only addresses in it may connect to the internal services."""
     interface: str = Field(default="eth0", pattern=r"^[a-z][a-z0-9.-]{0,14}$")
-    """The gateways' network interface that gets the public address."""
+    """The network interface to which a gateway assigns the virtual IP address `public`."""
     public: IPv4Address
     """The virtual IP address that clients connect to. One gateway holds it at a time."""
     url: Annotated[str | None, Settings.model_fields["public_url"]] = None
@@ -64,9 +64,11 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     tls: bool = False
     """Whether to encrypt all traffic between hosts, with the cluster's own certificates."""
     certificate: Path | None = None
-    """The folder on each gateway that holds the certificate for clients, as `fullchain.pem` and
-    `privkey.pem`. The user www-data must be able to read both. If this is unset and `tls` is on,
-    nginx presents the certificate that the cluster's private authority issued.
+    """The folder on each gateway that holds the certificate which nginx presents to clients.
+
+    Its files are `fullchain.pem` and `privkey.pem`, and the user www-data must be able to read
+    both. If this is unset and `tls` is on, nginx presents the certificate that the cluster's
+    private authority issued.
     """
 
     @model_validator(mode="before")

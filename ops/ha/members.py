@@ -25,7 +25,8 @@ def of_this_host(inventory: Inventory) -> tuple[list[Member], list[Member]]:
     here = next((host for host in inventory.hosts if _is_here(host)), None)
     if here is None:
         raise OperatorError("this machine has no address of the hosts of its inventory")
-    # The 15 below is arbitrary: the programs are the same for every PostgreSQL version.
+    # `place.real` requires a PostgreSQL version. The 15 below is arbitrary, because the list of
+    # programs is the same for every version.
     found = _ordered(
         inventory,
         lambda host: Systemd() if host == here else _RemoteHost(),

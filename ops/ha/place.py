@@ -23,7 +23,7 @@ class File:
 
 @dataclass(frozen=True)
 class Place:
-    """A host's folders, and the paths of the programs that do not come from Debian."""
+    """A host's folders, and the paths of the programs that are not from Debian packages."""
 
     etc: Path
     """The folder of the configuration files that `saferoute ha` writes."""
@@ -31,7 +31,7 @@ class Place:
     """The folder with one data subfolder for each server program, such as etcd or Redis."""
     logs: Path
     shared: Path
-    """The folder whose subfolders `keys` and `archive` must be the same on every API host."""
+    """The folder whose subfolders `keys` and `archive` need the same contents on every API host."""
     code: Path
     """The platform's source code."""
     python: Path

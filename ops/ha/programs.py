@@ -58,10 +58,10 @@ def _patroni(place: Place, name: str) -> Program:
 
 
 def _guard(place: Place) -> tuple[str, ...]:
-    """Return the command that runs deploy/ha/guard.py.
+    """Return the command for deploy/ha/guard.py, which handles failures that Patroni does not.
 
-    It uses the Python of Patroni's virtual environment, because the guard runs as `postgres`, and
-    that user may be unable to read the platform's environment.
+    The command uses the Python of Patroni's virtual environment, because the guard runs as
+    `postgres`, and that user may be unable to read the platform's environment.
     """
     return str(place.patroni.with_name("python")), f"{place.etc}/guard.py"
 

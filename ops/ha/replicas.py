@@ -25,7 +25,7 @@ def names() -> dict[str, str]:
 
 
 def judge(found: list[ServerStatus]) -> None:
-    """Add the problems that Patroni reports to the servers' statuses."""
+    """Add each problem that Patroni reports to the matching server's status in `found`."""
     members = _patroni().members()
     if not members:
         for seen in found[:1]:
@@ -42,10 +42,10 @@ def judge(found: list[ServerStatus]) -> None:
 
 
 def candidate(name: str | None) -> tuple[str, str | None]:
-    """Return the names of the current primary and of the standby `name` that is to replace it.
+    """Check that a switchover is possible, and return (current primary, new primary) by name.
 
-    Raise OperatorError if that switchover is not possible. If `name` is None, the second value is
-    None too, and Patroni will choose the standby.
+    `name` is the standby to promote. If it is None, the second value is None too, and Patroni will
+    choose the standby. Raise OperatorError if the switchover is not possible.
     """
     members = _patroni().members()
     leader = next((member for member in members if member.is_primary), None)

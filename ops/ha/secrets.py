@@ -24,7 +24,7 @@ class Secrets:
     worker: str
     redis: str
     patroni: str
-    """The password for Patroni's REST endpoints that change something."""
+    """The password for the endpoints of Patroni's REST API that modify the cluster."""
     jwt: str
     session: str
     backup: str

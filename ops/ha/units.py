@@ -34,12 +34,13 @@ _WATCHDOG_RULE = 'KERNEL=="watchdog", OWNER="postgres", GROUP="postgres", MODE="
 
 @dataclass(frozen=True)
 class Needs:
-    """The settings in which a program's systemd unit differs from the others."""
+    """The systemd unit options that differ from one program to another."""
 
     kind: str = "exec"
     """The unit's `Type=` option. With `notify`, the program tells systemd when it is ready."""
     after: tuple[str, ...] = ()
-    """The unit's `After=` option: the units that must start first if they are started together."""
+    """The unit's `After=` option: the units that systemd starts before this one, if it starts both.
+    """
     writes: tuple[str, ...] = ()
     """The folders that the program may write to. A leading `-` marks an optional folder."""
     reloads: bool = False
@@ -110,8 +111,9 @@ def render(inventory: Inventory, host: Host, place: Place) -> dict[Path, File]:
         values["environment"] = {
             key: value
             for key, value in program.environment.items()
-            # Omit SAFEROUTE_ENV_FILE. Only root can read that file, so the program cannot open it,
-            # and systemd passes its contents as environment variables instead.
+            # Do not pass SAFEROUTE_ENV_FILE to the program, because only root can read the file
+            # that it names. systemd reads that file instead, and passes its contents as environment
+            # variables.
             if key != "SAFEROUTE_ENV_FILE"
         }
         unit = File(text("unit.service.j2", values))

@@ -18,8 +18,8 @@ from ops.schema import sources
 _SESSIONS = 6
 """The number of sessions opened to each address, to detect load balancing over several servers.
 
-It is harmless if these few sessions fail to reveal a load balancer, because the API also checks
-every connection that it opens.
+So few sessions may all reach the same server and miss a load balancer. That is harmless, because
+the API also checks every connection that it opens.
 """
 _IDENTITY = """
 select pg_postmaster_start_time(), pg_is_in_recovery(), pg_backend_pid(),

@@ -64,7 +64,7 @@ def pg_dump_for(major: int) -> list[Finding]:
 
 
 def route_engine() -> list[Finding]:
-    """Report which search library the route engine uses on this processor."""
+    """Report whether the route engine can use RoutingKit on this CPU, or must use slower SciPy."""
     if notice := processor.notice():
         return [Finding("route engine", "warning", notice)]
     return [Finding("route engine", "ok", "this processor runs RoutingKit")]
@@ -103,7 +103,10 @@ def unset_log_settings(connection: psycopg.Connection) -> dict[str, str]:
 
 
 def log_findings(unset: dict[str, str]) -> list[Finding]:
-    """Return a warning that positions may be logged if `unset` has entries, or else an "ok"."""
+    """Return an "ok" finding, or a warning if `unset` lists any log parameters.
+
+    The warning says that walkers' positions may reach the server's log until these are set.
+    """
     if not unset:
         return [Finding("server log", "ok", "it keeps no positions")]
     wanted = ", ".join(f"{name} = {value}" for name, value in unset.items())

@@ -102,7 +102,10 @@ def install(
 
 
 def _examine(wanted: Settings, file: Path) -> tuple[list[Finding], bool]:
-    """Run all checks. Return the findings, and whether another installation shares the roles."""
+    """Run all checks. Return the findings, and whether the database roles are shared.
+
+    They are shared if Safe Route is also installed in another database of the same server.
+    """
     shares_roles = False
     try:
         tls.for_database(wanted)
@@ -137,8 +140,8 @@ def _examine(wanted: Settings, file: Path) -> tuple[list[Finding], bool]:
 def _is_another_database(wanted: Settings, file: Path) -> list[Finding]:
     """Return a problem if the settings file already points to a different database than `wanted`.
 
-    Call this if Safe Route is not installed in the wanted database. It keeps a typing mistake in
-    the URL from pointing a working platform at an empty database.
+    Call this if Safe Route is not installed in the wanted database. Without this check, a typing
+    mistake in the URL could switch a working platform to an empty database.
     """
     known = settings()
     is_same = known.database == wanted.database and set(known.hosts) & set(wanted.hosts)

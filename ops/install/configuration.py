@@ -23,8 +23,9 @@ _EXAMPLE = "postgresql://admin:password@host:5432/saferoute?sslmode=verify-full"
 _OPTIONS = {"host", "port", "user", "password", "dbname", "sslmode", "sslrootcert"}
 _SERVERS_DATABASES = ("postgres", "template0", "template1")
 _SYSTEM_DATA = Path("/var/lib/saferoute")
-"""The folder for keys and archives if the settings file is under /etc. It is chosen because the
-systemd units may write to it.
+"""The folder for keys and archives if the settings file is under /etc.
+
+This folder is used because the sandbox of our systemd units allows writing to it.
 """
 
 
@@ -65,8 +66,8 @@ def choose(
     for name, default in defaults.items():
         chosen[name] = str(getattr(known, name)) if name in known.model_fields_set else default
     if database_url and known.analyst_address in known.database_hosts.split(","):
-        # The analysts' address pointed to one of the previously configured servers, so point it to
-        # the last server of the new URL.
+        # A new database URL replaces the list of servers. The analysts were using a server of the
+        # old list, so point them at the last server of the new one.
         chosen["analyst_address"] = defaults["analyst_address"]
     return chosen
 
@@ -97,7 +98,9 @@ def write(file: Path, chosen: Mapping[str, str]) -> None:
         if binding.key in lines:
             text = text[: len(text) - len(text.lstrip())] + lines.pop(binding.key)
         elif f"{binding.key}".removeprefix("SAFEROUTE_").lower() in chosen:
-            continue  # Drop a duplicate assignment, which would override ours.
+            # Drop any further assignment to a setting that we have written, because it would
+            # override our value.
+            continue
         kept.append(text if text.endswith("\n") or not text else text + "\n")
     file.parent.mkdir(parents=True, exist_ok=True)
     private.write(file, "".join([*kept, *lines.values()]))
@@ -160,7 +163,8 @@ def _tls(mode: str | None, authorities: str | None) -> dict[str, str]:
     if mode is None:
         mode = "verify-full" if authorities else "prefer"
     elif mode == "require" and authorities:
-        mode = "verify-ca"  # libpq also treats `require` with a CA file as `verify-ca`.
+        # Follow libpq, which treats `require` as `verify-ca` if there is a CA file.
+        mode = "verify-ca"
     if mode not in get_args(SslMode):
         raise OperatorError(f"sslmode is one of {', '.join(get_args(SslMode))}")
     is_file = authorities not in (None, "system")

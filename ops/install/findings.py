@@ -8,7 +8,7 @@ Level = Literal["ok", "warning", "problem"]
 
 @dataclass(frozen=True)
 class Finding:
-    """One line of a checklist. The text of a warning or a problem says what to do."""
+    """One line of a checklist. For a warning or a problem, the text includes the remedy."""
 
     subject: str
     level: Level

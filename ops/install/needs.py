@@ -41,7 +41,10 @@ class Needs:
     """The roles, log settings, extensions and schemas that the files in `sql/schema` create."""
 
     roles: dict[str, str]
-    """Maps each role to the comment that marks it as ours. The replication role is left out."""
+    """Maps each role to the text of its COMMENT ON ROLE, which marks it as Safe Route's.
+
+    The replication role is left out.
+    """
     log_settings: list[tuple[str, str, str]]
     """The settings that keep positions out of the server's log, as (role, parameter, value)."""
     extensions: dict[str, str]
@@ -49,7 +52,7 @@ class Needs:
     schemas: list[str]
 
     def foreign_object_query(self) -> sql.Composed:
-        """Return a query that finds an object of another application in the database."""
+        """Return a query that finds a database object belonging to another application, if any."""
         return _FOREIGN_OBJECT.format(sorted({*self.schemas} - {*self.extensions.values()}))
 
 

@@ -22,8 +22,8 @@ _ADVICE = {
 def guard(app: typer.Typer) -> None:
     """Make `backup`, `restore` and `replicas` refuse to run if a provider or DBA runs PostgreSQL.
 
-    Call this before `target.guard`. The wrapper that `target.guard` adds is then the outer one, so
-    it selects the settings file before our check reads the settings.
+    Call this before `target.guard`, which wraps each command so that it selects the settings file.
+    That wrapper must be the outer one, because our check reads the selected settings.
     """
     for command in app.registered_commands:
         assert command.callback is not None

@@ -23,10 +23,15 @@ from ops.servers.postgres import MINIMUM_VERSION
 
 _DBA = "or have a superuser run the output of `saferoute install --sql`"
 _PROVIDERS_ADMINS = ["rds_superuser", "cloudsqlsuperuser", "azure_pg_admin"]
-"""Members of these roles may create extensions that otherwise need a superuser."""
+"""The admin roles of managed PostgreSQL providers.
+
+Their members may create extensions that otherwise need a superuser.
+"""
 _ALLOW_LISTS = ("azure.extensions", "rds.allowed_extensions")
 _OTHER_CONNECTIONS = 25
-"""Connections that workers, the route engine and commands need, in addition to the API's."""
+"""The number of connections that the workers, the route engine and `saferoute` commands need, in
+addition to the API's connections.
+"""
 _TRIAL_ROLE = "saferoute_trial"
 _OTHER_INSTALLATION = """
 select d.datname from pg_shdepend as s inner join pg_database as d on d.oid = s.dbid
@@ -168,7 +173,7 @@ class Primary:
             )
 
     def _lacks(self, role: str) -> bool:
-        """Return whether the admin can neither act as this role nor grant it to itself."""
+        """Return whether the admin lacks this role's privileges and also may not grant the role."""
         grant = sql.SQL("grant {} to {}").format(*map(sql.Identifier, (role, _TRIAL_ROLE)))
         return not (self._value("select pg_has_role(%s, 'usage')", role) or self._is_allowed(grant))
 
@@ -177,7 +182,9 @@ class Primary:
         return all(
             logins.signs_in(role, getattr(self._settings, name).get_secret_value(), where)
             for role, name in needs.PASSWORDS.items()
-            if role != "analyst"  # Skip the analyst, whom pg_hba.conf may admit only on a standby.
+            # Do not test the role `analyst`, because pg_hba.conf may let it log in only on a
+            # standby.
+            if role != "analyst"
         )
 
     def _extensions(self) -> Iterator[str]:
@@ -239,7 +246,7 @@ class Primary:
         )
 
     def _is_allowed(self, statement: sql.SQL | sql.Composed | None) -> bool:
-        """Return whether the admin may create a trial role and then run `statement`.
+        """Return whether the admin may create a temporary test role and then run `statement`.
 
         If `statement` is None, only the role is created. The transaction is always rolled back.
         """
@@ -260,5 +267,5 @@ class Primary:
 
 
 def connect(settings: Settings) -> psycopg.Connection:
-    """Open the admin connection to the primary that the class `Primary` needs."""
+    """Connect to the primary as the admin user. Pass the connection to the class `Primary`."""
     return sources.connect_to_server(settings.admin_conninfo, settings.database)

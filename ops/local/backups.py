@@ -19,7 +19,10 @@ from ops.progress import step
 
 
 def mirror(profile: Profile) -> Mirror:
-    """Return the `Mirror` that copies the backups to another machine, even if it is not set up."""
+    """Return the `Mirror`, which copies the backups to another machine.
+
+    The object is returned even if no such copying is configured.
+    """
     return Mirror(archiving.configuration(profile.servers).parent)
 
 
@@ -81,7 +84,8 @@ def make_first(profile: Profile) -> None:
     A failure does not stop the platform from starting.
     """
     repository = pgbackrest.open_repository()
-    with suppress(OperatorError):  # Ignore failures: the backup health summary reports them.
+    # Ignore a failed backup or copy here, because the backup health summary reports it.
+    with suppress(OperatorError):
         if not repository.backups():
             with step("First backup"):
                 backup.make(repository)
@@ -107,7 +111,8 @@ def _holds_foreign_backups(profile: Profile) -> bool:
         repository = replace(pgbackrest.open_repository(), config=draft)
         if not repository.run("repo-ls", "--io-timeout=10", f"backup/{STANZA}").strip():
             return False
-        # The backups are ours if we have a primary and our passphrase decrypts them.
+        # The destination holds backups. Treat them as ours only if this installation already has a
+        # primary and our passphrase decrypts them.
         return not (primary.exists and repository.backups())
     except BackupError as error:
         raise OperatorError(f"backups cannot use {destination.url}: {error}") from error

@@ -1,4 +1,4 @@
-"""Apply the options of `saferoute stack up` to a local installation: either all or none."""
+"""Apply the options of `saferoute stack up` to a local installation, or none if a check fails."""
 
 import os
 import re
@@ -95,10 +95,10 @@ def _check_choices(profile: Profile, choices: Choices) -> None:
 
 
 def _discard(file: Path, earlier: set[Path] | None) -> None:
-    """Remove the files that a failed first `saferoute stack up` created.
+    """Remove the files that the first `saferoute stack up` created before it failed.
 
-    `earlier` holds the paths that were in the settings folder before, which are kept. It is None if
-    the folder did not exist, and the folder is then removed too.
+    `earlier` holds the paths that were already in the settings folder, and these are kept. If the
+    folder did not exist before, `earlier` is None and the folder itself is removed too.
     """
     if servers := environment.read(file).get("SAFEROUTE_SERVERS"):
         shutil.rmtree(servers, ignore_errors=True)

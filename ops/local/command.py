@@ -134,8 +134,9 @@ def up(
 ) -> None:
     """Start the local profile, or a public server with --public.
 
-    Running programs are left alone, and options are saved for later runs. The local profile loads a
-    demo city if it has no city, and shows a sample walk.
+    The local profile is an installation on this machine for trials and development. It loads a demo
+    city if it has no city, and shows a sample walk. Programs that are already running are left
+    alone, and options are saved for later runs.
     """
     wish = first_city.Wish(osm, crime, city)
     site = publishing.Options(public, certificate, behind_proxy, acme_url, acme_email, acme_ca)
@@ -208,9 +209,9 @@ def logs(
 
 @app.command()
 def daily() -> None:
-    """Renew a public server's certificate if that is due, and rotate its access log.
+    """Renew a public server's certificate if it expires soon, and rotate its access log.
 
-    The timer saferoute-daily runs it.
+    The systemd timer saferoute-daily runs this command.
     """
     _select_platform(changes=True)
     service.continue_as_user()
@@ -229,9 +230,10 @@ def daily() -> None:
 def clean(
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
 ) -> None:
-    """Stop everything and delete all its data.
+    """Stop the installation and delete all its data.
 
-    Its logs, passwords and systemd units are deleted too. Backups elsewhere stay.
+    Its logs, passwords and systemd units are deleted too. Backups that are stored outside its
+    folders are kept.
     """
     _select_platform(changes=True)
     profile = find_profile()
@@ -246,7 +248,7 @@ def clean(
         with step("Deleting the data"):
             if service.is_meant():
                 service.remove()
-            # Delete the settings last, because they record where everything else is.
+            # Delete the settings file last, because it records where the other files are.
             shutil.rmtree(profile.servers, ignore_errors=True)
             shutil.rmtree(profile.folder)
 
@@ -254,8 +256,9 @@ def clean(
 def _select_platform(*, changes: bool, makes_server: bool = False) -> None:
     """Switch to the public server's settings file if that server exists or is being created.
 
-    Do nothing if --on or SAFEROUTE_ENV_FILE already names a file. `changes` is true for commands
-    that modify the installation. They are refused if it is unclear which installation is meant.
+    Do nothing if --on or SAFEROUTE_ENV_FILE already names a file. `changes` is true for a command
+    that modifies the installation. Such a command is refused if this machine has both a development
+    installation and a public server, because it could mean either.
     """
     if "SAFEROUTE_ENV_FILE" in os.environ or not (makes_server or service.SETTINGS.exists()):
         return

@@ -48,7 +48,7 @@ def start_standby(profile: Profile, node: Node) -> None:
 def drop_idle_slots(standby: Node) -> None:
     """Drop the unused replication slots that remain from when this standby was the primary.
 
-    Such slots would keep the server from ever deleting old WAL.
+    Such slots would prevent the server from ever deleting old WAL.
     """
     with psycopg.connect(_admin(standby), autocommit=True) as connection:
         connection.execute(

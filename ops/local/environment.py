@@ -30,8 +30,10 @@ _SECRETS = (
     "BACKUP_PASSPHRASE",
 )
 DEVELOPMENT = ("SAFEROUTE_OUTBOX_DIRECTORY", "SAFEROUTE_JWT_SECRET", "SAFEROUTE_LOOPBACK_ENDPOINTS")
-"""Settings that are only for development. They are removed from a public server's settings, as are
-the settings that select the stand-in AI provider.
+"""Settings that are only for development.
+
+They are removed from a public server's settings file, together with the settings that select the
+stand-in (mock) AI provider.
 """
 _MODELS = "SAFEROUTE_AI_PROVIDER"
 
@@ -81,7 +83,7 @@ def _without_development(path: Path, known: dict[str, str]) -> dict[str, str]:
 
 
 def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
-    """Return the known settings, completed with defaults and generated secrets."""
+    """Return the file's existing settings (`known`), plus defaults and generated secrets."""
     values = settings()
     addresses = {
         "SAFEROUTE_DATABASE_HOSTS": values.database_hosts,
@@ -95,9 +97,9 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
                 "leave it, or `saferoute stack clean` first"
             )
     passwords = {f"SAFEROUTE_{name}": secrets.token_urlsafe(32) for name in _SECRETS}
-    # Unlike `addresses` above, these settings may change between runs. No stored data depend on
-    # them, and an installation from an older version must be able to add them without being
-    # recreated.
+    # Unlike `addresses` above, these settings may change between runs. That is safe because no
+    # stored data depend on them. It also lets an installation from an older version gain these
+    # settings without being recreated.
     later = {
         "SAFEROUTE_API_PORT": str(values.api_port),
         "SAFEROUTE_LIVE_PORT": str(values.live_port),
@@ -107,8 +109,8 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
     site = public.read(known)
     is_public = site is not None or public.is_reached_by_others(values.public_url)
     if values.ai_provider or not is_public:
-        # Default to the stand-in AI provider, so that route analyses work without an account at a
-        # real provider.
+        # Default to the stand-in (mock) AI provider, so that route analyses work without an account
+        # at a real provider.
         later[_MODELS] = values.ai_provider or "stand-in"
     if later.get(_MODELS) == "stand-in" and values.ai_url is not None:
         later["SAFEROUTE_AI_URL"] = values.ai_url
@@ -117,8 +119,8 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
         "SAFEROUTE_ISSUER": f"http://127.0.0.1:{values.gateway_port}",
         "SAFEROUTE_OUTBOX_DIRECTORY": str(folder / "outbox"),
         "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
-        # Allow 17 connections per API process. A rolling restart needs no extra ones, because the
-        # old process exits before the new one starts.
+        # Allow 17 database connections per API process. A rolling restart needs no extra
+        # connections, because the old process exits before the new one starts.
         "SAFEROUTE_API_PROCESSES": str(sharing),
         "SAFEROUTE_DATABASE_CONNECTIONS": str(17 * sharing + 1),
         "SAFEROUTE_SIGNING_KEYS_DIRECTORY": str(folder / "keys"),
@@ -148,7 +150,7 @@ def _is_without_gateway(known: Mapping[str, str]) -> bool:
 
 
 def _with_gateway(known: Mapping[str, str]) -> dict[str, str]:
-    """Return settings from before the nginx gateway existed, upgraded to include it.
+    """Upgrade the settings of an old version that had no nginx gateway, and return them.
 
     The gateway takes over the API's old port, so that clients can keep using the same URL.
     """

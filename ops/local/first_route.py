@@ -15,9 +15,10 @@ from rich.table import Table
 
 from ops.errors import OperatorError
 
-# Select up to ten start and end points for the sample walk. Pairs of junctions 1 to 2 km apart come
-# first, and among them those with the highest crime density. Junctions with crime data are
-# preferred, because without crime the shortest route is also the safest, which is a poor example.
+# Select up to ten pairs of road junctions as the start and end of the sample walk. Pairs that are 1
+# to 2 km apart come first, ordered by highest crime density. Junctions with crime data are
+# preferred: without crime, the shortest route is also the safest, and the sample would show no
+# difference between them.
 _TRIPS = """
 with corners as (
     select v.geom, coalesce(l.all_density, 0) as density
@@ -65,14 +66,16 @@ def newest_city(conninfo: str, name: str | None = None) -> City | None:
 def ask(url: str, conninfo: str, city: City) -> tuple[dict[str, float], dict[str, Any]]:
     """Request routes for up to ten trips. Return the trip with the most routes, and its response.
 
-    Stop early at a trip that has three alternative routes, or whose risk is unknown.
+    A trip is a pair of start and end points. Stop early if a response has three routes, or if its
+    first route has no risk figure.
     """
     best: tuple[dict[str, float], dict[str, Any]] | None = None
     refusal = OperatorError(f"{city.name} has no two street corners to walk between")
     for trip in _trips(conninfo, city):
         try:
             answer = _request_routes(url, trip)
-        except OperatorError as error:  # Try the next trip: these junctions may be unconnected.
+        except OperatorError as error:
+            # There may be no route between these two junctions, so try the next trip.
             refusal = error
             continue
         if best is None or len(answer["features"]) > len(best[1]["features"]):

@@ -47,7 +47,7 @@ class Profile:
     folder: Path
     servers: Path
     nodes: tuple[Node, ...]
-    """The API's PostgreSQL servers: the current primary and its replicas."""
+    """The PostgreSQL servers that the API uses: the current primary and its replicas."""
     analysts: Node | None
     """The standby reserved for analysts, or None if analysts use one of the API's servers."""
     redis: tuple[RedisNode, ...]
@@ -169,8 +169,8 @@ class Profile:
     def settled(self) -> list[str]:
         """The names of the variables in the settings file.
 
-        Programs must not inherit these from the caller's environment, which would override the
-        file.
+        Programs must not inherit these variables from the caller's environment, because the
+        inherited values would override those in the file.
         """
         return list(environment.read(self.folder / "saferoute.env"))
 
@@ -291,8 +291,8 @@ def change_nodes(ports: Mapping[str, int]) -> Profile:
     known = environment.read(environment_file())
     addresses = [f"127.0.0.1:{port}" for port in ports.values()]
     if find_profile().analysts is None:
-        # Analysts have no standby of their own here, so point them at the most recently added
-        # server, where their long queries do the least harm.
+        # This installation has no separate standby for analysts, so point them at the most recently
+        # added server, where their long queries do the least harm.
         known["SAFEROUTE_ANALYST_ADDRESS"] = addresses[-1]
     known["SAFEROUTE_DATABASE_HOSTS"] = ",".join(addresses)
     known[NAMES] = ",".join(ports)
@@ -317,8 +317,8 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
     if site:
         gateway = site.expose(gateway)
     elif public.is_reached_by_others(values.public_url):
-        # Trust the configured proxies: the gateway listens on loopback, so public traffic can only
-        # arrive through a proxy on this machine.
+        # The URL is public but our nginx listens only on loopback, so public traffic must arrive
+        # through another proxy on this machine. Trust the proxies that the settings list.
         gateway = replace(gateway, proxies=tuple(filter(None, values.trusted_proxies.split(","))))
     analysts = analysts_standby(
         Server(servers / "analysts", values.analyst_host[1]), values.database
@@ -344,14 +344,18 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
 
 
 def gateway_of(servers: Path, ours: tuple[Process, ...], address: str) -> Gateway:
-    """Return the configuration of an nginx that listens on `address` and proxies to `ours`."""
+    """Return the configuration of an nginx gateway that listens on `address`.
+
+    It forwards requests to the API and live gateway processes in `ours`.
+    """
     api, live = (
         tuple(f"127.0.0.1:{process.port}" for process in ours if process.words == (package,))
         for package in ("api", "api.live")
     )
     # Run one nginx worker per API process. That is plenty, because nginx needs only a fifth of the
-    # API's CPU time. More workers are slower, because each then wakes up for single events: with
-    # two API processes, four workers took 110 µs per request instead of 70 µs.
+    # API's CPU time. More workers are slower, because each wake-up then handles a single event
+    # instead of a batch: with two API processes, four workers took 110 µs per request instead of
+    # 70 µs.
     return Gateway(servers / "gateway", (address,), api, live, workers=len(api))
 
 

@@ -57,7 +57,7 @@ class Public:
         return {"HTTPS": port, **({"HTTP": 80} if has_http else {})}
 
     def expose(self, gateway: Gateway) -> Gateway:
-        """Return a copy of a loopback-only gateway configuration that serves public traffic."""
+        """Return a copy of the loopback-only `gateway`, changed to serve public traffic."""
         if self.https is Https.PROXY:
             return replace(behind(gateway, self.proxies), public_scheme="https")
         tls, ports = gateway.data / "tls", self.ports
@@ -135,7 +135,7 @@ class Options:
             raise OperatorError(f"{self.acme_ca} is not a file")
 
     def applied(self, known: Mapping[str, str]) -> dict[str, str]:
-        """Return the settings `known`, updated with these options."""
+        """Return a copy of the saved settings (`known`), updated with these options."""
         if self.url is None and _HTTPS not in known:
             if self._sources():
                 raise OperatorError("say which address people use: --public https://walks.example")
@@ -206,6 +206,6 @@ def _all_interfaces(port: int) -> tuple[str, ...]:
     try:
         with socket.socket(socket.AF_INET6) as probe:
             probe.bind(("::", 0))
-    except OSError:  # This machine has no IPv6.
+    except OSError:  # This machine has no IPv6, so listen on IPv4 only.
         return (f"0.0.0.0:{port}",)
     return f"0.0.0.0:{port}", f"[::]:{port}"

@@ -1,8 +1,8 @@
 """Restore a local installation: replace the primary's data folder and recreate the standbys.
 
-Some recent changes, such as erasures of people, must not be undone by a restore. They are saved in
-a note file next to the backups (see unfinished.py) and applied again afterwards. If a restore finds
-the note file of an interrupted restore, it puts the old data back and starts over.
+Some recent changes, such as the erasure of a person's data, must not be undone by a restore. They
+are saved in a note file next to the backups (see unfinished.py) and applied again afterwards. If a
+restore finds the note file of an interrupted restore, it puts the old data back and starts over.
 """
 
 import shutil
@@ -153,8 +153,8 @@ def _finish(profile: Profile) -> None:
                 user_id = erasure.find(connection, digest)
                 if user_id is not None:
                     erasure.erase(connection, user_id, _SECONDS_FOR_REPLICAS)
-    # The restore is complete, so delete its note file. If this command is interrupted later,
-    # `saferoute stack up` starts the remaining programs.
+    # The restore is complete, so delete its note file now. If this command is interrupted after
+    # this point, `saferoute stack up` is enough to start the remaining programs.
     note(profile).unlink()
     startup.start_services(profile, changed)
     with step("A backup of the new timeline"):
@@ -175,8 +175,8 @@ def _put_back(profile: Profile) -> dict[str, Any]:
         old = Path(found["old"]) if found["old"] else None
         if old is None or old.exists():
             shutil.rmtree(data, ignore_errors=True)
-            # Mark the standbys to be copied from the primary again, because they may be copies of
-            # the data that was just deleted.
+            # Mark each standby to be copied from the primary again, because it may have been copied
+            # from the restored data folder that was just deleted.
             for standby in profile.standbys:
                 standby.server.forget()
         if old is not None and old.exists():
@@ -185,8 +185,9 @@ def _put_back(profile: Profile) -> dict[str, Any]:
         if old is None:
             profile.primary.server.forget()
         else:
-            # Ignore a failure to start the old primary. The caller then takes the changes to
-            # preserve from the note file instead of from the database.
+            # Ignore a failure to start the old primary. The caller needs the changes that must
+            # survive the restore, but can take them from the note file instead of from the
+            # database.
             with suppress(OperatorError):
                 databases.start_primary(profile)
     return dict(found["kept"])

@@ -113,7 +113,7 @@ def refuse_to_remove(profile: Profile, node: Node) -> None:
 
 
 def remove(profile: Profile, node: Node) -> None:
-    """Stop the API from reading from a replica, then stop it and delete its slot and data."""
+    """Take a replica off the API's server list, stop it, and delete its slot and data."""
     servers = {each.name: each.server.port for each in profile.nodes if each != node}
     rest = change_nodes(servers)
     startup.start_ours(rest)
@@ -213,7 +213,7 @@ def finish_switchover(profile: Profile) -> Node:
         with psycopg.connect(_admin(node)) as connection:
             row = connection.execute("select pg_last_wal_replay_lsn() - '0/0'::pg_lsn").fetchone()
         reached[node.name] = int(row[0]) if row else 0
-    # If several are equally advanced, any of them will do.
+    # If several servers have replayed the same amount of WAL, any of them can be promoted.
     target = max(profile.nodes, key=lambda node: reached[node.name])
     alike = [node for node in profile.nodes if reached[node.name] == reached[target.name]]
     _make_slots(target, [node for node in alike if node != target])
@@ -242,7 +242,8 @@ def _wait_for_final_replay(old: Node, target: Node) -> None:
         raise OperatorError(f"{old.name} did not shut down cleanly; it stays the primary")
     deadline = time.monotonic() + _CATCH_UP_S
     with psycopg.connect(_admin(target), autocommit=True) as connection:
-        # The last record is the shutdown checkpoint, so wait until replay has passed its start.
+        # The old primary's last WAL record is its shutdown checkpoint, so wait until replay has
+        # passed the LSN at which that record starts.
         query = "select pg_last_wal_replay_lsn() > %s::pg_lsn"
         while connection.execute(query, [found[1]]).fetchone() != (True,):
             if time.monotonic() > deadline:
@@ -274,7 +275,10 @@ def _repoint_standbys(profile: Profile, others: Sequence[Node]) -> None:
 
 
 def _streaming(profile: Profile) -> list[tuple[str, bool]]:
-    """Return (name, is_lag_tolerant) for each streaming standby, the least lagging first."""
+    """Return each streaming standby's name and whether it is allowed to lag.
+
+    The standby with the least lag comes first.
+    """
     with psycopg.connect(_admin(profile.primary, settings().database)) as connection:
         return connection.execute(_STREAMING).fetchall()
 

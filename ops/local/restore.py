@@ -94,7 +94,7 @@ def _show(way: Way, old: str) -> None:
 
 
 def _show_command(way: Way) -> None:
-    """Print the pgBackRest command that restores a cluster's server."""
+    """Print the pgBackRest command with which the operator restores a server of an HA cluster."""
     config = settings().backup_config
     words = ["pgbackrest", f"--config={config}", f"--stanza={STANZA}", "restore", *way.options]
     typer.echo(shlex.join(words))

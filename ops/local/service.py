@@ -60,7 +60,7 @@ def runs_other_code() -> bool:
 
 
 def refuse_hidden(path: Path) -> None:
-    """Raise OperatorError if the service's sandbox would hide this path from it."""
+    """Raise OperatorError if the service could not see this path from its systemd sandbox."""
     if _is_in_a_home(path) or any(map(path.is_relative_to, _PRIVATE)):
         raise OperatorError(f"the service cannot see {path}: use a place in /mnt or /srv")
 
@@ -159,8 +159,8 @@ def _as_user(arguments: Sequence[str]) -> list[str]:
     The command gets the capability to read any file, so that it can import the operator's files,
     such as a map. The service itself does not get that capability.
     """
-    # Set this secure bit so that access(2) honours the capability to read any file. Typer checks
-    # paths with access(2), and would otherwise reject files that the command can read.
+    # Set this Linux securebits flag so that access(2) honours the capability to read any file.
+    # Typer checks paths with access(2), and would otherwise reject files that the command can read.
     bit = "--securebits=+no_setuid_fixup"
     switch = programs.as_user(USER, ["net_bind_service", "dac_read_search"], bit)
     return [*switch, str(_PROGRAM), *arguments]
@@ -184,7 +184,7 @@ def _is_in_a_home(path: Path) -> bool:
 
 def _refuse_unreachable_code() -> None:
     for folder in _code_folders():
-        # If the code is in a home folder, do not check the permissions of its parent folders.
+        # If the code is in a home folder, the permissions of its parent folders do not matter:
         # systemd hides the home folders and bind-mounts only the code's folder into the service.
         above = [] if has_systemd() and _is_in_a_home(folder) else folder.parents
         for path in (folder, *above):

@@ -23,9 +23,13 @@ def boot() -> None:
     """
     profile = find_profile()
     with profile.lock():
-        profile = find_profile()  # Read again: another command may have changed it.
+        # Read the profile again, because another command may have changed it while we waited for
+        # the lock.
+        profile = find_profile()
         if not profile.primary.server.exists:
-            return  # The first `stack up` is about to create the primary.
+            # There is nothing to start yet: the first `saferoute stack up` is about to create the
+            # primary.
+            return
         unfinished.refuse_unfinished(profile)
         databases.start_primary(profile)
         _start_redis(profile)
@@ -65,7 +69,7 @@ def start_followers(profile: Profile) -> None:
 
 
 def start_services(profile: Profile, schema_changed: bool) -> None:
-    """Start our own processes, the gateway and the backup mirror."""
+    """Start Safe Route's processes, nginx and, if configured, the program that mirrors backups."""
     start_ours(profile, schema_changed=schema_changed)
     _start_gateway(profile)
     if profile.destination.is_mirrored:
@@ -96,8 +100,8 @@ def start_supervisor(profile: Profile) -> None:
         down = {process.name for process in supervisor.processes() if not process.runs}
         refuse_taken_ports(profile.ports_of(down), patience=0)
         return
-    # If the installation existed before, wait up to 5 s for its ports to become free. If
-    # supervisord was killed, its programs may still be exiting.
+    # Unless the installation is new, wait up to 5 s for its ports to become free, because the
+    # programs of a killed supervisord may still be exiting.
     refuse_taken_ports(
         profile.ports_of(profile.programs), patience=5 if profile.nodes[0].server.exists else 0
     )
@@ -156,7 +160,7 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
 
 
 def _stop_outdated_stand_in(profile: Profile) -> None:
-    """Stop the stand-in AI provider if its code has changed, so that the caller restarts it."""
+    """Stop the stand-in (mock) AI provider if its code has changed. The caller then restarts it."""
     wanted = profile.code_digest("ops")
     if STAND_IN in profile.programs and profile.remembered("ops-code") != wanted:
         profile.supervisor.stop_process(STAND_IN)

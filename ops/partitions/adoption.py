@@ -1,9 +1,9 @@
-"""Subpartition by region the plain time partitions that pg_partman creates.
+"""Add region subpartitions to the time partitions that pg_partman created without them.
 
 If somebody runs pg_partman's maintenance by hand before we have created the next time partitions,
-pg_partman creates them as plain tables. These accept every row, but are not partitioned by region,
-and their names and bounds follow the session's time zone. This module converts them without data
-loss, in transactions that last milliseconds.
+pg_partman creates them as plain (unpartitioned) tables. These accept every row, but are not
+partitioned by region, and their names and bounds follow the session's time zone. This module
+converts them without data loss, in transactions that last milliseconds.
 """
 
 import psycopg

@@ -132,9 +132,10 @@ def write(
 ) -> Archive:
     """Dump a time partition with all its leaf partitions to a file, verify it, and record it.
 
-    The new archive supersedes each earlier archive of this partition whose rows are in `table`.
-    That is the case if the partition was not dropped after that archive was written, or if the
-    archive was restored into it. `connection` must come from `upkeep.exclusive()`.
+    The new archive supersedes an earlier archive of the same partition if the earlier archive's
+    rows are still in `table`. That happens in two cases: the partition was never dropped after
+    being archived, or the earlier archive was restored into it. `connection` must come from
+    `upkeep.exclusive()`.
     """
     return _write(
         connection,
@@ -163,9 +164,10 @@ def replace(
 
 
 def tidy(connection: psycopg.Connection) -> None:
-    """Clean up after a killed run, and delete the files of superseded archives.
+    """Clean up after a killed command, and delete the files of superseded archives.
 
-    An unfinished file gets its final name if the database has recorded it, and is deleted if not.
+    A file that still has its temporary name is renamed if `core.partition_archives` lists it, and
+    is deleted otherwise.
     """
     names = list(archive_files.unfinished())
     recorded = connection.execute(
@@ -259,7 +261,8 @@ def _write(
     name = f"{set_name}_{values['lower']:%Y-%m-%d}_{secrets.token_hex(4)}.dump"
     with connection.transaction():
         connection.execute("set transaction isolation level repeatable read")
-        # The counts and the dump share this snapshot, so concurrent writes cannot make them differ.
+        # The row counts and the dump use the same snapshot, so that they agree despite concurrent
+        # writes.
         (snapshot,) = connection.execute("select pg_export_snapshot()").fetchone()  # type: ignore[misc]
         counts, content = contents(connection, table)
         tables = [row[0] for row in connection.execute(_TABLES, {"table": table})]

@@ -52,9 +52,9 @@ def finish(connection: psycopg.Connection, entry: PartitionSet, patience: float 
 def free(connection: psycopg.Connection, table: str) -> None:
     """Drop a detached time partition's foreign keys in a separate, short transaction.
 
-    Dropping a foreign key blocks readers of the referenced table until the transaction ends. They
-    would be blocked much longer if the keys were dropped in the transaction that drops or attaches
-    the partition.
+    Dropping a foreign key blocks readers of the referenced table until the transaction ends. Those
+    readers would wait much longer if the keys were dropped in the transaction that drops or
+    attaches the partition.
     """
     statement = "select core.drop_foreign_keys(%s::regclass)"
     upkeep.patiently(

@@ -21,10 +21,10 @@ def health(
 ) -> None:
     """Show the health of each partitioned table (partition set).
 
-    It lists each problem and the command that fixes it. For monitoring, it exits with 0 if no table
-    is red, 1 if a table is red, and 2 if the check itself failed. A table is red if a time
-    partition for its rows is missing or will be missing within days, or if maintenance has failed
-    or not run for two days. The view ops.partition_health documents each column.
+    It lists each problem and the command that fixes it. A table's state is red if a time partition
+    for its rows is missing or will be missing within days, or if maintenance has failed or not run
+    for two days. For monitoring, the exit code is 0 if no table is red, 1 if a table is red, and 2
+    if the check itself failed. The view ops.partition_health documents each column.
     """
     with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
         parent = upkeep.find_set(connection, name).parent if name else None

@@ -114,15 +114,17 @@ def maintain_set(
         try:
             connection.execute("select core.partman_bookkeeping(%s::regclass)", [entry.parent])
         finally:
-            connection.execute("reset search_path")  # pg_partman changes it for the whole session.
+            # Reset search_path, because pg_partman changes it for the whole session.
+            connection.execute("reset search_path")
 
     def fill() -> None:
         regions.fill_leaves(connection, entry.parent)
 
     for step in (premake, adopt, replay):
         attempt(step)
-    # Run pg_partman's bookkeeping only if all expired time partitions were retired. pg_partman
-    # would otherwise detach the remaining partitions itself, and block all inserts while doing so.
+    # Run pg_partman's bookkeeping only if all expired time partitions were archived and dropped.
+    # pg_partman would otherwise detach the remaining ones itself, and block all inserts while doing
+    # so.
     if attempt(retire_due):
         attempt(bookkeep)
     attempt(fill)

@@ -62,11 +62,11 @@ def tool(
     The script runs as the owner of the tables. Put the script's own options last.
 
     check_unique_constraint reads the columns that should identify each row (the logical key), and
-    prints the values that occur more than once. The exit code is 1 if there are any. It holds every
-    value in memory. Options: --index_scan, --simple, --temp FOLDER.
+    prints the values that occur more than once. The exit code is 1 if there are any. The script
+    holds every value in memory. Options: --index_scan, --simple, --temp FOLDER.
 
-    vacuum_maintenance vacuums the leaf partitions whose transaction age exceeds
-    vacuum_freeze_min_age; a second run does not touch them. Options: --freeze,
+    vacuum_maintenance vacuums the leaf partitions whose transaction ID age exceeds
+    vacuum_freeze_min_age, so a second run skips the ones already vacuumed. Options: --freeze,
     --vacuum_freeze_min_age N, --dryrun, --quiet.
     """
     name = name.removesuffix(".py")
@@ -90,7 +90,8 @@ def _refuse_options(name: str, options: Sequence[str]) -> None:
         text = option.partition("=")[0].lstrip("-")
         is_short = option.startswith("-") and not option.startswith("--")
         for long, reason in refused.items():
-            # Match prefixes too, because the script's argparse accepts abbreviated options.
+            # Reject any prefix of a forbidden option too, because the script's argparse accepts
+            # abbreviated options.
             begins = text[:1] == long[0] if is_short else long.startswith(text)
             if option.startswith("-") and begins:
                 raise OperatorError(f"{option} cannot be used here: {reason}")
@@ -129,9 +130,10 @@ def _vacuum(
 ) -> bool:
     """Run the vacuum script on each time partition, rather than once on the top-level table.
 
-    Given the top-level table, the script would consider every time partition old, because these are
-    partitioned tables themselves and so have no transaction age. Each run would then vacuum every
-    leaf partition twice: through its time partition and through the top-level table.
+    The script chooses what to vacuum by transaction ID age. Time partitions have no such age,
+    because they are partitioned tables themselves, so given the top-level table it would treat them
+    all as old. Each run would then vacuum every leaf partition twice: through its time partition
+    and through the top-level table.
     """
     with progress() as bar:
         for entry in sets:

@@ -20,13 +20,18 @@ from ops.errors import OperatorError
 from ops.progress import progress
 
 FEW = 1000
-"""The copy counts as caught up once a round replays fewer logged changes than this. The final swap,
-which blocks writers, can replay that many in 30 ms.
+"""The new leaf partitions count as caught up once a batch replays fewer logged changes than this.
+
+The final swap, which blocks writers, can replay that many in 30 ms.
 """
 BATCH = 10_000
 """The number of logged changes replayed per transaction."""
 ROUNDS = 20
-"""The minimum number of batches to replay without blocking writers, before blocking them."""
+"""Limits the batches that are replayed without blocking writers.
+
+The limit is this number plus twice the batches that the initial backlog needs. After that, each
+batch blocks the writers.
+"""
 BATCH_ALONE = 4_000
 """The number of logged changes per batch while writers are blocked. Such a batch takes 120 ms."""
 ROUNDS_ALONE = 200
@@ -149,9 +154,10 @@ def _copy(connection: psycopg.Connection, number: int) -> int:
 
 
 def _guard(connection: psycopg.Connection, number: int) -> None:
-    """Add and validate a constraint proving that the default partition has no rows of new regions.
+    """Add and validate a constraint that excludes the new regions from the default partition.
 
-    Without the constraint, ATTACH PARTITION would scan the default partition while locking it.
+    Without the constraint, ATTACH PARTITION would scan the default partition for such rows while
+    locking it.
     """
     query = "select core.guard_default_leaf(%s)::text"
     default = upkeep.patiently(

@@ -51,9 +51,10 @@ def restore(
 ) -> None:
     """Restore a retired time partition (period) from its archive.
 
-    The rows go back into the partitioned table, except those of people who were erased since, and
-    crimes that their publisher has corrected since. With --beside, crimes are restored unchanged.
-    The archive stays until the period is retired again.
+    The rows go back into the partitioned table. Two kinds of rows are left out: those of people who
+    were erased after the archive was written, and crimes that their publisher has corrected since
+    then. With --beside, crimes are restored unchanged. The archive is kept until the period is
+    retired again.
     """
     with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
         entry = upkeep.find_set(connection, name)
@@ -219,8 +220,9 @@ def _attach(
     detaching.finish(connection, entry)
     detaching.free(connection, table)
     with bar(f"Archiving {entry.name} {label}") as watch:
-        # Make sure that the partition has an archive. `keep_until`, which stops `maintain` from
-        # retiring the partition again at once, is stored in the archive's row.
+        # Make sure that the partition has an archive, because `keep_until` is stored in the
+        # archive's row. Without `keep_until`, the next `maintain` would archive and drop the
+        # partition again.
         kept = archive.current(connection, entry.parent, standing.lower_bound, table)
         kept = kept or archive.write(
             connection, entry.parent, standing.lower_bound, standing.upper_bound, table, watch

@@ -44,8 +44,8 @@ def settle(
 ) -> list[str]:
     """Remove this person's rows from each archive that the erasure has not processed yet.
 
-    Return an error message for each missing or damaged archive. Such an archive is left alone. If a
-    copy of it is restored later, `core.remove_erased` filters the person out.
+    Return an error message for each missing or damaged archive. Such an archive is left unchanged.
+    If an intact copy of it is restored later, `core.remove_erased` removes the person's rows then.
     """
     _drop_drafts(connection)
     standing = _current_archives(connection)
@@ -53,7 +53,8 @@ def settle(
     for file_name, note in connection.execute(_OPEN, [erasure_id]).fetchall():
         entry = standing.get(file_name)
         if entry is None:
-            # A killed run has already rewritten the file, or maintenance has replaced it.
+            # This archive is no longer current: either an earlier run rewrote it and was killed
+            # before recording that, or maintenance has replaced it.
             result = "rewritten" if note["result"] == "rewriting" else "superseded"
             _record_result(connection, erasure_id, file_name, result, note.get("removed"))
             continue
@@ -91,8 +92,9 @@ def _remove(
     if removed == 0:
         _record_result(connection, erasure_id, entry.file_name, "not in it", None)
         return
-    # Record the number of removed rows before rewriting the archive. If we were killed right after
-    # the rewrite, the next run could no longer count them.
+    # Record the number of rows to be removed before rewriting the archive. Otherwise the number
+    # would be lost if we were killed right after the rewrite, because the next run could no longer
+    # count them.
     _record_result(connection, erasure_id, entry.file_name, "rewriting", removed)
     rewritten = _rewrite(connection, entry, _person_filter(connection, entry, user_id), removed)
     _record_result(connection, erasure_id, entry.file_name, "rewritten", removed)

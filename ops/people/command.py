@@ -77,9 +77,9 @@ def erase(
 def finish_deletions(dry_run: console.DryRun = False, as_json: console.AsJson = False) -> None:
     """Finish erasing the accounts and walks that people have deleted themselves.
 
-    It rewrites the archives that hold them, and completes each account's receipt with the same
-    proof as `erase`. Data that an open alert still needs are left for a later run. The daily
-    `partitions maintain` does this too.
+    It rewrites the archives that hold their data. For each account, it then verifies that nothing
+    is left, as `erase` does, and completes the erasure's receipt. Data that an open alert still
+    needs are left for a later run. The daily `partitions maintain` includes all of this work.
     """
     with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
         accounts, journeys = deletions.due(connection)

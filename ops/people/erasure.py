@@ -114,7 +114,7 @@ def check(connection: psycopg.Connection, copy: Receipt) -> Receipt:
 
 
 def find(connection: psycopg.Connection, user_digest: str) -> UUID | None:
-    """Return the id of an erased person whom a restore has brought back, or None.
+    """Return the id of an erased person whose data a database restore brought back, or None.
 
     `user_digest` is the hash that identifies the person in the erasure's receipt.
     """

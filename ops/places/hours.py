@@ -10,9 +10,10 @@ _SEASONAL = re.compile(
     r"jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|sunrise|sunset|dawn|dusk", re.I
 )
 _HAS_TIMES = re.compile(r"\d|sunrise|sunset|dawn|dusk")
-"""Matches a tag that contains a digit or a solar event such as sunset. The hours of other tags,
-such as "Mo-Fr" or "PH off", are treated as unknown, because the parser would read them as open
-around the clock.
+"""Matches a tag that contains a digit or a solar event such as sunset.
+
+A tag that does not match, such as "Mo-Fr" or "PH off", is treated as having unknown hours, because
+the parser would read it as open around the clock.
 """
 _NOT_WEEKLY = re.compile(r"\[|\+|\bweek\b")
 """Matches rules that a weekly schedule cannot express, such as "Sa[1]" (the first Saturday of a
@@ -45,12 +46,14 @@ def open_minutes(tag: str, clock: Clock) -> list[str] | None:
     hours = OpeningHours(rule, timezone=zone, coords=(clock.lat, clock.lon), auto_country=False)
     weeks = []
     for month in range(1, 13) if _SEASONAL.search(tag) else [clock.since.month]:
-        # Sample the week around the 12th, which never includes Christmas or New Year.
+        # Evaluate the week that contains the 12th of the month, because that week never includes
+        # Christmas or New Year.
         middle = datetime(clock.since.year + (month < clock.since.month), month, 12)
         monday = middle - timedelta(middle.weekday())
         ranges = []
         for start, end, state, comment in hours.intervals(monday, monday + timedelta(7)):
-            # Treat open hours with a comment as unknown: it usually says "by appointment".
+            # Treat the hours as unknown if an open interval has a comment, because the comment
+            # usually says "by appointment".
             if state == State.UNKNOWN or (state == State.OPEN and comment):
                 return None
             if state == State.OPEN:

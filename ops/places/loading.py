@@ -73,7 +73,10 @@ def replace(
 
 
 def summary(connection: psycopg.Connection, city_id: int | None) -> dict[str, int | str]:
-    """Return the city's counts of places and its details, or {} if the city does not exist."""
+    """Return a city's name, emergency number and counts of places, addresses and map features.
+
+    Return {} if the city does not exist.
+    """
     with connection.cursor(row_factory=dict_row) as cursor:
         return cursor.execute(_SUMMARY, [city_id]).fetchone() or {}
 

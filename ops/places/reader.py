@@ -16,8 +16,10 @@ class MapObject(NamedTuple):
 
     tags: Tags
     wkb: str | None
-    """The geometry in degrees, as hexadecimal WKB. A closed way is a line, not a polygon. None for
-    streets, of which only the names are needed.
+    """The geometry in degrees, as hexadecimal WKB.
+
+    A closed way is given as a line, not as a polygon. The value is None for streets, because only
+    their names are needed.
     """
     is_node: bool = False
     is_area: bool = False
@@ -105,6 +107,7 @@ class ObjectReader:
             if found := [lines[way] for way in ways if way in lines]:
                 outline = shapely.union_all(shapely.from_wkb(found))
                 area = shapely.build_area(outline)
-                # If the outline does not close, keep it as a line, so that its name is searchable.
+                # If the outline is not a closed ring, yield it as a line, so that the place search
+                # can still find its name.
                 is_area = not area.is_empty
                 yield MapObject(tags, (area if is_area else outline).wkb_hex, is_area=is_area)

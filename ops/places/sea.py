@@ -6,16 +6,20 @@ from typing import Any
 import numpy as np
 import shapely
 
-_MARGIN = 0.01  # The map grows to include coastlines up to this many degrees from the streets.
-_SHORE = 0.0003  # Degrees of sea drawn beyond a coastline at the edge of the map.
-_BESIDE = 1e-7  # Distance in degrees at which the two sides of a coastline are probed.
+# The map is enlarged to include coastlines that lie up to this many degrees from the streets.
+_MARGIN = 0.01
+# The map is padded by this many degrees, so that a coastline at its edge has some sea beyond it.
+_SHORE = 0.0003
+# Points this many degrees to each side of a coastline are used to tell sea from land.
+_BESIDE = 1e-7
 
 
 def sea(coastlines: Sequence[Any], bounds: Sequence[float]) -> list[Any]:
     """Return the polygons of the sea around the streets' bounds (west, south, east, north).
 
-    An extract cuts coastlines off, so their loose ends are extended to the nearest edge of the map.
-    The map reaches beyond the streets only as far as the coastlines do.
+    An OSM extract cuts coastlines off at its border, so their loose ends are extended to the
+    nearest edge of the map. The map covers the streets, and is enlarged only to include nearby
+    coastlines.
     """
     streets = shapely.box(*bounds)
     pieces = shapely.multilinestrings(shapely.get_parts(list(coastlines)))

@@ -17,8 +17,10 @@ _LANGUAGES = (
     " ca eu gl cy ga br mr bn ta te kn ur th"
 )
 STREET_NAME_KEYS = (*_NAME_KEYS, *(f"name:{language}" for language in _LANGUAGES.split()))
-"""The tag keys of a street's alternative names. The place reader skips streets that have none of
-these keys. The keys are listed in full because osmium cannot filter keys by a pattern.
+"""The tag keys of a street's alternative names.
+
+The place reader skips streets that have none of these keys. Each key is listed explicitly, because
+osmium cannot filter keys by a pattern.
 """
 KEYS = frozenset({*_KIND_KEYS, "waterway", "addr:housenumber", "addr:housename"})
 """An object needs one of these tag keys to become a place, an address or part of the base map."""
@@ -70,7 +72,7 @@ _TRACKS = {"rail", "light_rail", "subway", "tram", "narrow_gauge", "monorail", "
 
 
 class Drawing(NamedTuple):
-    """The layer of the base map that an object is drawn in, and its kind there."""
+    """How the base map draws an object: its layer, and its kind within that layer."""
 
     layer: str
     kind: str
@@ -82,7 +84,10 @@ def name(tags: Tags) -> str | None:
 
 
 def _house_name(tags: Tags) -> str | None:
-    """Return `addr:housename`, or None for a shop or amenity, where it only names the building."""
+    """Return the `addr:housename` tag, or None if the object is a shop or an amenity.
+
+    For those, the tag names only the building, not the business in it.
+    """
     return None if "amenity" in tags or "shop" in tags else tags.get("addr:housename")
 
 
@@ -100,8 +105,8 @@ def place_kind(tags: Tags, *, is_node: bool) -> str | None:
     kind = _kind(tags, is_node=is_node)
     if kind in _NOT_DESTINATIONS or not (name(tags) or kind in _FOUND_WITHOUT_NAME):
         return None
-    # The place search uses these four kinds for results that are not places, so an OSM object with
-    # such a kind gets the generic kind "place".
+    # The place search reserves these four kinds for its results that are not places. If an OSM tag
+    # happens to yield one of them, use the generic kind "place" instead.
     return "place" if kind in ("street", "address", "crossing", "coordinates") else kind
 
 
