@@ -5,8 +5,8 @@ as $$
 declare
     v_time_zone text := core.walk_time_zone(p_watch);
 begin
-    -- Send nothing while an alert is open, even one that was cancelled under duress, because contacts would take "has
-    -- arrived" for an all-clear.
+    -- Send nothing while an alert is open, because contacts would take "has arrived" for an all-clear. An alert that
+    -- was cancelled with the duress code is still open.
     if exists (select from core.alerts as a where a.user_id = p_watch.user_id and a.ended_at is null and not a.is_drill) then
         return;
     end if;

@@ -7,7 +7,8 @@ declare
     v_token text := core.random_token();
     v_link text := (select s.public_url from core.site as s) || '/check-in'
         || case when v_is_at_door then '?home#' else '#' end || v_token;
-    -- The time that the message states. For both warnings, it is when the contacts will be notified.
+    -- The deadline that the message states. For the reminder, it is when the check-in is due. For the warnings late and
+    -- overdue, it is when the contacts will be notified.
     v_due_at timestamptz := case
         when p_warning = 'check_in_due' then core.check_in_due_at(p_watch)
         when p_warning = 'late' and not v_is_at_door then p_watch.state_since + 2 * p_watch.grace

@@ -11,8 +11,8 @@ where a.state = 'active' and not a.is_drill
     and not exists (
         select from core.alert_deliveries as d
         where d.alert_id = a.alert_id and d.contact_id is not null
-            -- Do not count the state sent on the in-app channel (live), because an inbox entry is marked sent even if
-            -- the contact's app is closed.
+            -- On the in-app channel (live), the state "sent" does not mean that the contact was reached, because an
+            -- inbox entry is marked as sent even if the contact's app is closed.
             and (d.state in ('delivered', 'read', 'acknowledged') or (d.state = 'sent' and d.channel <> 'live'))
     )
 $$;

@@ -12,9 +12,10 @@ begin
         return;
     end if;
     lsn := pg_last_wal_replay_lsn();
-    -- Each of these timelines may be behind the replayed one, but never ahead of it, so take the greatest. The WAL
-    -- receiver requests a timeline only after replay has accepted it. Without a receiver, the control file still has
-    -- the timeline of the last restart point.
+    -- Find the timeline that this standby is replaying. Each of the three sources below may lag behind it, but is never
+    -- ahead of it, so take the greatest. The WAL receiver cannot be ahead, because it requests a timeline only after
+    -- replay has accepted it. If no receiver is running, the control file still has the timeline of the last restart
+    -- point.
     timeline := greatest(
         (select r.received_tli from pg_stat_wal_receiver as r),
         (select c.timeline_id from pg_control_checkpoint() as c),

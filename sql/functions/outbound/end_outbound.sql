@@ -46,8 +46,8 @@ begin
             tried_at = null,
             try_id = null
         where s.service = p_service and s.account = p_account
-            -- While the breaker is open, only a failed trial request extends the pause. Any other failing request began
-            -- before the breaker opened.
+            -- If the breaker is already open, extend the pause only if the trial request failed. Any other failed
+            -- request began before the breaker opened, so it is no evidence that the service is still down.
             and (s.opened_at is null and s.failures >= v_most_failures or s.try_id = p_call_id);
     end if;
     delete from core.outbound_calls as c where c.call_id = p_call_id;

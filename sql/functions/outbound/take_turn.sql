@@ -7,7 +7,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_burst constant integer := greatest(1, floor(p_burst));
-    -- Cap the cost at the burst size, so that even a very expensive request can get a turn.
+    -- Cap the cost at the burst size. A request that counted for more would never fit in the rate limit's window.
     v_cost constant integer := least(greatest(1, p_cost), v_burst);
     v_now timestamptz;
     v_lane core.outbound_turns;
@@ -22,12 +22,14 @@ begin
     end loop;
     v_now := clock_timestamp(); -- Read the clock after waiting for the lock.
     if v_lane.taken_at > v_now + interval '5 s' then
-        v_lane.turns := '{}'; -- Discard turns written by a former primary with a fast clock.
+        -- The last reservation is dated in the future, so it was made on a former primary whose clock was fast. Discard
+        -- the reserved send times (turns).
+        v_lane.turns := '{}';
     end if;
     v_turn := greatest(
         v_now,
-        -- Wait until enough earlier turns have left the window. If the window has room already, this array element is
-        -- null and greatest() ignores it.
+        -- The request may be sent once enough earlier turns (reserved send times) have left the sliding window. If the
+        -- window has room already, this array element is null and greatest() ignores it.
         v_lane.turns[cardinality(v_lane.turns) - v_burst + v_cost] + make_interval(secs => v_burst / p_per_second)
     );
     wait := v_turn - v_now;

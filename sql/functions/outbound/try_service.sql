@@ -4,10 +4,11 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_now constant timestamptz := clock_timestamp();
-    -- An alert waits at most 2 s for the next trial, however long the breaker is open for other calls.
+    -- The longest that an open circuit breaker blocks trial requests. An alert may try the service after 2 s, even if
+    -- other calls must wait longer.
     v_longest constant interval := case when p_is_alarm then '2 s' else '1 day' end;
-    -- Allow a new trial after this long even if the previous one has not ended, so that a hanging request cannot hide
-    -- that the service is back.
+    -- Allow a new trial request after this long, even if the previous one has not ended. Otherwise one hanging request
+    -- would keep the breaker open after the service has recovered.
     v_alone constant interval := case when p_is_alarm then '2 s' else '5 s' end;
     v_state core.outbound_services;
 begin

@@ -14,7 +14,8 @@ begin
     values (p_service, p_account, case when p_is_alarm then 'alarm again' else 'others again' end, array[v_at], v_now)
     on conflict (service, account, lane) do update set
         turns = array[case
-            -- If the retry slots of the next minute are all taken, assign none. The caller gets a random time below.
+            -- Each rejected request gets a retry time one step after the previous request's. If the next minute is
+            -- already full, stop advancing: the code below then picks a random time within that minute.
             when t.turns[1] between v_at + v_longest and v_at + v_longest + v_step then t.turns[1]
             when t.turns[1] between v_at - v_step and v_at + v_longest then t.turns[1] + v_step
             else v_at

@@ -3,7 +3,8 @@ language plpgsql stable parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Lines this close count as the same walk: one street as drawn by two maps, or its two sidewalks.
+    -- Two routes that stay within this distance of each other count as the same walk. They may be one street as drawn
+    -- by two maps, or its two sidewalks.
     v_alike_m constant float8 := 30;
     -- Simplify lines with this tolerance, because the time to compare two lines is proportional to the product of their
     -- vertex counts.
@@ -16,7 +17,7 @@ declare
     v_ours geometry[];
     v_theirs geometry[];
 begin
-    if st_length(v_line) = 0 then -- The start is the destination.
+    if st_length(v_line) = 0 then -- Our walk starts at its destination, so there is no alternative to offer.
         return json_build_object('features', '[]'::json, 'notice', null);
     end if;
     v_theirs := array(
@@ -66,8 +67,8 @@ begin
         )
 
         select json_build_object('notice', (
-            -- Warn if one of these walks crosses an area whose crime data lacks violence, unless our own response
-            -- already has that notice.
+            -- Add a notice if one of these walks crosses an area whose crime data omits violent crime, unless our own
+            -- response already has that notice.
             select min(n.notice) from offered as o cross join lateral core.violence_notice(v_city.city_id, o.line) as n (notice)
             where strpos(coalesce(p_ours ->> 'notice', ''), n.notice) = 0
         ), 'features', coalesce(json_agg(json_build_object(
@@ -93,6 +94,6 @@ end
 $$;
 
 comment on function core.outside_routes(json, json, text, text) is
-'Rate another routing engine''s walks as api.route_safety does. p_walks is an array of {polyline (precision 6), duration_s}, and p_ours is a response of api.safe_routes. Returns "features", least exposed first, and a "notice" if no walk is usable or their crime data lacks violence. Walks that nearly equal ours or each other, or are closed at that hour, are left out.';
+'Rate another routing engine''s walks as api.route_safety does. p_walks is an array of {polyline (precision 6), duration_s}, and p_ours is a response of api.safe_routes. Returns "features", with the lowest exposure to risk first. Also returns a "notice" if no walk is usable, or if the crime data along a walk omits violent crime. A walk is left out if it nearly equals one of ours or an earlier one in p_walks, or passes a gate or way that is closed at that hour.';
 revoke all on function core.outside_routes(json, json, text, text) from public;
 grant execute on function core.outside_routes(json, json, text, text) to saferoute_tasks;

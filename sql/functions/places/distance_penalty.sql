@@ -5,6 +5,6 @@ select coalesce(0.012 * ln(1 + p_metres / 1000) + case when p_metres > 50000 the
 $$;
 
 comment on function core.distance_penalty(float8) is
-'Returns the amount to subtract from a match''s score for its distance in metres: little within a city, and much for another city. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns the amount to subtract from a search result''s score for its distance in metres. The amount is small within a city, and large beyond 50 km, where the result is probably in another city. The function sets no search_path, so that PostgreSQL can inline it.';
 revoke all on function core.distance_penalty(float8) from public;
 grant execute on function core.distance_penalty(float8) to saferoute_api;

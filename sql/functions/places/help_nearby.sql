@@ -50,7 +50,8 @@ begin
     loop
         exit when cardinality(v_places) = 6;
         begin
-            -- Take the last route. After dark and without crime data, it is the route that avoids isolated ways.
+            -- Take the last route of the response. There is usually only one. After dark and without crime data there
+            -- may be two, and the last one avoids isolated ways.
             v_walk := api.safe_routes(
                 st_x(p_position), st_y(p_position), st_x(v_place.geom), st_y(v_place.geom), depart_at => p_at, aversions => '{3}'
             ) -> 'features' -> -1;

@@ -50,7 +50,8 @@ begin
             city_id, street_number, lon, lat, importance, weight, kind, name, street_address, plain_name, words, context)
         select
             p_city_id, s.street_number, st_x(s.geom), st_y(s.geom),
-            -- A match on a main name ranks above the same text as an alternative name.
+            -- Halve the importance of an alternative name, so that a place whose main name matches the query ranks
+            -- higher.
             case when n.is_main then s.importance else s.importance / 2 end,
             (
                 select coalesce(sum(core.word_weight(w, (select y from core.search_synonyms as y where y.word = w))), 1)

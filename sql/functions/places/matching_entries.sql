@@ -30,7 +30,8 @@ begin
         if v_term.word ~ '^[0-9]' then
             v_numbered := v_term.indexed;
         end if;
-        -- Let a number match any street too, because it may be a house number instead of part of the name.
+        -- A number in the query may be a house number instead of part of a name, so let every street entry (tag
+        -- #street) satisfy it.
         if v_has_letters and v_term.word ~ '^[0-9]+(?!st|nd|rd|th|er)[a-z]{0,3}$' then
             v_term.indexed := v_term.indexed || core.any_word('{#street}');
         end if;
@@ -53,8 +54,8 @@ begin
         v_query := coalesce(v_query && p_only, v_query);
         v_found := v_found || core.search_candidates(v_query, p_lon, p_lat, v_count, v_distinctive_words > 1);
         if v_has_letters and not v_has_distinctive and v_numbered is not null then
-            -- Search again with the number required in the name. A query such as "14 st" matches every street, so the
-            -- limited selection above may have missed 14th Street.
+            -- Search again, requiring the number to be in the name. In the search above, a query such as "14 st"
+            -- matches every street, and only some of the matches are returned, so 14th Street may be missing.
             v_found := v_found || core.search_candidates(v_query && v_numbered, p_lon, p_lat, v_count, false);
         end if;
         exit when v_attempt = 0 and v_found <> '{}';

@@ -10,7 +10,7 @@ begin
             e.name,
             e.geom,
             e.length_m,
-            -- Group the pieces that lie within 0.003 degrees (about 300 m) of each other.
+            -- Cluster the edges of each name. Edges within 0.003 degrees (about 300 m) of each other form one street.
             st_clusterdbscan(e.geom, 0.003, 1) over (partition by e.name) as number
         from core.road_edges as e
         where e.city_id = p_city_id and e.name is not null
@@ -26,7 +26,7 @@ begin
     select
         p_city_id, s.name, s.number, array_to_tsvector(w.words),
         st_closestpoint(s.geom, st_centroid(s.geom)),
-        -- Add a margin, so that a street running exactly north still gets a rectangle.
+        -- Add a margin, so that the bounding box of a street that runs exactly north does not have zero width.
         st_makeenvelope(
             st_xmin(s.geom) - 1e-6, st_ymin(s.geom) - 1e-6, st_xmax(s.geom) + 1e-6, st_ymax(s.geom) + 1e-6, 4326),
         s.length_m
@@ -37,5 +37,5 @@ end
 $$;
 
 comment on function core.name_streets(integer) is
-'Rebuild core.named_streets for a city. Pieces of one name that are more than about 300 m apart are different streets.';
+'Rebuild core.named_streets for a city. Road edges with the same name count as different streets if they are more than about 300 m apart.';
 revoke all on function core.name_streets(integer) from public;

@@ -12,7 +12,8 @@ begin
     end if;
     v_until := lower(int4multirange(int4range(v_minute, null)) - v_week);
     if v_until = 10080 then
-        -- The place stays open from Sunday into Monday.
+        -- The place is still open at the end of the week (Sunday midnight), so add the minutes that it stays open from
+        -- Monday 00:00.
         v_until := v_until + lower(int4multirange(int4range(0, null)) - v_week);
     end if;
     return v_until - v_minute;

@@ -45,8 +45,8 @@ begin
                 when m.is_kind and (m.in_name < e.weight or m.kind_quality > 0.9 and e.plain_name <> v_plain) then 0.75 * m.kind_quality + 0.22
                 else 0.75 * (m.quality + h.weight * 0.8) / v_total + 0.2 * least(1, m.in_name / e.weight)
                     + 0.03 * similarity(e.plain_name, v_plain) + 0.02 * e.importance
-                    -- Lower the score of a street name that occurs only in addresses, because it is often a building
-                    -- that has an entry of its own.
+                    -- Lower the score of a street name that occurs only in addresses. Such a name is often that of a
+                    -- building, and the building's own search entry should rank first.
                     - case when e.kind = 'street' and e.street_number is null and h.weight = 0 then 0.03 else 0 end
             end as score,
             case when h.weight > 0 then v_words[m.number_at:] end as number_words,

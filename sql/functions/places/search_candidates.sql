@@ -5,9 +5,9 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Estimate the number of matches from a sample first, because a GIN scan reads every match before it returns any.
-    -- One entry in 256 has the tag !sample, and requiring a rare tag is fast. Three sampled matches mean that there are
-    -- too many matches to read them all.
+    -- Estimate the number of matches from a sample first, because a GIN scan reads every match before it returns any,
+    -- even with a LIMIT. One entry in 256 has the tag !sample, and a search that requires such a rare tag is fast. If
+    -- three or more sampled entries match, the query has too many matches to read them all.
     v_found core.search_entries[] := array(
         select e from core.search_entries as e
         where not p_is_specific and e.words @@ (p_query && core.any_word('{!sample}')) limit 10);

@@ -6,8 +6,8 @@ declare
     v_word constant text := p_words[p_at];
     v_is_last constant boolean := p_at = cardinality(p_words);
     v_is_number constant boolean := v_word ~ '^[0-9]';
-    -- Also try the word joined with each neighbour, so that "Goethe Str." finds "Goethestraße" and "bus stop" finds
-    -- that kind of place.
+    -- Also try the word joined to the previous word and to the next one, so that "Goethe Str." finds "Goethestraße",
+    -- and "bus stop" finds places of the kind busstop.
     v_pairs constant text[] := array_remove(array[p_words[p_at - 1] || v_word, v_word || p_words[p_at + 1]], null);
     v_exact text[] := array[v_word];
     v_synonyms core.search_synonyms;
@@ -47,8 +47,8 @@ begin
     -- Match the word as a prefix too, unless it may be a house number: 12 must not match 120.
     if not v_is_number or cardinality(p_words) = 1 or v_word ~ '[a-z]' and v_is_last then
         v_term.prefix := core.either(v_term.prefix, format('''%s'':*', v_word)::tsquery);
-        -- Search the index for the known completions if there are few, because it skips quickly through whole words but
-        -- must read every entry that matches a prefix.
+        -- If only a few indexed words begin with this prefix, search for those whole words instead. The GIN index can
+        -- skip quickly through the entries of a whole word, but must read every entry that matches a prefix.
         v_term.indexed := core.either(v_term.indexed, case
             when length(v_word) < 3 and cardinality(p_words) > 1 then null
             when length(v_word) < 3 or cardinality(v_completions) < 13 or v_is_known and not v_is_last

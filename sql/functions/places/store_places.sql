@@ -63,8 +63,8 @@ begin
             when s.drawn_as in ('sea', 'river') then 8
             when s.drawn_as in ('rail', 'canal') then 11
             when st_dimension(m.shape) = 1 then 13
-            -- Show an area from the zoom at which it is about four pixels wide. Named areas get zoom 13 at most,
-            -- because core.describe_position looks for parks only below zoom 14.
+            -- Show an area from the zoom level at which it is about four pixels wide. Show a named area from zoom 13 at
+            -- the latest, because core.describe_position finds only the parks whose min_zoom is below 14.
             else greatest(8, least(case when s.name is null then 16 else 13 end, ceil(ln(313000 / sqrt(st_area(m.shape) + 1)) / ln(2))))
         end,
         piece

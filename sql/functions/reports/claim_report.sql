@@ -14,7 +14,8 @@ begin
     if not found then
         return null;
     elsif v_report.attempts >= v_most_attempts then
-        -- Give up, because a report that crashes its worker would otherwise crash every worker in turn.
+        -- Mark the report as failed after too many attempts. Otherwise a report that crashes its worker would crash
+        -- every worker in turn.
         update core.reports as r
         set state = 'failed', error = format('It was begun %s times and did not end.', v_most_attempts), ended_at = clock_timestamp()
         where r.report_id = p_report_id;

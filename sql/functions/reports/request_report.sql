@@ -25,7 +25,8 @@ begin
         returning r.* into v_report;
         if found then
             perform core.enqueue_report(p_report_id, p_kind);
-        else -- A concurrent retry inserted it, or the id is another user's.
+        else
+            -- The id exists already: either a concurrent retry inserted this report, or the id belongs to another user.
             select r.* into v_report from core.reports as r where r.report_id = p_report_id and r.user_id = p_user_id;
         end if;
     end if;

@@ -6,8 +6,8 @@ select coalesce(json_agg(core.alert_summary(a)::jsonb || jsonb_build_object('del
     select coalesce(jsonb_agg(jsonb_build_object(
         'name', c.name,
         'channel', d.channel,
-        -- Show each delivery as it was when the walker cancelled. Later changes would reveal that the duress code was
-        -- used.
+        -- Show each delivery as it was when the walker cancelled the alert. Deliveries continue after a cancellation
+        -- with the duress code, so showing later changes would reveal that this code was used.
         'state', case
             when d.state = 'failed' then 'failed'
             when d.sent_at is null and u.until < 'infinity' or d.sent_at >= u.until then 'cancelled'

@@ -21,7 +21,7 @@ begin
     if v_track.points = 0 then
         perform core.fail('SR021', format('journey %s', p_journey_id));
     elsif v_track.points = 1 then
-        -- Repeat the only position: a line needs two.
+        -- A line needs two points, so repeat the walk's only position.
         v_track.line := st_addpoint(v_track.line, st_startpoint(v_track.line));
     end if;
     v_city := core.place_at(v_journey.origin);

@@ -16,7 +16,8 @@ begin
         select e.at, null, e.event, e.state, e.reason, false, null
         from core.journey_events as e
         where e.journey_id = p_journey.journey_id and e.user_id = p_journey.user_id and e.event <> 'eta'
-            and e.reason is distinct from 'journey_ended' -- The end of the journey is already listed above.
+            -- Skip the watch's journey_ended event, because the query above already lists the end of the journey.
+            and e.reason is distinct from 'journey_ended'
         union all
         select
             core.called_at(a), case when core.is_late(core.called_at(a), a.raised_at) then a.raised_at end, 'alert', null,
@@ -38,6 +39,6 @@ end
 $$;
 
 comment on function core.walk_happenings(core.journeys, integer) is
-'Returns the events of a walk in order: start, end, stay, gap in the positions, events of its watch, and alerts. For an alert that arrived late, until is when the server received it. geom is the walker''s position at the time (EPSG:4326), or null if it is unknown.';
+'Returns the events of a walk in time order: its start and end, stays in one place, gaps in the positions, the events of its watch, and alerts. If an alert reached the server late, the column "until" is the time at which it arrived. geom is the walker''s position at the time of the event (EPSG:4326), or null if it is unknown.';
 revoke all on function core.walk_happenings(core.journeys, integer) from public;
 grant execute on function core.walk_happenings(core.journeys, integer) to saferoute_tasks;

@@ -22,8 +22,8 @@ begin
     stays as (
         select unnest(range_agg(tstzrange(a.at, a.until, '[]'))) as during
         from ahead as a
-        -- Require positions through most of the window. A window with few of them does not show that the walker stood
-        -- still.
+        -- Require the positions to span at least two thirds of the 3-minute window. Positions from a shorter time do
+        -- not show that the walker stood still.
         where a.until >= a.at + v_least * 2 / 3 and a.width <= v_extent_m and a.height <= v_extent_m
     )
 

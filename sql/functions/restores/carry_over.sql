@@ -70,8 +70,9 @@ begin
     select k.*
     from jsonb_populate_recordset(null::core.contact_consents, p_kept -> 'consents') as k
     on conflict do nothing;
-    -- Reapply the answers of contacts who have since declined or withdrawn. Match the address as well as the contact
-    -- id, because at the restored time the contact may have had another address, whose owner had agreed.
+    -- Reapply the answers of contacts who declined or withdrew their consent after the restored time. Match the address
+    -- as well as the contact id: in the restored data the contact may have a different address, whose owner did
+    -- consent.
     update core.contacts as c set
         state = k.state,
         answered_at = k.answered_at,

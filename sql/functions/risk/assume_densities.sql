@@ -70,5 +70,5 @@ end
 $$;
 
 comment on function core.assume_densities(integer) is
-'Gives each link of unknown risk the densities of the known links near it: the highest within 75 to 150 m, or the mean within about 600 m if that is higher. This stops routes from leaving the covered area just to get away from recorded crime.';
+'Gives each road link without crime data an assumed crime density, taken from the nearby links that have data. It is the highest density within 75 to 150 m, or the mean within about 600 m if that is higher. This stops routes from leaving the area that has crime data just to get away from recorded crime.';
 revoke all on function core.assume_densities(integer) from public;

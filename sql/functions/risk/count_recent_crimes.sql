@@ -14,13 +14,13 @@ begin
     from (
         select st_transform(s.geom, v_city.utm_srid) as place, c.category, c.is_by_people, c.sign
         from core.signed_crimes(v_area, p_change_ids) as c
-        -- Use the coarsened positions, because with the stored ones a caller could locate a sensitive crime by
-        -- requesting many short walks.
+        -- Use the coarsened positions of core.shown_crime. With the exact positions, a caller could locate a sensitive
+        -- crime by comparing the crime counts of many short walks.
         cross join lateral core.shown_crime(c.source, c.category, c.geom, c.occurred_at, c.time_precision, v_city.time_zone) as s
-        -- The test of the stored time only lets the planner prune old partitions. It excludes no crime, because a
-        -- coarsened time is never later than the stored one.
+        -- The condition on the stored time (c.occurred_at) is there only so that the planner can prune old partitions.
+        -- It excludes no further crime, because the coarsened time (s.occurred_at) is never later than the stored time.
         where c.occurred_at >= lower(v_year) and s.occurred_at between lower(v_year) and upper(v_year) and not s.is_hidden
-        offset 0 -- This fence stops each position from being transformed three times.
+        offset 0 -- OFFSET 0 keeps the planner from running st_transform three times for each position.
     ) as p
     group by 2, 3, 4, 5, 6
     having sum(p.sign) <> 0
@@ -32,5 +32,5 @@ end
 $$;
 
 comment on function core.count_recent_crimes(integer, bigint[]) is
-'Add the crimes of core.signed_crimes that occurred in the last year of a city''s data to core.recent_crimes, using the positions and times of core.shown_crime.';
+'Add crimes to a city''s counts in core.recent_crimes. It takes the crimes of core.signed_crimes that occurred in the last year of the city''s data, at the coarsened positions and times of core.shown_crime.';
 revoke all on function core.count_recent_crimes(integer, bigint[]) from public;

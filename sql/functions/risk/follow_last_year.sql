@@ -17,5 +17,5 @@ end
 $$;
 
 comment on function core.follow_last_year(integer) is
-'Rebuild a city''s rows of core.recent_crimes if the end of its data has moved or its risk was rebuilt. Changes still pending in core.crime_changes are left out.';
+'Keep core.recent_crimes on the last year of a city''s crime data. The city''s rows are rebuilt if the end date of its data has changed, or if its risk sums were rebuilt. Changes still pending in core.crime_changes are left out.';
 revoke all on function core.follow_last_year(integer) from public;

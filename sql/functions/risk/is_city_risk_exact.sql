@@ -11,5 +11,5 @@ select
 $$;
 
 comment on function core.is_city_risk_exact(integer) is
-'Returns whether a city''s risk sums are still accurate after subtractions. A subtraction leaves a rounding error of up to 10^-16 of the amount, so at least 10^-4 of the weight ever added must remain. The sums of squares are then accurate to 10^-8.';
+'Returns whether a city''s risk sums are still accurate after crimes were subtracted from them. Each subtraction leaves a rounding error of up to 10^-16 of the subtracted amount, which matters if little weight remains. The sums count as accurate if at least 10^-4 of all the weight ever added remains. The sums of squared weights are then accurate to 10^-8.';
 revoke all on function core.is_city_risk_exact(integer) from public;

@@ -6,7 +6,8 @@ set jit = off
 set random_page_cost = 1.1
 as $$
 declare
-    -- People's reports add at most this share of the density from police data in the same place.
+    -- Incidents reported by users can raise an edge's crime density by at most this fraction of its density from police
+    -- data.
     v_peoples_share constant float8 := 0.2;
     v_published bigint;
 begin
@@ -38,5 +39,5 @@ end
 $$;
 
 comment on function core.publish_risk(integer, bigint[]) is
-'Copy the changed densities of these edges (null for all) to core.road_links, and return the number of rows changed. Densities are null where no police source covers the edge. People''s reports add at most a fifth to the density from police data.';
+'Copy the changed crime densities of these edges (null for all) to core.road_links, which route searches read. Returns the number of rows changed. Densities are null where no police source covers the edge. Incidents reported by users add at most a fifth to the density from police data.';
 revoke all on function core.publish_risk(integer, bigint[]) from public;

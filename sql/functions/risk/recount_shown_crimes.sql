@@ -4,12 +4,12 @@ set search_path = core, public, pg_temp
 as $$
 begin
     perform pg_advisory_xact_lock(hashtext('core.refresh_risk'));
-    -- A new refreshed_at invalidates the cached figures of analyses in core.cell_figures_kept.
+    -- Changing refreshed_at invalidates the crime figures that route analyses have cached in core.cell_figures_kept.
     update core.city_risk as r set last_year = null, refreshed_at = clock_timestamp() where r.last_year is not null;
     perform core.follow_last_year(r.city_id) from core.city_risk as r;
 end
 $$;
 
 comment on function core.recount_shown_crimes() is
-'Rebuild core.recent_crimes for all cities, and invalidate the crime figures of analyses. Both depend on core.crime_precision.';
+'Rebuild core.recent_crimes for all cities, and invalidate the cached crime figures of route analyses. Both must be recomputed when core.crime_precision changes.';
 revoke all on function core.recount_shown_crimes() from public;

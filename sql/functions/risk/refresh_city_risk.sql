@@ -40,8 +40,8 @@ begin
     if not is_exact then
         return;
     end if;
-    -- Publish all links if the coverage has changed. That includes every rebuilt city, because a rebuild resets the
-    -- coverage.
+    -- Publish the risk of all links if the area covered by crime data has changed. This is always so after a rebuild,
+    -- because a rebuild resets the coverage.
     if core.refresh_coverage(p_city_id) then
         published_links := core.publish_risk(p_city_id, null);
     elsif v_has_changes then
@@ -55,5 +55,5 @@ end
 $$;
 
 comment on function core.refresh_city_risk(integer, bigint[]) is
-'Refresh one city: rebuild its sums if they are stale or inaccurate, apply these rows of core.crime_changes, update the coverage, and publish the changes. is_exact is false if the city has changes and needs a rebuild, for example because so much was subtracted that the sums are inaccurate. Nothing is published then, and the caller must delete the changes and call again.';
+'Refresh the risk of one city. It rebuilds the risk sums if they are stale or inaccurate, applies the rows p_change_ids of core.crime_changes, updates which edges have crime data, and publishes the result to core.road_links. is_exact is false if the city has changes to apply and also needs a rebuild, for example because so much was subtracted that the sums are inaccurate. Nothing is published then, and the caller must delete the changes from core.crime_changes and call again.';
 revoke all on function core.refresh_city_risk(integer, bigint[]) from public;

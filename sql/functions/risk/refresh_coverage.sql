@@ -38,5 +38,5 @@ end
 $$;
 
 comment on function core.refresh_coverage(integer) is
-'Mark the edges of a city whose midpoint is covered by a source of street crime. Sources that ended 730 days or more before the newest one are ignored. Returns whether the covered areas changed. Without any area, the risk of every edge is unknown.';
+'Mark the edges of a city as covered if their midpoint lies in the area of a source of street crime data. Sources whose data ended 730 days or more before that of the newest source are ignored. Returns whether the covered areas changed. If no area is covered, the risk of every edge is unknown.';
 revoke all on function core.refresh_coverage(integer) from public;

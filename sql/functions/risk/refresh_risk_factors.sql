@@ -9,8 +9,8 @@ declare
     v_reference float8;
     v_links bigint;
 begin
-    -- Scale all crime and street violence so that each makes up half of the risk. If the city has no street violence,
-    -- all crime makes up the whole risk.
+    -- A link's risk blends two densities, that of all crime and that of street violence. Scale them so that each
+    -- contributes half of the city's total. If the city has no street violence, only the density of all crime counts.
     select
         case when s.street_weight > 0 then 0.5 else 1 end / nullif(s.all_weight, 0),
         coalesce(0.5 / nullif(s.street_weight, 0), 0)
@@ -31,8 +31,8 @@ begin
         where l.city_id = p_city_id and l.all_density is not null
     ) as b;
 
-    -- Add new categories to the stored category weights, but do not update changed weights. The next refresh must still
-    -- see the difference, so that it rebuilds the sums.
+    -- Add the weights of new crime categories to core.city_risk, but keep the stored weights of existing ones. If a
+    -- weight has changed, the next refresh must still see the difference, so that it rebuilds the sums.
     update core.city_risk as r
     set
         categories = i.categories || r.categories,

@@ -6,13 +6,13 @@ set work_mem = '64MB'
 as $$
 declare
     v_city core.cities;
-    -- Start edges as covered if the city has any crime source. That is right for most edges, so core.refresh_coverage
-    -- need not write them a second time.
+    -- Initially mark every edge as covered by crime data if the city has any crime source. That is right for most
+    -- edges, so core.refresh_coverage need not write them a second time.
     v_is_covered boolean := exists (select from core.crime_coverage as c where c.city_id = p_city_id);
 begin
     select c.* into strict v_city from core.cities as c where c.city_id = p_city_id;
-    -- Also delete the rows of removed cities. These tables have no foreign keys, which would cost 2.5 s for 102,000
-    -- edges and their 171,000 cells.
+    -- Also delete the rows of removed cities. No cascade does that, because foreign keys on these tables would cost 2.5
+    -- s for 102,000 edges and their 171,000 cells.
     delete from core.cell_edges as c
     where c.city_id = p_city_id or not exists (select from core.cities as k where k.city_id = c.city_id);
     delete from core.edge_risk as r
@@ -61,5 +61,5 @@ end
 $$;
 
 comment on function core.sample_edges(integer) is
-'Prepare a city''s map for the risk sums: number its neighbourhoods, sample its edges every 25 m, and set all densities to 0.';
+'Prepare a city''s map for the risk sums. It numbers the neighbourhoods (grid squares of 1,500 m), samples each edge every 25 m to record which 50 m cells it crosses, and sets all crime densities to 0.';
 revoke all on function core.sample_edges(integer) from public;

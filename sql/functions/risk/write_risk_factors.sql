@@ -11,7 +11,8 @@ with city as materialized (
 parts as (
     select c.week_part, sum(c.rate * c.share) as weight from city as c group by 1
 ),
--- Each ratio is divided by its weekly mean, so that an hourly profile only moves risk within the week.
+-- Divide each neighbourhood's ratios by their weekly mean. The ratios then shift its risk between parts of the week
+-- without changing its weekly total.
 ratios as materialized (
     select
         n.neighbourhood, p.week_part,
@@ -30,7 +31,8 @@ factors as (
     from city as c inner join ratios as r on r.week_part = c.week_part
     group by 1
 ),
--- Sample every p_step-th link. 2,000 links give the mean within 4 %, while 48 hours of 98,000 links would take seconds.
+-- Estimate the mean risk from every p_step-th link. A sample of 2,000 links gives the mean within 4 %, whereas rating
+-- 98,000 links for each of the 48 hours would take seconds.
 sample as materialized (
     select l.length_m, l.neighbourhood, l.all_density * p_all_scale + l.street_density * p_street_scale as risk
     from core.road_links as l
@@ -49,5 +51,5 @@ from factors as f left join means as m on m.week_hour = f.week_hour
 $$;
 
 comment on function core.write_risk_factors(integer, float8, float8, bigint) is
-'Writes a city''s core.risk_factors. Each factor is the product of the scale, the hour''s crime rate and the neighbourhood''s ratio. The mean risk is estimated from every p_step-th link of known risk.';
+'Writes a city''s core.risk_factors, which turn crime density into risk. Each factor is the product of a scale (p_all_scale or p_street_scale), the hour''s crime rate (core.city_hour_rates) and the neighbourhood''s ratio (core.neighbourhood_part_ratios). The mean risk is estimated from every p_step-th link of known risk.';
 revoke all on function core.write_risk_factors(integer, float8, float8, bigint) from public;

@@ -25,5 +25,5 @@ group by 1
 $$;
 
 comment on function core.cells_within(geometry, float8, float8) is
-'Returns the cells of a grid that lie within p_reach_m of a geometry (in metres), as the column numbers xs of each row y. It is a coarse buffer whose cost grows with the area alone.';
+'Returns the grid cells that lie within p_reach_m of a geometry whose coordinates are in metres. Each result row is one grid row y with its column numbers xs. This is a coarse substitute for st_buffer, and its cost depends only on the area covered.';
 revoke all on function core.cells_within(geometry, float8, float8) from public;

@@ -5,8 +5,8 @@ set jit = off
 as $$
 declare
     v_square_m constant float8 := 200;
-    -- Require six junctions within 3 x 3 squares. A road through a park has one or two in such an area, and a city
-    -- centre has ten or more.
+    -- A city centre must have at least this many junctions within 3 x 3 grid squares. A road through a park has one or
+    -- two in such an area, and a real centre has ten or more.
     v_fewest constant integer := 6;
     v_scale constant point := core.metres_per_degree(p_city_id);
 begin
@@ -39,13 +39,13 @@ begin
 
         select st_collect(s.geom)
         from squares as s
-        -- "is true" makes the planner hash the subquery. As a join, it ran again for each junction, which took 15 s in
-        -- Porto.
+        -- "is true" makes the planner hash the subquery. Without it, the subquery was planned as a join and ran again
+        -- for each junction, which took 15 s in Porto.
         where ((s.x, s.y) in (select d.x, d.y from dense as d)) is true
     );
 end
 $$;
 
 comment on function core.centre_junctions(integer) is
-'Returns the junctions (EPSG:4326) of named, non-residential streets that have at least six such junctions in the 600 m square around them; null if there are none. They mark a city centre on a map without buildings.';
+'Returns the junctions (EPSG:4326) that indicate a city centre, for maps that have no buildings. A junction of named, non-residential streets qualifies if the 600 m square around it has at least six such junctions. Returns null if there are none.';
 revoke all on function core.centre_junctions(integer) from public;

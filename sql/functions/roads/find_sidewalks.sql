@@ -4,7 +4,8 @@ set search_path = core, public, pg_temp
 set jit = off
 as $$
 declare
-    -- Look this far from a tagged sidewalk for its street, which allows for the centre line of a wide avenue.
+    -- The greatest distance from a path tagged as a sidewalk to its street. It is large enough to reach the centre line
+    -- of a wide avenue.
     v_tagged_reach_m constant float8 := 30;
     -- A path that is not tagged as a sidewalk may be something else, so it must be closer to the street.
     v_untagged_reach_m constant float8 := 18;
@@ -57,5 +58,5 @@ end
 $$;
 
 comment on function core.find_sidewalks(integer) is
-'Link each path that runs along a street to that street: it becomes a sidewalk, with the street''s name in sidewalk_of, and with its lighting unless it has a tag of its own.';
+'Find the paths that run along a street, and mark them as its sidewalks. Each gets the street''s name in sidewalk_of. It also gets the street''s is_lit, unless the path has a lighting tag of its own.';
 revoke all on function core.find_sidewalks(integer) from public;

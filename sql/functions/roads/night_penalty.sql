@@ -3,8 +3,8 @@ language sql immutable parallel safe security invoker
 as $$
 select (
     p_edge.isolation
-    -- Halve the penalty for the milder kinds of isolation. The others keep the factor 1, so that a trail in the woods
-    -- never costs less than the street with the most crime.
+    -- Halve the penalty for the milder kinds of isolation. The other kinds keep the full penalty, so that after dark a
+    -- trail in the woods never costs less than the street with the most crime.
     * case when p_edge.isolation_reason in ('service road', 'far from houses', 'unlit', 'no sidewalk') then 0.5 else 1 end
     * case when p_edge.is_lit then 0.6 else 1 end
 )::real

@@ -60,8 +60,8 @@ begin
             e.edge_id, e.geom, k.class, e.is_lit is true as is_lit, e.is_sidewalk or k.class = 'street' as is_street,
             e.highway = 'pedestrian' or k.class = 'path' as is_car_free, o.edge_id is not null as touches_land,
             case
-                -- Sample a service road only once if it touches no park or similar land and the map has no shops,
-                -- because the result is then the same all along it.
+                -- One sample point is enough for a service road if it touches no park or similar land and the map has
+                -- no shops. Its isolation is then the same along its whole length.
                 when k.class = 'service' and o.edge_id is null and not v_has_shops then 1
                 else ceil(e.length_m / case when k.class = 'path' then 20 else 50 end)::integer
             end as points,

@@ -9,7 +9,7 @@ with cells as (
     from st_dumppoints(st_segmentize(p_lines, 18)) as p
 ),
 
--- Each cell grows to a disc of about 45 m. Adjacent cells merge into one range.
+-- Expand each cell to a disc with a radius of about 45 m. Adjacent cells of a grid row merge into one range.
 strips as (
     select c.y + disc.dy as y, range_agg(int4range(c.x - disc.dx, c.x + disc.dx, '[]')) as xs
     from cells as c

@@ -12,8 +12,8 @@ begin
         or (0 <= all(p_aversions) and 100 >= all(p_aversions)) is not true then
         perform core.fail('SR018', format('aversions %s: send 1 to 5 numbers from 0 to 100', p_aversions));
     end if;
-    -- Try a cheap upper bound first (no degree is longer than 112 km), so that most trips need no length on the
-    -- spheroid.
+    -- Test a cheap upper bound on the length first (no degree is longer than 112 km). Most trips pass it, and so avoid
+    -- the slower calculation on the spheroid.
     if st_length(v_line) * 112000 > v_longest_m and st_length(v_line::geography) > v_longest_m then
         perform core.fail('SR013');
     end if;

@@ -18,6 +18,6 @@ end
 $$;
 
 comment on function core.cut_street(geometry, integer, float8, float8) is
-'Returns the piece of a street (EPSG:4326) that a walk takes from one fraction to another, in walking direction; a line of two equal positions if it has no length.';
+'Returns the part of a street (EPSG:4326) between two fractions of its length, in walking direction. If that part has no length, the result is a line of two equal positions.';
 revoke all on function core.cut_street(geometry, integer, float8, float8) from public;
 grant execute on function core.cut_street(geometry, integer, float8, float8) to saferoute_api;

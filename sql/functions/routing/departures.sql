@@ -17,6 +17,6 @@ end
 $$;
 
 comment on function core.departures(core.trip, geometry[], integer) is
-'Returns the trip at its own departure time, followed by the same trip at each of the next p_hours full hours.';
+'Returns an array of copies of a trip with different departure times: first the requested time, then each of the next p_hours full hours.';
 revoke all on function core.departures(core.trip, geometry[], integer) from public;
 grant execute on function core.departures(core.trip, geometry[], integer) to saferoute_api;

@@ -43,7 +43,8 @@ begin
     if p_avoided <> '{}' then
         v_arcs := format('select * from (%s) as v where arc not in (select unnest(%L::bigint[]))', v_arcs, p_avoided);
     end if;
-    -- Skip the search if the components are not connected, because it would read the whole city before failing.
+    -- Skip the search if start and destination lie in unconnected parts of the street network. It would read the whole
+    -- city before failing.
     if v_ends.are_joined then
         if p_is_open and exists (select from core.road_closures as c where c.city_id in (p_city_id, v_ends.city_id)) then
             v_walk := core.open_walk(
@@ -80,7 +81,7 @@ end
 $$;
 
 comment on function core.find_path(integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean) is
-'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city that shares corners with this one. Returns the edges in walking order with their fractions from the source, or nulls if there is no walk. If p_is_open, the walk avoids closures (see core.closed_at for p_least_m). Links of p_avoided are used only at the two ends. docs/explanations/routing.md proves that the result is optimal.';
+'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.closed_at for p_least_m). The links in p_avoided are used only if the walk starts or ends on them. docs/explanations/routing.md proves that the result is optimal.';
 revoke all on function core.find_path(integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean) from public;
 grant execute on function core.find_path(integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean)
 to saferoute_api;

@@ -14,7 +14,8 @@ begin
         v_found := array_append(v_found, coalesce(p_shortest, core.find_walk(p_trip, 0)));
     end if;
     for v_asked in select distinct a from unnest(p_aversions) as a order by a desc loop
-        -- Searches are slow here, so try a lower aversion only if the previous walk exceeds the detour limit.
+        -- Each pgRouting search is slow, so try a lower risk aversion only if the previous walk exceeds the detour
+        -- limit.
         foreach v_aversion in array core.searched_aversions(p_aversions, p_max_detour) loop
             exit when exists (select from core.fitting_walks(v_found, array[v_asked], p_max_detour) as f
                 where f.aversion = v_asked and (f.walk).aversion > v_aversion);
@@ -31,6 +32,6 @@ end
 $$;
 
 comment on function core.find_walks(core.trip, float8[], float8, core.found_walk) is
-'Find, with pgRouting, the walks from which core.fitting_walks chooses. Returns an empty array if there is no walk. Passing p_shortest saves one search. The route engine finds the same walks in a thousandth of the time.';
+'Find, with pgRouting, the candidate walks from which core.fitting_walks chooses. Returns an empty array if there is no walk. A caller that already has the shortest walk can pass it as p_shortest to save one search. The route engine finds the same walks in a thousandth of the time.';
 revoke all on function core.find_walks(core.trip, float8[], float8, core.found_walk) from public;
 grant execute on function core.find_walks(core.trip, float8[], float8, core.found_walk) to saferoute_api;

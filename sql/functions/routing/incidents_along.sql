@@ -26,7 +26,7 @@ begin
                     select r.category, r.is_by_people, r.crimes from core.recent_crimes as r
                     where r.city_id = p_city_id and r.band = b.band and r.x_m between b.west and b.east
                         and r.y_m between b.south and b.north and st_dwithin(b.piece, st_point(r.x_m, r.y_m), v_reach_m)
-                    offset 0 -- This fence forces one index scan per band.
+                    offset 0 -- OFFSET 0 forces one index scan for each strip (band) of core.bands_along.
                 ) as c
                 group by 1, 2
             ) as n

@@ -25,7 +25,8 @@ begin
         select g.*, count(*) filter (where g.is_new) over (order by g.starts_m) as stretch from gaps as g
     ),
 
-    -- A stretch is named after the street and the reason that have most of its metres.
+    -- Sum the isolated metres of each stretch by street and reason for isolation. The stretch is described by the
+    -- street and reason with the most metres.
     parts as (
         select
             l.stretch, l.street, l.reason, min(l.starts_m) as from_m, max(l.starts_m + l.length_m) as to_m,
@@ -70,6 +71,6 @@ end
 $$;
 
 comment on function core.isolated_stretches(core.isolated_leg[], float8) is
-'Returns the stretches of a route that have more than 100 isolated metres, as a JSON array. It also returns a summary of the longest three, worded to follow a subject, such as "is isolated for 780 m on Valley Trail (woods)". The summary is null if there is no such stretch. p_total_m is the route''s total of isolated metres, which lets the function return early for most routes.';
+'Returns the stretches of a route that are isolated for more than 100 m, as a JSON array. It also returns a summary of the longest three, as a sentence without its subject, such as "is isolated for 780 m on Valley Trail (woods)". The summary is null if there is no such stretch. p_total_m is the route''s total of isolated metres, which lets the function return early for most routes.';
 revoke all on function core.isolated_stretches(core.isolated_leg[], float8) from public;
 grant execute on function core.isolated_stretches(core.isolated_leg[], float8) to saferoute_api, saferoute_tasks;

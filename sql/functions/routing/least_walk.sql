@@ -17,7 +17,8 @@ begin
         into arcs, nodes, cost
         from pgr_dijkstra(
             core.corridor_query(p_arcs, p_from_at, p_to_at, v_distance_m + v_slack_m), -1, -2, true) as r;
-        -- Vertex 0 stands for everything outside the ellipse. A best path that avoids it is optimal for the whole city.
+        -- Vertex 0 represents everything outside the ellipse. If the best path avoids it, that path is optimal for the
+        -- whole city. Otherwise search again with a larger ellipse.
         exit when nodes is null or not 0 = any(nodes);
         v_slack_m := 2 * v_slack_m;
     end loop;
@@ -28,6 +29,6 @@ end
 $$;
 
 comment on function core.least_walk(text, point, point, float8) is
-'Find the least-cost walk over these arcs (core.path_arcs) from vertex -1 at p_from_at to vertex -2 at p_to_at (metres of the UTM zone). Returns its arcs, vertices and cost, or nulls if there is none. The aversion sets the size of the first search area. docs/explanations/routing.md has the proof.';
+'Find the least-cost walk over these arcs (core.path_arcs) from vertex -1 at p_from_at to vertex -2 at p_to_at (metres of the UTM zone). Returns its arcs, vertices and cost, or nulls if there is none. The search covers an ellipse that grows until the result is optimal, and p_aversion only sets its initial size. docs/explanations/routing.md proves that the result is optimal.';
 revoke all on function core.least_walk(text, point, point, float8) from public;
 grant execute on function core.least_walk(text, point, point, float8) to saferoute_api;

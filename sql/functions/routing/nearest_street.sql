@@ -36,13 +36,15 @@ declare
     v_best_m float8 := 'infinity';
     v_nearest geometry;
 begin
-    -- A cursor fetches only the first few rows. With sorting disabled, the index is scanned outwards from the position,
-    -- however many links there are. Generic plans are forced because planning takes longer than running.
+    -- Use a cursor, because the loop usually needs only the first few rows. This function disables sorting, so that the
+    -- index is always scanned outwards from the position, however many links there are. It also forces generic plans,
+    -- because planning these queries takes longer than running them.
     open v_nearest_first for
         select l.edge_id, l.component, l.bounds <-> v_point from core.road_links as l
         where l.city_id = p_city.city_id and l.bounds && v_around order by l.bounds <-> v_point;
-    -- An edge's box is never farther away than the edge, so the search ends at the first box beyond the best edge.
-    -- Lines are fetched one by one, because a join transformed hundreds of them and took 8 ms.
+    -- An edge's bounding box is never farther away than the edge itself, so the search can stop at the first box that
+    -- is farther away than the best edge so far. Each edge's geometry is fetched separately, because a join transformed
+    -- hundreds of geometries and took 8 ms.
     loop
         fetch v_nearest_first into v_edge_id, v_component, v_box_distance_m;
         exit when not found or v_box_distance_m >= least(v_best_m, v_reach_m);
@@ -67,7 +69,7 @@ end
 $$;
 
 comment on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean) is
-'Find the street nearest to p_position (EPSG:4326), and its nearest point as a fraction from its source. Returns nulls beyond 300 m. p_component restricts the search to one component. Edges in p_closed count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away.';
+'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges in p_closed count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away.';
 revoke all on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean) from public;
 grant execute on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean)
 to saferoute_api, saferoute_live, saferoute_tasks;

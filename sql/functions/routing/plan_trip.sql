@@ -44,7 +44,8 @@ begin
     v_trip.edge_ids := v_trip.edge_ids || v_ends.to_edge;
     v_trip.fractions := v_trip.fractions || v_ends.to_fraction;
     v_trip.avoided := case when p_avoid = '{}' then '{}' else core.streets_named(v_city_ids, p_avoid) end;
-    -- The straight-line length is needed only to tell which closures fall within the walk.
+    -- Compute the straight-line length only if the city has closures. Its only use is to estimate how long the walk
+    -- takes, and so which closures apply to it.
     v_trip.straight_m := 0;
     if v_has_closures then
         v_trip.straight_m := (

@@ -3,8 +3,8 @@ language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    -- Use plain expressions, which are much faster than a query. They rely on the aversions being sorted in ascending
-    -- order.
+    -- Use array subscripts instead of a query over the aversions, which would be much slower. The subscripts rely on
+    -- the aversions being sorted in ascending order.
     return concat_ws(', ',
         case when p_route.aversions[1] = 0 then 'shortest' end,
         case when core.has_known_risk(p_route) and p_route.aversions[case when p_route.aversions[1] = 0 then 2 else 1 end] < 12 then 'balanced' end,
@@ -19,6 +19,6 @@ end
 $$;
 
 comment on function core.route_label(core.offered_walk) is
-'Returns the label of a walk: shortest (aversion 0), balanced (below 12) or safest (12 and more). It is cautious instead of safest if a source covers less than 80 % of the walk, and for any aversion above 0 if no source covers it at all. A walk that is best for several aversions gets several labels.';
+'Returns the label of a walk, from its risk aversion: "shortest" (0), "balanced" (below 12) or "safest" (12 and more). "cautious" replaces "safest" if crime data covers less than 80 % of the walk. If crime data covers none of it, every aversion above 0 gives "cautious". A walk that is best for several aversions gets several labels.';
 revoke all on function core.route_label(core.offered_walk) from public;
 grant execute on function core.route_label(core.offered_walk) to saferoute_api;

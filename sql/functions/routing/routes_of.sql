@@ -26,8 +26,9 @@ begin
             from core.fitting_walks(p_found, p_aversions, p_max_detour) as f
             group by (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
         ) as w
-        -- Handle one walk at a time, so that its legs arrive in order, need no sort, and are read once for all its
-        -- figures. `offset 0` keeps an expression from being computed again wherever it is used.
+        -- Process one walk at a time. Its legs (one for each road link) then arrive in order, need no sort, and are
+        -- read only once for all of the walk's totals. `offset 0` keeps an expression from being computed again
+        -- wherever it is used.
         cross join lateral (
             with legs as (
                 select

@@ -19,7 +19,8 @@ begin
             end if;
             return core.tell_walks(v_trip, v_found, p_wish.aversions, p_wish.max_detour, v_guidance);
         exception
-            -- Another map may have the street that is missing here. If all maps fail, report the first map's error.
+            -- Try the next city's map, which may have the street or connection that this one lacks. If all maps fail,
+            -- report the first map's error.
             when sqlstate 'SR011' or sqlstate 'SR012' or sqlstate 'SR170' then
                 if v_error is null then
                     get stacked diagnostics v_error = returned_sqlstate, v_detail = pg_exception_detail;
@@ -31,6 +32,6 @@ end
 $$;
 
 comment on function core.safe_routes(core.walk_wish, json) is
-'Returns the response of api.safe_routes as a GeoJSON FeatureCollection, from the first choice of core.trip_cities that has a walk.';
+'Returns the response of api.safe_routes as a GeoJSON FeatureCollection. It tries the maps that core.trip_cities returns, in order, and uses the first one on which a walk exists.';
 revoke all on function core.safe_routes(core.walk_wish, json) from public;
 grant execute on function core.safe_routes(core.walk_wish, json) to saferoute_api;

@@ -13,7 +13,8 @@ begin
     v_wish.stops := p_from || core.read_via(p_via) || p_to;
     v_wish.depart_at := coalesce(p_depart_at, now());
     v_wish.aversions := coalesce(p_aversions, '{0,3,12}');
-    -- A caller who passes aversions gets exactly those walks, with no default limit on detours.
+    -- Apply the default detour limit only with the default aversions. A caller who passes aversions gets exactly the
+    -- walks for those aversions.
     v_wish.max_detour := coalesce(p_max_detour, case when p_aversions is null then v_usual_detour end);
     v_wish.avoid := coalesce(p_avoid, '{}');
     if not coalesce(v_wish.max_detour, 0) between 0 and 10 then

@@ -6,7 +6,7 @@ select core.note_ai_trouble(p_model, p_error, p_closed_for)
 $$;
 
 comment on function tasks.note_ai_trouble(text, text, interval) is
-'Records why a model fails, and pauses it for p_closed_for. Returns true if the error has changed, so that the worker logs it only once.';
+'Records the error with which calls to a language model fail, and pauses calls to that model for p_closed_for. Returns true if the error differs from the last one recorded, so that the worker logs each error only once.';
 alter function tasks.note_ai_trouble(text, text, interval) owner to saferoute_tasks;
 revoke all on function tasks.note_ai_trouble(text, text, interval) from public;
 grant execute on function tasks.note_ai_trouble(text, text, interval) to worker;

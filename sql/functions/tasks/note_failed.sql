@@ -8,7 +8,7 @@ select core.note_failed(p_claim_id, p_error, p_retry_after_s, p_is_final, p_is_a
 $$;
 
 comment on function tasks.note_failed(uuid, text, float8, boolean, boolean) is
-'Records a failed attempt of a delivery, and schedules a retry unless the failure is final or the attempts are used up. An account problem uses up no attempt. Returns false if another worker now holds the lease.';
+'Records a failed attempt of a delivery, and schedules a retry unless the failure is final or the attempts are used up. A failure caused by our account at the provider does not count as an attempt. Returns false if another worker now holds the lease.';
 alter function tasks.note_failed(uuid, text, float8, boolean, boolean) owner to saferoute_tasks;
 revoke all on function tasks.note_failed(uuid, text, float8, boolean, boolean) from public;
 grant execute on function tasks.note_failed(uuid, text, float8, boolean, boolean) to worker;

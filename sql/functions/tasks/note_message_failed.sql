@@ -8,7 +8,7 @@ select core.note_message_failed(p_claim_id, p_error, p_retry_after_s, p_is_final
 $$;
 
 comment on function tasks.note_message_failed(uuid, text, float8, boolean, boolean) is
-'Records a failed attempt of a message, and schedules a retry unless the failure is final, the attempts are used up, or the message would expire first. An account problem uses up no attempt.';
+'Records a failed attempt of a message, and schedules a retry unless the failure is final, the attempts are used up, or the message would expire first. A failure caused by our account at the provider does not count as an attempt.';
 alter function tasks.note_message_failed(uuid, text, float8, boolean, boolean) owner to saferoute_tasks;
 revoke all on function tasks.note_message_failed(uuid, text, float8, boolean, boolean) from public;
 grant execute on function tasks.note_message_failed(uuid, text, float8, boolean, boolean) to worker;

@@ -6,7 +6,7 @@ select core.note_segment_texts(p_claim_id, p_answer, p_written_by)
 $$;
 
 comment on function tasks.note_segment_texts(uuid, jsonb, text) is
-'Stores a model''s response for the route analysis texts of one claim. Returns how many texts were written, were missing from the response, and were queued for review by the strong model, and how many findings were dropped.';
+'Stores a language model''s response for the route analysis texts of one claim. Returns four counts: texts written, texts missing from the response, texts queued for review by a stronger model, and findings that were dropped because core.checked_findings rejected them.';
 alter function tasks.note_segment_texts(uuid, jsonb, text) owner to saferoute_tasks;
 revoke all on function tasks.note_segment_texts(uuid, jsonb, text) from public;
 grant execute on function tasks.note_segment_texts(uuid, jsonb, text) to worker;

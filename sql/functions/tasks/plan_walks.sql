@@ -6,7 +6,7 @@ select routing.plan_walks(core.route_trip(p_route, p_at))::text
 $$;
 
 comment on function tasks.plan_walks(text, text) is
-'Builds the route engine''s query for the walks between the ends of a report''s route. Returns null or raises an error if PostgreSQL must search instead.';
+'Builds the route engine''s request for the walks from the start to the end of p_route, one of the routes that a report rates. Returns null or raises an error if the engine cannot be used, in which case PostgreSQL must run the search.';
 alter function tasks.plan_walks(text, text) owner to saferoute_tasks;
 revoke all on function tasks.plan_walks(text, text) from public;
 grant execute on function tasks.plan_walks(text, text) to worker;

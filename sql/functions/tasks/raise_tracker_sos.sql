@@ -9,7 +9,7 @@ from core.raise_tracker_sos(p_digest, p_sent_at, p_pressed_at, p_point) as a (al
 $$;
 
 comment on function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) is
-'Raises the SOS of a tracker app; see core.raise_tracker_sos. publications holds the events for live watchers, as in core.call.';
+'Raises an SOS that came from a tracker app; see core.raise_tracker_sos. publications holds the events to send to clients that follow the walk live, as in core.call.';
 alter function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) owner to saferoute_tasks;
 revoke all on function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) from public;
 grant execute on function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) to authenticator;

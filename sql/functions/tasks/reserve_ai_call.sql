@@ -9,7 +9,7 @@ select core.reserve_ai_call(p_feature, p_provider, p_model, p_tier, p_input_toke
 $$;
 
 comment on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) is
-'Reserves the highest possible cost of a model call before it is sent. Returns call_id, reserved and nearly_spent, or else refused: price, or budget with retry_after_s.';
+'Reserves the highest possible cost of a model call in the budgets, before the call is sent. On success, returns call_id, the reserved amount, and nearly_spent (the budgets that this call takes to 80 % or more). Otherwise the field "refused" is "price" (the model has no known price) or "budget" (with retry_after_s).';
 alter function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) owner to saferoute_tasks;
 revoke all on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) from public;
 grant execute on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) to worker;

@@ -6,7 +6,7 @@ select core.sweep_journeys(p_now, p_limit)
 $$;
 
 comment on function tasks.sweep_journeys(timestamptz, integer) is
-'Checks the watched walks that are due, and returns {looked, changed, is_more}. Repeat it while is_more is true, then call tasks.sound_alarm until it returns null. Tests can override the time with p_now.';
+'Checks the watched walks whose next check is due. Returns {looked, changed, is_more}: how many walks were checked, how many changed, and whether more may be due. Repeat the call while is_more is true, then call tasks.sound_alarm until it returns null. Tests can override the time with p_now.';
 alter function tasks.sweep_journeys(timestamptz, integer) owner to saferoute_tasks;
 revoke all on function tasks.sweep_journeys(timestamptz, integer) from public;
 grant execute on function tasks.sweep_journeys(timestamptz, integer) to worker;

@@ -3,8 +3,8 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    -- Sum the import and refresh times, in milliseconds. The maximum would not work, because a transaction that began
-    -- first may commit last and would not change it.
+    -- Use the sum of the import and refresh times, in milliseconds. The latest time would not work as a version: a
+    -- transaction that began first may commit last, and its older timestamp would leave the version unchanged.
     return 1000 * (
         coalesce((select sum(extract(epoch from c.imported_at)) from core.cities as c), 0)
         + coalesce((select sum(extract(epoch from r.refreshed_at)) from core.city_risk as r), 0)

@@ -23,9 +23,10 @@ begin
             null, false, false, p_pressed_at,
             p_position_at => (p_point ->> 'recorded_at')::timestamptz, p_accuracy_m => (p_point ->> 'accuracy_m')::real
         );
-        -- Derive a new id and try again if the alert with this id ended before this press. An app without a queue waits
-        -- 30 seconds for a GPS fix and then sends its last known position, so a new press can look exactly like an
-        -- earlier one.
+        -- If the alert with this id had already ended when the button was pressed, this is a new SOS, so derive a new
+        -- id and try again. This can happen with an app that does not queue its messages (p_pressed_at is null). It
+        -- waits 30 seconds for a GPS fix and then sends its last known position, so a new press can look exactly like
+        -- an earlier one.
         exit when p_pressed_at is not null
             or not coalesce((v_alert ->> 'ended_at')::timestamptz < now() - interval '25 seconds', false);
         v_alert_id := md5(v_alert_id::text)::uuid;

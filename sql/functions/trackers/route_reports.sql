@@ -25,7 +25,8 @@ begin
             unnest(p_digests), unnest(p_formats), unnest(p_are_unreadable), json_array_elements(p_points)
         ) with ordinality as r (digest, format, is_unreadable, points, nth)
         left join lateral (
-            -- OFFSET 0 forces one index lookup per report. A plain join could be planned as a hash of all trackers.
+            -- OFFSET 0 forces one index lookup per message. Without it, the planner could choose a hash join that reads
+            -- all trackers.
             select i.tracker_id, i.user_id, i.format from core.trackers as i where i.digest = r.digest offset 0
         ) as t on true
         left join lateral core.tracked_journey(t.user_id) as j on true

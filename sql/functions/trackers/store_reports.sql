@@ -25,7 +25,7 @@ end
 $$;
 
 comment on function core.store_reports(bytea[], text[], boolean[], json) is
-'Runs core.route_reports and then core.record_points_together in the same transaction. The returned calls are only those that must still go through record_points. publications holds the messages for watchers, as in core.call.';
+'Stores the positions that tracker apps sent, by running core.route_reports and then core.record_points_together in the same transaction. The result "calls" keeps only the calls that could not be stored this way, which the caller must pass to record_points. publications holds the events to send to clients that follow a walk live, as in core.call.';
 alter function core.store_reports(bytea[], text[], boolean[], json) owner to saferoute_ingest;
 revoke all on function core.store_reports(bytea[], text[], boolean[], json) from public;
 grant execute on function core.store_reports(bytea[], text[], boolean[], json) to authenticator;

@@ -4,7 +4,8 @@ as $$
 select j.journey_id, j.started_at
 from core.journeys as j
 left join lateral (
-    -- OFFSET 0 forces one index lookup per journey. A plain join could be planned as a hash of all watches.
+    -- OFFSET 0 forces one index lookup per journey. Without it, the planner could choose a hash join that reads all
+    -- watches.
     select i.journey_id, i.ended_at from core.watches as i where i.journey_id = j.journey_id offset 0
 ) as w on true
 where j.user_id = p_user_id and j.erasing_since is null and j.ended_at is null and w.ended_at is null

@@ -2,8 +2,9 @@ create or replace function core.tracker_links(p_url text, p_key text) returns js
 language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
--- With their default settings the apps are silent for minutes, and entirely while the walker stands still. The watch
--- would report that as silence, so these settings ask for a position at least every 30 seconds.
+-- With their default settings, the apps send nothing for minutes at a time, and nothing at all while the walker stands
+-- still. A watch would take that for a walker who has gone silent, so these settings ask for a position at least every
+-- 30 seconds.
 with settings as (
     select
         'id=' || p_key || '&accuracy=high&distance=0&interval=30&stop_detection=false&buffer=true' as traccar,
