@@ -36,7 +36,8 @@ async def _serve(known: Settings) -> None:
             ws="none",
             lifespan="on",
             log_config=None,
-            access_log=False,  # Disabled, because the query string of a GET contains positions.
+            # No access log: it would record query strings, which contain people's positions.
+            access_log=False,
             server_header=False,
             proxy_headers=bool(known.trusted_proxies),
             forwarded_allow_ips=known.trusted_proxies,

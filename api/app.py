@@ -97,8 +97,10 @@ class Application:
             await self._route(scope, receive, send)
 
     async def _route(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Route a request. The busiest paths bypass Starlette, whose middleware would cost a tenth
-        of a request's CPU.
+        """Route a request.
+
+        The busiest paths bypass Starlette, whose middleware would cost a tenth of a request's CPU
+        time.
         """
         path = scope.get("path", "").removeprefix(SUPABASE_PREFIX)
         if scope["type"] == "http" and (path.startswith(PREFIX) or self._catalogue.has_view(path)):
@@ -120,8 +122,10 @@ class Application:
         self._auth.close()
 
     def _refusal(self, code: str) -> RequestError:
-        """Build the error with this code from the catalogue. If the catalogue is not loaded yet,
-        return a 503 error instead.
+        """Build the error for this code, with the message from the catalogue (the API's metadata,
+        cached from the database).
+
+        If the catalogue is not loaded yet, return a 503 error instead.
         """
         try:
             return self._catalogue.contents.error(code)

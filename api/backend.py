@@ -76,7 +76,8 @@ class Backend:
         await self.route_engine.close()
         await self._group_commit.close()
         await self.servers.close()
-        # Close after the writers above, which publish until they end.
+        # Close the publisher only after the components above, because they may publish live
+        # messages until they have stopped.
         await self.publications.close()
         await self._pipeline.close()
         await self.redis.aclose()

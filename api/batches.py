@@ -17,13 +17,19 @@ from api.errors import RequestError, unavailable
 from api.metrics import GROUP_SECONDS, GROUP_SIZES
 
 BODY_LIMIT = 2048
-"""The largest write that is batched, in bytes. A larger one is worth its own transaction."""
+"""The largest write that is batched, in bytes. A larger write runs in a separate transaction."""
 _AT_ONCE = 512  # the maximum number of writes in one statement
 _ENOUGH = 8  # Once this many writes are queued, send them without waiting for more.
-_LINGER = 0.05  # seconds to wait for more writes; short beside the seconds between positions
-_IN_FLIGHT = 2  # concurrent statements: one runs while the other commits; a third gained nothing
+# Seconds to wait for more writes. This is negligible, because a phone sends positions seconds
+# apart.
+_LINGER = 0.05
+# The maximum number of concurrent statements. With two, one can run while the other commits. A
+# third did not improve throughput.
+_IN_FLIGHT = 2
 _MOST_WAITING = 4096  # the maximum number of queued writes; further writes get 503
-_WAIT = 2.0  # seconds in the queue until a write gets 503, not counting time without a primary
+# A write gets 503 after this many seconds in the queue. Time during which there is no primary
+# database server is not counted.
+_WAIT = 2.0
 
 Item = TypeVar("Item")
 Answer = TypeVar("Answer")
@@ -42,7 +48,10 @@ class Batches(Generic[Item, Answer]):
     def __init__(
         self, servers: Servers, store: Callable[[list[Item]], Awaitable[Sequence[Answer]]]
     ) -> None:
-        """`store` returns one result for each item. If it raises, the whole batch fails."""
+        """`store` writes a batch of items to the database, and returns one result for each item.
+
+        If it raises, every write in the batch fails.
+        """
         self._servers = servers
         self._store = store
         self._waiting: deque[_Write[Item, Answer]] = deque()
@@ -123,7 +132,7 @@ class Batches(Generic[Item, Answer]):
                     write.answer.set_exception(error)
         else:
             for write, answer in zip(writes, answers, strict=True):
-                if not write.answer.done():  # The request may have been cancelled.
+                if not write.answer.done():  # Skip a request that has been cancelled.
                     write.answer.set_result(answer)
 
     def _refuse_late(self) -> None:

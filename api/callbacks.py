@@ -28,8 +28,10 @@ BODY_LIMIT = 32 * 1024
 _FIELDS = 100
 _TIMEOUT = 5.0
 _PAUSES_S = (0.3, 1.0)
-"""The pauses, in seconds, between attempts to record a status whose message id is not in the
-database. We retry because Twilio's callback can arrive before the worker has stored that id.
+"""The pauses, in seconds, before each retry of a status callback whose Twilio message id is not in
+the database.
+
+We retry because the callback can arrive before the worker that sent the message has stored that id.
 """
 _STATUSES = {
     "delivered": "delivered",
@@ -53,8 +55,9 @@ _STATUSES = {
 and are ignored.
 """
 _RETRY_AFTER_S = 30
-"""Seconds until a text is sent again after a transient failure. That is how long Twilio blocks
-texts that were sent too often (error 14107).
+"""Seconds until an SMS is sent again after a transient failure.
+
+The value matches how long Twilio blocks messages that were sent too often (error 14107).
 """
 
 logger = logging.getLogger("saferoute.api")
@@ -113,9 +116,10 @@ class Callbacks:
     async def _sms(self, _request: Request, form: Form) -> Response:
         """Handle an SMS sent to our number, and reply to it if needed."""
         text, kind = form.get("Body", ""), form.get("OptOutType")
-        # Prefer Twilio's OptOutType to the message text, because Twilio recognizes more opt-out
-        # words than we do. CANCEL and END are passed on unchanged, because the sender may want to
-        # end an alert rather than unsubscribe.
+        # If Twilio classified the message as STOP or START (`OptOutType`), use that instead of the
+        # text, because Twilio recognizes more opt-out words than we do. The exceptions are the
+        # texts CANCEL and END, which are passed on unchanged, because the sender may want to end an
+        # alert rather than unsubscribe.
         if kind in ("STOP", "START") and text.strip().upper() not in ("CANCEL", "END"):
             text = kind
         response = ElementTree.Element("Response")
@@ -142,7 +146,10 @@ class Callbacks:
         return _xml(response)
 
     async def _reply_text(self, answer: dict[str, Any], channel: str) -> str:
-        """Return the reply to the contact, from the message template for this result."""
+        """Return our reply to a contact's SMS or key press.
+
+        `answer["result"]` selects the message template.
+        """
         template = f"{'drill_' if answer.get('drill') else ''}reply_{answer['result']}"
         language = answer.get("language", "en")
         found = await self._call_task_function("message_template", template, channel, language)
@@ -152,14 +159,16 @@ class Callbacks:
     async def _call_task_function(self, function: str, *arguments: Any) -> Any:
         """Call a function of schema `tasks` and return its parsed result."""
         places = ", ".join(f"${number + 1}" for number in range(len(arguments)))
-        # Emit a WAL message, so that the commit waits for a standby even if a repeated callback
-        # writes nothing. The first attempt may have committed without reaching a standby.
+        # Emit a WAL message, because a commit waits for a standby only if it wrote WAL. A repeated
+        # callback may write nothing else. It must still wait, because the first attempt may have
+        # committed without reaching a standby.
         statement = (
             f"select tasks.{function}({places})::text as answer, "
             "pg_logical_emit_message(true, 'saferoute', '')"
         )
-        # During a failover, wait for a primary instead of failing, because Twilio retries for at
-        # most 15 s, and only if the URL asks for it. Repeating the write is safe: it is idempotent.
+        # During a failover, wait for a primary instead of failing. We cannot rely on Twilio to
+        # repeat the callback: it retries for at most 15 s, and only if the callback URL enables
+        # retries. Repeating the write is safe, because it is idempotent.
         rows = await self._servers.write(
             statement, arguments, _TIMEOUT, is_priority=True, is_repeatable=True
         )

@@ -8,7 +8,10 @@ Headers = list[tuple[bytes, bytes]]
 
 JSON = (b"content-type", b"application/json; charset=utf-8")
 PRIVATE = (b"cache-control", b"no-store")
-"""The header that forbids caching, because responses are private and URLs contain positions."""
+"""The header that forbids caching.
+
+Responses contain personal data, and their URLs contain people's positions.
+"""
 NOSNIFF = (b"x-content-type-options", b"nosniff")
 
 

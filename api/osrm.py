@@ -74,7 +74,11 @@ class Osrm:
         self._dispatcher = dispatcher
 
     def route(self) -> Route:
-        """Return the route. It matches all of `/route/`, so that a bad URL gets OSRM's error."""
+        """Return the Starlette route.
+
+        It matches every path under `/route/`, so that a malformed URL gets an error in OSRM's
+        format instead of our 404.
+        """
         return Route("/route/{address:path}", self._answer)
 
     async def _answer(self, request: Request) -> Response:
@@ -83,7 +87,9 @@ class Osrm:
         try:
             status, answer = 200, await self._routes(request, caller)
         except RequestError as refusal:
-            if refusal.status not in (400, 422):  # Rate limits and outages are not OSRM errors.
+            # Only 400 and 422 become OSRM errors. Others, such as rate limits and outages, keep our
+            # status and format.
+            if refusal.status not in (400, 422):
                 raise
             status, answer = 400, _osrm_error(refusal)
         response = Response(orjson.dumps(answer), status)
@@ -126,7 +132,11 @@ def _refusal(code: str, message: str) -> RequestError:
 
 
 def _osrm_error(refusal: RequestError) -> dict[str, str]:
-    """Build OSRM's error body. A code that has only letters is already an OSRM code."""
+    """Convert an error to OSRM's error body.
+
+    A code that has only letters, such as `NoRoute`, is already an OSRM code. Any other code is
+    translated.
+    """
     code = refusal.code if refusal.code.isalpha() else _CODES.get(refusal.code, "InvalidOptions")
     parts = filter(None, (refusal.body[key] for key in ("message", "details", "hint")))
     sentences = (part if part.endswith((".", "?")) else f"{part}." for part in parts)

@@ -17,7 +17,10 @@ HOW_TO_WRITE_A_NUMBER = "Write a phone number with + and its country, as +44 20 
 
 _LONGEST_PHONE = 60  # characters, including separators
 _ZEROS = "０٠۰०০੦૦୦௦౦೦൦๐໐၀០"
-"""The digit zero of each script that phones use. Its digits 1 to 9 follow it in Unicode."""
+"""The digit zero in each writing system that phones may use, such as Arabic or Thai.
+
+In Unicode, the digits 1 to 9 directly follow each zero, so they can be converted to ASCII too.
+"""
 _PLAIN = {ord(zero) + digit: str(digit) for zero in _ZEROS for digit in range(10)}
 _PLAIN |= {ord("＋"): "+", ord("／"): "/"}
 _INVISIBLE = r"\u00ad\u061c\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff"
@@ -29,8 +32,9 @@ _SEPARATORS = re.compile(
 )
 """Separators between digits: spaces, dashes, dots and brackets."""
 _AREA = re.compile(r"\+[0-9/]{2,9}/[0-9]{4,}")
-"""Matches a number with one slash, after its area code. Other slashes are rejected, because they
-may separate two numbers.
+"""Matches a phone number that has a single slash, after its area code.
+
+Numbers with any other slash are rejected, because the slash may separate two phone numbers.
 """
 _OBSOLETE_PREFIXES = re.compile(
     r"(?<=^\+52)(1|01|044|045)(?=[2-9][0-9]{9}$)"
@@ -47,8 +51,9 @@ TEXTED = {
     PhoneNumberType.PERSONAL_NUMBER,
     PhoneNumberType.VOIP,
 }
-"""The number types that may receive codes. Premium-rate numbers are excluded to prevent
-toll fraud.
+"""The types of phone number that we send verification codes to.
+
+Premium-rate numbers are excluded to prevent toll fraud.
 """
 
 
@@ -81,7 +86,8 @@ def phone(text: str) -> Address | None:
     assert country is not None  # Parsing without a region succeeds only if there is a country code.
     digits = plain.removeprefix(f"+{country}")
     if re.match("0[1-9]", digits) and not _has_zero(country, digits):
-        # Drop the zero: many people write "(0)" by habit, even in countries without a trunk prefix.
+        # Drop the zero after the country code. Many people write "(0)" there by habit, even in
+        # countries where national numbers are not dialled with a leading zero.
         number = PhoneNumber(country_code=country, national_number=int(digits))
     if phonenumbers.number_type(number) not in TEXTED:
         return None
@@ -90,7 +96,9 @@ def phone(text: str) -> Address | None:
 
 
 def _has_zero(country: int, digits: str) -> bool:
-    """Return whether the leading zero is this country's trunk prefix or part of its numbers."""
+    """Return whether the leading zero of `digits` is valid in this country, either as the prefix
+    for national calls (the trunk prefix) or as part of the number itself.
+    """
     regions = phonenumbers.COUNTRY_CODE_TO_REGION_CODE[country]
     plan = PhoneMetadata.metadata_for_region_or_calling_code(country, regions[0])
     assert plan is not None

@@ -1,8 +1,9 @@
-"""`/auth/...` and the key set: sign-up, sign-in, sessions and codes.
+"""The `/auth/...` routes for sign-up, sign-in, sessions and verification codes, and the route that
+publishes our public keys (JWKS).
 
-The account rules are in the SQL schema `auth`. This module adds address normalization, password
-hashing, sessions and tokens. No response reveals whether an address has an account, unless the
-caller has the code or the password.
+The account rules are in the SQL schema `auth`. This module adds the normalization of phone numbers
+and e-mail addresses, password hashing, sessions and tokens. No response reveals whether a number or
+address has an account, unless the caller has the verification code or the password.
 """
 
 from collections.abc import Sequence
@@ -97,8 +98,8 @@ class Auth(AccountRoutes):
         text = given.text("refresh_token")
         token = sessions.read(text)
         await self._admit(request, caller=_person(token.user_id))
-        # Check the account before rotating the token. If the database is down, the request then
-        # fails while the client's refresh token is still valid.
+        # Query the account before rotating the refresh token. If the database is down, the request
+        # then fails before the token is used up, and the client can retry with it.
         if not await self._has_account(request, token.user_id):
             await sessions.end_all(token.user_id)
             raise self._refusal("SR041")
@@ -204,8 +205,10 @@ class Auth(AccountRoutes):
         return json_response(answer, status)
 
     async def _has_account(self, request: Request, user_id: str) -> bool:
-        """Return whether the account exists. If the first read does not find it, query the primary,
-        because the account may not have reached the standby yet.
+        """Return whether the account exists.
+
+        Query a standby first, if there is one. If the account is not found, query the primary,
+        because a new account may not have been replicated yet.
         """
         statement = "select auth.has_account($1) as is_there"
         is_priority = self._is_priority(request)

@@ -12,7 +12,7 @@ from api.rpc.catalogue import Contents
 BODY_LIMIT = 16 * 1024
 """The maximum body size, in bytes."""
 ADDRESS = ("phone", "email")
-"""The two address fields. A request must have exactly one of them."""
+"""The two fields that can identify an account. A request must have exactly one of them."""
 _CODE = re.compile(r"[0-9]{6}")
 _LANGUAGE = re.compile(r"[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8}){0,3}")
 _DEVICE_LENGTH = 100

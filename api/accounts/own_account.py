@@ -22,8 +22,10 @@ external token issuer within this many seconds.
 """
 _DELETION_S = 1.0
 """The response to an account deletion is delayed by at least this many seconds, so that its timing
-reveals nothing. Data that belongs to a hidden alert is not deleted, so a faster response would show
-that such an alert exists.
+reveals nothing.
+
+An alert that was cancelled under duress secretly stays open, and its data is not deleted. Without
+the delay, a faster response would show an attacker that such an alert exists.
 """
 
 
@@ -78,8 +80,9 @@ class AccountRoutes(AuthRoutes):
             self._check_recent_sign_in(caller)
         await self._sql(request, "select auth.delete_account($1)", user_id)
         answer_at = time.monotonic() + _DELETION_S
-        # Errors in the next two steps are ignored. The account is already deleted, so its sessions
-        # cannot be refreshed, and the workers and the daily maintenance finish the clean-up.
+        # Errors in the next two steps, which end the sessions and delete the user's data, are
+        # ignored. The account itself is already deleted, so its sessions cannot be refreshed, and
+        # the workers and the daily maintenance finish the clean-up.
         with contextlib.suppress(RequestError, RedisGoneError):
             await self._sessions().end_all(user_id)
         with contextlib.suppress(RequestError, asyncpg.PostgresError):

@@ -61,8 +61,10 @@ class Passwords:
         return await self._run(lambda: self._hasher.hash(_normal(password)))
 
     async def verify(self, password_hash: str | None, password: str) -> bool:
-        """Check a password. If there is no hash, check against a dummy and return False, so that
-        the response time does not reveal whether an account exists.
+        """Return whether the password matches the hash.
+
+        If `password_hash` is None, check against a dummy hash and return False, so that the
+        response time does not reveal whether an account exists.
         """
 
         def check() -> bool:

@@ -103,7 +103,8 @@ class AuthRoutes:
     ) -> None:
         """Apply the rate limits. Call this before looking up an account.
 
-        `named` is the address or user id that the request is about, which has its own limit.
+        `named` is the phone number, e-mail address or user id that the request is about. Requests
+        about it are counted against a separate limit, whoever sends them.
         """
         client = request.client.host if request.client else ""
         request.state.limits = await self._limits.admit(self._class(request), caller, client, named)
@@ -131,7 +132,8 @@ class AuthRoutes:
         the rate limits. Raises SR040 if the password is wrong, and SR048 if the user has no
         password.
         """
-        # Count attempts by user id, because a thief could name a different address each time.
+        # Count the attempts by user id rather than by a phone number or e-mail address in the
+        # request. A thief who is guessing the password could send a different one each time.
         await self._admit(request, user_id)
         row = await self._sql(request, "select auth.password_of($1) as password_hash", user_id)
         known: str | None = row["password_hash"]

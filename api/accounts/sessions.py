@@ -6,11 +6,11 @@ be mistaken for a stolen token, which would end the session.
 
 Each token is valid for one refresh. The next secret is the HMAC of the previous one, so:
 
-- A token reused within `RETRY_WITHIN` seconds gets the same successor again. Its response was
-  probably lost, and a bad network must not sign a walker out.
-- A token reused later has been copied, so the session ends for everybody who holds it.
-- A token that is one rotation ahead of Redis is accepted too. Redis replicates asynchronously,
-  so it can lose a rotation in a failover.
+- A token that is reused within `RETRY_WITHIN` seconds gets the same new token again. The first
+  response was probably lost, and a bad network must not sign a walker out.
+- A token that is reused later is treated as stolen, and the session ends for everybody who has it.
+- A token that is one rotation newer than the secret stored in Redis is accepted too. Redis
+  replicates asynchronously, so it can lose the latest rotation in a failover.
 
 One Lua script performs each rotation atomically.
 """

@@ -31,15 +31,18 @@ class Admission:
         self._overload = overload
 
     async def caller(self, received: Mapping[bytes, bytes], *, is_urgent: bool = False) -> Caller:
-        """Authenticate a request by its API key, or by its token if it has no key. Return the
-        caller.
+        """Authenticate a request by its API key, or by its token if it has no key.
 
-        `is_urgent` is passed to `Tokens.caller`. Raises RequestError if the credentials are
-        invalid, and PGRST302 if the request has no credentials and anonymous access is disabled.
+        Return the caller.
+
+        `is_urgent` marks a request such as an SOS, whose token may be verified with outdated keys
+        (see `Tokens.caller`). Raises RequestError if the credentials are invalid. Raises PGRST302
+        if the request has no credentials and anonymous access is disabled.
         """
         key, authorization = received.get(HEADER), received.get(b"authorization")
-        # A signed-out Supabase client repeats its `apikey` header as the bearer token. Unless that
-        # value is a JWT, ignore the token, and use the value as an API key if it is one of ours.
+        # A signed-out Supabase client sends the value of its `apikey` header as the bearer token
+        # too. If that value is not a JWT, ignore the bearer token. If it is one of our API keys
+        # (prefix `sr_`), authenticate the request with that key.
         client_key = received.get(b"apikey")
         if client_key and authorization == b"Bearer " + client_key and client_key.count(b".") != 2:
             authorization = None
@@ -64,10 +67,12 @@ class Admission:
     async def admit(
         self, caller: Caller, endpoint_class: str, client: str, cost: int = 1, function: str = ""
     ) -> Headers:
-        """Count a call against the rate limit of its class, and return the rate limit headers.
+        """Count a call against the rate limit of its endpoint class, and return the rate limit
+        headers.
 
-        An anonymous call counts `cost` times. Raises SR061 if the class is outside the API key's
-        scopes, 503 if the call is shed because of overload, and SR070 if the limit is exceeded.
+        An anonymous call counts as `cost` calls. Raises SR061 if the API key's scopes do not
+        include the class, 503 if the call is refused because of overload, and SR070 if the limit is
+        exceeded.
         """
         if caller.scopes is not None and endpoint_class not in caller.scopes:
             raise self._catalogue.contents.error("SR061")

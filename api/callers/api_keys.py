@@ -46,8 +46,8 @@ class ApiKeys:
     async def caller(self, key: bytes, authorization: bytes | None) -> Caller:
         """Return the caller for the key in the X-API-Key header.
 
-        Raises 401 if the key is invalid. Raises 400 if a bearer token came with it, because we
-        cannot know which of the two the caller meant.
+        Raises 401 if the key is invalid. Raises 400 if the request also has a bearer token, because
+        we cannot know which of the two credentials the caller meant to use.
         """
         if authorization is not None and authorization[:7].lower() == b"bearer ":
             raise self._catalogue.contents.error("SR062")
@@ -94,7 +94,8 @@ class ApiKeys:
             task.add_done_callback(self._recordings.discard)
 
     async def _write_last_use(self, api_key_id: str) -> None:
-        # Ignore failures, such as a missing primary: a request an hour later records the use.
+        # Ignore failures, such as a missing primary. A request with this key will try again after
+        # an hour.
         with contextlib.suppress(RequestError, asyncpg.PostgresError):
             await self._servers.write(_RECORD_USE, [api_key_id], timeout=5)
 

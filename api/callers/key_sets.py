@@ -1,8 +1,9 @@
-"""Public keys (JWKS) of other token issuers, fetched in a thread and cached.
+"""Public keys (JWKS) of external token issuers, fetched in a thread and cached.
 
-Tokens with unknown key ids cause at most one fetch every `APART` seconds. While an issuer is down,
-its cached keys stay valid for `TRUSTED` seconds. Urgent requests, such as an SOS, accept them for
-`TRUSTED_IF_URGENT` seconds. The database holds a copy for processes that start during the outage.
+A token with an unknown key id triggers a fetch, but at most once every `APART` seconds. While an
+issuer is down, its cached keys stay valid for `TRUSTED` seconds. Urgent requests, such as an SOS,
+accept them for `TRUSTED_IF_URGENT` seconds. The keys are also stored in the database, for API
+processes that start while the issuer is down.
 """
 
 import asyncio
@@ -65,7 +66,10 @@ class KeySet:
     def __init__(
         self, name: str, source: str, fetch: Callable[[], dict[str, Any]], store: StoredKeys | None
     ) -> None:
-        """`name` identifies the issuer in logs, and `source` identifies its keys in `store`.
+        """`name` identifies the issuer in logs.
+
+        `store` is the database's copy of the keys, and `source` is the name under which this
+        issuer's keys are saved there.
 
         `fetch` returns the key set. It may block, and may raise OSError or ValueError.
         """
@@ -226,7 +230,8 @@ _opener = urllib.request.build_opener(_NoRedirects)
 
 
 def _document(url: str) -> dict[str, Any]:
-    # S310 is suppressed, because `key_address` has already checked the URL's scheme.
+    # The lint rule S310 (unchecked URL scheme) is suppressed, because `key_address` has already
+    # checked the scheme.
     request = urllib.request.Request(url, headers=_HEADERS)  # noqa: S310
     with _opener.open(request, timeout=_TIMEOUT) as answer:
         text = answer.read(_SIZE_LIMIT + 1)

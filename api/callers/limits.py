@@ -3,13 +3,15 @@
 The limits are rows of `core.rate_limits`. A request costs one round trip, because the script that
 counts it also returns the remaining quota for the headers.
 
-- Hard limits use the moving window of the `limits` library, which stores each request's time.
+- Hard limits (`is_hard`) must never be exceeded in any window. They use the moving window of the
+  `limits` library, which stores each request's time.
 - Other limits use a sliding-window counter over two fixed windows. The earlier window is
   weighted by how much of it lies within the last `window_s` seconds.
 
 While Redis is down, each process counts in its own memory, so N processes admit up to N times the
-limit. Sign-in, sign-up and codes are refused instead (SR047), because a weaker limit there would
-let attacks succeed. Classes without a limit, such as SOS, never use Redis.
+limit. Requests for sign-in, sign-up and verification codes are refused instead (SR047), because a
+weaker limit there would let attacks succeed. Endpoint classes without a limit, such as SOS, never
+use Redis.
 """
 
 import functools
@@ -35,7 +37,7 @@ from common.redis import Redis, RedisGoneError
 logger = logging.getLogger("saferoute.api")
 
 FAIL_CLOSED = frozenset({"sign_in", "sign_up", "codes"})
-"""Classes whose calls are refused while Redis is down."""
+"""The endpoint classes whose calls are refused while Redis is down."""
 
 
 class Standing(NamedTuple):
@@ -44,13 +46,14 @@ class Standing(NamedTuple):
     is_admitted: bool
     remaining: int
     reset: float
-    """Seconds until the remaining quota grows again. If the request was refused, this is the time
-    until a retry would be admitted.
+    """Seconds until the caller regains some quota.
+
+    If the request was refused, this is the time until a retry would be admitted.
     """
 
 
 class _Script:
-    """Lua that is sent once to each node, and then called by its digest."""
+    """A Lua script that is sent to each Redis node once, and then called by its SHA-1 digest."""
 
     def __init__(self, source: str) -> None:
         self._source = source
@@ -146,11 +149,11 @@ class Limits:
         address: str | None = None,
         cost: int = 1,
     ) -> Headers:
-        """Count one call, and return the headers that say how many more are allowed.
+        """Count one call, and return the headers that report the remaining quota.
 
-        `client` is the caller's IP address. `address` is the phone number or e-mail address that
-        the call names, in its stored form. An anonymous call counts `cost` times. Raises SR070 if
-        a limit is exceeded, and SR047 if Redis is down and the call must not pass uncounted.
+        `client` is the caller's IP address. `address` is the normalized phone number or e-mail
+        address that the call is about. An anonymous call counts as `cost` calls. Raises SR070 if a
+        limit is exceeded. Raises SR047 if Redis is down and the endpoint class is in `FAIL_CLOSED`.
         """
         policies = self._catalogue.contents.policies.get(endpoint_class)
         if policies is None:
@@ -163,8 +166,8 @@ class Limits:
             headers = await self._admit(endpoint_class, *found, cost)
         if address is not None and policies.address is not None:
             digest = hashlib.sha256(address.encode()).hexdigest()
-            # Discard the headers of the per-address limit, because its remaining quota would reveal
-            # who has an account.
+            # Do not return the headers of the per-address limit. Its remaining quota shows whether
+            # others have used that number or address, which would reveal who has an account.
             await self._admit(endpoint_class, policies.address, digest)
         return headers
 
@@ -193,8 +196,8 @@ class Limits:
         window = policy.window_s
         index, passed = divmod(time.time(), window)
         tag = f"{{{policy.prefix}:{subject}}}"
-        # A count is needed for two windows. Keep it 60 s longer, because the clocks of the API
-        # processes may differ.
+        # Each count must live for two windows: first as the current count, then as the previous
+        # one. Keep it 60 s longer, because the API processes' clocks may differ.
         is_admitted, last, current = await _COUNTER.run(
             *(self._redis, self._pipeline, (f"{tag}{index - 1:.0f}", f"{tag}{index:.0f}")),
             *(policy.amount, 1 - passed / window, 2 * window + 60, cost),
@@ -248,14 +251,19 @@ def wait(policy: Policy, last: int, current: int, left: float, cost: int = 1) ->
     of seconds left in the current window.
     """
     window, amount = policy.window_s, policy.amount - cost + 1
-    if current < amount:  # The request fits once the previous window's weight has fallen enough.
+    # The request can be admitted in the current window, once the weight of the previous window's
+    # count has fallen enough.
+    if current < amount:
         return left - window * (amount - current) / last
-    return left + window * (1 - amount / current)  # It fits only in the next window.
+    # The current window is full, so the request must wait for the next one.
+    return left + window * (1 - amount / current)
 
 
 @functools.lru_cache(10_000)
 def network(client: str) -> str:
-    """Return the key that limits count an IP address by: the address, or its /64 for IPv6."""
+    """Return the key under which a client is rate-limited: its IPv4 address, or the /64 network of
+    its IPv6 address.
+    """
     try:
         address = ipaddress.ip_address(client)
     except ValueError:

@@ -1,12 +1,13 @@
 """Load shedding: while a process cannot keep up, it refuses its least important calls at once.
 
-The signal is how long calls wait before any work on them begins: in this process's event loop, or
-in the queue for a database connection. A burst is served from those queues. Only a delay that
-lasts starts the shedding, and then each class of calls tolerates a different delay. So searches
-and tiles are refused first, then other reads, and positions last.
+Overload is measured by how long calls wait before any work on them begins, either in this process's
+event loop or in the queue for a database connection. Those queues absorb a short burst, so shedding
+starts only if the delay persists. Each endpoint class then tolerates a different delay: searches
+and tiles are refused first, then other reads, and uploads of positions last.
 
-Classes that are not listed here are never shed: calls for help, signing in, and the writes that
-start, check in and end a walk, whose loss would cause a false alarm.
+Classes that are not in `_TOLERATED_S` are never refused. They cover calls for help, sign-in, and
+the writes that start a walk, check in or end a walk. Losing one of those writes would cause a false
+alarm.
 """
 
 import asyncio
@@ -23,8 +24,10 @@ _TOLERATED_S = {
     "reads": 0.04,
     **dict.fromkeys(("ingest", "trackers"), 0.1),
 }
-"""While load shedding is active, requests of each endpoint class are refused if the delay exceeds
-this many seconds.
+"""For each endpoint class, the longest queueing delay that it tolerates, in seconds.
+
+While load shedding is active, a request is refused if the current delay exceeds the value for its
+class.
 """
 _POSITIONS = frozenset({"ingest", "trackers"})
 _NEVER_SHED = frozenset({"help_nearby"})
@@ -33,13 +36,14 @@ them.
 """
 _TOO_LONG_S = 0.1
 _LASTING_SAMPLES = 10
-"""Shedding starts after this many consecutive samples above `_TOO_LONG_S`, which take at least a
-second.
+"""Shedding starts when the measured delay exceeds `_TOO_LONG_S` in this many consecutive samples.
+
+Taking that many samples needs at least a second.
 """
 _CALM_S = 5.0
 """Shedding ends when no request has been refused for this many seconds."""
 _SAMPLE_S = {False: 0.1, True: 0.02}
-"""Seconds between two samples of the event loop's lag: normally (False), and while shedding."""
+"""Seconds between two samples of the event loop's lag, keyed by whether load shedding is active."""
 _WEIGHT = 0.3  # weight of a new sample in the moving average
 _LONGEST_SAMPLE_S = 0.5  # Cap each sample, so that one long stall does not count as overload.
 _RETRY_AFTER = {"retry-after": "2"}
@@ -76,8 +80,9 @@ class Overload:
         """Raise 503 with Retry-After if a call of this class must be refused now."""
         if not self._is_shedding or endpoint_class not in _TOLERATED_S or function in _NEVER_SHED:
             return
-        # For positions, only the event loop's lag counts. They are stored in batches, so refusing
-        # some would hardly relieve the database.
+        # For uploads of positions, consider only the event loop's lag and ignore the queue for
+        # database connections. Positions are stored in batches, so refusing some would hardly
+        # relieve the database.
         delay = self._lag_s if endpoint_class in _POSITIONS else self._delay_s()
         if delay > _TOLERATED_S[endpoint_class]:
             self._refused_at = time.monotonic()

@@ -24,8 +24,9 @@ class Policy:
         self.amount: int = row["amount"]
         self.window_s: int = row["window_s"]
         self.is_hard: bool = row["is_hard"]
-        # The Redis key omits the amount, so counts survive when an operator changes the amount. It
-        # includes the window's length, so changing that resets the counts.
+        # The Redis key omits `amount` (the number of calls allowed), so the counts survive when an
+        # operator changes it. The key includes the window's length, so changing the window resets
+        # the counts.
         self.prefix = f"limit:{kind}:{subject}:{'hard' if self.is_hard else 'count'}{self.window_s}"
         self.item: RateLimitItem = RateLimitItemPerSecond(self.amount, self.window_s)
         name = f'"{kind}-{subject}"'.replace("_", "-")
@@ -43,14 +44,15 @@ class Policy:
         self._refused = [counters["refused", store] for store in ("redis", "process")]
 
     def headers(self, remaining: int, reset: float) -> Headers:
-        """Return the headers with the limit, the remaining quota and the seconds until it grows.
+        """Return the rate limit headers: the limit, the remaining quota, and the seconds until the
+        caller regains some quota.
 
         https://datatracker.ietf.org/doc/draft-ietf-httpapi-ratelimit-headers/11/
         """
         return [self.header, (b"ratelimit", self._standing % (remaining, reset))]
 
     def count(self, *, is_admitted: bool, is_local: bool) -> None:
-        """Count a decision for /metrics."""
+        """Count an admitted or refused call in the Prometheus metrics."""
         (self._admitted if is_admitted else self._refused)[is_local].inc()
 
 

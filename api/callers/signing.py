@@ -72,7 +72,8 @@ class Signing:
             self._looked_at = time.monotonic()
             try:
                 files = {path.name for path in self._folder.glob("*.jwk")}
-                if files != self._files:  # Comparing names suffices: key files are never edited.
+                # Comparing the file names is enough, because key files are never edited.
+                if files != self._files:
                     self._keys = signing_keys.read(self._folder)
                     self._files = files
             except (OSError, ValueError, KeyError) as error:

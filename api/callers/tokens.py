@@ -1,10 +1,13 @@
 """Authentication by bearer token (JWT).
 
-A verified token is cached, and its expiry is checked on every request. The token's `iss` claim
-selects the keys that must verify it, so no issuer can impersonate another. These are our own keys,
-the keys of a configured issuer, or else the keys at SAFEROUTE_JWKS_URL, whose tokens carry their
-own `role` claim. The key decides which algorithms are allowed, never the token. HS256 works only if
-a secret is configured.
+A verified token is cached, and its expiry is checked on every request.
+
+The token's `iss` claim selects the keys that must verify it, so no issuer can impersonate another.
+Our own tokens are verified with our keys, and a configured issuer's tokens with that issuer's keys.
+Other tokens are verified with the keys at SAFEROUTE_JWKS_URL, and their `role` claim is trusted.
+
+The key decides which algorithms are allowed, never the token. HS256 works only if a shared secret
+is configured.
 """
 
 import time
@@ -39,7 +42,7 @@ class Caller:
     claims: str
     """JSON text for `request.jwt.claims`."""
     is_known: bool
-    """Whether a token or an API key supplied the role."""
+    """Whether the role came from a token or an API key, rather than being the anonymous default."""
     valid_until: float
     """Unix time until which the token needs no new verification."""
     user_id: str | None = None
@@ -94,7 +97,9 @@ class Tokens:
             return ANONYMOUS
         caller = await self._verified(authorization[7:].strip().decode("latin-1"), is_urgent)
         if caller is ANONYMOUS:
-            return caller  # Not cached, because the entry would outlive the token's expiry.
+            # Do not cache this result. ANONYMOUS has no expiry time, so the token would still be
+            # accepted after it had expired.
+            return caller
         if len(self._cache) >= _CACHE_SIZE:
             del self._cache[next(iter(self._cache))]
         self._cache[authorization] = caller
@@ -157,7 +162,8 @@ class Tokens:
             raise invalid("PGRST301", "Wrong or unsupported encoding algorithm", details)
         if not isinstance(kid, str | None):
             raise _no_key()
-        # This claim is not verified yet. It only selects the keys that the signature must match.
+        # The `iss` claim is not verified yet. Reading it is safe, because it only selects the keys
+        # that the signature must match.
         claimed = _object(base64url_decode(body), "payload").get("iss")
         if claimed == self._signing.issuer:
             own = self._signing.verifying(kid)
@@ -196,8 +202,9 @@ class _Issuer:
     def claims(self, claims: dict[str, Any]) -> dict[str, Any]:
         """Check the claims, and return those that we trust.
 
-        Another issuer's token proves only a person's identity, never a role. That person's id is
-        the UUIDv5 of issuer and subject, so no table is needed to find it.
+        An external issuer's token proves only a person's identity, so any role in it is ignored.
+        The user id is computed as the UUIDv5 of the issuer and the `sub` claim, so no lookup table
+        is needed.
         """
         audience = claims.get("aud")
         named = audience if isinstance(audience, list) else [audience]
@@ -230,10 +237,10 @@ class _Key:
 
 
 def _is_anonymous_session(claims: dict[str, Any]) -> bool:
-    """Return whether Supabase or Firebase gave the token to somebody who has not signed up.
+    """Return whether Supabase or Firebase issued the token to somebody who has not signed up.
 
-    Such callers are treated as anonymous. Anybody can get any number of these tokens, so a limit
-    per person would not restrict them.
+    Such callers are treated as anonymous. Anybody can get any number of these tokens, so a per-user
+    rate limit would not restrict them.
     """
     firebase = claims.get("firebase")
     provider = firebase.get("sign_in_provider") if isinstance(firebase, dict) else None

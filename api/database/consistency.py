@@ -10,7 +10,9 @@ from dataclasses import dataclass
 
 HEADER = b"x-consistency-token"
 _TOKEN = re.compile(r"([1-9]\d{0,8})-([0-9A-F]{1,8})/([0-9A-F]{1,8})", re.ASCII)
-_SAMPLES = 1200  # primary positions to remember: ten minutes at two polls a second
+# The number of the primary's WAL positions that are remembered. At two polls a second, they cover
+# ten minutes.
+_SAMPLES = 1200
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,7 +24,11 @@ class Position:
 
     @classmethod
     def of(cls, token: str) -> "Position":
-        """Parse a consistency token. Raises ValueError if it is malformed."""
+        """Parse a consistency token, which is a WAL position as clients receive it and send it back
+        in the X-Consistency-Token header.
+
+        Raises ValueError if it is malformed.
+        """
         found = _TOKEN.fullmatch(token)
         if found is None:
             raise ValueError("not a consistency token")
@@ -36,9 +42,10 @@ class Position:
     def covers(self, other: "Position") -> bool:
         """Return whether a server at this position has everything that was written up to `other`.
 
-        A server on an older timeline never does, even with a higher LSN: its WAL may have diverged
-        after the failover. On a newer timeline only the LSNs are compared. Writes that the failover
-        lost are ignored, because no server has them.
+        A server on an older timeline than `other` never does, even with a higher LSN, because its
+        WAL may have diverged after the failover. If the server is on the same or a newer timeline,
+        only the LSNs are compared. That ignores writes that were lost in the failover, but no
+        server has those anyway.
         """
         return self.timeline >= other.timeline and self.lsn >= other.lsn
 

@@ -14,8 +14,9 @@ RESERVED = 8
 PATIENCE = 2.0
 """Seconds a call waits for a connection before it is refused."""
 LONGEST = 64
-"""A lane holds at most this many waiting calls for each connection in the pool. Further calls are
-refused at once, because they would time out before their turn.
+"""The maximum length of a lane, as a multiple of the pool size.
+
+Further calls are refused at once, because they would time out before they got a connection.
 """
 
 
@@ -77,7 +78,9 @@ class Lanes:
             if place in lane:
                 lane.remove(place)
             elif not place.cancelled() and place.exception() is None:
-                self.leave(is_priority)  # Pass on the connection that this call had just received.
+                # The call was cancelled just after it was granted a connection, so pass that
+                # connection to the next call.
+                self.leave(is_priority)
             raise
         finally:
             timer.cancel()

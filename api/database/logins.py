@@ -10,7 +10,9 @@ APPLICATION = "saferoute_api"
 CONNECT_TIMEOUT = 2.0
 """The timeout for opening a connection, in seconds."""
 FIRST = "_first"
-"""The suffix of the database name that selects the pooler's pool for priority calls."""
+"""The suffix that is added to the database name for priority calls, so that the pooler (PgBouncer)
+serves them from a separate pool.
+"""
 
 
 def direct(settings: Settings, address: tuple[str, int]) -> dict[str, Any]:

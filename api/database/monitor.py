@@ -1,8 +1,10 @@
 """The monitoring connection to a database server. It runs no API calls.
 
-It reads the server's WAL position, and is notified when a SQL function's definition changes. It
-also holds this process's "place", which is one of SAFEROUTE_API_PROCESSES advisory locks. A process
-may use the server only while it holds a place, which limits the total number of connections.
+It reads the server's WAL position, and is notified when a SQL function's definition changes.
+
+It also holds an advisory lock, called this process's "place". Each server has only
+SAFEROUTE_API_PROCESSES such locks, and a process may use the server only while it holds one of
+them. This limits the number of API processes, and so the total number of connections.
 """
 
 import asyncio
@@ -19,7 +21,9 @@ from api.database.consistency import Position
 from api.database.logins import CONNECT_TIMEOUT
 
 CHANNEL = "saferoute_catalogue"
-"""A notification on this channel says that functions have changed."""
+"""The LISTEN/NOTIFY channel on which the database announces changes to what the API caches, such as
+function definitions, rate limits and API keys.
+"""
 UNREACHABLE = (
     OSError,
     asyncpg.InterfaceError,
@@ -32,18 +36,25 @@ asyncpg raises InternalClientError if the server has ended the session but TLS h
 yet.
 """
 _POLL_TIMEOUT = {True: 1.0, False: 2.0}
-"""Seconds that a standby (True) or a primary (False) may take to answer a poll. The primary gets
-longer, because reads can use another server and writes cannot.
+"""The timeout of a poll in seconds, keyed by whether the server is a standby.
+
+The primary gets longer, because giving up on it costs more: reads can move to another server, but
+writes cannot.
 """
 _READ_TIMEOUT = 0.5
 _REPLAY_WAIT = 0.05  # seconds that a read waits for a standby to replay up to a position
 _REPLAY_POLL_S = 0.003  # seconds between two polls during that wait
-_PLACES = 0x5AFE0001  # first key of the advisory locks
+# The first of the two integers that identify each advisory lock. The second is the number of the
+# place.
+_PLACES = 0x5AFE0001
 _TAKE_PLACE = """
 select n from generate_series(1, $2) as n where pg_try_advisory_lock($1, n) limit 1
 """
 _IDENTITY = "select pg_postmaster_start_time()"
-"""Identify a server by its start time, because several servers may share one address."""
+"""The query that identifies a server.
+
+It uses the server's start time, because several servers may share one network address.
+"""
 _READ_POSITION = "select is_standby, timeline, lsn from ops.wal_position()"
 # This query omits the timeline, which is slower to read and changes only with a promotion.
 _READ_LSN = """
@@ -79,8 +90,11 @@ class Monitor:
         lost: Callable[[], None],
         changed: Callable[[], None],
     ) -> None:
-        """`where` holds the arguments of `asyncpg.connect`, and `processes` is the number of
-        places. `lost` is called when the connection ends, and `changed` when SQL functions have
+        """`where` holds the arguments of `asyncpg.connect`.
+
+        `processes` is the maximum number of API processes, and so the number of advisory locks.
+
+        `lost` is called when the connection ends. `changed` is called when SQL functions have
         changed.
         """
         self._where = where
@@ -102,8 +116,11 @@ class Monitor:
         self._identity: datetime | None = None
         self._has_warned = False
         self.watched_since = 0.0
-        """When the monitor first reached its present server, on the monotonic clock. Connections
-        opened earlier are dropped, because they may lead to a different server.
+        """The monotonic time at which the monitor first connected to the server that it is
+        watching.
+
+        Pool connections that were opened earlier are dropped, because the same address may then
+        have led to a different server.
         """
 
     async def look(self) -> Seen:
@@ -130,12 +147,14 @@ class Monitor:
             return seen
 
     async def confirm(self, connection: asyncpg.Connection) -> None:
-        """Check that a new connection leads to the monitored server. If it does not, close it and
-        raise an error that is listed in `UNREACHABLE`.
+        """Check that a new connection leads to the monitored server.
 
-        A cloud provider's reader endpoint spreads connections over several standbys. We know the
-        replay position of only the monitored standby, so a read on another standby could miss its
-        caller's own write.
+        If it does not, close it and raise an error that is listed in `UNREACHABLE`.
+
+        The check is needed because one address, such as a cloud provider's reader endpoint, may
+        spread connections over several standbys. We know only how far the monitored standby has
+        replayed, so a read on another standby could miss a write that the same client has just
+        made.
         """
         try:
             if await connection.fetchval(_IDENTITY, timeout=CONNECT_TIMEOUT) == self._identity:
@@ -160,9 +179,10 @@ class Monitor:
             connection.terminate()
 
     async def position(self) -> Position:
-        """Return a WAL position that was read after this method was called.
+        """Query the server's current WAL position. Raises one of UNREACHABLE.
 
-        Callers that arrive during one query share the next one. Raises one of UNREACHABLE.
+        Concurrent callers share a query, but never one that is already running, because its result
+        could predate their commit. Callers that arrive during a query share the next one.
         """
         shared: asyncio.Future[Position] = asyncio.get_running_loop().create_future()
         self._waiting.append(shared)

@@ -10,8 +10,8 @@ PATIENCE = 8.0
 switchover (3 s). Failover from a dead host takes 20 s, so in that case the client must retry.
 """
 LATEST = 9.5
-"""A retried write must end within this many seconds of its first attempt, because the gateway times
-out an SOS request after 10 s.
+"""A retried write must end within this many seconds of its first attempt, because nginx, in front
+of the API, times out an SOS request after 10 s.
 """
 
 
@@ -21,8 +21,10 @@ class Outages:
     """
 
     def __init__(self, connections: int) -> None:
-        """Give each lane the same maximum length as the queue for connections, because all waiting
-        writes move to that queue when a primary returns.
+        """`connections` is the pool size.
+
+        Each lane gets the same maximum length as the pool's queue (see `api.database.lanes`),
+        because all waiting writes move to that queue when a primary returns.
         """
         self._most = connections * LONGEST
         self._waiting: dict[bool, dict[asyncio.Future[None], float]] = {True: {}, False: {}}
@@ -52,7 +54,9 @@ class Outages:
         return True
 
     def wake(self, seen_at: float) -> None:
-        """Wake the writes that began to wait before a primary responded at `seen_at`."""
+        """Report that a primary responded at the time `seen_at`, and wake the writes that have been
+        waiting since before then.
+        """
         for lane in self._waiting.values():
             for woken, since in lane.items():
                 if since < seen_at and not woken.done():

@@ -38,7 +38,8 @@ _SYNC_WAIT = "SyncRepWaitForLSN"
 the warning by this name.
 """
 _SETTLE_TIMEOUT = 1.0  # seconds for a cancelled statement to end
-_LIFETIME = 1800.0  # seconds after which a connection is replaced once it is idle
+# A connection older than this many seconds is replaced, but only while it is idle.
+_LIFETIME = 1800.0
 
 logger = logging.getLogger("saferoute.api")
 
@@ -94,10 +95,10 @@ class Server:
         moved: Callable[[], None],
         changed: Callable[[], None],
     ) -> None:
-        """Nothing is connected yet.
+        """Set up the pool without connecting.
 
-        `moved` is called when the server's state has changed, and `changed` when its functions may
-        have changed.
+        `moved` is called when the server's `State` has changed. `changed` is called when the SQL
+        functions in its database may have changed.
         """
         self._host, self._port = address
         where = logins.direct(settings, address)
@@ -171,7 +172,9 @@ class Server:
         if self._monitor.place is None:
             if before != "full":
                 self._mark_gone("full")
-            self._monitor.cut()  # Without an advisory lock, stay disconnected between polls.
+            # Other processes hold all the advisory locks, so this process may not use the server.
+            # Disconnect until the next poll.
+            self._monitor.cut()
             self._log_refusal(
                 f"{self._processes} other processes have all connections that they may share "
                 "(SAFEROUTE_API_PROCESSES)"
@@ -262,8 +265,9 @@ class Server:
     async def _connect(self, is_priority: bool) -> asyncpg.Connection:
         try:
             connection = await asyncpg.connect(**self._where[is_priority])
-            # Check that the connection leads to the monitored server. Skip that behind a pooler,
-            # which has only one server and could keep the check's query queued for a long time.
+            # Check that the connection leads to the monitored server. Skip the check behind a
+            # pooler: a pooler connects to only one server, and the check could wait in its queue
+            # for a long time.
             if not self._is_pooled:
                 await self._monitor.confirm(connection)
         except UNREACHABLE as error:
@@ -316,8 +320,9 @@ class Server:
                 raise ReadCancelledError from error
             raise
         else:
-            # Check here for the warning that the commit skipped the standbys. asyncpg has delivered
-            # it by now, and the `finally` below may drop the connection and its warning.
+            # Check whether PostgreSQL warned that the commit did not wait for the standbys. This is
+            # the right moment: asyncpg has already delivered the warning, and the `finally` block
+            # below may drop the connection and the warning with it.
             if self._not_on_standbys and connection in self._not_on_standbys:
                 self._not_on_standbys.remove(connection)
                 self._nudged.set()
@@ -327,12 +332,14 @@ class Server:
                 self._give_back(connection, is_priority)
             else:
                 self._settle(connection, is_priority)
-        # Detect a promotion without waiting for the next poll: PostgreSQL reports it in
-        # `in_hot_standby` with its next response. A pooler does not forward that parameter.
+        # Detect that this standby was promoted, without waiting for the next poll. PostgreSQL sends
+        # the new value of `in_hot_standby` with its next response. A pooler does not forward that
+        # parameter.
         if (
             self.state == "standby"
             and not self._is_pooled
-            and not connection.is_closed()  # It may have been closed since the rows arrived.
+            # The connection may have been closed since the rows arrived.
+            and not connection.is_closed()
             and connection.get_settings().in_hot_standby == "off"
         ):
             self._mark_promoted()
@@ -366,7 +373,11 @@ class Server:
             self._not_on_standbys.add(connection)
 
     def _abort_calls(self) -> None:
-        """Abort all calls to a server that is paused or cut off and so never responds."""
+        """Abort all running calls by terminating their connections.
+
+        This is for a server that is frozen or cut off from the network, and so would never answer
+        them.
+        """
         for connection in self._opened:
             connection.terminate()
 
@@ -376,9 +387,10 @@ class Server:
         connection.terminate()
 
     async def _replace_the_oldest(self) -> None:
-        """Close the connection that has been idle for longest, if it is old.
+        """Close the connection that has been idle for longest, if it is older than `_LIFETIME`.
 
-        A backend's caches of partitions and plans only grow, so replacing it frees memory.
+        A PostgreSQL backend's caches of partitions and plans only grow, so replacing the connection
+        frees memory on the server.
         """
         for idle in self._idle:
             if idle and time.monotonic() - self._opened[idle[0]] > _LIFETIME:
@@ -409,5 +421,8 @@ class Server:
         self._moved()
 
     def is_no_primary(self) -> None:
-        """Stop using a server that refused a write, until the next poll has found its role."""
+        """Stop using this server because it rejected a write, which shows it is not the primary.
+
+        The next poll finds its actual role.
+        """
         self._mark_gone()

@@ -26,7 +26,9 @@ from common.settings import Settings
 _LOOK_EVERY = 0.5  # seconds between two polls of a server
 _LOOK_EVERY_IN_OUTAGE = 0.1
 _CATALOGUE_TIMEOUT = 5.0
-_LEAST_TIMEOUT = 1.0  # seconds that a retry gets, even if the first server used up the timeout
+# The minimum timeout, in seconds, of a retry on another server, even if the first attempt used up
+# all the time.
+_LEAST_TIMEOUT = 1.0
 _ON_PRIMARY, _ON_STANDBY = READS.labels("primary"), READS.labels("standby")
 
 logger = logging.getLogger("saferoute.api")
@@ -36,7 +38,10 @@ class Servers:
     """All configured servers."""
 
     def __init__(self, settings: Settings, changed: Callable[[], None]) -> None:
-        """Nothing is connected yet. `changed` is called when functions may have changed."""
+        """Set up the servers without connecting.
+
+        `changed` is called when the SQL functions in the database may have changed.
+        """
         self._all = [
             Server(address, settings, self._arrange, changed) for address in settings.hosts
         ]
@@ -91,13 +96,17 @@ class Servers:
     ) -> list[asyncpg.Record]:
         """Run a read-only statement, on a standby if there is one, and return its rows.
 
-        The statement sees all writes up to the position `after`. With `is_priority` it may use the
-        reserved connections. It is retried on another server if one is lost, and once if WAL replay
-        cancels it. If a standby raises one of the SQLSTATEs in `absences`, it is retried on the
-        primary, because the missing row may not have been replicated yet.
+        The statement sees all writes up to the WAL position `after`. With `is_priority` it may use
+        the reserved connections.
 
-        Raises RequestError (503) if no server can run it, and asyncpg.PostgresError if it fails. It
-        must not leave a transaction or a setting behind, because connections are not reset.
+        If a server is lost, the statement is retried on another server. If a standby cancels the
+        statement because of a conflict with WAL replay, it is retried once. `absences` lists
+        SQLSTATEs that mean "not found". If a standby raises one of them, the statement is retried
+        on the primary, because the missing row may not have been replicated yet.
+
+        Raises RequestError (503) if no server can run the statement, and asyncpg.PostgresError if
+        the statement fails. The statement must not leave a transaction open or a setting changed,
+        because connections are not reset before they are reused.
         """
         until = time.monotonic() + timeout
         refusal: Exception | None = None
@@ -174,20 +183,21 @@ class Servers:
         raise unavailable("No primary database server answers")
 
     def until(self, asked_at: float, seconds: float) -> float:
-        """Return the monotonic deadline of a write that was queued at `asked_at`.
+        """Return the monotonic time at which a write that was queued at `asked_at` times out.
 
-        The write may wait for `seconds`, not counting time without a primary. While there is no
-        primary, it may wait for PATIENCE seconds, as in `write`.
+        While there is no primary, the deadline is PATIENCE seconds after `asked_at`, as in `write`.
+        Otherwise it is `seconds` after `asked_at`, or `seconds` after the primary returned if that
+        was later.
         """
         if self._primary is None:
             return asked_at + PATIENCE
         return max(asked_at, self._primary_since) + seconds
 
     async def position(self) -> Position | None:
-        """Return a position that covers all commits so far, or None if the primary is lost.
+        """Return a WAL position that includes all commits so far, or None if the primary is lost.
 
-        A write cannot read this in its own statement, because that runs before its commit.
-        Concurrent calls share one query.
+        This needs a separate query: a write cannot return the position of its commit, because the
+        commit comes after the statement. Concurrent calls share one query.
         """
         if self._primary is not None:
             with contextlib.suppress(*UNREACHABLE):
@@ -195,7 +205,10 @@ class Servers:
         return None
 
     async def fetch_all(self, *queries: tuple[Any, ...]) -> list[list[asyncpg.Record]]:
-        """Run the queries on one server, preferring the primary, whose catalogue is newest."""
+        """Run all the queries on the same server, and return the rows of each.
+
+        Prefer the primary, because it has the newest function definitions.
+        """
         for server in sorted(self._all, key=lambda server: server.state != "primary"):
             if server.state in ("primary", "standby"):
                 with contextlib.suppress(ServerGoneError):
@@ -249,8 +262,10 @@ class Servers:
 
     @property
     def _is_outage(self) -> bool:
-        """Whether the primary is missing. This is false if any server is in the state `full`,
-        because that server is up and merely serves too many API processes already.
+        """Whether there is no primary, in which case the servers are polled more often.
+
+        This is false if any server is in the state `full`. Such a server is up, and is unusable
+        only because it already serves the maximum number of API processes.
         """
         return self._primary is None and all(server.state != "full" for server in self._all)
 

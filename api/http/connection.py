@@ -29,7 +29,8 @@ HEAD_LIMIT = 16 * 1024
 HEADER_LIMIT = 64
 """The maximum number of headers."""
 _MAX_PIPELINED = 32  # the most pipelined requests that may be queued on one connection
-# These headers must not repeat: a proxy might use the first value while we use the last.
+# A request that repeats one of these headers is rejected, because a proxy might use the first value
+# while we use the last.
 _UNREPEATABLE_HEADERS = frozenset(
     b"authorization content-encoding content-length content-profile content-type accept-profile "
     b"host idempotency-key origin transfer-encoding x-api-key x-consistency-token".split()
@@ -80,7 +81,9 @@ class Connection(HttpToolsProtocol):
         try:
             self.parser.feed_data(data)
         except httptools.HttpParserUpgrade:
-            self._state = "deaf"  # Ignore the upgrade: answer this request and read nothing more.
+            # We do not support protocol upgrades. Answer this request as plain HTTP, and ignore all
+            # further input.
+            self._state = "deaf"
         except httptools.HttpParserError as error:
             reason = error.__context__
             code = str(reason) if isinstance(reason, _RejectedError) else "SR036"
@@ -293,7 +296,10 @@ class Connection(HttpToolsProtocol):
             raise _RejectedError("SR036")
 
     def _refuse(self, error: RequestError) -> None:
-        """Reject the current request after all earlier responses have been sent, then close."""
+        """Reject the current request with this error, and then close the connection.
+
+        The error is sent only after the responses to all earlier pipelined requests.
+        """
         self._state, self._in_head = "deaf", False
         cycle = self.cycle
         if cycle is None or (cycle.response_complete and not cycle.more_body):
@@ -333,8 +339,10 @@ class Connection(HttpToolsProtocol):
             self.transport.write_eof()
 
     def _close(self) -> None:
-        """Close the connection. If it is already closing, abort it, because a TLS client has then
-        failed to complete the earlier close.
+        """Close the connection.
+
+        If it is already closing, abort it instead: that means that a TLS client has not completed
+        the closing handshake.
         """
         if self.transport.is_closing():
             self.transport.abort()

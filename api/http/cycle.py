@@ -8,10 +8,12 @@ _MAX_BODY = 64 * 1024  # the largest body, in bytes, that is sent in one write w
 
 
 class Cycle(RequestResponseCycle):
-    """Sends a complete response in one write, if its last header is Content-Length.
+    """A request-response cycle that sends the head and the body of a response in one write.
 
-    uvicorn writes twice and runs two regular expressions on each header, which costs a tenth more
-    CPU per request.
+    It does so only if the response's last header is Content-Length.
+
+    uvicorn's version writes twice and runs two regular expressions on each header, which costs a
+    tenth more CPU time per request.
     """
 
     _head: Any = None
@@ -19,7 +21,8 @@ class Cycle(RequestResponseCycle):
     async def send(self, message: Any) -> None:
         """Handle an ASGI message, holding back the response head until its body arrives."""
         head, self._head = self._head, None
-        # If the application fails, it sends a second start message, which replaces the held head.
+        # If the application fails before it sends the body, it sends a second `http.response.start`
+        # message for the error. That message replaces the head that we were holding back.
         if message["type"] == "http.response.start":
             headers = message["headers"]
             if headers and headers[-1][0] == b"content-length":

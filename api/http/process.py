@@ -49,9 +49,10 @@ def check_connections(settings: Settings) -> None:
     """Exit if the settings leave this process too few database connections."""
     if settings.connections_per_process < 2:
         processes = settings.api_processes
-        # Compute the smallest total that gives each process a pool of two connections plus its
-        # monitoring connection. With a pooler, the processes share the pool, so only the monitoring
-        # connection is needed once per process.
+        # Compute the smallest usable total for the error message. Without a pooler, each process
+        # needs a pool of two connections and one monitoring connection. With a pooler, all
+        # processes share one pool of two, and each needs only its monitoring connection. One more
+        # connection is spare in both cases.
         least = 3 * processes + 1 if settings.pooler_port is None else processes + 3
         print(
             f"saferoute: {settings.database_connections} connections for {processes} processes "

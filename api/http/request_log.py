@@ -35,7 +35,11 @@ class Call:
     trace: Trace
     began: float = field(default_factory=perf_counter)
     function: str = UNKNOWN
-    """The function's name, once it is known to exist, or the path of one of our routes."""
+    """The request's label in metrics and logs: the name of the SQL function, or the path of a route
+    outside `/rpc`.
+
+    It stays `UNKNOWN` until the function or route is known to exist.
+    """
     mistake: str | None = None
     """The type and location of an unexpected exception in our own code."""
 
@@ -70,8 +74,9 @@ class RequestLog:
         if error:
             code = _error_label(error.get("code"))
             ERRORS.labels(call.function, code).inc()
-            # Count unexpected database errors of an SOS separately. A missing table or a violated
-            # constraint gives a 4xx, so monitoring of 5xx responses would miss it.
+            # Count unexpected database errors of `raise_sos` in a separate metric. An error such as
+            # a missing table or a violated constraint gives a 4xx status, so an alarm on 5xx
+            # responses would miss it.
             if call.function == "raise_sos" and code.endswith("xxx") and status not in _REFUSED:
                 SOS_DATABASE_ERRORS.inc()
         if kind == 5 or seconds > _SLOW or status in _REFUSED:

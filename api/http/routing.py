@@ -31,7 +31,9 @@ class Web:
         routes: Sequence[BaseRoute],
         lifespan: Callable[[Starlette], Any],
     ) -> None:
-        """`lifespan` is the context manager that starts and stops the whole process."""
+        """`lifespan` is the ASGI lifespan context manager, which opens the process's connections at
+        start-up and closes them at shutdown.
+        """
         self._log = log
         self._catalogue = catalogue
         self._starlette = Starlette(

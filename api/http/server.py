@@ -102,7 +102,10 @@ class HttpServer(uvicorn.Server):
         await self.lifespan.shutdown()
 
     async def _wait_until(self, holds: Callable[[], bool], seconds: float) -> None:
-        """Wait up to `seconds` for `holds` to be true, and keep checking timeouts meanwhile."""
+        """Wait up to `seconds` until `holds()` returns true.
+
+        Meanwhile, keep enforcing the connections' timeouts.
+        """
         deadline = time.monotonic() + seconds
         while not self.force_exit and time.monotonic() < deadline and not holds():
             await asyncio.sleep(_STEP_S)
@@ -114,9 +117,10 @@ class HttpServer(uvicorn.Server):
     async def _stop_accepting(self, listening: socket.socket) -> None:
         """Close the listening socket, and serve the connections left in its accept queue.
 
-        The kernel resets a connection that arrives between the last accept and the close. Under
-        full load, that lost a request in 12 % of shutdowns. So new SYN packets are dropped first:
-        the client retransmits after a second and finds the port closed.
+        The kernel resets any connection that arrives between our last accept and the close. Under
+        full load, that lost a request in 12 % of shutdowns. To prevent this, we first make the
+        kernel drop new SYN packets. A client whose SYN is dropped retransmits it after a second,
+        and is then refused before it has sent a request.
         """
         _drop_syn_packets(listening)
         await asyncio.sleep(HANDSHAKE_S)

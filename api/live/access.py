@@ -21,8 +21,9 @@ _MAY_WATCH = "select live.may_watch($1, $2)"
 
 @dataclass(frozen=True, slots=True)
 class Share:
-    """A share link's settings: the journey that it shows, the sequence number after which positions
-    are visible, and their precision.
+    """A share link's settings: which journey it shows, and how precisely.
+
+    Only positions with a sequence number above `since_seq` are visible.
     """
 
     share_id: str
@@ -45,7 +46,7 @@ class Guest:
 
     @property
     def subject(self) -> str:
-        """The user id or share id under which connections are counted for the limits."""
+        """The guest's user id, or their share link's id. Connections are limited per subject."""
         return self.user_id or (self.share.share_id if self.share else "")
 
 

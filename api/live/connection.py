@@ -29,8 +29,9 @@ PING_S = 25
 AUTHENTICATION_S = 5
 """Seconds allowed for authentication."""
 _CLOSE_S = 2  # Seconds for the client to complete the closing handshake.
-_RATE, _BURST = 20.0, 200.0  # Rate limit for incoming frames: per second, and in a burst.
-_WAITING = 64  # Maximum frames queued behind the one being handled.
+# The rate limit for incoming frames: the sustained number per second, and the largest burst.
+_RATE, _BURST = 20.0, 200.0
+_WAITING = 64  # The maximum number of incoming frames that may wait while another is handled.
 _TOPICS = 20
 _POINTS = 16  # Maximum record_points calls in flight.
 _PING_LENGTH = 100
@@ -140,7 +141,9 @@ class Connection(WSListener):
         return size
 
     def revoked(self, share_id: str) -> None:
-        """Close the connection if it uses this revoked or expired share."""
+        """Close the connection if it was authenticated with this share link, which has been revoked
+        or has expired.
+        """
         guest = self.guest
         if guest is not None and guest.share is not None and guest.share.share_id == share_id:
             self.close(codes.NO_SHARE)
@@ -311,7 +314,9 @@ class Connection(WSListener):
                 self._leave(name)
                 if len(self._subscriptions) >= _TOPICS:
                     raise self._live.error("SR097", f"At most {_TOPICS} topics.")
-                self._limit = 2**62  # Lift the buffer limit, because the snapshot may exceed it.
+                # Lift the limit on buffered output for now, because the snapshot (the topic's
+                # current state, which is sent first) may exceed it.
+                self._limit = 2**62
                 try:
                     subscription = await self._live.subscribe(
                         self, self.guest, name, frame.get("last_seq")

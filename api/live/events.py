@@ -116,7 +116,9 @@ class _Stream:
         self._subscription: Any = None
         self._queue: deque[bytes] = deque()
         self._size = 0
-        self._limit = 2**62  # No limit until the snapshot is queued, because it may be large.
+        # The queue has no size limit at first, because the initial snapshot (the topic's current
+        # state) may be large.
+        self._limit = 2**62
         self._ended: tuple[int, str] | None = None
         self._news = asyncio.Event()
 
@@ -170,7 +172,9 @@ class _Stream:
         return self._size
 
     def revoked(self, share_id: str) -> None:
-        """Close the stream if it uses this revoked or expired share."""
+        """Close the stream if it was authenticated with this share link, which has been revoked or
+        has expired.
+        """
         if self._guest and self._guest.share and self._guest.share.share_id == share_id:
             self.close(codes.NO_SHARE)
 

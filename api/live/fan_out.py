@@ -124,7 +124,11 @@ class FanOut:
         return subscription
 
     async def look(self, guest: Guest, name: object, last_seq: object) -> bytes:
-        """Return a walk's snapshot, with its path after `last_seq`. Raises RequestError."""
+        """Return a snapshot of a walk: its current state, and the part of its path that was
+        recorded after `last_seq`.
+
+        Raises RequestError.
+        """
         kind, found, since, _ = await self._allowed(guest, name, last_seq)
         if kind != "journey":
             raise self.error("SR018", "Only a walk can be asked for once.")
@@ -138,9 +142,10 @@ class FanOut:
     async def _allowed(
         self, guest: Guest, name: object, last_seq: object
     ) -> tuple[str, UUID, int, float]:
-        """Check access. Return the topic's kind and id, the seq to start after, and the grid size.
+        """Check that the guest may watch the topic, and raise RequestError if not.
 
-        Raises RequestError.
+        Return the topic's kind and id, the sequence number after which messages are to be sent, and
+        the size of the grid that positions are rounded to.
         """
         kind, found, since = self._asked(name, last_seq)
         allowed = await self.access.check(guest, kind, found)
@@ -170,8 +175,8 @@ class FanOut:
         return snapshot
 
     def _on_subscribed(self, on: bytes) -> None:
-        """Fetch the messages that were published before Redis confirmed this channel's
-        subscription.
+        """Catch up after Redis has confirmed a subscription: fetch the messages that were published
+        on the channel before the subscription took effect.
         """
         topic = self.hub.topic(on)
         if topic is None:

@@ -29,8 +29,11 @@ _PROTOCOL = "bearer"
 _BACKLOG = 4096
 _ANSWERS_S = 5.0  # At shutdown, seconds to wait for record_points calls in flight.
 _CLOSE_S = 2.0
-_AT_ONCE = 200  # At shutdown, connections closed per iteration of the event loop.
-_RECONNECTS_PER_S = 500  # Reconnections per second that the other gateways can absorb.
+# At shutdown, yield to the event loop each time this many connections have been closed.
+_AT_ONCE = 200
+# The rate of reconnections that the other gateways can absorb. At shutdown, clients are given
+# random delays that spread their reconnections to about this rate.
+_RECONNECTS_PER_S = 500
 _LONGEST_PAUSE_MS = 10_000
 
 

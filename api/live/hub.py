@@ -24,8 +24,13 @@ NOT_YET = 2**63 - 1
 any real sequence number, so the subscription receives no messages yet.
 """
 GRIDS = {"exact": 0.0, "street": 100 / 111320, "area": 1000 / 111320}
-"""Grid size in degrees of latitude for each share precision. Must match `core.coarse_position`."""
-# Missed messages wait while a watcher has more bytes than this buffered.
+"""For each precision that a share link can have, the size of the grid that positions are rounded
+to, in degrees of latitude.
+
+Must match `core.coarse_position`.
+"""
+# Stop sending missed messages to a watcher while it has more than this many bytes buffered. A later
+# read from the database sends the rest.
 _CATCH_UP_LIMIT = 16 * 1024
 _ALERTS, _POSITIONS, _STATES = (MESSAGES.labels(kind) for kind in ("alert", "position", "state"))
 
@@ -77,8 +82,10 @@ class Topic:
 
     @property
     def since(self) -> int:
-        """The sequence number that the slowest watcher has reached: in the inbox for a user topic,
-        in the walk's states for a journey topic.
+        """The lowest sequence number that any of the topic's watchers has reached.
+
+        For a user topic it refers to inbox entries, and for a journey topic to the walk's state
+        changes.
         """
         if self.is_journey:
             return min((s.state_seq for s in self.subscriptions.values()), default=NOT_YET)
@@ -142,8 +149,8 @@ class Hub:
             case "position":
                 self.moved(topic, message, payload)
             case "state":
-                # Read the states from the database instead of forwarding this one, because an
-                # earlier state may never have been published.
+                # Do not forward this state change. Read the changes from the database instead,
+                # because an earlier one may never have reached Redis, and watchers would miss it.
                 self.ask(topic)
             case "revoked":
                 for watcher in topic.subscriptions:
@@ -168,7 +175,10 @@ class Hub:
         _POSITIONS.inc(sent)
 
     def start_after_snapshot(self, subscription: Subscription, seq: int, state_seq: int) -> None:
-        """Start delivery to a watcher whose snapshot reached `seq` and `state_seq`.
+        """Start live delivery to a watcher that has received its snapshot.
+
+        The snapshot includes everything up to the sequence numbers `seq` and, for state changes,
+        `state_seq`.
 
         Messages that arrived while the snapshot was being read are sent now.
         """

@@ -30,8 +30,10 @@ _ENDED = (
     " where not live.may_watch(w.user_id, w.journey_id)"
 )
 _WALKS_EVERY = 5
-"""Access to walks is rechecked at every fifth poll. So a contact may still see a walk for about 10
-s after its alert has ended.
+"""Access to walks is rechecked at every fifth poll.
+
+A contact may watch a walk only while it has an open alert, but can therefore still see it for about
+10 s after the alert has ended.
 """
 
 logger = logging.getLogger("saferoute.live")
@@ -61,8 +63,10 @@ class Ledger:
         self._tasks: list[asyncio.Task[None]] = []
 
     def open(self, closed: Callable[[str], None], ended: Callable[[UUID, UUID], None]) -> None:
-        """Start polling. `closed` is called for each share that has ended, and `ended` for each
-        user who may no longer watch a walk.
+        """Start polling.
+
+        `closed` is called with the id of each share link that has ended. `ended` is called with a
+        user id and a journey id when that user may no longer watch that walk.
         """
         self._closed, self._ended = closed, ended
         self._tasks = [
@@ -152,11 +156,13 @@ class Ledger:
     async def _find_ended(
         self, what: str, statement: str, watched: Collection[Any]
     ) -> Collection[Any]:
-        """Return the entries of `watched` that no longer grant access. An entry is a share link, or
-        a pair of a user and a journey.
+        """Return the entries of `watched` that no longer grant access.
 
-        A standby is queried first. The primary then confirms the entries that the standby returned,
-        because a lagging standby would report a new share or journey as ended.
+        An entry is a share link, or a pair of a user and a journey.
+
+        A standby is queried first. Any entries that it reports as ended are checked again on the
+        primary, because a lagging standby does not know a new share link or journey yet and would
+        report it as ended.
         """
         for ask in (self._servers.read, self._servers.write):
             if watched:

@@ -7,10 +7,11 @@ _CLIENT_ERROR = "WS parser error"
 
 
 class Quiet(logging.LoggerAdapter[logging.Logger]):
-    """Logs picows' errors without their details, which may contain client data.
+    """Logs the errors of picows, the WebSocket library, without their details, which may contain
+    client data.
 
-    This is an adapter, not a logger, to save memory: given a logger, picows creates a 1.5 kB child
-    logger for each connection.
+    This is a LoggerAdapter rather than a Logger to save memory: if picows is given a Logger, it
+    creates a 1.5 kB child logger for each connection.
     """
 
     def __init__(self) -> None:

@@ -3,10 +3,12 @@
 We do not use redis-py's subscribers: after a master was killed, they lost 600 to 890 of 1,040
 messages and never found its replica.
 
-This subscriber checks every channel four times a second. It subscribes again, using the topology
-from `common.redis`, if the connection is closed or silent, the slot has moved, or the subscription
-is unconfirmed. Messages published meanwhile are lost, so the `on_subscribed` callback reports each
-confirmed subscription and lets the caller catch up.
+This subscriber checks every channel four times a second. It subscribes again if the connection has
+closed or does not answer pings, if the channel's hash slot has moved to another node, or if Redis
+has not confirmed the subscription. The cluster's topology comes from `common.redis`.
+
+Messages that are published while a channel is not subscribed are lost. The `on_subscribed` callback
+therefore reports each confirmed subscription, so that the caller can fetch what it missed.
 """
 
 import asyncio
@@ -207,10 +209,10 @@ class _Reader(asyncio.Protocol):
             self.send(b"PING")
 
     def is_silent(self) -> bool:
-        """Return whether a ping has been overdue at two consecutive checks.
+        """Return whether the reply to a ping has been overdue at two consecutive checks.
 
-        A single check is not enough, because the reply may have arrived but be unread while this
-        process was busy.
+        A single check is not enough, because the reply may have arrived in time while this process
+        was too busy to read it.
         """
         is_late = self._pinged_at is not None and self._loop.time() - self._pinged_at > _ANSWER_S
         is_silent, self._is_suspected = is_late and self._is_suspected, is_late

@@ -35,7 +35,10 @@ class Admin:
         route_engine: RouteEngine,
         sign_in: SignIn | None = None,
     ) -> None:
-        """`sign_in` is None in the live gateway, which signs nobody in."""
+        """`sign_in` reports whether people can sign in.
+
+        It is None in the live gateway, which has no sign-in routes.
+        """
         self._servers = servers
         self._catalogue = catalogue
         self._redis = redis

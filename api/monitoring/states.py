@@ -15,7 +15,9 @@ from common.redis import Redis
 
 
 class Clients(Protocol):
-    """The client connections of the public port: `Traffic`, or the live gateway."""
+    """The object that holds the public port's client connections: `Traffic` in an API process, or
+    `Gateway` in the live gateway.
+    """
 
     @property
     def connections(self) -> Collection[object]:

@@ -33,7 +33,8 @@ class Traced:
         """`endpoint` is the address of a collector, without `/v1/traces`."""
         provider = TracerProvider(resource=Resource.create({"service.name": "saferoute-api"}))
         exporter = OTLPSpanExporter(endpoint=f"{endpoint.rstrip('/')}/v1/traces")
-        provider.add_span_processor(BatchSpanProcessor(exporter))  # It exports in a thread.
+        # The batch processor exports spans in a separate thread, so it does not block requests.
+        provider.add_span_processor(BatchSpanProcessor(exporter))
         self._application = application
         self._provider = provider
         self._tracer = provider.get_tracer("saferoute")

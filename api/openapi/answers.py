@@ -4,8 +4,8 @@ PostgreSQL knows that a function takes or returns JSON, but not the shape of tha
 of this package whose name ends in `_answers` describes one topic and is imported automatically. It
 defines any of:
 
-- `COMPONENTS`: named schemas. Every member of a `record` is always in the response.
-- `SUBJECTS`: for each heading of the manual, the schema of each function's response.
+- `COMPONENTS`: named schemas. An object built with `record()` always has all its members.
+- `SUBJECTS`: each function's response schema, grouped by heading of the OpenAPI document.
 - `ARGUMENTS`: for each function, the schemas that replace those derived from its SQL types.
 - `PATHS`: OpenAPI path items of routes that are not SQL functions.
 
@@ -42,8 +42,10 @@ _TOPICS = [
 
 
 def _merged(name: str, first: dict[str, dict[str, Any]]) -> dict[str, dict[str, Any]]:
-    """Merge the dictionary called `name` of every `_answers` module into `first`, and return
-    `first`. If a key is in several dictionaries, their values are merged too.
+    """Merge the dictionary called `name` from every `_answers` module into `first`, and return
+    `first`.
+
+    The values are dictionaries too: if a key occurs more than once, its values are merged.
     """
     for topic in _TOPICS:
         for key, members in getattr(topic, name, {}).items():

@@ -136,8 +136,8 @@ def _get_operation(function: Described, subject: str, headers: Iterable[str]) ->
     if function.is_set:
         choices += [_filter(column) for column in function.columns if column.name not in names]
     elif listed := columns_of(function.name):
-        # Leave `select` out of the document although it works, because a response with only some
-        # columns would not match the response schema.
+        # The `select` parameter works here too, but is left out of the document, because a response
+        # with only some columns would not match the response schema.
         choices = [_choice(name) for name in _ROWS if name != "select" and name not in names]
         choices += [_filter(Column(*column)) for column in listed.items() if column[0] not in names]
     return {
@@ -182,7 +182,8 @@ def _answer(function: Described) -> Schema:
 
 def _body(function: Described) -> dict[str, Any] | None:
     """Describe the request body: an object of named arguments, or one unnamed parameter."""
-    # Hide `left_out`, because the API fills in that argument itself.
+    # Hide the `left_out` parameter, which is not for clients. The API itself sets it to the names
+    # of the invalid arguments that it dropped.
     parameters = [one for one in function.parameters if one.name != "left_out"]
     if not parameters:
         return None

@@ -1,4 +1,7 @@
-"""`/`: the OpenAPI document for the caller's role. Browsers are redirected to the console."""
+"""`/`: the OpenAPI document for the caller's role.
+
+Browsers are redirected to the web console at `/walk`.
+"""
 
 from importlib.metadata import version
 from typing import NamedTuple

@@ -6,7 +6,8 @@ from typing import Any
 
 import orjson
 
-# The query starts from pg_proc and pg_rewrite, so thousands of partitions do not slow it down.
+# The query finds functions through pg_proc and views through pg_rewrite. It does not scan pg_class,
+# where thousands of partitions would slow it down.
 QUERY = """
 select coalesce(json_agg(f order by f.name), '[]')::text
 from (

@@ -27,7 +27,7 @@ BOUNDS = {
 }
 
 _DEPTHS = {"Point": 0, "LineString": 1, "MultiLineString": 2, "Polygon": 2, "MultiPolygon": 3}
-"""How many arrays enclose the positions of each geometry type."""
+"""For each GeoJSON geometry type, how many levels of arrays enclose a position in `coordinates`."""
 
 SCHEMAS = "#/components/schemas/"
 

@@ -76,7 +76,8 @@ def default_of(expression: str | None, type_name: str) -> Any:
     if type_name in ("json", "jsonb"):
         return orjson.loads(text)
     schema = schema_of(type_name)
-    if schema.get("type") in ("integer", "number"):  # Negative defaults come quoted.
+    # PostgreSQL prints a negative default as a quoted string, so convert it to a number.
+    if schema.get("type") in ("integer", "number"):
         return float(text) if "." in text else int(text)
     if schema.get("type") != "array":
         return text

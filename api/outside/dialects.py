@@ -101,7 +101,7 @@ _DIALECTS = {
         _valhalla_request,
         _valhalla_walks,
         "error_code",
-        # These mean: too far, not connected, no street nearby, unreachable, and no path.
+        # Valhalla's codes for: too far, not connected, no street nearby, unreachable, and no path.
         (154, 170, 171, 441, 442),
     ),
 }

@@ -78,11 +78,14 @@ class OutsideRoutes:
         return named
 
     async def _walks(self, search: Callable[[], Awaitable[str]], named: Json) -> Json:
-        """Return our routes together with those of the third-party engine. If our map does not
-        cover the trip, return only Google's route, or raise our own error if Google has no route.
+        """Return our routes together with those of the third-party engine.
+
+        If our map does not cover the trip, return only Google's route. If Google has no route
+        either, raise the error of our own search.
         """
         trip = _trip(named)
-        if trip is None:  # Our own search will report the invalid argument.
+        # The coordinates are invalid. Run only our own search, which reports the error.
+        if trip is None:
             return _parsed(await search())
         theirs = asyncio.create_task(self._outside.walks(trip))
         google = asyncio.create_task(self._outside.google_walk(trip))

@@ -56,18 +56,24 @@ class Outbound:
         self._pending_writes: set[asyncio.Task[None]] = set()
 
     def close(self) -> None:
-        """Cancel the background tasks that record the outcomes of requests. This is safe, because a
-        request whose outcome is never recorded expires in the database.
+        """Cancel the background tasks that record the outcomes of requests.
+
+        This is safe: if a request's outcome is never recorded, the database's entry for that
+        request expires by itself.
         """
         for note in self._pending_writes:
             note.cancel()
 
     @contextlib.asynccontextmanager
     async def turn(self, service: Service, *, within_s: float) -> AsyncIterator[None]:
-        """Guard one call to the service with a timeout of `within_s`, and record its outcome.
+        """A context manager around one call to the service.
 
-        Raises NoAnswerError if the service may not be called now, or times out. A NoAnswerError
-        raised inside the block counts as a failure of the service.
+        It applies the rate limit, the circuit breaker and a timeout of `within_s` seconds, and
+        records the call's outcome.
+
+        Raises NoAnswerError if the service may not be called now, or if the call times out. A
+        NoAnswerError that is raised inside the block counts as a failure of the service, unless it
+        has `retry_after_s`.
         """
         until = asyncio.get_running_loop().time() + within_s
         given = await self._begin_call(service, within_s, until)
