@@ -10,12 +10,16 @@ from common.hierarchy import NEVER, Hierarchy, Numbers, Weights
 
 Floats = NDArray[np.float64]
 _FINEST = 1000
-"""The maximum number of cost units per metre of risk-free street. The search needs integer costs,
-so lengths are multiplied by up to this factor before they are rounded.
+"""The highest scale factor from metres to cost units.
+
+The search needs integer costs, so each length is multiplied by up to this factor before it is
+rounded.
 """
 _LARGEST = 13_000
-"""The maximum cost of one metre at the highest risk. With this cap, even a walk of 160 km costs
-less than `NEVER`, which marks a closed arc.
+"""The maximum cost of one metre at the highest risk.
+
+The scale factor is lowered if needed to respect this cap, so that even a walk of 160 km costs less
+than `NEVER`, the cost that marks a closed arc.
 """
 
 
@@ -54,7 +58,7 @@ class Closures:
         `minutes` holds (begin, end) ranges in minutes since Monday 00:00. Only closures that apply
         in `month` count.
         """
-        if not minutes:  # SQL sends no time ranges if the city has no closures.
+        if not minutes:  # The search request has no time ranges if the city has no closures.
             return [], []
         is_closed = np.zeros(len(self.month), bool)
         for begin, end in minutes:
@@ -66,9 +70,9 @@ class Closures:
 
 @dataclass(frozen=True, slots=True)
 class Links:
-    """A network's columns as memoryviews, for reading single values.
+    """A network's columns as memoryviews, for reading single values quickly.
 
-    Indexing NumPy arrays for each link would take longer than the search.
+    Reading each link's values from the NumPy arrays would take longer than the route search itself.
     """
 
     edge_id: Sequence[int]
@@ -90,7 +94,9 @@ class Network:
     source: Numbers
     target: Numbers
     direction: Numbers
-    """0 for both ways, 1 for source to target only, -1 for target to source only."""
+    """Which way the link can be walked: 0 in both directions, 1 only from source to target, -1 only
+    from target to source.
+    """
     length_m: Floats
     neighbourhood: Numbers
     is_known: NDArray[np.bool_]
@@ -105,7 +111,11 @@ class Network:
     closures: Closures
     hierarchy: Hierarchy
     arc_link: Numbers = field(init=False)
-    """The link of each arc. Forward arcs (source to target) come first, then backward arcs."""
+    """The link index of each arc.
+
+    An arc is one direction in which a link can be walked. Forward arcs (source to target) come
+    first, then backward arcs.
+    """
     forth: int = field(init=False)
     """The number of forward arcs."""
     links: Links = field(init=False)

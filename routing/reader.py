@@ -97,12 +97,13 @@ def _hierarchy(
     forth, back = arcs(links["direction"])
     tails = np.concatenate([source[forth], target[back]])
     heads = np.concatenate([target[forth], source[back]])
-    # Without RoutingKit, SciPy runs the search and needs no contraction order.
+    # If this processor cannot run RoutingKit, SciPy runs the search instead. SciPy needs no
+    # contraction order (the ranking of the nodes in a contraction hierarchy).
     if processor.missing_feature():
         return Hierarchy(np.arange(nodes), tails, heads)
     order = np.frombuffer(stored or b"", "<u4").astype(np.int64)
-    # Compute the contraction order if the stored order is missing or does not fit the network.
-    # Older releases did not store it when they imported a city.
+    # Compute the contraction order if the stored one is missing or has the wrong number of nodes. A
+    # city that an older release imported has no stored order.
     if len(order) != nodes:
         x, y = np.zeros(nodes), np.zeros(nodes)
         x[source], y[source] = links["source_x"], links["source_y"]
@@ -124,9 +125,10 @@ def _index(known: Numbers, wanted: Numbers) -> Numbers:
 def _rows(
     connection: psycopg.Connection, function: str, city_id: int, columns: dict[str, str]
 ) -> dict[str, NDArray[Any]]:
-    """Return the rows of a function of schema `routing`, as one array per column.
+    """Call a function of schema `routing`, and return its result as one array per column.
 
-    No value is null, so all rows have the same length and NumPy can read them without parsing.
+    The result has no nulls, so every row has the same size in PostgreSQL's binary COPY format, and
+    NumPy can read the rows without parsing them.
     """
     layout = [("count", ">i2")]
     for name, kind in columns.items():

@@ -73,7 +73,7 @@ class _Connection(asyncio.Protocol):
         try:
             answer = self._engine.answer(question)
             outcome = _LEFT if answer == UNKNOWN else _FOUND
-        except Exception as error:  # keep serving; SQL takes over this search
+        except Exception as error:  # Keep serving. The caller falls back to searching in SQL.
             logger.error("%s while searching", type(error).__name__)
             answer, outcome = UNKNOWN, _FAILED
         seconds = perf_counter() - begun

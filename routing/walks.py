@@ -49,7 +49,8 @@ def _connect_to_nodes(
     found, pieces = [], {}
     for node, fraction in ((links.target[link], 1.0), (links.source[link], 0.0)):
         begin, end = (at, fraction) if is_start else (fraction, at)
-        # Respect one-way links. A point exactly on a node (end == begin) always reaches it.
+        # Never walk a one-way link in the forbidden direction. A point that lies exactly on a node
+        # (end == begin) is connected to that node whatever the link's direction.
         if links.direction[link] * (end - begin) >= 0:
             found.append((node, round(abs(end - begin) * costs[link])))
             pieces[node] = (link, begin, end)

@@ -15,6 +15,6 @@ where c.contact_user_id = p_user_id and c.state in ('invited', 'accepted')
 $$;
 
 comment on function core.my_walkers(uuid) is
-'Returns the walkers who have this account as an emergency contact, or have invited it. The name that a walker gave the contact is omitted.';
+'Returns the walkers who have this account as an emergency contact, or have invited it. The result omits the name under which each walker has saved this contact.';
 revoke all on function core.my_walkers(uuid) from public;
 grant execute on function core.my_walkers(uuid) to saferoute_api;

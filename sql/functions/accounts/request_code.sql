@@ -34,7 +34,7 @@ begin
         tries = 0,
         created_at = excluded.created_at,
         expires_at = excluded.expires_at;
-    -- Raise an error to roll back, so that the previous code stays valid if no message is sent.
+    -- If the message cannot be queued, raise an error. That rolls back the new code, so the previous code stays valid.
     if core.enqueue_message(
         p_user_id, p_channel, p_address, v_template, coalesce(v_user.language, p_language), v_parameters
     ) <> 'queued' then

@@ -19,6 +19,6 @@ end
 $$;
 
 comment on function core.reset_password(text, text, text) is
-'Sets a new password for the account whose address received the code, and deletes the code. Returns the user_id, or the refusal SR042 if the code is wrong, which counts as a failed attempt.';
+'Sets a new password for the account whose address received the one-time code, and deletes the code. Returns the user_id. If the code is wrong, it counts a failed attempt and returns the error code SR042 in the column "refusal".';
 revoke all on function core.reset_password(text, text, text) from public;
 grant execute on function core.reset_password(text, text, text) to saferoute_auth;

@@ -7,6 +7,6 @@ where m.offered_at > clock_timestamp() - interval '2 minutes' and coalesce(m.clo
 $$;
 
 comment on function core.ai_models_on_offer() is
-'Returns the models that workers can call now. There are none if no provider is set, no worker runs, or the models are paused. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns the AI models that workers can call now: those that a worker has registered in the last two minutes (core.offer_ai_model) and that are not paused. The result is empty if no provider is configured or no worker is running. The function sets no search_path, so that PostgreSQL can inline it.';
 revoke all on function core.ai_models_on_offer() from public;
 grant execute on function core.ai_models_on_offer() to saferoute_api, saferoute_tasks;

@@ -6,7 +6,8 @@ as $$
 declare
     v_words constant jsonb := core.analysis_words(p_analysis.language);
     v_until constant timestamptz := upper(p_analysis.data_period);
-    -- Stop reporting the state "writing" after this long, because the provider is then down or too slow to wait for.
+    -- Stop reporting the state "writing" once the missing texts have been queued for this long, because the model
+    -- provider is then down or too slow to wait for.
     v_patience constant interval := '2 minutes';
 begin
     return (
@@ -28,11 +29,11 @@ begin
                 from core.segment_texts as o
                 where o.cell = s.cell and o.week_part = p_analysis.week_part and o.language = p_analysis.language
                     and o.state = 'ready' and s.figures <> '{}'
-                    -- Skip findings without a kind. They are free text from an earlier release, and their numbers are
-                    -- unchecked.
+                    -- Skip a text whose findings have no "kind" field. An earlier release stored those findings as free
+                    -- text, without checking the numbers in them.
                     and coalesce(o.findings -> 0 ? 'kind', true)
-                -- Prefer a text that was written for the current crime figures, and among those the strongest model's.
-                -- If there is no such text yet, use the newest text.
+                -- Prefer a text about the current crime figures to one about older figures. Then prefer a text that has
+                -- findings, then the stronger model's review, and then the newest text.
                 order by o.version = s.version desc, o.findings <> '[]' desc, o.is_review desc, o.written_at desc
                 limit 1
             ) as t on true

@@ -8,6 +8,6 @@ begin
 end
 $$;
 
-comment on function core.analysis_words(text) is 'Returns all of core.analysis_phrases for one language, as {phrase: words}.';
+comment on function core.analysis_words(text) is 'Returns all phrases of core.analysis_phrases in one language, as a JSON object that maps each phrase''s key to its text.';
 revoke all on function core.analysis_words(text) from public;
 grant execute on function core.analysis_words(text) to saferoute_api, saferoute_tasks;

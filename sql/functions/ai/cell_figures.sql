@@ -26,8 +26,8 @@ begin
         from core.crime_data as d
         inner join core.crime_categories as k on k.category = d.category
         cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, p_time_zone) as s
-        -- Filter on the stored time and position first, so that partition pruning and the index apply. The result
-        -- depends only on the coarsened values of core.shown_crime.
+        -- Filter on the stored time and position first, so that partition pruning and the index apply. This is only a
+        -- prefilter: the coarsened time and position from core.shown_crime decide whether and where a crime is counted.
         where d.occurred_at >= v_since and d.occurred_at < v_stored_until and d.cell = any(v_regions)
             and d.source <> 'people' and d.geom && v_box
             and not s.is_hidden and s.occurred_at >= v_since and s.occurred_at < v_until
@@ -43,6 +43,6 @@ end
 $$;
 
 comment on function core.cell_figures(text[], integer, text, tstzrange) is
-'Counts the crimes of a period in each cell (a geohash of seven characters), by offence class. The key "crimes" is the total, "timed" counts the crimes with a known hour, and "then" counts the timed ones in this part of the week. A cell without crimes has no row. Positions and times are coarsened by core.shown_crime.';
+'Counts the crimes of a period in each cell (a geohash of seven characters), by offence class. Each class has three counts: "crimes" is the total, "timed" counts the crimes whose hour is known, and "then" counts the timed crimes that happened in the part of the week p_week_part. A cell without crimes has no row. Positions and times are coarsened by core.shown_crime.';
 revoke all on function core.cell_figures(text[], integer, text, tstzrange) from public;
 grant execute on function core.cell_figures(text[], integer, text, tstzrange) to saferoute_api, saferoute_tasks;

@@ -8,7 +8,8 @@ declare
     v_calm constant interval := '2 seconds';
     -- Use a longer debounce for reviews (the strong model's check of a text), because no user is waiting for them.
     v_reviews_calm constant interval := '10 seconds';
-    -- Do not return waits of this many seconds or more, because Celery beat wakes the workers every 30 s anyway.
+    -- Return a waiting time (wait_s) only if it is shorter than this many seconds. A worker need not schedule a longer
+    -- wait, because Celery beat wakes the workers every 30 s anyway.
     v_soon constant integer := 30;
     v_words constant jsonb := core.analysis_words('en');
     v_claim_id constant uuid := gen_random_uuid();
@@ -22,7 +23,8 @@ begin
         select t.provider, t.model, t.prompt_version, t.language, t.is_review, t.is_stand_in, t.attempts,
             count(*) as texts, min(t.due_at) as due_at, max(t.asked_at) as newest_at
         from core.segment_texts as t
-        -- Texts for a model that is no longer offered wait until it is offered again, or until they expire.
+        -- Consider only texts whose model is available. The others stay queued until their model is available again, or
+        -- until they expire.
         inner join core.ai_models_on_offer() as m
             on m.model = t.model and m.provider = t.provider and m.prompt_version = t.prompt_version and m.is_review = t.is_review
         where t.state = 'queued' and t.tier = p_tier and coalesce(t.claimed_until, '-infinity') <= v_now
@@ -91,6 +93,6 @@ end
 $$;
 
 comment on function core.claim_segment_texts(text, interval, integer) is
-'Claims up to p_most queued texts, which a worker will have a model write in one call. Texts are claimed as soon as p_most are waiting, no new text has been queued for two seconds, or the oldest text is due. Returns claim_id, provider, model, language, is_review, is_stand_in and segments. A segment has only its number, hours and crimes, because no other data may be sent to a provider. If no texts are ready, returns wait_s instead: the seconds until the worker should try again, or null if that is 30 s or more.';
+'Claims up to p_most queued texts for a worker, which asks a model to write them all in one call. Texts are claimed as soon as p_most of them are waiting, or no new text has been queued for two seconds, or the oldest text has reached its due_at. Returns claim_id, provider, model, language, is_review, is_stand_in and segments. Each segment holds only its number, its hours of the week and its crime counts, because no other data may be sent to a provider. If no texts are ready, it returns wait_s instead: the seconds until the worker should try again, or null if that is 30 s or more.';
 revoke all on function core.claim_segment_texts(text, interval, integer) from public;
 grant execute on function core.claim_segment_texts(text, interval, integer) to saferoute_tasks;

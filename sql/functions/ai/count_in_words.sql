@@ -6,8 +6,8 @@ select replace(replace(replace(
     p_words ->> case
         when p_counts -> 'timed' = p_counts -> 'crimes'
             then case when p_counts -> 'then' = '0' then 'count_not_then' else 'count_then' end
-        -- If no crime is known to have happened at these hours, give only the total. Saying "none at these hours" could
-        -- be false, because some crimes have no known hour.
+        -- Here some crimes have no known hour, and none of the others happened at the hours of the walk. Give only the
+        -- total, because "none at these hours" could be false.
         when p_counts -> 'then' = '0' then 'count'
         else 'count_at_least'
     end,

@@ -11,6 +11,6 @@ end
 $$;
 
 comment on function core.isolation_in_words(float8, text, boolean, jsonb) is
-'Returns sentences that say how many metres of a stretch are isolated, and whether it is dark there. Returns null if less than 20 m are isolated, or if it is daytime and the only reason is missing street lighting. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns sentences that say how many metres of a route''s stretch are isolated, and whether it is dark there. Returns null if less than 20 m are isolated. It also returns null in daylight if the stretch counts as isolated only because it has no street lighting. The function sets no search_path, so that PostgreSQL can inline it.';
 revoke all on function core.isolation_in_words(float8, text, boolean, jsonb) from public;
 grant execute on function core.isolation_in_words(float8, text, boolean, jsonb) to saferoute_api;

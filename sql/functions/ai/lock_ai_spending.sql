@@ -18,6 +18,6 @@ end
 $$;
 
 comment on function core.lock_ai_spending(text, timestamptz) is
-'Locks and returns the spending of the day and the month of p_at, for the feature and overall. No other model call can be counted until the transaction ends.';
+'Locks and returns the core.ai_spending rows for the day and the month of p_at, both for the feature p_feature and for all features together. No other transaction can record the cost of a model call until this one ends.';
 revoke all on function core.lock_ai_spending(text, timestamptz) from public;
 grant execute on function core.lock_ai_spending(text, timestamptz) to saferoute_tasks;

@@ -3,7 +3,8 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Delay reviews for longer than a burst of texts takes to write, so that the reviews also share one model call.
+    -- Delay each review (the stronger model's check of a text) by this long. That is longer than a burst of texts takes
+    -- to write, so the reviews of those texts can share one model call.
     v_patience constant interval := '30 seconds';
     v_one_in constant integer := 8;
     v_model constant text := (select t.model from core.segment_texts as t where t.claim_id = p_claim_id limit 1);
@@ -46,7 +47,8 @@ begin
                 w.figures, w.data_period, w.risk, w.tier
             from written as w
             inner join core.ai_models_on_offer() as m on m.is_review and m.model <> w.model
-            -- Compare the model's judgement with the computed risk, which is low below 0.3 and high from 0.6.
+            -- Count the levels by which the model's judgement (low, medium or high) differs from the computed risk.
+            -- That risk is low below 0.3, high from 0.6, and medium in between.
             cross join lateral (select abs(w.judgement - width_bucket(w.risk, '{0.3,0.6}'::float8[])) as steps) as difference
             where not w.is_review and exists (
                 select from core.review_rules as r where w.risk >= r.min_risk and difference.steps >= r.min_difference

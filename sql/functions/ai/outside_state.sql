@@ -32,6 +32,6 @@ select json_build_object(
 $$;
 
 comment on function core.outside_state() is
-'Returns the figures for the metrics of external services: budgets and spending, today''s model calls by state, and this month''s model calls with an unknown outcome. The key "closed" is true for each service that its circuit breaker currently blocks.';
+'Returns the values of the monitoring metrics about external services. They are the AI budgets and spending, today''s model calls by state, and the number of this month''s model calls whose outcome is unknown. The key "closed" maps each service to true if its circuit breaker is blocking calls to it.';
 revoke all on function core.outside_state() from public;
 grant execute on function core.outside_state() to saferoute_tasks;

@@ -39,7 +39,8 @@ begin
     -- Lock rows in a fixed order, so that two transactions that cover the same cells cannot deadlock.
     order by s.cell asc, s.risk desc
     on conflict (cell, week_part, language, version, model, prompt_version) do update set
-        -- Move a text from the overnight batch to the standard tier, because a user is now waiting for it.
+        -- If the text is already queued for the overnight batch, move it to the standard service tier, which writes it
+        -- promptly, because a user is now waiting for it.
         tier = 'standard', claim_id = null, claimed_until = null, asked_at = excluded.asked_at, due_at = excluded.due_at
     where t.tier = 'batch' and t.state = 'queued';
     get diagnostics v_queued = row_count;
@@ -50,6 +51,6 @@ end
 $$;
 
 comment on function core.queue_segment_texts(core.route_analyses) is
-'Queues a model-written text for each stretch of a walk that has no text about its current crime figures. Concurrent requests share the same text.';
+'Queues a text, for a model to write, about each stretch of an analysed route that has no text about its current crime figures. Concurrent requests that need the same text queue it only once.';
 revoke all on function core.queue_segment_texts(core.route_analyses) from public;
 grant execute on function core.queue_segment_texts(core.route_analyses) to saferoute_api;

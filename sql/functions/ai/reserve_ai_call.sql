@@ -11,8 +11,8 @@ declare
     v_cost constant numeric := core.ai_cost(
         p_provider, p_model, p_tier, p_input_tokens, 0, p_output_tokens, p_listed, v_at);
     v_call_id constant uuid := gen_random_uuid();
-    -- A rejected batch or review must not mark the budget as spent, since the cheaper calls that users wait for may
-    -- still fit.
+    -- Only a rejected call of the usual kind (standard tier, not a review) marks a budget as spent. After a batch or a
+    -- review is rejected, the budget may still cover the cheaper calls that users are waiting for.
     v_is_usual constant boolean := p_tier = 'standard' and not exists (
         select from core.ai_models as m where m.provider = p_provider and m.model = p_model and m.is_review);
     v_budget record;
@@ -69,6 +69,6 @@ end
 $$;
 
 comment on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) is
-'Reserves the highest possible cost of a model call in the budgets, before the call is sent. On success, returns call_id and the reserved amount. Otherwise the field "refused" is "price" (the model has no known price) or "budget" (with retry_after_s). nearly_spent lists the budgets that this call takes to 80 % or more. A budget is reported there only once, unless it is changed afterwards.';
+'Reserves the highest possible cost of a model call in the budgets, before the call is sent. On success, returns call_id and the reserved amount. Otherwise the field "refused" is "price" (the model has no known price) or "budget" (with retry_after_s). nearly_spent lists the budgets that are at least 80 % used with this call. Each budget is listed only once per period, unless its amount is changed.';
 revoke all on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) from public;
 grant execute on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) to saferoute_tasks;

@@ -16,7 +16,9 @@ begin
         v_call.provider, v_call.model, v_call.tier, p_input_tokens, p_cached_tokens, p_output_tokens, p_listed, v_call.asked_at
     ) end;
     if v_cost is null then
-        return null; -- The model's price has been deleted, so keep counting the reserved amount.
+        -- The cost is unknown because the model's price has been deleted. Leave the call unsettled, so that its
+        -- reserved amount still counts against the budgets.
+        return null;
     end if;
     update core.ai_calls as c
     set state = case when p_input_tokens is null then 'free' else 'settled' end, cost = v_cost, ended_at = clock_timestamp(),

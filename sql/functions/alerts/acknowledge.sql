@@ -17,7 +17,8 @@ begin
     ) then
         return true;
     end if;
-    -- Close this contact's own deliveries. Other contacts' deliveries that are already due are still sent.
+    -- Mark this contact's deliveries as acknowledged, or cancel them if sending has not begun. Deliveries to other
+    -- contacts that are already due will still be sent.
     update core.alert_deliveries as d set
         state = case when d.attempts > 0 then 'acknowledged' else 'cancelled' end,
         sent_at = case when d.attempts > 0 then coalesce(d.sent_at, clock_timestamp()) end,
@@ -29,7 +30,8 @@ begin
         where d.alert_id = p_alert_id and d.kind in (core.alert_kind(v_alert), 'updated') and d.state = 'queued'
             and d.attempts = 0 and (
                 d.due_at > clock_timestamp() or d.channel = 'live'
-                -- Also cancel a repeat message that core.repeat_waits_until has postponed.
+                -- Also cancel a repeated SMS or voice call that is due but has been postponed (see
+                -- core.repeat_waits_until).
                 or d.error is null and d.next_attempt_at > clock_timestamp()
             );
         update core.alerts as a set

@@ -18,6 +18,6 @@ end
 $$;
 
 comment on function core.acknowledge_alert(uuid, uuid) is
-'Acknowledges an alert for a contact who was notified in the app, and returns the alert as that contact sees it. Raises SR090 if the user is not such a contact (the walker is not), and SR092 if the alert has ended.';
+'Acknowledges an alert for a contact who was notified in the app, and returns the alert as that contact sees it. Raises SR090 for any other user, including the walker, and SR092 if the alert has ended.';
 revoke all on function core.acknowledge_alert(uuid, uuid) from public;
 grant execute on function core.acknowledge_alert(uuid, uuid) to saferoute_api;

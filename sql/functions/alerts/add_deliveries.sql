@@ -2,8 +2,8 @@ create or replace function core.add_deliveries(p_alert core.alerts, p_tier small
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
--- This is PL/pgSQL so that the query plan is cached. It takes 1.2 ms. As an SQL function it took 4 ms, out of 11 ms for
--- the whole SOS call.
+-- This is PL/pgSQL so that the query plan is cached, which makes the function take 1.2 ms. Written in SQL it takes 4
+-- ms, and the whole SOS call 11 ms.
 begin
     insert into core.alert_deliveries (
         delivery_id, alert_id, user_id, contact_id, recipient_id, kind, channel, address, address_digest, language, tier,

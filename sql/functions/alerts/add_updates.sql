@@ -46,6 +46,6 @@ begin
 end
 $$;
 comment on function core.add_updates(core.alerts) is
-'Adds one more message for each contact whom the escalation has already reached, because the walker has called for help again. The message is due a minute after the previous message to that contact, and is skipped if an update is already queued. The caller must have locked the alert. Returns the changed alert.';
+'Adds an update message, after the walker has called for help again, for each contact whom the escalation has already reached. The update is due a minute after the previous message to that contact. A contact who already has an update queued gets no second one. The caller must have locked the alert. Returns the changed alert.';
 revoke all on function core.add_updates(core.alerts) from public;
 grant execute on function core.add_updates(core.alerts) to saferoute_api, saferoute_tasks;

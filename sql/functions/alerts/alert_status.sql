@@ -21,8 +21,8 @@ begin
                     'deliveries', jsonb_agg(jsonb_build_object(
                         'channel', d.channel,
                         'tier', d.tier,
-                        -- Show the state at the time when the walker cancelled. Later changes would reveal whether the
-                        -- duress code was used.
+                        -- If the walker has ended the alert, show each delivery's state as it was at that moment. After
+                        -- the duress code the alert secretly stays open, and later changes of state would reveal that.
                         'state', case
                             when d.state = 'failed' then 'failed'
                             when d.sent_at is null and v_until < 'infinity' or d.sent_at >= v_until then 'cancelled'

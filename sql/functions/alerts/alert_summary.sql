@@ -39,6 +39,6 @@ end
 $$;
 
 comment on function core.alert_summary(core.alerts, uuid) is
-'Returns an alert as the walker sees it. An alert that was cancelled under duress appears as cancelled. The fields "told" (the number of contacts alerted) and "left_out" (the arguments that were ignored) describe its newest SOS call. If p_asked_id is the id of a later SOS call that was merged into the alert, that id is returned as alert_id, and the alert''s own id as joined_alert_id.';
+'Returns an alert as the walker sees it. An alert that was cancelled under duress appears as cancelled. The fields "told" (the number of contacts alerted) and "left_out" (the arguments that were ignored) describe its newest SOS call. p_asked_id may be the id of a later SOS call that was merged into this alert. In that case alert_id is p_asked_id, and joined_alert_id is the alert''s own id.';
 revoke all on function core.alert_summary(core.alerts, uuid) from public;
 grant execute on function core.alert_summary(core.alerts, uuid) to saferoute_api, saferoute_tasks;

@@ -10,6 +10,6 @@ where a.alert_id = p_delivery.alert_id
 $$;
 
 comment on function core.answered(core.alert_deliveries, text) is
-'Returns the data for our response to a contact''s reply or keypress. It has the result (acknowledged, ended or not_understood), the language, the walker''s name and whether the alert is a drill.';
+'Returns the data needed to word the response to a contact''s SMS reply or keypress. It holds the result (acknowledged, ended or not_understood), the language, the walker''s name and whether the alert is a drill.';
 revoke all on function core.answered(core.alert_deliveries, text) from public;
 grant execute on function core.answered(core.alert_deliveries, text) to saferoute_tasks;

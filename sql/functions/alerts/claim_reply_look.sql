@@ -23,8 +23,9 @@ begin
         return null;
     end if;
     delete from core.taken_replies as r where r.taken_at < least(v_since, v_now) - interval '1 day';
-    -- Start two minutes before the previous poll, to allow for the provider's clock skew. Leave out the last 20 s,
-    -- because the callback for such a recent SMS may still arrive: it can take 15 s.
+    -- Start the window two minutes before the end of the previous poll's window, to allow for the provider's clock
+    -- skew. End it 20 s ago, because the provider's callback for a newer SMS may still arrive: a callback can take 15
+    -- s.
     return json_build_object('since', v_since - interval '2 minutes', 'until', v_now - interval '20 s');
 end
 $$;

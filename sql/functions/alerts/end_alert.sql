@@ -42,8 +42,8 @@ begin
         shown_ended_at = coalesce(a.shown_ended_at, clock_timestamp()),
         due_at = case when v_is_duress then clock_timestamp() else a.due_at end,
         next_tier_at = case when v_is_duress then clock_timestamp() end,
-        -- Send a follow-up if any contact has been notified. Check the deliveries as well as the tier, because the
-        -- duress code resets the tier to 0.
+        -- Schedule a follow-up message, which says that the alert has ended, if any contact has been notified. The tier
+        -- alone does not show that, because the duress code resets it to 0, so also look for attempted deliveries.
         follow_up = case
             when not v_is_duress and (a.tier > 0 or exists (
                 select from core.alert_deliveries as d where d.alert_id = v_alert_id and d.attempts > 0
@@ -68,6 +68,6 @@ end
 $$;
 
 comment on function core.end_alert(uuid, uuid, text, text) is
-'Ends a walker''s own alert and returns its summary. p_state is cancelled (false alarm) or resolved (the walker is safe). If the walker has a cancel code, p_code must match it. Returns the refusal SR093 for a wrong code, which is counted, and for every code after five wrong ones. Raises SR092 if the alert has already ended in the other state. The duress code gets the same response, but the alert stays open and the contacts are notified again, on every channel, that the walker was forced to end it. Repeating a call changes nothing. The cancel code still ends the alert after the duress code.';
+'Ends a walker''s own alert and returns its summary. p_state is cancelled (false alarm) or resolved (the walker is safe). If the walker has a cancel code, p_code must match it. A wrong code returns the error SR093 without raising it, so that the attempt is counted. After five wrong codes, every code gets that error. Raises SR092 if the alert has already ended in a state other than p_state. The duress code gets the same response as the cancel code, but the alert stays open, and the contacts are notified on every channel that the walker was forced to end it. The cancel code can still end the alert afterwards. Repeating a call changes nothing.';
 revoke all on function core.end_alert(uuid, uuid, text, text) from public;
 grant execute on function core.end_alert(uuid, uuid, text, text) to saferoute_api;

@@ -5,6 +5,6 @@ select p_heard_at - p_at > interval '2 minutes'
 $$;
 
 comment on function core.is_late(timestamptz, timestamptz) is
-'Returns whether something that happened at p_at reached the server (p_heard_at) more than two minutes later, so that messages must mark it as late. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns whether an event that happened at p_at reached the server, at p_heard_at, more than two minutes later. Messages about such an event must say that it was received late. The function sets no search_path, so that PostgreSQL can inline it.';
 revoke all on function core.is_late(timestamptz, timestamptz) from public;
 grant execute on function core.is_late(timestamptz, timestamptz) to saferoute_api, saferoute_tasks;

@@ -54,6 +54,6 @@ begin
 end
 $$;
 comment on function core.join_alert(core.alerts, core.alerts, text, text[]) is
-'Merges a further SOS call into an open alert, which the caller must have locked. The alert takes the call''s position and message if they are newer. The escalation restarts if the alert was acknowledged, has reached its last tier, or was raised automatically by the watch. Otherwise contacts get at most one more message a minute. A running countdown is not changed. Returns the changed alert.';
+'Merges a further SOS call into an open alert, which the caller must have locked. The alert takes the call''s position and message if they are newer. The escalation restarts if the alert was acknowledged, has reached its last tier, or was raised automatically by the walk''s watch. Otherwise the contacts already alerted get an update, at most one a minute. A running countdown is not changed. Returns the changed alert.';
 revoke all on function core.join_alert(core.alerts, core.alerts, text, text[]) from public;
 grant execute on function core.join_alert(core.alerts, core.alerts, text, text[]) to saferoute_api, saferoute_tasks;

@@ -21,6 +21,6 @@ begin
 end
 $$;
 comment on function core.joinable_alert(uuid) is
-'Locks and returns the open alert that a further SOS call of this user should join, or null if there is none. An alert whose newest call is older than core.site.sos_joins_within counts as a separate incident.';
+'Locks and returns the open alert into which a further SOS call of this user should be merged, or null if there is none. An alert is skipped if its newest SOS call is older than core.site.sos_joins_within, because the new call is then taken to be a separate incident.';
 revoke all on function core.joinable_alert(uuid) from public;
 grant execute on function core.joinable_alert(uuid) to saferoute_api, saferoute_tasks;

@@ -10,8 +10,8 @@ begin
     select a.* into v_alert
     from core.alerts as a
     where a.alert_id = coalesce(v_alias.alert_id, p_call.alert_id) and a.user_id = p_call.user_id;
-    -- Treat a press after the alert ended as a new SOS call, so that an app that always sends the same id can call for
-    -- help a second time.
+    -- If the button was pressed after the alert ended, treat the call as new although its id is known. An app that
+    -- always sends the same id could otherwise never call for help a second time.
     if p_call.pressed_at > v_alert.shown_ended_at and p_call.pressed_at is distinct from (
         case when v_alias.alert_id is null then v_alert.pressed_at else v_alias.pressed_at end
     ) then

@@ -23,6 +23,6 @@ end
 $$;
 
 comment on function core.note_keypress(uuid, text) is
-'Processes a key that a contact pressed during the voice call of this delivery. Key 1 acknowledges the alert. The returned result is acknowledged, ended, not_understood or unknown.';
+'Processes a key that a contact pressed during the voice call of this delivery. Key 1 acknowledges the alert. The returned result is acknowledged, ended (the alert is already over), not_understood (any other key) or unknown (there is no such call, or its recipient is no longer an accepted contact).';
 revoke all on function core.note_keypress(uuid, text) from public;
 grant execute on function core.note_keypress(uuid, text) to saferoute_tasks;

@@ -32,8 +32,8 @@ begin
     -- recent message.
     order by a.ended_at is null desc, a.state = 'acknowledged', coalesce(d.sent_at, d.queued_at) desc
     limit 1;
-    -- The sender may be both a contact and a walker who was asked to check in. Treat the reply as a check-in if that
-    -- request is the newest unanswered message to the number.
+    -- The sender may be both a contact in an alert and a walker who was asked to check in. Treat the reply as a
+    -- check-in if the request to check in is the newest unanswered message to that number.
     v_answer := core.check_in_by_reply(p_from, p_text, p_at, (
         select coalesce(v_delivery.sent_at, v_delivery.queued_at)
         from core.alerts as a
@@ -58,6 +58,6 @@ end
 $$;
 
 comment on function core.note_reply(text, text, text, text, text, timestamptz) is
-'Processes an SMS from p_from (E.164) to our number p_to. core.withdraw_by_reply handles STOP and similar words. A yes (core.reply_agrees) acknowledges the open alert that the contact was last notified of, or checks a walker in (core.check_in_by_reply). The result is acknowledged, ended, not_understood, or unknown if nothing was sent to that number in 30 days or it has no consent. Returns null if no response should be sent. p_at is the arrival time of an SMS that was found later by polling the provider. Such an SMS is ignored if p_reply_id was already processed, and never affects alerts raised after p_at. The text is not stored.';
+'Processes an SMS that the number p_from (E.164) sent to our number p_to. Opt-out words such as STOP are handled by core.withdraw_by_reply. A reply that means yes (core.reply_agrees) acknowledges the open alert that the contact was last notified of, or counts as a walker''s check-in (core.check_in_by_reply). The result is acknowledged, ended, not_understood or unknown. It is unknown if nothing was sent to that number in 30 days, or if the number is no longer an accepted contact. Returns null if no response should be sent. p_at is given only for an SMS that was found later by polling the provider, and is the time when it arrived. Such an SMS is ignored if p_reply_id was already processed, and never affects alerts raised after p_at. The text is not stored.';
 revoke all on function core.note_reply(text, text, text, text, text, timestamptz) from public;
 grant execute on function core.note_reply(text, text, text, text, text, timestamptz) to saferoute_tasks;

@@ -25,6 +25,6 @@ end
 $$;
 
 comment on function core.opened_alert_id() is
-'Returns the id of another user''s alert that the caller may see, or null if there is none. This is the alert of the link that the caller presented, or the alert from their inbox that core.told_alert selected.';
+'Returns the id of the one alert of another user that the caller may see in this transaction, or null if there is none. It is either the alert whose link the caller presented (core.alert_of_link), or an alert in the caller''s inbox that they asked for by id (core.told_alert).';
 revoke all on function core.opened_alert_id() from public;
 grant execute on function core.opened_alert_id() to saferoute_api;

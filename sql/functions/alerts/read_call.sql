@@ -8,7 +8,8 @@ declare
     v_point core.journey_points;
 begin
     call := p_call;
-    -- Limit the length and number of the names in left_out, because the app can send arbitrary ones.
+    -- left_out names the arguments that were ignored. Limit the number and length of those names, because the app can
+    -- send arguments with any names.
     left_out := array(select left(n, 63) from unnest(p_left_out) as n where n <> '' limit 20);
     if p_call.journey_id is not null then
         select j.journey_id into call.journey_id

@@ -28,6 +28,6 @@ begin
 end
 $$;
 comment on function core.restart_tiers(core.alerts) is
-'Restarts the escalation of a locked alert from its first tier. It starts at once, but no sooner than a minute after the last message caused by a further SOS call. Returns the changed alert.';
+'Restarts the escalation of an alert from its first tier. The caller must have locked the alert. The first tier is due at once, unless an earlier repeated SOS call caused a message in the last minute. In that case it is due a minute after that message. Returns the changed alert.';
 revoke all on function core.restart_tiers(core.alerts) from public;
 grant execute on function core.restart_tiers(core.alerts) to saferoute_api, saferoute_tasks;

@@ -57,6 +57,6 @@ end
 $$;
 
 comment on function core.set_alert_settings(uuid, integer, text, text, text) is
-'Changes a user''s SOS settings and returns them. A null argument leaves its setting unchanged, and an empty p_cancel_code removes both codes. If a cancel code is set, p_current_code must match it, or SR093 is raised. Wrong codes count towards the limit of each open alert. With the duress code, the call appears to succeed but changes nothing.';
+'Changes a user''s SOS settings and returns them. A null argument leaves its setting unchanged, and an empty p_cancel_code removes both the cancel code and the duress code. If a cancel code is set, p_current_code must match it, or the call fails with SR093. A wrong code also counts towards each open alert''s limit of five wrong codes. If p_current_code is the duress code, the call appears to succeed but changes nothing.';
 revoke all on function core.set_alert_settings(uuid, integer, text, text, text) from public;
 grant execute on function core.set_alert_settings(uuid, integer, text, text, text) to saferoute_api;

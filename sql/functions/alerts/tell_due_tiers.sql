@@ -8,8 +8,8 @@ declare
     v_update_at timestamptz;
     v_now timestamptz := clock_timestamp();
 begin
-    -- Cancel the due deliveries of contacts who no longer have consent. Skip this check for the first tier of a new
-    -- alert without a countdown, whose deliveries were written in this transaction.
+    -- Cancel the due deliveries to anyone who is no longer an accepted contact. The first tier of a new alert without a
+    -- countdown needs no such check, because its deliveries were written in this same transaction.
     if p_alert.tier > 0 or p_alert.state = 'countdown' or p_alert.is_duress then
         update core.alert_deliveries as d set state = 'cancelled'
         where d.alert_id = p_alert.alert_id and d.state = 'queued' and d.attempts = 0 and d.due_at <= v_now
@@ -20,8 +20,8 @@ begin
         where s.tier > p_alert.tier and p_alert.due_at + s.after <= v_now
         order by s.tier
     loop
-        -- Add deliveries for contacts who have accepted since the alert was raised. The first tier needs none, unless a
-        -- further SOS call has joined the alert.
+        -- Add deliveries for contacts who have accepted their invitation since the alert was raised. Skip this for the
+        -- first tier, unless a further SOS call has been merged into the alert.
         if v_step.tier > p_alert.tier_offset + 1 or p_alert.last_called_at is not null then
             perform core.add_deliveries(p_alert, v_step.tier);
         end if;

@@ -5,8 +5,9 @@ as $$
 declare
     v_entries core.inbox_entries [] := '{}';
     v_told jsonb;
-    -- For follow-ups, `tier` is not a tier of contacts but a counter that rises with each repeat and with duress.
-    -- Without it, the insert would drop the message about a second acknowledgement as a duplicate.
+    -- In a follow-up's delivery, `tier` is not an escalation tier but a counter. It rises when a further SOS call
+    -- causes new messages, and when the duress code is used. Without it, the insert below would drop the message about
+    -- a second acknowledgement as a duplicate of the first.
     v_tier integer := p_alert.repeats + p_alert.is_duress::integer;
 begin
     insert into core.alert_deliveries (
@@ -49,8 +50,9 @@ begin
     from jsonb_array_elements(v_told) as d
     where d ->> 'channel' <> 'live';
 
-    -- Also notify the walker, with two exceptions: the walker ended the alert and was notified then, or cancelled it
-    -- under duress and must not see that it continues.
+    -- Also notify the walker, except in two cases. A walker who ended the alert was already notified at that time. A
+    -- walker who cancelled it under duress must get nothing, so that the phone does not show that the alert is still
+    -- open.
     if p_alert.user_id is not null and not exists (
         select from core.inbox_entries as e
         where e.alert_id = p_alert.alert_id and e.user_id = p_alert.user_id
@@ -71,6 +73,6 @@ end
 $$;
 
 comment on function core.tell_follow_up(core.alerts) is
-'Notifies everyone who was alerted that the alert is now acknowledged, resolved or cancelled (its follow_up). It uses the same channels as before, except voice calls. The caller must have locked the alert. Returns the entries to pass to core.add_inbox_entries.';
+'Sends the follow-up named in the alert''s column follow_up: everyone who was alerted learns that the alert has been acknowledged, resolved or cancelled. It uses the channels on which they were alerted, except voice calls. The caller must have locked the alert. Returns the entries to pass to core.add_inbox_entries.';
 revoke all on function core.tell_follow_up(core.alerts) from public;
 grant execute on function core.tell_follow_up(core.alerts) to saferoute_tasks;

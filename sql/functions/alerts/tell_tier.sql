@@ -22,7 +22,8 @@ begin
     ) into v_entries
     from told as t;
 
-    -- Sort explicitly. The physical row order could reveal that an alert was cancelled under duress.
+    -- Sort the deliveries that are listed in the alert's event. Left in physical row order, the list could reveal that
+    -- the alert was cancelled under duress.
     select jsonb_agg(
         jsonb_build_object('delivery_id', d.delivery_id, 'contact_id', d.contact_id, 'channel', d.channel)
         order by d.contact_id, d.channel, d.delivery_id

@@ -22,6 +22,6 @@ begin
 end
 $$;
 comment on function core.tell_updates(core.alerts, timestamptz) is
-'Queues a task for each message of core.add_updates that is due. Returns the entries to pass to core.add_inbox_entries.';
+'Queues a task to send each update message that is due. core.add_updates creates these messages when a walker calls for help again. Returns the entries to pass to core.add_inbox_entries.';
 revoke all on function core.tell_updates(core.alerts, timestamptz) from public;
 grant execute on function core.tell_updates(core.alerts, timestamptz) to saferoute_api, saferoute_tasks;

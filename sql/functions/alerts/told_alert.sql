@@ -6,9 +6,9 @@ declare
     v_alert core.alerts;
     v_alert_id uuid;
 begin
-    -- The row-level security policies read request.alert_id, so it is set twice. The first value makes the alias rows
-    -- for the given id visible (an alias is the id of an SOS call that joined an alert). The second value makes the
-    -- alert itself visible.
+    -- The row-level security policies expose only the rows for the id in the setting request.alert_id. p_alert_id may
+    -- be an alias (the id of an SOS call that was merged into another alert), so the setting is set twice: first to
+    -- p_alert_id, to look up the alias, and then to the alert's real id, to read the alert.
     perform set_config('request.alert_link', '', true);
     perform set_config('request.alert_id', coalesce(p_alert_id::text, ''), true);
     select i.alert_id into v_alert_id
@@ -31,6 +31,6 @@ begin
 end
 $$;
 comment on function core.told_alert(uuid, uuid) is
-'Returns the alert with this id or alias, if the user raised it, or was notified of it in the app and still has consent. The row-level security policies then expose it until the transaction ends. Raises SR090 otherwise, whether or not the alert exists.';
+'Returns the alert with this id, or the alert into which the SOS call with this id was merged. The user must have raised it, or have been notified of it in the app and still be an accepted contact. The row-level security policies then let the user read the alert until the transaction ends. Raises SR090 for any other user, whether or not the alert exists.';
 revoke all on function core.told_alert(uuid, uuid) from public;
 grant execute on function core.told_alert(uuid, uuid) to saferoute_api;

@@ -10,6 +10,6 @@ limit 1
 $$;
 
 comment on function core.told_contact_id(uuid, uuid) is
-'Returns the id of the contact through which an account was notified of an alert. Returns null if it was not notified, or if that contact no longer has consent.';
+'Returns the contact id under which this account was notified of an alert. Returns null if the account was not notified, or is no longer an accepted contact of the walker.';
 revoke all on function core.told_contact_id(uuid, uuid) from public;
 grant execute on function core.told_contact_id(uuid, uuid) to saferoute_api;

@@ -21,6 +21,6 @@ begin
 end
 $$;
 comment on function core.who_ended(core.alerts, uuid) is
-'Describes who ended an alert, for the contact p_reader_id. ended_by is walker or contact. ended_by_name is the name that the walker gave the contact who ended it. It is null if the reader is that contact, because contacts must never see the name they were given. Returns an empty object while the alert is open.';
+'Describes who ended an alert, for display to the contact p_reader_id. ended_by is walker or contact. If a contact ended it, ended_by_name is the name under which the walker saved that contact. The name is null if the reader is that same contact, because contacts must never see what the walker calls them. Returns an empty object while the alert is open.';
 revoke all on function core.who_ended(core.alerts, uuid) from public;
 grant execute on function core.who_ended(core.alerts, uuid) to saferoute_api, saferoute_tasks;

@@ -8,8 +8,9 @@ with groups as materialized (
     select g.city, k.offence_class, g.public_crimes, g.hidden_crimes, g.hidden_crimes >= analytics.smallest_group() as is_shown
     from core.crime_groups(p_month, 'month', 5) as g inner join core.crime_categories as k on k.category = g.category
 ),
--- Round the suppressed crimes down to a multiple of the smallest group size, so that subtracting crimes_by_cell_month
--- cannot reveal the size of a small hidden group.
+-- Groups that are too small to show separately still count in the total, but their sum is rounded down to a multiple of
+-- the smallest group size. Otherwise an analyst could subtract the figures of crimes_by_cell_month from the total and
+-- learn the size of such a group.
 sums as (
     select
         g.city, g.offence_class,
@@ -25,7 +26,8 @@ covered as (
     from core.crime_coverage as v
     inner join core.cities as c on c.city_id = v.city_id
     cross join lateral date_trunc('month', p_month::timestamp) as f (first_day)
-    -- Trim a day from each end, because a source may use a different time zone from its city.
+    -- Leave out the month's first and last day when testing whether a source covers it. A source may use a different
+    -- time zone from its city, so its data for an adjacent month can reach a few hours into this one.
     cross join lateral tstzrange(
         (f.first_day + interval '1 day') at time zone c.time_zone, (f.first_day + interval '1 month -1 day') at time zone c.time_zone
     ) as m (period)

@@ -36,8 +36,8 @@ begin
             count(*) filter (where s.is_hidden) as hidden_crimes
         from core.crime_data as d
         left join zones as z on z.source = d.source
-        -- The time zone 'UTC' is arbitrary, because the coarsened time is not used. Coarsening never moves a crime to
-        -- another month.
+        -- core.shown_crime needs a time zone only to coarsen the time, which is not used here, so any zone will do. The
+        -- filters below can use the stored time, because coarsening never moves a crime to another month.
         cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, 'UTC') as s
         where d.occurred_at >= v_since
             and d.occurred_at < v_until
@@ -68,5 +68,5 @@ end
 $$;
 
 comment on function core.crime_groups(date, text, integer) is
-'Counts the police-reported crimes of the month or year (p_unit) that contains p_day, by category and by the geohash of their displayed position. The column hidden_crimes counts groups that are too small to publish, so it must never reach analysts unfiltered. The function reads the partitions of that month or year, and also the adjacent partitions if a city''s time zone is not UTC.';
+'Counts the police-reported crimes of the month or year (p_unit) that contains p_day, by category and by the geohash of their displayed position. The column hidden_crimes counts the crimes that must not be shown individually (see core.shown_crime). It includes groups that are too small to publish, so it must never reach analysts unfiltered. The function reads the partitions of that month or year, and also the adjacent partitions if a city''s time zone is not UTC.';
 revoke all on function core.crime_groups(date, text, integer) from public;

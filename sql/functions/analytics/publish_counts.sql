@@ -5,7 +5,8 @@ set timezone = 'UTC'
 as $$
 begin
     perform core.count_alerts();
-    -- Store empty groups too, so that the number of rows that a query reads reveals nothing.
+    -- Store a row for empty groups too. Otherwise the number of rows that a query reads would reveal in which groups
+    -- somebody walked.
     insert into core.people_groups (cell, period, week_part, people)
     select c.cell, d.period, w.week_part, 0
     from core.group_draws as d cross join core.city_cells as c cross join analytics.week_parts() as w
@@ -20,12 +21,13 @@ begin
     cross join lateral generate_series(d.period, d.period + interval '23 hours', interval '1 hour') as h
     where d.is_of_hours
         and not exists (select from core.people_groups as g where g.cell = '' and g.period = h and g.week_part = 0);
-    -- Draw new random rounding for every month that can still change, because positions can arrive up to 30 days late.
-    -- Redrawing only the changed figures would reveal on which day somebody walked.
+    -- Draw new seeds for the random rounding of every month whose figures can still change. Positions can arrive up to
+    -- 30 days late, so that includes the last 31 days. If only the changed figures got new seeds, analysts could see on
+    -- which day somebody walked.
     perform core.redraw_groups(date_trunc('month', least(p_counted_since, now() - interval '31 days'))::date);
 end
 $$;
 
 comment on function core.publish_counts(timestamptz) is
-'Finishes a run of `saferoute refresh-analytics`, after core.count_people and in the same transaction. It counts the alerts, adds the empty groups, and redraws the random rounding from the month that contains p_counted_since.';
+'Finishes a run of `saferoute refresh-analytics`. Call it after core.count_people, in the same transaction. It computes the alert statistics and adds the empty groups to core.people_groups. It then draws new seeds for the random rounding of published figures, for the month that contains p_counted_since and all later months.';
 revoke all on function core.publish_counts(timestamptz) from public;

@@ -8,5 +8,5 @@ update core.alert_groups set draw = gen_random_uuid() where month >= p_since;
 $$;
 
 comment on function core.redraw_groups(date) is
-'Draws new random seeds for the rounding of all figures about people from p_since on (-infinity for all). Any transaction that changes those figures must call it. If only the changed figures were redrawn, they would reveal on which days somebody walked.';
+'Draws new random seeds for rounding the published figures about people (see core.at_least), for all periods from p_since on. Pass -infinity for every period. Any transaction that changes those figures must call it. Unchanged figures get new seeds too, because analysts could otherwise see which figures changed, and so on which days somebody walked.';
 revoke all on function core.redraw_groups(date) from public;

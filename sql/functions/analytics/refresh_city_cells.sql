@@ -27,8 +27,8 @@ begin
             from core.road_links as l inner join core.road_edges as e on e.edge_id = l.edge_id
             where l.city_id = v_city.city_id
         ),
-        -- Average the density over the links of each cell and neighbourhood first. Computing 48 hourly values for each
-        -- of 100,000 links would take 6 s.
+        -- Average the crime density over the links of each cell and neighbourhood before computing the hourly risks.
+        -- Computing all 48 hourly risks for each of 100,000 links would take 6 s.
         parts as (
             select
                 l.cell, l.neighbourhood, sum(l.length_m) as length_m,

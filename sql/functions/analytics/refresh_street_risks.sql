@@ -18,7 +18,8 @@ with factors as (
         with ordinality as n (all_factor, street_factor, neighbourhood)
     group by 1, 2
 ),
--- Collapse the factors into one row, so that they are joined once instead of being looked up for each street.
+-- Collect the risk factors of all neighbourhoods into arrays in a single row, so that they are joined once instead of
+-- being looked up for each street.
 times as materialized (
     select
         array_agg(f.all_factor order by f.neighbourhood) filter (where f.time_of_day = 0) as day_all,

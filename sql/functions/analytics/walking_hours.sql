@@ -1,5 +1,5 @@
--- This is PL/pgSQL so that the whole result is computed at once. An SQL function can be read row by row, and the
--- server's statistics would then reveal how much data was read for each row.
+-- This is PL/pgSQL so that the whole result is computed at once. An analyst could fetch the result of an SQL function
+-- one row at a time, and learn from the server's statistics how much data lies behind each row.
 create or replace function analytics.walking_hours() returns table (hour timestamptz, people integer)
 language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp

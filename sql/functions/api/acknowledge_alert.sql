@@ -6,7 +6,7 @@ select core.acknowledge_alert(core.require_user(), alert_id)
 $$;
 
 comment on function api.acknowledge_alert(uuid) is
-'Confirm that you are responding to an alert that you received in the app. Later contacts are not alerted, and the walker and the other alerted contacts are notified.';
+'Confirm that you are responding to an alert that you received in the app. The alert then escalates to no further contacts. The walker and the contacts who were already alerted are notified.';
 alter function api.acknowledge_alert(uuid) owner to saferoute_api;
 revoke all on function api.acknowledge_alert(uuid) from public;
 grant execute on function api.acknowledge_alert(uuid) to authenticated;

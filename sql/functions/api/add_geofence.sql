@@ -20,7 +20,7 @@ $$;
 comment on function api.add_geofence(
     uuid, uuid, text, text, text, float8, float8, float8, real
 ) is
-'Add an area to a watched walk. The area is a GeoJSON Polygon, or a circle of radius_m around lon and lat. The app generates geofence_id. kind is arrive (notifies you), leave or enter (raises a concern), or risk (covers any street with a risk of at least min_risk). Calling again with the same id changes the area.';
+'Add an area to a watched walk. The area is a GeoJSON Polygon, or a circle of radius_m around lon and lat. The app generates geofence_id. With the kind arrive, you are notified when you enter the area. With leave or enter, the watch warns you when you leave or enter it. With risk, the watch warns you when you enter any street with a risk of at least min_risk. Calling again with the same id changes the area.';
 alter function api.add_geofence(
     uuid, uuid, text, text, text, float8, float8, float8, real
 ) owner to saferoute_api;

@@ -6,7 +6,7 @@ select core.check_in(core.require_user(), journey_id, clock_timestamp())
 $$;
 
 comment on function api.check_in(uuid) is
-'Confirm that you are fine. This clears every concern and restarts the timers, but it does not end an alert.';
+'Confirm that you are fine during a watched walk. This clears every warning and restarts the watch''s timers, but it does not end an alert.';
 alter function api.check_in(uuid) owner to saferoute_api;
 revoke all on function api.check_in(uuid) from public;
 grant execute on function api.check_in(uuid) to authenticated;

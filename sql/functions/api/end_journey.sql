@@ -7,7 +7,7 @@ select core.end_journey(core.require_user(), journey_id, ended_at, arrived)
 $$;
 
 comment on function api.end_journey(uuid, timestamptz, boolean) is
-'End a journey, by default now. Ending it again does not change its end time. arrived controls whether watchers are notified that you have arrived. By default they are notified if your last position is at the destination.';
+'End a journey. The end time defaults to now, and ending the journey again does not change it. arrived controls whether the people who follow your walk are notified that you have arrived. By default they are notified if your last position is at the destination.';
 alter function api.end_journey(uuid, timestamptz, boolean) owner to saferoute_api;
 revoke all on function api.end_journey(uuid, timestamptz, boolean) from public;
 grant execute on function api.end_journey(uuid, timestamptz, boolean) to authenticated;

@@ -3,8 +3,9 @@ language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
-    -- This function is volatile so that it runs on the primary, which alone knows its standbys. Commit locally, so that
-    -- a failed standby cannot block the operator who is investigating it.
+    -- This function is volatile so that the API runs it on the primary, the only server that knows the state of the
+    -- standbys. Commit without waiting for the standbys, so that a failed standby cannot block the operator who is
+    -- investigating it.
     perform set_config('synchronous_commit', 'local', true);
     return json_build_object(
         'checked_at', clock_timestamp(),
@@ -15,7 +16,7 @@ end
 $$;
 
 comment on function api.operator_concerns() is
-'List the health checks that page operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the `manual` page that explains what to do. `activity` counts the watched walks and the open alerts.';
+'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts.';
 alter function api.operator_concerns() owner to saferoute_api;
 revoke all on function api.operator_concerns() from public;
 grant execute on function api.operator_concerns() to web_operator;

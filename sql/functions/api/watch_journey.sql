@@ -22,7 +22,7 @@ $$;
 comment on function api.watch_journey(
     uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean
 ) is
-'Watch a walk, and alert your contacts if something goes wrong. The checks are expected_at (arrival), check_in_every, silence_after (no position), deviation_m from route (GeoJSON or encoded polyline), and battery_floor in per cent. null turns a check off, and an omitted argument gets its default. If a check fails, you get a warning, and a second one after the period `grace`. Your contacts are alerted after one more such period. With tell_arrival, your contacts also get a message when you arrive. would_tell in the response lists who would be alerted. Repeating the call changes nothing.';
+'Watch a walk, and alert your contacts if something goes wrong. Five arguments set the checks: expected_at (when you should arrive), check_in_every (how often you must check in), silence_after (how long your phone may send no position), deviation_m (how far you may stray from route, which is GeoJSON or an encoded polyline) and battery_floor (the lowest battery level, in per cent). null turns a check off, and an omitted argument gets its default. If a check fails, you get a warning, and a second one after the period `grace`. Your contacts are alerted after one more such period. With tell_arrival, your contacts also get a message when you arrive. would_tell in the response lists who would be alerted. Repeating the call changes nothing.';
 alter function api.watch_journey(
     uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean
 ) owner to saferoute_api;

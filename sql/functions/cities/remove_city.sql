@@ -15,5 +15,5 @@ end
 $$;
 
 comment on function core.remove_city(integer) is
-'Deletes a city with its map, crimes, risk and statistics. Users'' walks, alerts and reports belong to them and are kept. Afterwards, refresh the risk and remove the city''s regions (core.release_regions).';
+'Deletes a city with its map, crimes, risk and statistics. Walks, alerts and reports in the city are kept, because they belong to their users. Afterwards the caller must refresh the risk and remove the city''s partition regions (see core.release_regions).';
 revoke all on function core.remove_city(integer) from public;

@@ -17,7 +17,8 @@ begin
     if v_needed is null then
         delete from core.crime_data as d where d.source = p_source;
         get diagnostics v_removed = row_count;
-        -- Delete the keys of archived months too, so that restoring such a month does not bring its crimes back.
+        -- Delete all of the source's rows in core.crime_key, including those of archived months, so that restoring such
+        -- a month does not bring the source's crimes back.
         delete from core.crime_key as k where k.source = p_source;
     else
         with removed as (

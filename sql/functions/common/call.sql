@@ -29,8 +29,8 @@ begin
         set_config('application_name', p_application, true),
         set_config('transaction_read_only', p_read_only::text, true),
         set_config('role', p_role, true);
-    -- Run the request in a statement of its own. In the statement that sets the role, privileges would still be checked
-    -- against the login role (authenticator).
+    -- Run the request in a separate statement from the one that sets the role. Within that same statement, privileges
+    -- would still be checked against the login role (authenticator).
     execute p_statement into body, row_count, total_count using p_arguments;
     -- Check the row limit here, not in the API, so that a violation rolls back the call's writes.
     if v_rows = 'one' then
@@ -55,9 +55,9 @@ begin
             ),
             detail = '{"status": 400, "headers": {}}';
     end if;
-    -- If a writing request wrote nothing, emit an empty WAL message, because the commit waits for the standbys only if
-    -- the transaction wrote WAL. The request may be a retry whose first attempt was interrupted before it was
-    -- replicated, so it must wait too.
+    -- A write request that wrote nothing may be a retry, whose first attempt committed but was interrupted before it
+    -- reached the standbys. The retry must therefore wait for the standbys too. A commit waits for them only if its
+    -- transaction wrote WAL, so emit an empty WAL message.
     if not p_read_only and pg_current_xact_id_if_assigned() is null then
         perform pg_logical_emit_message(true, 'saferoute', '');
     end if;

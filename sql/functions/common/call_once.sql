@@ -42,8 +42,8 @@ begin
         body := v_known.body;
         status := v_known.status;
         headers := coalesce(v_known.headers, '[]')::jsonb || '{"Idempotency-Replayed": "true"}'::jsonb;
-        -- Write a WAL record, so that the replayed response waits for the standbys. The first request may have been
-        -- interrupted before it was replicated.
+        -- Write a WAL record, so that this commit waits for the standbys before the stored response is returned. The
+        -- first request may have been interrupted before its writes reached them.
         perform pg_logical_emit_message(true, 'saferoute', '');
         return;
     end if;

@@ -9,8 +9,8 @@ begin
     foreach v_name in array p_times loop
         v_time := p_arguments ->> v_name;
         if not core.has_zone(v_time) then
-            -- Let PostgreSQL raise its own error for text that is not a time at all. Skip that for Unix timestamps, for
-            -- which it would give the misleading "out of range".
+            -- If the text is not a time at all, this cast raises PostgreSQL's own error. Skip the cast for Unix
+            -- timestamps, for which that error would be a misleading "out of range".
             if v_time ~ '[^0-9.]' then
                 perform v_time::timestamptz;
             end if;

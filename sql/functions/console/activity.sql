@@ -9,8 +9,8 @@ begin
             select json_build_object(
                 'under_way', count(*),
                 'unwatched', (
-                    -- Count an unwatched journey only during its first day, because it is never ended if the app
-                    -- abandons it.
+                    -- Count an unwatched journey only during its first day, because a journey that the app abandons is
+                    -- never ended and would be counted for ever.
                     select count(*) from core.journeys as j
                     where j.ended_at is null and j.started_at > now() - interval '1 day' and j.erasing_since is null
                         and not exists (select from core.watches as o where o.journey_id = j.journey_id)

@@ -6,8 +6,8 @@ declare
     v_contact core.contacts := core.contact_of_link(p_token);
 begin
     if core.linked_contact_id() is null and not p_agrees then
-        -- The walker has removed this contact, so record the withdrawal in the snapshots of contacts that open alerts
-        -- keep.
+        -- The walker has already removed this contact, who is left only in the snapshots of contacts that open alerts
+        -- keep (core.held_contacts). Record the withdrawal there.
         update core.held_contacts as h set state = 'withdrawn' where (select core.shown_link()) = any(h.link_digests);
         v_contact.state := 'withdrawn';
         return core.invitation_summary(v_contact);

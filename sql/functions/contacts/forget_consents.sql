@@ -14,5 +14,5 @@ select count(*) from forgotten
 $$;
 
 comment on function core.forget_consents() is
-'Deletes the consent records of contacts that were removed, or given another address, over three years ago, when legal claims lapse. Returns the number of rows deleted. `saferoute partitions maintain` calls it.';
+'Deletes the consent records of contacts that were removed, or given another address, more than three years ago. Legal claims lapse after that time, so the records are no longer needed as evidence. Returns the number of rows deleted. `saferoute partitions maintain` calls it.';
 revoke all on function core.forget_consents() from public;
