@@ -4,7 +4,8 @@
     .venv/bin/python -m web.pictures /tmp/all   # all pages, light and dark, phone and desktop
     .venv/bin/python -m web.pictures /tmp/all walk operate
 
-Robin of `saferoute demo walk` plans a walk, is watched, and calls for help without a network.
+The screenshots follow Robin, the demo user of `saferoute demo walk`, who plans a walk, shares it
+with a contact, and presses SOS while offline.
 """
 
 import asyncio
@@ -38,7 +39,7 @@ Shot = tuple[str, Callable[[Page], Awaitable[None]], dict[str, int], str]
 
 
 class Scene:
-    """Robin's walk, with one method that prepares each screenshot."""
+    """A walk by the demo user Robin, with one method per screenshot to prepare the page."""
 
     def __init__(self, robin: Person, url: str, trip: dict[str, float], way: Any) -> None:
         """Start and share Robin's walk, and record the first half of it."""
@@ -67,7 +68,7 @@ class Scene:
         robin.call("record_points", journey_id=journey_id, points=points)
 
     async def walk(self, page: Page) -> None:
-        """Show the planner with the walks home."""
+        """Show the planner with the routes to Robin's home."""
         await page.context.grant_permissions(["geolocation"])
         start = {"longitude": self.trip["from_lon"], "latitude": self.trip["from_lat"]}
         await page.context.set_geolocation(start)  # type: ignore[arg-type]
@@ -84,7 +85,7 @@ class Scene:
         await page.get_by_text("Last position received").wait_for()
 
     async def sos(self, page: Page) -> None:
-        """Press SOS without a network. The call never leaves the browser."""
+        """Press SOS while offline, so that the request never reaches the server."""
         await self.walk(page)
         await page.wait_for_load_state("networkidle")
         await page.context.set_offline(True)

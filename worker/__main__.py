@@ -23,8 +23,9 @@ def main(words: list[str]) -> int | None:
     """Run the command given by the command-line arguments `words`. Return an exit code or None."""
     logs.configure()
     tls.check(settings())
-    # Celery warns at every failover that it does not cancel running tasks. Silence that warning: we
-    # want the tasks to continue, because their state is in the database and not in the broker.
+    # At every failover, Celery warns that it does not cancel running tasks when it loses the broker
+    # connection. Silence that warning: we want the tasks to continue, because their state is in the
+    # database and not in the broker.
     warnings.filterwarnings("ignore", category=CPendingDeprecationWarning)
     match words:
         case ["beat"]:
@@ -46,7 +47,8 @@ def _work(queue: str) -> None:
     """Run a worker for `queue`. On SIGTERM, finish the running tasks and exit."""
     kind = QUEUES[queue]
     if settings().is_broker_postgresql:
-        with suppress(psycopg.Error):  # If the primary is down, start without this clean-up.
+        # If the primary is down, start without deleting the expired tasks.
+        with suppress(psycopg.Error):
             database.discard_expired(queue)
     app.conf.broker_transport_options = transport_options(settings(), queue)
     app.worker_main(

@@ -86,8 +86,8 @@ def application(values: Settings) -> Celery:
         broker_transport_options=transport_options(values, "default"),
         broker_connection_retry_on_startup=True,
         broker_connection_max_retries=None,
-        # Do not declare the queues, which already exist. Declaring one locks its table, and that
-        # lock would wait for every SOS transaction in progress.
+        # Do not declare the queues, which already exist. Declaring a queue locks its table, so the
+        # worker would have to wait for every transaction that is queuing a task for an SOS.
         task_queues=[
             KombuQueue(name, nameless, routing_key=name, no_declare=True) for name in QUEUES
         ],
@@ -101,7 +101,8 @@ def application(values: Settings) -> Celery:
         worker_prefetch_multiplier=1,
         task_ignore_result=True,
         task_store_errors_even_if_ignored=False,
-        # Remote control is off because each worker's command queue would be another table.
+        # Turn off Celery's remote control, because it needs a command queue for each worker, and
+        # each queue would be another table in PostgreSQL.
         worker_enable_remote_control=False,
         worker_send_task_events=False,
         worker_consumer="worker.app:Consumer",

@@ -7,8 +7,10 @@ import psycopg
 from worker import database
 
 _LATE_S = 15
-"""Work is overdue after waiting this many seconds. A lost task does not cause such a wait, because
-the periodic `sweep` task requeues it sooner.
+"""Work is overdue after waiting this many seconds.
+
+A lost task alone does not fail the check, because the periodic `sweep` task requeues the work
+sooner than this.
 """
 
 _NEEDED = ("twilio", "smtp")

@@ -36,8 +36,8 @@ async def spread(settings: Settings) -> str | None:
 def due(nodes: Mapping[str, Mapping[str, Any]]) -> str | None:
     """Return the address of a replica to promote, or None if the masters are balanced.
 
-    A replica qualifies if its master's host has at least two more masters than its own host.
-    `nodes` is the output of CLUSTER NODES, keyed by address.
+    A replica qualifies if the host of its master runs at least two more masters than the host of
+    the replica does. `nodes` is the output of CLUSTER NODES, keyed by address.
     """
     alive = {
         name: node

@@ -11,8 +11,9 @@ from zoneinfo import ZoneInfo
 class _Words(NamedTuple):
     """The phrases of one language.
 
-    English, Spanish, French and German use only the GSM alphabet. A single other letter, such as ó
-    or ç, would switch the SMS to an encoding that needs more than twice as many parts.
+    The English, Spanish, French and German phrases use only the GSM alphabet, the basic character
+    set of SMS. A single other letter, such as ó or ç, would switch the SMS to an encoding that
+    needs more than twice as many parts.
     """
 
     here: str
@@ -32,8 +33,9 @@ class _Words(NamedTuple):
     spoken_hour: str
     """The template for a spoken time on the full hour."""
     said: str
-    """The template that makes a spoken time a sentence ("At ..."). Without it, "5 hours and 26
-    minutes" would sound like a duration.
+    """The template that turns a spoken time into a sentence ("At ...").
+
+    Without it, the time of day "5 hours and 26 minutes" would sound like a duration.
     """
     months: str
 
@@ -123,8 +125,10 @@ _GSM = frozenset("ÄÅÆÉÑÖØÜßàäåæèéìñòöøùü")
 
 
 def where(parameters: Mapping[str, Any], language: str) -> str:
-    """Format the position as "latitude,longitude" for a message. Add the parameters
-    `place_in_words`, `accuracy_m` and `position_at` if they are present.
+    """Format the position as "latitude,longitude" for a message.
+
+    The place's name (`place_in_words`), the accuracy (`accuracy_m`) and the time of the position
+    (`position_at`) are added if they are among the parameters.
     """
     words = _WORDS.get(language, _WORDS["en"])
     lon, lat = parameters.get("lon"), parameters.get("lat")
@@ -214,9 +218,10 @@ def _time(at: datetime, today: datetime | None, words: _Words, *, is_spoken: boo
 
 
 def _plain(name: str, language: str) -> str:
-    """Strip accents outside the GSM alphabet, which would make the SMS longer.
+    """Strip accents outside the GSM alphabet, which would make the SMS need more parts.
 
-    Portuguese and Hindi keep them, because their messages need Unicode anyway.
+    Names in Portuguese and Hindi messages keep their accents, because those messages need Unicode
+    anyway.
     """
     if language in ("pt", "hi"):
         return name

@@ -22,8 +22,11 @@ Made = tuple[str, bytes]
 _LEASE = timedelta(minutes=2)
 _EXPORT_LEASE = timedelta(minutes=10)
 _EXPORT_PATIENCE = timedelta(hours=1)
-_LARGEST = 100 * 2**20  # The largest export in bytes. It is stored in one row, which is read whole.
-_PROGRESS_EVERY = 20  # Progress is recorded after this many routes.
+# The maximum size of an export, in bytes. It is limited because an export is stored in a single
+# row, which is read into memory all at once.
+_LARGEST = 100 * 2**20
+# A report that rates many routes records its progress once per this many routes.
+_PROGRESS_EVERY = 20
 _SERVER_ERROR_CLASSES = ("08", "25", "53", "57", "58")
 """SQLSTATE classes that mean a failure of the database server. Such an error is not caused by the
 route being rated, so the whole report is retried.
@@ -114,8 +117,10 @@ def _ratings(claim: Claim) -> Made:
 
 
 def _outcome(ask: Callable[[str, str | None], Any], entry: Any) -> dict[str, Any]:
-    """Call `ask` for one route, and return its result or its error as a dict. An invalid route thus
-    does not fail the whole report. Failures of the database server are raised.
+    """Call `ask` for one route, and return its result or its error as a dict.
+
+    Returning the error keeps one invalid route from failing the whole report. Failures of the
+    database server are raised instead.
     """
     route, at = (entry.get("route"), entry.get("at")) if isinstance(entry, dict) else (entry, None)
     if isinstance(route, dict | list):

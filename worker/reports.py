@@ -123,7 +123,10 @@ def _marks(happenings: list[dict[str, Any]], width: float, apart: float) -> list
 
 
 def _risk(pieces: list[dict[str, Any]]) -> dict[str, float] | None:
-    """Return the length-weighted mean risk and coverage, or None if no source covers the walk."""
+    """Return the walk's length-weighted mean risk, and the share of it that crime data cover.
+
+    Return None if there are no crime data for any part of the walk.
+    """
     length = sum(piece["length_m"] for piece in pieces)
     covered = sum(piece["length_m"] * piece["covered_share"] for piece in pieces)
     if not covered:
@@ -148,7 +151,7 @@ def _took(since: str, until: str) -> str:
 
 
 def _colour(piece: dict[str, Any]) -> str:
-    """Return the CSS class for a piece of the track."""
+    """Return the CSS class that colours a section of the track by its risk."""
     if not piece["covered_share"]:
         return "unknown"
     low, high = _RISKY
@@ -157,7 +160,7 @@ def _colour(piece: dict[str, Any]) -> str:
 
 _environment = Environment(
     loader=FileSystemLoader(Path(__file__).parent / "templates"),
-    autoescape=True,  # Messages and names are user input.
+    autoescape=True,  # Escape HTML, because messages and names are user input.
     undefined=StrictUndefined,
     trim_blocks=True,
     lstrip_blocks=True,

@@ -11,8 +11,10 @@ from common.settings import settings
 from worker import database
 
 _TIMEOUT_S = 1.0
-"""The timeout for a route search. It is generous: the slowest search is the first one for an hour
-of the day, when the engine computes that hour's street costs, and it takes only 0.1 s.
+"""The timeout for a route search.
+
+It is generous, because even the slowest search takes only 0.1 s. The slowest is the first search
+for a given hour of the day, for which the engine must compute that hour's street costs.
 """
 
 
@@ -23,8 +25,9 @@ def walks(route: str, at: str | None) -> Any:
     try:
         question = database.call("plan_walks", route, at)
     except psycopg.Error:
-        # Skip the engine. `tell_walks` then searches in PostgreSQL, where it tries other street
-        # maps or raises the error.
+        # The engine's query could not be built, so skip the engine. The SQL function
+        # `tasks.tell_walks` then runs `safe_routes` in PostgreSQL, which tries other street maps or
+        # raises the error to our caller.
         question = None
     found = _ask(question) if question else None
     return database.call("tell_walks", route, at, question, found)

@@ -25,7 +25,8 @@ ENTRIES = {
     "fetch_replies": _entry("fetch_replies", "default", schedule(timedelta(seconds=15)), 15),
     # Register the language models every 30 s, because a registration expires after two minutes.
     "offer_models": _entry("offer_models", "default", schedule(timedelta(seconds=30)), 30),
-    # Run late in the UTC day, to use what is left of that day's budget.
+    # Submit the overnight batch of risk explanations late in the UTC day, to use what is left of
+    # that day's budget for language models.
     "prepare_texts": _entry("prepare_texts", "bulk", crontab(hour=23, minute=10), 1800),
     "fetch_texts": _entry("fetch_texts", "bulk", crontab(minute="*/10"), 600),
     "tidy": _entry("tidy", "default", crontab(minute="*/10"), 600),
@@ -35,7 +36,8 @@ ENTRIES = {
     # Run every minute, so that maps show new crimes soon, however they were inserted.
     "show_new_crimes": _entry("show_new_crimes", "bulk", crontab(), 60),
     "refresh_analytics": _entry("refresh_analytics", "bulk", crontab(hour=2, minute=20), 12 * 3600),
-    # The backup runs after `maintain` has created and retired the day's partitions.
+    # The backup is scheduled after `maintain`, which creates new partitions and retires expired
+    # ones.
     "backup": _entry("backup", "bulk", crontab(hour=4, minute=40), 12 * 3600),
     "maintain": _entry("maintain", "bulk", crontab(hour=3, minute=20), 12 * 3600),
 }

@@ -87,7 +87,7 @@ def _watch_journeys() -> None:
 
 
 def _sound_alarms() -> None:
-    """Raise the alerts that `_watch_journeys` has found to be due."""
+    """Raise an alert for each walk that `_watch_journeys` has found to need one."""
     while database.call("sound_alarm") is not None:
         pass
 
@@ -180,8 +180,8 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
         if isinstance(error, BlockedError):
             database.call_retrying("note_blocked_number", claim["address"], error.sender)
     else:
-        # Pass the number of SMS parts for an alert's delivery, which is charged to the budget now.
-        # Other messages were charged when they were queued.
+        # For a message about an alert, pass the number of SMS parts, because its cost is charged to
+        # the budget only when it has been sent. Other messages were charged when they were queued.
         parts = [parts_of(message.text)] if "delivery_id" in claim else []
         noted = database.call_retrying(
             sent, claim["claim_id"], found.provider, found.provider_id, *parts
@@ -219,8 +219,8 @@ def _message(claim: Mapping[str, Any]) -> Message:
         text=text,
         idempotency_key=claim["idempotency_key"],
         queued_at=datetime.fromisoformat(claim["queued_at"]),
-        # `is_alarm` marks messages about alerts and watched walks. Only their claims have an
-        # `event` field.
+        # `is_alarm` is true for messages about alerts and watched walks. They are recognised by the
+        # `event` field, which the claims of other messages lack.
         is_alarm=bool(claim.get("event")),
         links=frozenset(claim.get("links") or ()),
         keys=claim.get("keys", {}),

@@ -1,1 +1,1 @@
-"""Explanations of a walk's risk that language models help to write, and their costs."""
+"""Explanations of a walk's risk, written with language models, and cost control for the models."""

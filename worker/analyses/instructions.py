@@ -1,8 +1,9 @@
-"""The prompt and the response schema for analysing the stretches of a walk.
+"""The prompt and the response schema for analysing the street segments of a walk.
 
-The model gets only the hours and the counts of six classes of crime, never a location or a name. So
-no street name, crime name or user report can inject instructions. The model answers with choices
-from fixed lists, which `core.checked_findings` turns into sentences.
+For each segment, the model gets only the hours in question and the counts of six classes of crime,
+never a location or a name. A street name, crime name or user report therefore cannot be used for
+prompt injection. The model answers with choices from fixed lists, which `core.checked_findings`
+turns into sentences.
 """
 
 import json

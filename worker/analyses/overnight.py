@@ -38,8 +38,10 @@ _LEASE = timedelta(hours=50)
 Gemini expires a job. `tasks.note_text_batch` extends the lease if needed.
 """
 _UNCONFIRMED = "unconfirmed/"
-"""The name prefix of a job that the provider has not confirmed yet. The rest of the name is our own
-label, by which the job can be found.
+"""The prefix of the temporary name under which we record a job until the provider confirms it.
+
+The rest of that name is the label that we submitted with the job, by which it can be looked up at
+the provider.
 """
 _SOON_S = 300.0
 _DAY_S = 24 * 3600.0
@@ -49,7 +51,7 @@ _LOG = logging.getLogger("saferoute.worker")
 
 @app.task(name="prepare_texts", time_limit=1800)
 def prepare_texts() -> None:
-    """Queue texts about the busiest streets, and submit as many as today's budget allows."""
+    """Queue explanations for the busiest streets, and submit as many as today's budget allows."""
     if our_provider() is not None:
         queued = database.call("prepare_segment_texts", _TEXTS)
         _LOG.info("%d texts are to be written overnight", queued)
@@ -58,7 +60,7 @@ def prepare_texts() -> None:
 
 @app.task(name="fetch_texts", time_limit=1800)
 def fetch_texts() -> None:
-    """Store the answers of finished batch jobs, and submit the texts that wait for a batch."""
+    """Store the answers of finished batch jobs, and submit the queued texts as new batch jobs."""
     found = our_provider()
     if found is None:
         return

@@ -21,7 +21,10 @@ from worker.models import Answer, Ask, Provider, UnknownEndError, UnusableAnswer
 
 _LOG = logging.getLogger("saferoute.worker")
 _LISTED = {"gemini": "google", "openai": "openai", "stand-in": "google"}
-"""Our provider names mapped to those of genai-prices. The stand-in is priced like Gemini."""
+"""Our provider names mapped to those of genai-prices.
+
+The stand-in, our mock of Gemini's API, is priced like Gemini.
+"""
 _PRICE_DAYS = (timedelta(0), timedelta(days=-1), timedelta(days=1))
 """Offsets for the days whose prices are compared: we reserve the highest of today's, yesterday's
 and tomorrow's price. Around a price change, the old or the new price may apply, because the
@@ -33,9 +36,9 @@ provider has its own time zone and may bill a call when it ends.
 class Reservation:
     """A reservation of the highest possible cost of one model call.
 
-    Any process may settle or free it at any time, because a batch job may end a day later in
-    another worker. If the outcome of the call is unknown, do neither: the whole amount then stays
-    counted.
+    Any process may settle or free it at any time, because a batch job's results may be fetched a
+    day later by another worker. If the outcome of the call is unknown, neither settle nor free it:
+    the whole reserved amount then keeps counting against the budget.
     """
 
     call_id: str
@@ -140,7 +143,8 @@ def paid(feature: str, found: Provider, ask: Ask, within_s: float) -> Answer:
         raise UnpaidError(error) from None
     try:
         answer = found.write(ask, within_s=within_s)
-    except UnknownEndError:  # The call may be billed, so the reservation stays counted.
+    # The call may be billed, so the reserved amount keeps counting against the budget.
+    except UnknownEndError:
         raise
     except (TryAgainError, RefusedError):
         reservation.free()

@@ -1,8 +1,9 @@
-"""Model calls that write risk explanations ("texts") for the stretches of a requested walk.
+"""Model calls that write risk explanations ("texts") for the street segments of a route.
 
-The database holds the pending texts and decides which of them share a call. Each call runs in its
-own thread, so that verification codes and invitations never wait behind a model. If this process
-dies, other workers claim its texts when their leases expire.
+The database stores the pending texts and decides which of them are written in the same call. Each
+call runs in its own thread, so that other tasks, such as sending verification codes and
+invitations, never wait for a model. A worker claims texts for a limited time (a lease). If it dies,
+other workers claim them when the lease expires.
 """
 
 import logging
@@ -41,15 +42,17 @@ cost`.
 _AT_ONCE = 8
 """The maximum number of concurrent model calls per process, unless SAFEROUTE_AI_AT_ONCE is set."""
 _LEASE_MARGIN_S = 60
-"""Seconds added to the longest model call's timeout to get the lease on its texts. The margin
-covers the wait for the rate limiter.
+"""The lease on claimed texts lasts for the longest timeout of a model call plus this many seconds.
+
+The margin covers the wait for the rate limiter.
 """
 _PATIENCE_S = 15
 """The longest wait for the rate limiter."""
 _RETRY_S = 5.0
 _HELD_BACK_RETRY_S = 2.0
-"""Retry delay after our own rate limiter or circuit breaker held a call back. It is short so that
-texts resume soon after an outage.
+"""Retry delay after our own rate limiter or circuit breaker has blocked a call.
+
+It is short so that writing resumes soon after an outage.
 """
 _PAUSE_S = 60.0
 """How long we stop calling a model after it has rejected a request or the budget is spent. The
@@ -164,8 +167,8 @@ class _Writer:
     def _write(self, claim: Mapping[str, Any]) -> None:
         try:
             write(self._provider, claim)
-        # Log the error here, because nothing else would in this thread. The texts are retried when
-        # their lease expires.
+        # Log the error here, because nothing else in this thread would log it. The texts are
+        # retried when their lease expires.
         except Exception:
             _LOG.exception("texts of a model are lost")
         finally:
@@ -214,7 +217,10 @@ def write(found: Provider, claim: Mapping[str, Any]) -> None:
 
 
 def note(claim_id: str, answer: Answer) -> None:
-    """Store a model's answer. The database drops findings that the figures do not support."""
+    """Store a model's answer.
+
+    The database drops any of the model's findings that the crime counts do not support.
+    """
     found = database.call_retrying(
         "note_segment_texts", claim_id, Jsonb(answer.value), answer.written_by
     )

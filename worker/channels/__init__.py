@@ -1,7 +1,7 @@
 """Message channels: one client per channel, each with the methods `send` and `find`.
 
 A client makes a single attempt and never retries. Retries are scheduled in the database, in the row
-of the delivery or message.
+of the delivery (a message about an alert) or of the ordinary message.
 """
 
 import threading
@@ -82,8 +82,9 @@ class Message:
     idempotency_key: str
     """The UUID of the delivery or message, which is the same in every attempt."""
     queued_at: datetime
-    """When the message first became due. `Client.find` ignores messages that the provider received
-    before this time.
+    """The time at which the message was first ready to be sent.
+
+    `Client.find` ignores messages that the provider received before this time.
     """
     is_alarm: bool = False
     """True for alerts and warnings. They have their own rate limit, so that other messages cannot

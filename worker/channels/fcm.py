@@ -29,7 +29,8 @@ _SERVICE = Service(PROVIDER)
 _SCOPE = "https://www.googleapis.com/auth/firebase.messaging"
 _AUDIENCE = "https://oauth2.googleapis.com/token"
 _GRANT = "urn:ietf:params:oauth:grant-type:jwt-bearer"
-_ASSERTION_S = 3600  # the longest lifetime that Google accepts for a signed assertion
+# The longest lifetime that Google accepts for the signed JWT that we exchange for an access token.
+_ASSERTION_S = 3600
 _RENEW_BEFORE_S = 300
 _TTL_S = 4 * 3600
 """How long FCM keeps a message for a phone that is offline."""
@@ -94,7 +95,9 @@ class Fcm:
             self._lock.release()
 
     def _renew_token(self, until: float) -> None:
-        """Exchange a signed assertion for an access token (RFC 7523)."""
+        """Sign a JWT with the service account's key, and exchange it for an access token (RFC
+        7523).
+        """
         account, now = self._account, int(time.time())
         claims = {"iss": account.email, "scope": _SCOPE, "aud": _AUDIENCE}
         assertion = jwt.encode(
@@ -195,9 +198,9 @@ def _failure(answer: Answer) -> Exception:
         case {"error": {"message": str(explanation), "details": list(details)}}:
             code = next(filter(None, map(_error_code, details)), None)
     reason = f"HTTP {status} {code}" if code else f"HTTP {status}"
-    # Report the token as gone only if FCM says so explicitly. A bare 404 or SENDER_ID_MISMATCH can
-    # mean that the operator has configured the wrong project, which must not unregister every
-    # phone.
+    # Report the phone's registration token as invalid only if FCM says so explicitly. A 404 without
+    # such an error code, or SENDER_ID_MISMATCH, can mean that the operator has configured the wrong
+    # Firebase project, and that mistake must not unregister every phone.
     if code == "UNREGISTERED" or (
         code == "INVALID_ARGUMENT" and "registration token" in explanation
     ):

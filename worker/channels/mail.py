@@ -68,8 +68,8 @@ class Mail:
                 _transmit(server, self._sender, recipient, mail)
             finally:
                 _quit(server)
-        # Unlike the other errors, this one is stored with its text, which smtplib writes itself and
-        # which contains no e-mail address.
+        # It is safe to store this error's text, because smtplib writes it and it contains no e-mail
+        # address. The text of the other errors is not stored.
         except smtplib.SMTPNotSupportedError as error:
             raise RefusedError(f"smtp: {error}") from None
         except smtplib.SMTPAuthenticationError as error:
@@ -150,7 +150,7 @@ class _Connection(smtplib.SMTP):
             self.sock.settimeout(self.reply_timeout_s)
         try:
             return super().getreply()
-        # smtplib also raises this error for a timeout.
+        # smtplib reports a timeout as a disconnection, so raise the original TimeoutError instead.
         except smtplib.SMTPServerDisconnected as error:
             if isinstance(error.__context__, TimeoutError):
                 raise error.__context__ from None

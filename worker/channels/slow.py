@@ -1,9 +1,9 @@
-"""Thread pools for channels whose attempts can take long.
+"""Thread pools for channels on which sending can take a long time.
 
 Some mail servers scan an e-mail for minutes before they accept it, and a user's endpoint may hang.
-Each such channel has its own pool, so that an SMS never waits for it. A background thread renews
-the leases meanwhile, so that no other worker sends a duplicate. If this process dies, the leases
-expire within 30 s.
+Each such channel has its own pool, so that an SMS never waits for it. While a message waits or is
+being sent, a background thread renews its lease (this worker's time-limited claim on it), so that
+no other worker sends a duplicate. If this process dies, the leases expire within 30 s.
 """
 
 import logging
@@ -21,7 +21,10 @@ from worker import database
 
 _SLOW = ("email", "web_push", "webhook", "fcm")
 _AT_ONCE = 16
-"""Threads per channel and process. Further attempts wait in memory, with their leases renewed."""
+"""The number of threads per channel in each process.
+
+If all are busy, further messages wait in memory, and their leases keep being renewed.
+"""
 _RENEW_EVERY_S = 3.0
 """How often leases are renewed: three times within the initial lease of 10 s, so that one failed
 renewal does no harm.
@@ -32,9 +35,9 @@ _LOG = logging.getLogger("saferoute.worker")
 def attempt(claim: Mapping[str, Any], begun: float, work: Callable[[float], None]) -> None:
     """Run `work` for a claim: in this thread, or in the channel's pool if the channel is slow.
 
-    `work` is called with the monotonic time at which its lease is taken to start. Normally that is
-    `begun`. For a slow channel, whose leases are renewed, it is the time at which a pool thread
-    starts the work.
+    `work` is passed the monotonic time from which to count its lease, so that it can tell whether
+    there is still time to send. Normally that is `begun`. For a slow channel it is the time at
+    which a pool thread starts the work, because the lease is renewed during the wait.
     """
     if claim["channel"] in _SLOW:
         _attempts().add(claim["channel"], UUID(claim["claim_id"]), work)
@@ -75,7 +78,8 @@ class _Attempts:
             if claims:
                 try:
                     database.call("keep_claims", claims)
-                except psycopg.Error as error:  # The next renewal follows in 3 s.
+                # Only log the error, because the renewal is tried again in 3 s.
+                except psycopg.Error as error:
                     _LOG.warning("claims cannot be kept: %s", type(error).__name__)
 
 

@@ -12,9 +12,11 @@ _TOKEN = re.compile(r"#[A-Za-z0-9_-]{43}")
 _LOST = frozenset({"undelivered", "failed", "canceled"})
 """Messages in these states are still in Twilio's list, but were not delivered."""
 _ALERT_LASTS_S = 30 * 60
-"""How long an alert's SMS may wait in Twilio's queue before it is dropped. If it arrived later, the
-contact would mistake it for a new alert. By then, the escalation has also sent two more SMS and
-made voice calls.
+"""How long an alert's SMS may wait in Twilio's queue before it is dropped.
+
+If it arrived later, the contact would mistake it for a new alert. Little is lost by dropping it,
+because an alert that is unanswered for this long has been escalated with two more SMS and with
+voice calls.
 """
 _SHORTEST_S, _LONGEST_S = 10, 36_000
 """Bounds for ValidityPeriod. Twilio accepts 1 s to 10 hours, and recommends more than 5 s."""
@@ -39,10 +41,10 @@ class Sms:
     def find(self, message: Message) -> Sent | None:
         """Look for an earlier attempt among Twilio's recent messages to this number.
 
-        An SMS is recognised by the token in its link, which is unique to each attempt. We do not
-        compare the wording, because it could match another alert's SMS, and this alert would then
-        never be sent. Only a message without a link is recognised by its wording. Undelivered
-        messages are ignored, because they must be sent again.
+        An SMS is recognised by the token in its link, which is unique to each attempt. Comparing
+        the wording instead could mistake another alert's SMS for this one, and this alert would
+        then never be sent. The wording is therefore compared only if the message has no link.
+        Undelivered messages are ignored, because they must be sent again.
         """
         words = message.text.split()
         for entry in self._account.made("Messages", "messages", message):

@@ -26,7 +26,7 @@ def names(template: str) -> set[str]:
 def rendered(template: str, parameters: Mapping[str, str]) -> str:
     """Fill in the placeholders. Raises KeyError if a parameter is missing.
 
-    A line with a single placeholder is dropped if that value is empty.
+    If a line has only one placeholder and its value is empty, the whole line is dropped.
     """
     kept = _LINE_OF_ONE.sub(lambda line: line[0] if parameters[line[1]] else "", template)
     return _NAME.sub(lambda found: parameters[found[1]], kept)

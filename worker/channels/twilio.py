@@ -41,17 +41,21 @@ _PARTS = Service("alerts_number", per_second=0.5, burst=30)
 """The rate limit, in SMS parts, for verification codes and invitations that are sent from the same
 number as alerts.
 
-They may use half the throughput of an ordinary number, which is one part per second. Twilio sends a
-number's messages in order, so a burst of 30 parts delays an alert by at most 30 s.
+An ordinary number sends one part per second, and these messages may use half of that. Twilio sends
+a number's messages in order, so an alert must wait for those queued before it. Limiting a burst to
+30 parts limits that wait to 30 s.
 """
 _CLOCK_SKEW = timedelta(seconds=30)
 """The clock skew that we allow between Twilio and us."""
 _NEWEST = 50
-"""How many of the most recent messages to a number are searched for an earlier attempt. One alert
-sends fewer messages than this to a number.
+"""How many of the most recent messages to a number are searched for an earlier attempt.
+
+This is enough, because one alert sends fewer messages than this to the same number.
 """
 _PAGE = 20
-"""Page size for inbound SMS. Even 20 texts of the greatest length, fully escaped, fit within the
+"""The number of inbound SMS to request per page.
+
+Even 20 texts of the greatest length, with every character escaped in the JSON, fit within the
 response size limit of `Outgoing`.
 """
 _MOST_PAGES = 500
@@ -113,8 +117,9 @@ class Account:
                 problem = twilio_codes.account_problem(answer.json().get("code"), message.address)
                 if problem is not None:
                     _LOG.error("%s", problem)
-                    # Messages to other countries or from other senders may still work, so raise an
-                    # error that does not trip the circuit breaker.
+                    # This problem with our account may affect only one country or sender. Raise an
+                    # error that does not trip the circuit breaker, so that other messages are still
+                    # sent.
                     raise TakenLaterError(
                         problem, twilio_codes.ACCOUNT_RETRY_S, is_account_problem=True
                     )
@@ -133,8 +138,8 @@ class Account:
                 "GET",
                 f"{self._url}{self._path}/{resource}.json",
                 within_s=_FIND_S,
-                # Do not filter by sender: a messaging service picks its own, and our settings may
-                # have changed.
+                # Do not filter by sender. A Twilio Messaging Service chooses the sender's number
+                # itself, and our configured sender may have changed since the earlier attempt.
                 params={"To": message.address, "PageSize": str(_NEWEST)},
                 auth=self._credentials,
             )
@@ -157,7 +162,8 @@ class Account:
         """
         numbers: set[str | None] = {self._alerts, self._codes} - {None}
         if any(number and _is_service(number) for number in numbers):
-            # We do not know a messaging service's numbers, so list all messages of the account.
+            # A Twilio Messaging Service is a pool of numbers that we do not know, so list all
+            # messages of the account.
             numbers = {None}
         found = [
             (at, entry)
@@ -201,7 +207,7 @@ class Account:
         )
 
     def callback(self, path: str, message: Message) -> str | None:
-        """Return the URL at which Twilio should report on this message.
+        """Return the callback URL to which Twilio should post events about this message.
 
         Return None if we have no public URL, or if the message is not an alarm, because nothing
         uses the status of other messages.

@@ -28,7 +28,9 @@ _MOST_BYTES = 2_744 - 103
 service: Mozilla's 2,744 bytes for Firefox on Android (4,096 once encoded in base64).
 """
 _SHORT_BYTES = 200
-"""When a payload is too large, a title, body or note of up to this many bytes is not shortened."""
+"""When a payload is too large, its texts (title, body and the walker's note) are shortened only if
+they are longer than this many bytes.
+"""
 
 
 class WebPush:
@@ -75,7 +77,8 @@ class WebPush:
             "Content-Type": "application/octet-stream",
             "TTL": str(_TTL_S),
             "Urgency": "high" if message.is_alarm else "normal",
-            # With the same topic, a retry replaces a notification that is still pending.
+            # Every attempt has the same Topic, so that a retry replaces a notification that the
+            # push service has not delivered yet.
             "Topic": message.idempotency_key.replace("-", "")[:32],
         }
         encrypted = _encrypted(message, content)

@@ -78,7 +78,7 @@ class Provider(Protocol):
     name: str
     """The provider's name, as written in the setting `SAFEROUTE_AI_PROVIDER`."""
     is_stand_in: bool
-    """True for the stand-in, which only imitates a model."""
+    """True for the stand-in, our mock server that imitates a model without running one."""
     light_model: str
     strong_model: str | None
 

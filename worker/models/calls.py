@@ -51,7 +51,10 @@ class Calls:
     """An HTTP client with its own event loop. It is thread-safe."""
 
     def __init__(self) -> None:
-        """Start the event loop's thread. Create this object after any fork."""
+        """Start the event loop's thread.
+
+        Create this object after forking, because the thread does not survive a fork.
+        """
         # Raise the log level of httpx, because at INFO it logs every request.
         logging.getLogger("httpx").setLevel(logging.WARNING)
         self._loop = asyncio.new_event_loop()
@@ -92,8 +95,10 @@ class Calls:
 
 
 async def _set_connect_timeout(request: httpx.Request) -> None:
-    """Give the request its own connect timeout. A failure to connect, which is never billed, can
-    then be told from a timeout of the whole call, which may be billed.
+    """Give the request a connect timeout, separate from the deadline of the whole call.
+
+    This lets us distinguish a failure to connect, which is never billed, from a timeout of the
+    whole call, which may be billed.
     """
     request.extensions["timeout"] = {"connect": _CONNECT_S}
 
@@ -101,7 +106,10 @@ async def _set_connect_timeout(request: httpx.Request) -> None:
 def reason_of(
     name: str, status: int, message: str, retry_after_s: float | None, body: str
 ) -> TryAgainError | RefusedError:
-    """Return the exception for a provider's HTTP error. Only a 504 may have been billed."""
+    """Return the exception for a provider's HTTP error.
+
+    A 504 is the only status after which the call may still be billed.
+    """
     if status == 402:
         return AccountError(f"{name}: {_NO_CREDIT}")
     if status in (400, 403, 429):

@@ -73,8 +73,9 @@ class ChatCompletions:
             response = await self._calls.client.post(
                 self._url, json={**body, limit: most_tokens}, headers=self._headers
             )
-            # Retry only if the error mentions `max_completion_tokens`. Both kinds of server mention
-            # it: one asks for it instead of `max_tokens`, and the other says that it is not
+            # Retry with the other parameter name only if the error mentions
+            # `max_completion_tokens`. That covers both cases: a server that needs this name says to
+            # use it instead of `max_tokens`, and a server that does not know it says that it is not
             # permitted.
             if response.status_code not in (400, 422) or _NEW_LIMIT not in response.text:
                 break
@@ -135,9 +136,9 @@ class _Usage(BaseModel):
         details = self.completion_tokens_details
         thinking = (details.reasoning_tokens if details else 0) or 0
         if thinking > self.completion_tokens or self.total_tokens is None:
-            # Add the reasoning tokens if they exceed `completion_tokens`, since they cannot be part
-            # of it then. Also add them if there is no total to check against, because counting too
-            # much is safer for the budget.
+            # If the reasoning tokens exceed `completion_tokens`, they cannot be included in it, so
+            # add them. Also add them if the response has no `total_tokens` to show whether they are
+            # included, because counting too many is safer for the budget.
             counted = self.completion_tokens + thinking
         else:
             counted = self.completion_tokens

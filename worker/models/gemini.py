@@ -19,7 +19,11 @@ from worker.models.calls import Calls, most_input_tokens, most_usage, parsed, re
 _URL = "https://generativelanguage.googleapis.com"
 _STAND_IN_URL = "http://127.0.0.1:18102"
 _MODELS = ("gemini-3.5-flash-lite", "gemini-3.8-flash")
-"""The default light and strong models. The stand-in uses the same names and prices."""
+"""The default models: the light one writes the risk explanations, and the strong one reviews those
+with a high or uncertain risk.
+
+The stand-in server uses the same names and prices.
+"""
 _BATCH_CALL_S = 30.0
 _JOBS_PER_PAGE, _MOST_PAGES = 100, 20
 _ENDED = ("succeeded", "failed", "cancelled", "expired")
@@ -170,7 +174,8 @@ def _config(ask: Ask, effort: str | None) -> types.GenerateContentConfig:
         # This limit includes reasoning tokens, which are billed as output.
         max_output_tokens=ask.most_output_tokens,
         thinking_config=_thinking(ask.model, effort),
-        # Turn both features off: they would make further calls for which no cost is reserved.
+        # Turn off automatic continuation and function calling, because they would make further
+        # model calls for which no cost is reserved.
         automatic_continuation=False,
         automatic_function_calling=types.AutomaticFunctionCallingConfig(disable=True),
     )
@@ -234,7 +239,9 @@ def _of_batch(answer: _BatchAnswer | None) -> Answer | UnusableAnswerError | Ref
 
 def _reason(name: str, error: errors.APIError) -> TryAgainError | RefusedError:
     is_unknown = any(each.get("reason") == "API_KEY_INVALID" for each in details(error.details))
-    status = 401 if is_unknown else error.code  # Google answers an invalid key with 400.
-    assert isinstance(error.response, httpx.Response)  # We gave Google's client an httpx client.
+    # Google responds to an invalid API key with 400. Treat that as a 401.
+    status = 401 if is_unknown else error.code
+    # The response has this type because we gave Google's client an httpx client to use.
+    assert isinstance(error.response, httpx.Response)
     wait = wait_s(error.response.headers, error.details)
     return reason_of(name, status, str(error.message), wait, str(error.details))

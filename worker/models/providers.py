@@ -10,9 +10,10 @@ _LOG = logging.getLogger("saferoute.worker")
 
 
 def provider(settings: Settings) -> Provider | None:
-    """Create the configured provider, or return None if it is not set or incomplete.
+    """Create the configured provider.
 
-    This takes about a second, so cache the result.
+    Return None if none is configured or its settings are incomplete. This takes about a second, so
+    the caller should cache the result.
     """
     if settings.ai_provider is None:
         return None

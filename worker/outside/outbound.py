@@ -25,7 +25,10 @@ from worker import database
 from worker.channels import HeldBackError, TakenLaterError, TryAgainError
 
 _ALARM_TURN_TIMEOUT_S = 0.5
-"""How long an alarm waits for the database to grant a turn. After that it is sent without one."""
+"""How long to wait for the database to permit a call that sends an alarm.
+
+After this time, the alarm is sent without checking the rate limit or the circuit breaker.
+"""
 _LARGEST_BURST = 100
 """The largest burst that `Service.of_quota` allows. It is capped because the database stores one
 timestamp for each call in a burst.
@@ -162,8 +165,10 @@ def _end(
     outcome: str,
     error: BaseException | None = None,
 ) -> None:
-    """Record a call's outcome for the rate limiter and the circuit breaker. If the database is
-    down, only log a warning, because the turn expires by itself.
+    """Record a call's outcome for the rate limiter and the circuit breaker.
+
+    If the database is down, only log a warning, because the database's record of the call in
+    progress expires by itself.
     """
     reason = retry_after = None
     if outcome in ("limited", "failed") and isinstance(error, TryAgainError):
@@ -182,7 +187,8 @@ def _end(
 
 @cache
 def _turn_threads() -> ThreadPoolExecutor:
-    """Return the thread pool in which alarms ask the database for a turn. Running the query in
-    another thread lets the alarm stop waiting after `_ALARM_TURN_TIMEOUT_S`.
+    """Return the thread pool that asks the database for permission to send an alarm.
+
+    Running the query in another thread lets the caller stop waiting after `_ALARM_TURN_TIMEOUT_S`.
     """
     return ThreadPoolExecutor(8, thread_name_prefix="turns")
