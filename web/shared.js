@@ -50,7 +50,8 @@ function fill(text, values) {
   });
 }
 
-// Returns the page's own buttons, which all have an id. The map's buttons have no id, so they are left out.
+// Returns the page's buttons, except those that the map adds. They are told apart by their id,
+// which the map's buttons lack.
 function buttons() {
   return Array.prototype.filter.call(document.getElementsByTagName("button"), function (button) {
     return button.id;

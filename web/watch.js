@@ -4,15 +4,17 @@ var SILENT_MS = 40000;
 var STREAM_LIMIT = 1000000; // The browser buffers the whole stream, so it is reopened after this many characters.
 var walk = null;
 var path = [];
-// The sequence number (`seq`) up to which the path is known, which requests send as `last_seq`. Only snapshots advance it, and live
-// positions do not, because a phone may upload older positions late.
+// The sequence number (`seq`) up to which this page has the complete path. Requests send it as
+// `last_seq`. It is advanced only by snapshots (responses with the walk's full state), and not by
+// positions from the event stream, because a phone may upload older positions late.
 var through = 0;
 var askedAt = 0;
 var heardAt = 0;
 var stream = null;
 var isFailing = false;
 var isOver = false;
-// The addresses of the walker's position (`place`) and destination (`goal`). `asked` identifies the point that `text` describes.
+// The street addresses of the walker's position (`place`) and destination (`goal`). `text` is the
+// address, and `asked` has the coordinates for which it was looked up.
 var place = { asked: "", askedAt: 0, text: "", emergencyNumber: null };
 var goal = { asked: "", askedAt: 0, text: "", emergencyNumber: null };
 // The walker may add a name and a phone number to the link, after the token. The server never sees them.
@@ -24,7 +26,8 @@ function linkValue(name) {
     // Remove a full stop that a mail program may have appended.
     return found ? decodeURIComponent(found[1].replace(/\.$/, "")) : "";
   } catch (_error) {
-    return ""; // The link was cut inside an escape sequence.
+    // The link was truncated in the middle of a %-escape, so the value cannot be decoded.
+    return "";
   }
 }
 
@@ -39,7 +42,8 @@ function sentence() {
     return concern ? concern + " " + words.alarm : words.help;
   }
   if (walk.state === "ended") {
-    // The text for an arrival needs ended_at, which comes a moment after the state. Until then, use the general text.
+    // The text for an arrival includes the time `ended_at`, which this page receives shortly after
+    // the state "ended". Until then, use the general text for an ended walk.
     var text = (walk.ended_at || walk.reason !== "arrived") && words["ended_" + walk.reason];
     return fill(text || words.ended, { time: walk.ended_at && clock(walk.ended_at, walk.time_zone) });
   }
@@ -50,7 +54,8 @@ function sentence() {
     return words.quiet;
   }
   if (walk.state === "active" && !walk.reason) {
-    return words.walking; // This walk has no watch, so the page cannot say that all is well.
+    // The server is not monitoring this walk, so the page cannot say that all is well.
+    return words.walking;
   }
   return (concern && walk.state !== "active" ? concern + " " : "") + words[walk.state];
 }
@@ -101,7 +106,7 @@ function describe(at, described) {
   described.askedAt = Date.now();
   var body = JSON.stringify({ lon: at.lon, lat: at.lat, language: locale.slice(0, 2), precision: precision });
   send("POST", "rpc/place_at", { "Content-Type": "application/json" }, body, function (status, answer) {
-    // Clear the text after a failure, because it describes an earlier position.
+    // If the lookup failed, clear the address, because it belongs to an earlier position.
     described.text = status === 200 ? answer.text : "";
     described.emergencyNumber = answer.emergency_number || described.emergencyNumber;
     if (status >= 200 && status < 429) {
@@ -205,7 +210,7 @@ function take(message) {
     walk.reason = message.reason;
     walk.eta = message.eta;
     if (walk.state === "ended") {
-      ask(); // Fetch a snapshot, which has the time of the end.
+      ask(); // Fetch a snapshot, because the stream's event does not include `ended_at`.
     }
   } else {
     return;

@@ -1,5 +1,6 @@
 // @ts-check
-// The parts that all console pages share: translation, signing in and out, the quick exit, the SOS button and the walk under way.
+// The features that all console pages share: translation, signing in and out, the SOS button, the
+// walk in progress, and the quick exit, a button that leaves the site at once.
 
 import { announcePerson, onPerson, signedIn } from "./account.js";
 import { showDialog } from "./dialog.js";
@@ -19,7 +20,8 @@ export { onPerson, signedIn } from "./account.js";
 export { reason } from "./words.js";
 
 /**
- * How long to wait before installing the service worker. It downloads every file again, which would delay the first taps on a slow phone.
+ * How long to wait before installing the service worker. Installing it downloads all the console's files again for its cache, which would
+ * make a slow phone respond late to the first taps.
  */
 const WORKER_AFTER_MS = 3000;
 const PERSONAL_COPIES = ["contacts", "hasCode", "places", "showRoute", "watchBy"];
@@ -52,8 +54,8 @@ async function askToSignOut() {
     }
     await endWalk(false);
   }
-  // Sign out only once the outbox of queued API calls is empty. They cannot be sent after signing out, so the server might never learn that
-  // a walk has ended, and would raise an alarm.
+  // Sign out only once the outbox of queued API calls is empty. Queued calls cannot be sent after
+  // signing out, so the server might never learn that a walk has ended, and would raise an alarm.
   if (await outbox.flush()) {
     await signOutNow();
   } else {

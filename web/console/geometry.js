@@ -13,8 +13,8 @@ const offset = (a, b) => [(b[0] - a[0]) * Math.cos((a[1] * Math.PI) / 180) * MET
 export const metresBetween = (a, b) => Math.hypot(...offset([a.lon, a.lat], [b.lon, b.lat]));
 
 /**
- * Project a position onto a line. Return its distance along the line, its distance from the line, and the line's length, in metres.
- * If the line passes the same place twice, prefer the pass whose distance along the line is nearer to `before`.
+ * Find the point on a line that is nearest to a position. Return how far along the line that point is, how far the position is from it, and
+ * the line's length, all in metres. If the line goes through the same place twice, prefer the point that is nearer to `before`.
  * @param {Line} line
  * @param {Point} at
  * @param {number} before The walker's distance along the line at the previous position.

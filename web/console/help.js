@@ -1,6 +1,7 @@
 // @ts-check
-// The SOS button, and the display of an open alert on every page. The SOS is sent at the first tap. Its countdown runs on the server, so
-// contacts are alerted even if the phone is taken or dies.
+// The SOS button, and the display of an open alert on every page. The SOS is sent at the first tap.
+// The countdown during which it can be cancelled runs on the server, so contacts are alerted even
+// if the phone is stolen or its battery dies.
 
 import { onPerson, signedIn } from "./account.js";
 import { rpc } from "./call.js";
@@ -36,8 +37,8 @@ let shownRecipients = "";
 let isPolling = false;
 let isEnding = false;
 /**
- * The pending `raise_sos` request that adds a position to the alert. Cancelling waits for this request, because it would raise a new alert
- * if it reached the server after the cancellation.
+ * The pending `raise_sos` request that adds a position to the alert. A cancellation is sent only after this request has finished. If the
+ * request reached the server after the cancellation, it would raise a new alert.
  */
 let followUp = Promise.resolve();
 
@@ -146,8 +147,8 @@ async function poll() {
 }
 
 /**
- * Look for an open alert that this page did not raise, and show it. It may come from the server's watch of the walk, a tracker app or
- * another device.
+ * Ask the server for an open alert that this page did not raise, and show it. Such an alert may have been raised by the server's automatic
+ * checks of the walk, by a tracker app or on another device.
  */
 async function findAlert() {
   if (isOpen() || !(await person())) {
@@ -179,7 +180,8 @@ async function end(name) {
   }
   isEnding = true;
   try {
-    // Withdraw an unsent SOS locally only if no cancel code is set, because only the server can check the code.
+    // Withdraw an unconfirmed SOS without waiting for the server only if the walker has not set a
+    // code that is required to cancel. Only the server can check that code.
     if (isUnconfirmed() && !recall("hasCode")) {
       await outbox.withdrawSos(alert_id);
       show({ state: "withdrawn" });
@@ -285,7 +287,7 @@ export async function refreshHelp() {
   return knownContacts();
 }
 
-/** Forget the alert of a person who signs out. */
+/** Hide the current alert and remove it from the browser's storage. This is called when the person signs out. */
 export const forgetAlert = () => show(null);
 
 export async function beginHelp() {

@@ -1,5 +1,6 @@
 // @ts-check
-// HTTP requests to the server. A failure is thrown as a Refusal with the server's code and message.
+// HTTP requests to the server. A failed request throws a `Refusal`, our error class, which carries
+// the server's error code and message.
 
 import { compare } from "./clock.js";
 

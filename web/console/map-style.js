@@ -1,6 +1,8 @@
 // @ts-check
-// The map's style. Each line style means one thing: purple and wider is more reported crime, dashed is no data,
-// yellow is the chosen walk, blue another walk, and dots are an isolated stretch. The style has no `glyphs`, so labels use the reader's own fonts.
+// The map's style. Each line style has one meaning. The wider and more purple a street is, the more
+// crime was reported there. Dashes mean that there is no crime data, yellow is the chosen route,
+// blue is an alternative route, and dots mark an isolated stretch, where nobody is likely to be
+// near. The style has no `glyphs`, so labels use the fonts of the reader's device.
 
 import { baseLayers } from "./base-map.js";
 
@@ -127,7 +129,8 @@ export function styleOf(colours, { streets, risk: risks, incidents, base }, { wa
     line("way", "way", { paint: { "line-color": colours.chosen, "line-width": 5 } }),
   );
   if (ownStyle) {
-    // Prefix the operator's layer ids and source names, because they may collide with ours.
+    // The operator has supplied a custom map style. Prefix its layer ids and source names, because
+    // they may collide with ours.
     const theirs = ownStyle.layers.map((layer) => ({
       ...layer,
       id: `own-${layer.id}`,

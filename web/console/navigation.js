@@ -1,5 +1,6 @@
 // @ts-check
-// The page /walk during a walk: the next turn, the state of the watch, and the walker's buttons.
+// The page /walk during a walk: the next turn, the state of the watch (the server's monitoring of
+// the walk), and the walker's buttons.
 
 import { signedIn } from "./account.js";
 import { buttonsReportingTo } from "./buttons.js";
@@ -125,8 +126,8 @@ function draw() {
 }
 
 /**
- * Find a new route from the current position. This runs only when the walker taps the button. With automatic rerouting, the watch could not
- * notice that the walker is being led away from the route.
+ * Find a new route from the current position. This runs only when the walker taps the button. If rerouting were automatic, the walker would
+ * always be on the route, and the server could not notice that they are being led away.
  */
 async function reroute() {
   const { walk } = tracking;
@@ -175,7 +176,8 @@ export function beginNavigation() {
   };
   byId("show-route").onchange = () => {
     setPreference("showRoute", inputById("show-route").checked);
-    byId("link-field").hidden = true; // Hide the link, because it was created with the previous setting.
+    // Hide the share link, because it was created with the previous value of `showRoute`.
+    byId("link-field").hidden = true;
   };
   byId("keep-route").onclick = () => proposeDestination(null);
   byId("speech").hidden = !("speechSynthesis" in window);

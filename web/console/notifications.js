@@ -1,5 +1,6 @@
 // @ts-check
-// The service worker's part of web push: show a notification, and check in if its button is pressed.
+// The service worker's handling of web push: show a notification, and check in (tell the server
+// that the walker is fine) if the notification's button is pressed.
 
 import { rpc } from "./call.js";
 import { read } from "./store.js";

@@ -59,7 +59,7 @@ export class PlaceField {
   }
 
   /**
-   * Set the field to a position, and then replace its placeholder name with the name of the street or park there.
+   * Set the field to a position. The field shows a generic name until the server has returned the name of the street or park there.
    * @param {{lon: number, lat: number}} position
    */
   async setPoint({ lon, lat }) {

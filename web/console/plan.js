@@ -131,7 +131,8 @@ function drawPlaces() {
   const chips = places.map((place) =>
     make("button", { type: "button", class: isHome(place) ? "first" : null, onclick: () => to.set(place) }, place.name),
   );
-  // Redraw the buttons only if the places have changed, because a tap is lost if its button is replaced while the finger is on it.
+  // Redraw the buttons for the saved places only if those places have changed, because a tap is
+  // lost if its button is replaced while the finger is on it.
   if (JSON.stringify(places) !== shownPlaces) {
     shownPlaces = JSON.stringify(places);
     byId("saved").replaceChildren(...chips);
@@ -217,7 +218,8 @@ export async function beginPlan() {
   byId("more").onclick = () => {
     expand(!isExpanded());
     if (!isExpanded()) {
-      scene.refit(); // Use the space that the smaller bottom panel has freed.
+      // The bottom panel has shrunk, so fit the routes to the larger visible area of the map.
+      scene.refit();
     }
   };
   byId("from-here").onclick = () => from.set(null);

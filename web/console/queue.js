@@ -12,7 +12,8 @@ function isFinal(name, error) {
   if (error.isPassing !== false || error.status === 401) {
     return false;
   }
-  // Drop an SOS only if the error has one of our SR codes. Any other error may come from a proxy, so the SOS is retried.
+  // Give up on an SOS only if the error has one of our API's error codes, which start with SR. Any
+  // other error may come from a proxy, so the SOS is retried.
   return name !== "raise_sos" || /^SR\d/.test(error.code);
 }
 
@@ -78,8 +79,8 @@ export function createQueue({ store, rpc, person, exclusively }) {
    */
   async function sendSos(given) {
     const stored = add("raise_sos", given).catch(() => null);
-    // Drop any queued cancellations. The server may merge this SOS into the alert of an earlier, withdrawn SOS, and cancelling that alert
-    // would then cancel this SOS too.
+    // Drop any queued cancellations of an earlier SOS. The server may merge this SOS into the
+    // earlier one's alert, and a cancellation that arrived afterwards would then cancel both.
     stored.then(dropCancellations).catch(() => null);
     const forget = () => stored.then((id) => id && store.drop(id)).catch(() => null);
     try {

@@ -15,8 +15,8 @@ const CODE = /^\d{4,8}$/;
 let settings = { countdown_s: 0, has_code: false };
 
 /**
- * Draw the choices for the SOS countdown. Other apps can set a countdown on the account, and the server uses the longer of that and this
- * browser's, so choices shorter than the account's countdown are left out.
+ * Draw the choices for the length of the SOS countdown. Other apps can store a countdown on the account. The server uses the account's or
+ * this browser's countdown, whichever is longer, so choices shorter than the account's would have no effect and are left out.
  */
 function drawCountdown() {
   const seconds = Math.max(preference("countdown"), settings.countdown_s);

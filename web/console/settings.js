@@ -54,8 +54,9 @@ async function download() {
 async function changeLanguage() {
   const chosen = inputById("language").value;
   if (await person()) {
-    // Ignore a permanent error, so that the page's language still changes. The server stores no message language for an account from an
-    // external identity provider.
+    // Ignore a permanent error, so that the page's language still changes. Such an error is
+    // expected for an account from an external identity provider, for which the server cannot store
+    // the language of messages.
     await setMessageLanguage(chosen).catch((error) => error.isPassing && Promise.reject(error));
   }
   setPreference("language", chosen);

@@ -1,5 +1,6 @@
 // @ts-check
-// The walk under way. Every page of the console runs this module, so positions are sent whichever page is open.
+// The walk in progress and its watch, which is the server's monitoring of the walk. Every page of
+// the console runs this module, so positions are sent whichever page is open.
 
 import { onPerson } from "./account.js";
 import { rpc } from "./call.js";
@@ -16,10 +17,10 @@ import { read, remove, write } from "./store.js";
 /**
  * @typedef {object} Walk
  * @property {string} journey_id
- * @property {string} [person] Missing, like `route` and `watchBy`, if an earlier release stored the walk.
+ * @property {string} [person] The walker's id. It is missing, as are `route` and `watchBy`, if an earlier release stored the walk.
  * @property {Place} to
  * @property {number[][]} line
- * @property {any} [route] The properties of the walk, as safe_routes gave them.
+ * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
  * @property {WatchBy} [watchBy]
  * @property {string} [link]
  * @property {boolean} [linkShowsRoute]
@@ -29,7 +30,10 @@ const POLL_MS = 5000;
 const SEND_EVERY_MS = 5000;
 const GOOD_ACCURACY_M = 70;
 const SEND_EVERY_M = 15;
-/** Request a position at least this often. Browsers report none while the phone stands still, which would trigger the silence alarm. */
+/**
+ * Request a position at least this often. Browsers report no positions while the phone stands still, and the server raises an alarm if it
+ * receives none for too long.
+ */
 const HEARTBEAT_MS = 30000;
 /** The arrival deadline is the expected duration times SPARE_FACTOR, plus SPARE_MS, because people stop and wait at traffic lights. */
 const SPARE_FACTOR = 1.25;
@@ -63,7 +67,7 @@ let sensor = null;
 let wakeLock = null;
 /** @type {import("./position.js").Fix | null} */
 let lastSent = null;
-/** Counts changes to the watch, so that a poll that began before a change can be ignored. */
+/** Counts changes to the watch. If the count changes during a poll, the poll's response may be out of date and is ignored. */
 let writes = 0;
 let isPolling = false;
 
@@ -172,8 +176,8 @@ function stopSensor() {
 }
 
 /**
- * Keep the screen on if the walk is watched through this page. Call this whenever the page becomes visible, because browsers release the
- * wake lock when the page is hidden.
+ * Keep the screen on if this page is responsible for sending the walk's positions (`watchBy` is "screen"). Call this whenever the page
+ * becomes visible, because browsers release the wake lock when the page is hidden.
  */
 async function keepScreenOn() {
   const isWanted = tracking.walk && (tracking.walk.watchBy ?? "screen") === "screen";
@@ -247,8 +251,9 @@ export async function startWalk(feature, { from, to, watchBy, checkInEvery, tell
     const settings = { expected_at, check_in_every: checkInEvery || null, tell_arrival: tellArrival, ...checksOf(walk) };
     watch = await rpc("watch_journey", { journey_id, ...settings });
   } catch (error) {
-    // Queue the end of the journey. If the request succeeded and only its response was lost, the server is watching a walk that this page
-    // does not show, and would eventually alert the contacts.
+    // Queue a call that ends the journey, in case the failed request succeeded and only its
+    // response was lost. The server would otherwise watch a walk that this page does not show, and
+    // would eventually alert the contacts.
     await outbox.add("end_journey", { journey_id, arrived: false });
     throw error;
   }
@@ -259,8 +264,8 @@ export async function startWalk(feature, { from, to, watchBy, checkInEvery, tell
 }
 
 /**
- * End the walk, and resolve to whether the outbox could be sent. When offline, the API call stays in the outbox, and the server keeps
- * watching the walk until the call arrives.
+ * End the walk, and resolve to whether all queued API calls, including this one, were sent. When offline, the call stays in the outbox, and
+ * the server keeps watching the walk until the call arrives.
  * @param {boolean} arrived
  */
 export async function endWalk(arrived) {

@@ -99,7 +99,8 @@ export function facts(walk, answer) {
     walk.isolated_m >= ISOLATED_M && t("has_isolated", { distance: distance(walk.isolated_m) }),
     walk.risk === null ? t("nothing_known") : unknownMetres >= 10 && t("partly_known", { distance: distance(unknownMetres) }),
   ].filter(Boolean);
-  // Go back a day to get the last month with data: data_until is the first moment without data, in the source's time zone.
+  // `data_until` is the first moment without data, in the crime source's time zone. Subtract a day
+  // from it to get the last month that has data.
   const age =
     walk.risk !== null && answer.data_until
       ? [t("data_until", { month: month(Date.parse(answer.data_until) - DAY_MS, answer.time_zone) })]

@@ -1,5 +1,7 @@
 // @ts-check
-// Explain what happens when the phone is locked, and let the walker choose how she is watched.
+// The dialog that explains what happens when the phone is locked, and lets the walker choose how
+// the walk is watched: through this page with the screen on, through a tracker app, or by arrival
+// time only.
 
 import { rpc } from "./call.js";
 import { showDialog } from "./dialog.js";

@@ -1,6 +1,7 @@
 // @ts-check
-// The map of /watch and /alert. The page's own script, which also runs on old phones, puts the position and the path
-// into the attribute data-walker, and the planned route and the destination into data-plan.
+// The map of /watch and /alert. Each of these pages has a separate main script, which also runs on
+// old phones. That script passes data to this module in two attributes: data-walker has the
+// position and the path, and data-plan has the planned route and the destination.
 
 import { openMap } from "./map.js";
 

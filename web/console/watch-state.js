@@ -1,5 +1,6 @@
 // @ts-check
-// Describe the state of the watch for the walker. The text claims only what the server has confirmed.
+// Describe to the walker the state of the watch, which is the server's monitoring of the walk. The
+// text claims only what the server has confirmed.
 
 import { now } from "./clock.js";
 import { isHome } from "./saved-places.js";
