@@ -1,4 +1,5 @@
--- Limits that the API applies to single endpoints before it calls them.
+-- Cost, time and body size limits for individual endpoints. The API looks them up before it calls the endpoint's
+-- function.
 create table if not exists core.call_costs (
     endpoint text primary key,
     argument text not null,
@@ -9,15 +10,15 @@ create table if not exists core.call_costs (
     largest_cost integer not null check (largest_cost >= 1),
     timeout_s float8 not null check (timeout_s > 0)
 );
-comment on table core.call_costs is 'Calls whose work grows with an argument. Without a token or key, such a call counts in the rate limit as largest_cost * (size / largest_size) ^ exponent calls, rounded up.';
+comment on table core.call_costs is 'Endpoints whose work grows with the size of an argument. If the caller has no token or API key, the rate limit counts one such call as largest_cost * (size / largest_size) ^ exponent calls, rounded up.';
 comment on column core.call_costs.endpoint is 'Name of a function of schema api.';
 comment on column core.call_costs.argument is 'The argument that decides how much work the call is.';
 comment on column core.call_costs.measure is 'How the argument''s size is measured: by its value, or by the number of positions in a route.';
 comment on column core.call_costs.default_size is 'The size if the argument is left out.';
 comment on column core.call_costs.largest_size is 'The largest size that the function accepts.';
 comment on column core.call_costs.exponent is 'How the work grows: 1 for a length, 2 for an area.';
-comment on column core.call_costs.largest_cost is 'How many calls the largest size counts for.';
-comment on column core.call_costs.timeout_s is 'Seconds that a call may take if it costs at least a quarter of largest_cost, for every caller. The statement_timeout of authenticator remains the ceiling.';
+comment on column core.call_costs.largest_cost is 'How many calls the rate limit counts for one call of largest_size.';
+comment on column core.call_costs.timeout_s is 'The timeout, in seconds, of a call that costs at least a quarter of largest_cost. It also applies to callers with a token or API key. The statement_timeout of the role authenticator is still the upper limit.';
 
 create table if not exists core.body_limits (
     endpoint text primary key,
@@ -38,7 +39,8 @@ insert into core.call_costs (
 ('crimes_near', 'radius_m', 'value', 250, 5000, 1, 20, 15)
 on conflict (endpoint) do nothing;
 
--- Allow only small request bodies here, because these endpoints need no account and some of them have no rate limit.
+-- Allow only small request bodies for these endpoints, because they need no account and some of them have no rate
+-- limit.
 insert into core.body_limits (endpoint, bytes) values
 ('accept_contact', 4096),
 ('acknowledge_by_link', 4096),

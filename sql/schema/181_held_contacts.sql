@@ -1,6 +1,6 @@
--- An attacker with a walker's phone must not be able to silence an alert by changing the contacts. If the walker has a
--- cancel code and it is not given, core.contacts is changed as usual, but open alerts continue with a copy from before
--- the change.
+-- An attacker with a walker's phone must not be able to silence an alert by changing the contacts. If the walker has
+-- set a cancel code and the contacts are changed without it, core.contacts is updated as usual. Open alerts, however,
+-- continue to use a copy of the contacts from before the change.
 create table if not exists core.held_contacts (
     alert_id uuid not null,
     contact_id uuid not null,
@@ -27,8 +27,8 @@ comment on column core.held_contacts.address is 'As in core.contacts.';
 comment on column core.held_contacts.language is 'As in core.contacts.';
 comment on column core.held_contacts.priority is 'As in core.contacts.';
 comment on column core.held_contacts.contact_user_id is 'As in core.contacts.';
-comment on column core.held_contacts.state is 'The contact''s current answer. It is kept up to date, because a withdrawal must always take effect.';
-comment on column core.held_contacts.link_digests is 'Digests of the contact''s invitation links, with which they can still withdraw.';
+comment on column core.held_contacts.state is 'The state of the contact''s consent, as in core.contacts. Unlike the other columns, it is kept up to date, because a withdrawal of consent must always take effect.';
+comment on column core.held_contacts.link_digests is 'Digests of the contact''s invitation links, with which they can still withdraw their consent.';
 create index if not exists held_contacts_user on core.held_contacts (user_id);
 create index if not exists held_contacts_address on core.held_contacts (address);
 grant select, insert, update, delete on core.held_contacts to saferoute_api;

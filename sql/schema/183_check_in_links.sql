@@ -1,4 +1,4 @@
--- Links in the warnings to a walker, with which they can check in without signing in.
+-- The warnings sent to a walker contain a link with which the walker can check in without signing in.
 create table if not exists core.check_in_links (
     digest bytea primary key check (length(digest) = 32),
     user_id uuid not null,
@@ -6,7 +6,7 @@ create table if not exists core.check_in_links (
     made_at timestamptz not null default clock_timestamp(),
     expires_at timestamptz not null
 );
-comment on table core.check_in_links is 'Links in warnings to walkers. While one is valid, a reply from the walker''s own number checks in too.';
+comment on table core.check_in_links is 'Check-in links in warnings to walkers. While a link is valid, the walker can also check in by replying to the warning from their own phone number.';
 comment on column core.check_in_links.digest is 'SHA-256 of the link''s token, which has 256 random bits.';
 comment on column core.check_in_links.user_id is 'The walker.';
 comment on column core.check_in_links.journey_id is 'The watched walk.';

@@ -9,7 +9,7 @@ create table if not exists core.message_templates (
     check ((subject is not null) = (channel in ('email', 'web_push')))
 );
 comment on table core.message_templates is 'Texts of messages. {names} in braces are placeholders, which docs/reference/messages.md lists. You can edit the wording, and reinstalling keeps your changes.';
-comment on column core.message_templates.template is 'The template''s name. For an alert, it is alert_ plus the cause, or the name of a later event, with the prefix drill_ for a drill. Other names are passed to core.enqueue_message.';
+comment on column core.message_templates.template is 'The template''s name. For an alert, it is alert_ followed by the cause or by a later event, as in alert_sos. A drill''s template also has the prefix drill_. Other messages use the name that is passed to core.enqueue_message.';
 comment on column core.message_templates.channel is 'The channel: sms, voice (the spoken text), email or web_push. Webhooks get the web_push text.';
 comment on column core.message_templates.language is 'The language, one of those in core.consent_wordings.';
 comment on column core.message_templates.subject is 'The subject of an e-mail, or the title of a notification.';
@@ -81,8 +81,8 @@ cross join (values ('sms'), ('email')) as c (channel)
 on conflict do nothing;
 
 -- Messages about alerts. Each event has one sentence, which is inserted into the surrounding text (frame) of each
--- channel. A test counts the characters of each SMS. In English, Spanish, French and German they use only the GSM
--- alphabet (no á, ç, ê, í, ó or ú), which fits 153 characters in a part instead of 67.
+-- channel. A test checks the length of each SMS. The English, Spanish, French and German SMS texts use only the GSM
+-- alphabet (no á, ç, ê, í, ó or ú), because an SMS segment then holds 153 characters instead of 67.
 with sentences (template, frame, language, sentence) as (
     values
     ('alert_sos', 'alarm', 'en', '{from_name} is asking for help.'),

@@ -10,7 +10,7 @@ create table if not exists core.delivery_policies (
 comment on table core.delivery_policies is 'How many times a message is tried, and the backoff between attempts. Adjust the rows to your providers'' requirements. Changes apply from the next failure.';
 comment on column core.delivery_policies.channel is 'sms, voice, email, web_push, fcm or webhook.';
 comment on column core.delivery_policies.attempts is 'The number of failed attempts after which a message is abandoned as a dead letter.';
-comment on column core.delivery_policies.first_wait is 'The maximum wait after the first failure. The actual wait is random up to the maximum (full jitter), which doubles with each failure.';
+comment on column core.delivery_policies.first_wait is 'The maximum wait after the first failure. The maximum doubles with each further failure, and the actual wait is a random time up to that maximum (full jitter).';
 comment on column core.delivery_policies.longest_wait is 'The cap on the wait between attempts.';
 comment on column core.delivery_policies.longest_retry_after is 'The cap on a provider''s Retry-After. If it asks for a longer pause, the message is retried after this time.';
 insert into core.delivery_policies (channel, attempts, first_wait, longest_wait, longest_retry_after) values

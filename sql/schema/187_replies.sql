@@ -1,11 +1,12 @@
--- SMS replies. Providers report them by callback, and workers poll for those whose callback was missed.
+-- SMS replies. Providers report each reply by calling a webhook. Workers also poll the providers, to find replies whose
+-- webhook call was missed.
 create table if not exists core.taken_replies (
     provider text not null,
     reply_id text not null,
     taken_at timestamptz not null default clock_timestamp(),
     primary key (provider, reply_id)
 );
-comment on table core.taken_replies is 'SMS replies that were processed in the last day. Neither the text nor the number is stored.';
+comment on table core.taken_replies is 'Ids of the SMS replies processed in the last day, so that none is processed twice. Neither the text nor the phone number is stored.';
 comment on column core.taken_replies.provider is 'The provider that received the SMS.';
 comment on column core.taken_replies.reply_id is 'The provider''s id for the SMS.';
 comment on column core.taken_replies.taken_at is 'When the reply was processed.';
@@ -16,7 +17,7 @@ create table if not exists core.reply_looks (
     looked_at timestamptz not null,
     seen_until timestamptz not null
 );
-comment on table core.reply_looks is 'How far each provider''s list of replies has been read.';
+comment on table core.reply_looks is 'The progress of polling each provider for SMS replies.';
 comment on column core.reply_looks.provider is 'The provider that is polled.';
 comment on column core.reply_looks.looked_at is 'When a worker last began to poll.';
 comment on column core.reply_looks.seen_until is 'All replies that arrived before this time have been processed.';

@@ -1,4 +1,5 @@
--- The confirmation that a walker gets for an SOS from a tracker app, which shows no result itself.
+-- The message that confirms to a walker that their SOS from a tracker app has arrived. It is needed because tracker
+-- apps do not show the server's response.
 with sentences (template, language, sentence) as (
     values
     ('sos_received', 'en', 'Your SOS has arrived. We are alerting your contacts.'),

@@ -6,7 +6,7 @@ create table if not exists core.ai_budgets (
     amount numeric not null check (amount >= 0 and amount < 'infinity'),
     primary key (feature, period)
 );
-comment on table core.ai_budgets is 'Budgets for models, in US dollars. All rows that match a call apply, and without a row for * nothing is spent. Edit the rows to set your own budgets.';
+comment on table core.ai_budgets is 'Budgets for AI models, in US dollars. A call must fit within every budget that applies to it. No call is allowed unless there is a total budget (feature *). Edit the rows to set your own budgets.';
 comment on column core.ai_budgets.feature is 'The feature that uses the model, such as analysis, or * for the total.';
 comment on column core.ai_budgets.period is 'The budget period: a UTC day or month.';
 comment on column core.ai_budgets.amount is 'The budget, which is never exceeded. 0 blocks all calls.';
@@ -23,11 +23,11 @@ create table if not exists core.ai_spending (
     told_of numeric,
     primary key (feature, period, begins_at)
 );
-comment on table core.ai_spending is 'Costs of models by day and month, including reserved amounts. Costs are counted even without a budget, so that one set later takes earlier spending into account.';
+comment on table core.ai_spending is 'Costs of AI models by day and month. They include the amounts reserved for calls whose cost is not known yet. Costs are counted even without a budget, so that a budget that is set later takes earlier spending into account.';
 comment on column core.ai_spending.feature is 'The feature that used the model, or * for the total.';
 comment on column core.ai_spending.begins_at is 'Start of the day or month, UTC.';
 comment on column core.ai_spending.refused is 'The cost of the last call that the budget rejected; null if a later call was allowed.';
-comment on column core.ai_spending.told_of is 'The budget amount for which operators were warned that it is nearly spent.';
+comment on column core.ai_spending.told_of is 'The budget''s amount when operators were last warned that it is nearly spent. They are warned again in the same period only if the amount changes.';
 
 create table if not exists core.ai_prices (
     provider text not null,
@@ -39,7 +39,7 @@ create table if not exists core.ai_prices (
     primary key (provider, model, valid_from)
 );
 comment on table core.ai_prices is 'Your own model prices, which override the published ones. They are in US dollars per million tokens.';
-comment on column core.ai_prices.provider is 'The provider''s name as in SAFEROUTE_AI_PROVIDER, or stand-in.';
+comment on column core.ai_prices.provider is 'The provider''s name as in SAFEROUTE_AI_PROVIDER, or stand-in for the imitation model that is used locally.';
 comment on column core.ai_prices.valid_from is 'When the price takes effect. The most recent row that has taken effect applies.';
 comment on column core.ai_prices.cached_input is 'The price of input tokens that the provider served from its cache.';
 insert into core.ai_prices (provider, model, valid_from, input, cached_input, output) values

@@ -9,7 +9,8 @@ insert into core.crime_categories (category, severity, offence_class, is_street_
 ('robbery reported by people', 3, 'robbery', true)
 on conflict (category) do nothing;
 
--- Map each name to itself, so that `saferoute crime-names apply` does not reclassify these crimes.
+-- Map each of these category names to itself, so that `saferoute crime-names apply` does not move users' reports to
+-- another category.
 insert into core.crime_category_names (published_name, category)
 select
     c.category as published_name,
@@ -25,8 +26,8 @@ create table if not exists core.incident_kinds (
 );
 comment on table core.incident_kinds is 'Kinds of incidents that people can report.';
 comment on column core.incident_kinds.kind is 'The name that apps send.';
-comment on column core.incident_kinds.meaning is 'A description in the words of the person who reports it.';
-comment on column core.incident_kinds.category is 'The crime category that it counts as, which gives its offence class and severity. It is null for a problem with the place that is not a crime, and which never changes the risk.';
+comment on column core.incident_kinds.meaning is 'A description of the kind, worded from the reporter''s point of view, such as "Somebody followed me."';
+comment on column core.incident_kinds.category is 'The crime category of such incidents, which determines their offence class and severity. It is null for problems that are not crimes, such as broken street lights. These never change the risk.';
 grant select on core.incident_kinds to saferoute_api;
 
 insert into core.incident_kinds (kind, meaning, category) values
@@ -71,9 +72,9 @@ comment on column core.incident_reports.state is 'One of waiting (not moderated 
 comment on column core.incident_reports.reason is 'The moderator''s reason for accepting or refusing the report, which the reporter can read.';
 comment on column core.incident_reports.reported_at is 'When it was reported.';
 comment on column core.incident_reports.decided_at is 'When it was accepted, refused or withdrawn.';
-comment on column core.incident_reports.expires_at is 'When the report will be deleted. This is after 2 years, when a crime''s weight has halved. A refused or withdrawn report is deleted after 30 days, which leaves time to read the reason or reverse the decision without keeping personal data longer.';
-comment on column core.incident_reports.decisions is 'Every decision of a moderator, the oldest first: state, reason, by and at.';
-comment on column core.incident_reports.note_digest is 'A digest that is equal for notes that differ only in case, spaces and punctuation. It is null for short notes, which different people often word identically.';
+comment on column core.incident_reports.expires_at is 'When the report will be deleted. Normally this is after 2 years, by which time a crime''s weight in the risk has halved. A refused or withdrawn report is deleted after 30 days. That leaves time to read the reason or reverse the decision, without keeping personal data longer than necessary.';
+comment on column core.incident_reports.decisions is 'Every moderator''s decision on the report, oldest first, as objects with the keys state, reason, by and at.';
+comment on column core.incident_reports.note_digest is 'A digest of the note that ignores case, spaces and punctuation, used to detect copied reports. It is null for short notes, which different people often word identically.';
 create index if not exists incident_reports_user on core.incident_reports (user_id, reported_at);
 create index if not exists incident_reports_state on core.incident_reports (state, reported_at);
 create index if not exists incident_reports_geom on core.incident_reports using gist (geom);
@@ -85,7 +86,8 @@ grant select (report_id, expires_at), delete on core.incident_reports to saferou
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values
 (
     'core.incident_reports', 'user_id', 47, null, 'Incidents that you reported, and what became of each.',
-    '{decisions,note_digest}' -- Exports omit these; the decisions name moderators.
+    -- A user's data export omits these columns. The decisions would reveal the moderators' names.
+    '{decisions,note_digest}'
 )
 on conflict (relation) do update set
     user_column = excluded.user_column,

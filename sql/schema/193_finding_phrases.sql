@@ -1,4 +1,5 @@
--- The sentences for findings that a model has chosen (core.checked_findings), and for isolation (core.isolation_in_words).
+-- The sentences that state the findings that a model has chosen (core.checked_findings), and those that say how
+-- isolated a stretch of a walk is (core.isolation_in_words).
 insert into core.analysis_phrases (language, phrase, words) values
 ('en', 'count', 'Reports of {class} on this stretch: {crimes}.'),
 ('en', 'count_then', 'Reports of {class} on this stretch: {crimes}, with {then} at these hours.'),

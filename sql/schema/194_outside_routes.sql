@@ -1,4 +1,5 @@
--- Walks from other routing engines have their own path, with the same rate limits as other routes.
+-- Register the URL path that serves walks from other routing engines, so that it has the same rate limits as the other
+-- routing endpoints.
 insert into core.endpoints (endpoint, class) values
 ('/outside-routes', 'routes')
 on conflict (endpoint) do update set class = excluded.class;

@@ -19,7 +19,7 @@ comment on column core.plan_inputs.likely is 'The likeliest value.';
 comment on column core.plan_inputs.high is 'The highest plausible value.';
 comment on column core.plan_inputs.source is 'The source of the value, or a note that it is an assumption.';
 comment on column core.plan_inputs.as_of is 'When the value was looked up or measured.';
-comment on column core.plan_inputs.is_measured is 'Whether it is a unit cost of this software, which `saferoute plan calibrate` measures again.';
+comment on column core.plan_inputs.is_measured is 'Whether the input is a measured unit cost of this software, rather than an assumption. `saferoute plan calibrate` measures these inputs again.';
 
 create table if not exists core.plan_tiers (
     tier text primary key check (tier ~ '^[0-9]+[kM]?$'),
@@ -45,7 +45,7 @@ create table if not exists core.plan_factors (
     primary key (scenario, input),
     check (low >= 0 and low <= likely and likely <= high)
 );
-comment on table core.plan_factors is 'How scenarios change the inputs of a forecast.';
+comment on table core.plan_factors is 'The factors by which each scenario multiplies the inputs of a forecast.';
 create index if not exists plan_factors_input on core.plan_factors (input);
 
 create table if not exists core.plan_hours (
@@ -68,7 +68,7 @@ create table if not exists core.plan_quantities (
 comment on table core.plan_quantities is 'Formulas of capacity forecasts.';
 comment on column core.plan_quantities.place is 'The quantity''s position in the output.';
 comment on column core.plan_quantities.component is 'The group to which the quantity belongs, such as people, traffic, API, database or money.';
-comment on column core.plan_quantities.formula is 'An expression of names, numbers, + - * /, parentheses, greatest, least and ceil. It may refer to inputs, other quantities, users and peak_share.';
+comment on column core.plan_quantities.formula is 'An arithmetic expression of names, numbers, + - * /, parentheses, greatest, least and ceil. A name may be an input, another quantity, users (the number of users) or peak_share (the busiest hour''s walks divided by an average day''s).';
 
 create table if not exists core.plan_calibrations (
     calibrated_at timestamptz primary key default now(),
@@ -79,7 +79,7 @@ create table if not exists core.plan_calibrations (
 comment on table core.plan_calibrations is 'Measurements of unit costs by `saferoute plan calibrate`. The measured inputs are based on the newest one.';
 comment on column core.plan_calibrations.machine is 'Cores, processor and memory.';
 comment on column core.plan_calibrations.commit_id is 'The commit that was measured, followed by + if there were uncommitted changes.';
-comment on column core.plan_calibrations.runs is 'For each run, the load that was applied, in quantities of core.plan_quantities, and the measurements.';
+comment on column core.plan_calibrations.runs is 'For each benchmark run, the load that was applied and the measurements. The load is expressed in the quantities of core.plan_quantities.';
 insert into core.plan_tiers (tier, users) values
 ('1k', 1e3), ('10k', 1e4), ('100k', 1e5), ('1M', 1e6), ('10M', 1e7)
 on conflict (tier) do nothing;

@@ -121,8 +121,8 @@ insert into core.plan_factors (scenario, input, low, likely, high) values
 ('in-the-news', 'codes_a_user', 4, 10, 20)
 on conflict (scenario, input) do nothing;
 
--- An assumed week: bell curves for the way to work, the way home, and nights out, which are busiest on Friday and
--- Saturday. Replace the rows with your own once you have data.
+-- The assumed distribution of walks over the week. It has bell curves for going to work, going home and nights out,
+-- which are busiest on Friday and Saturday. Replace the rows with your own once you have data.
 insert into core.plan_hours (week_hour, share)
 select
     h.week_hour,
@@ -133,7 +133,7 @@ from (
         0.1
         + 0.5 * exp(-power(g.week_hour % 24 - 8, 2) / 2.0) * (g.week_hour < 120)::integer
         + exp(-power(g.week_hour % 24 - 18, 2) / 6.0)
-        -- The weight of each night out, by the evening on which it begins. The first is Sunday's, which ends on Monday.
+        -- The weight of each night of the week, starting with the night from Sunday to Monday.
         + (array[0.5, 0.3, 0.3, 0.4, 0.6, 1.8, 2.0])[1 + (g.week_hour + 12) % 168 / 24]
         * exp(-power((g.week_hour + 12) % 24 - 11.5, 2) / 4.5) as weight
     from generate_series(0, 167) as g (week_hour)

@@ -1,5 +1,5 @@
--- The formulas that derive quantities from the inputs. Each release overwrites them, but keeps an operator's changes to
--- the inputs.
+-- The formulas that derive a forecast's quantities from its inputs. Each upgrade overwrites the formulas, whereas an
+-- operator's changes to the inputs are kept.
 insert into core.plan_quantities (quantity, place, component, unit, formula, meaning) values
 ('walks_day', 100, 'people', '1/day', 'users * daily_share * walks_a_day', 'Walks on the scenario''s day.'),
 ('walks_second', 110, 'people', '1/s', 'walks_day * peak_share / 3600', 'Walks that begin in the busiest hour.'),
@@ -87,7 +87,7 @@ create table if not exists core.plan_limits (
     remedy text not null
 );
 comment on table core.plan_limits is 'The bottlenecks that are reached first as the number of users grows.';
-comment on column core.plan_limits.most is 'The maximum that the quantity can reach.';
+comment on column core.plan_limits.most is 'The highest value of the quantity that the platform can handle.';
 insert into core.plan_limits (quantity, most, meaning, remedy) values
 ('one_server_cores', 10, 'One server of 16 cores is 62 % busy.', 'Move PostgreSQL to its own server, or use a cluster.'),
 ('replay_work', 0.7, 'A standby replays WAL in one process, and falls behind.', 'Split the regions over several primaries.'),
@@ -106,10 +106,10 @@ create table if not exists core.plan_evidence (
     source text not null
 );
 create index if not exists plan_evidence_scale on core.plan_evidence (scale);
-comment on table core.plan_evidence is 'How close a benchmark has come to each limit. `saferoute plan limits` shows by what factor the limit extrapolates beyond that.';
-comment on column core.plan_evidence.quantity is 'The limit.';
-comment on column core.plan_evidence.scale is 'The quantity by which the size of the benchmark is compared with the size at the limit.';
-comment on column core.plan_evidence.measured is 'The largest value of that quantity in the benchmark.';
+comment on table core.plan_evidence is 'How close a benchmark has come to each limit. `saferoute plan limits` shows how many times larger than the benchmark the load at the limit is, and so how far the forecast extrapolates.';
+comment on column core.plan_evidence.quantity is 'The limit, as named in core.plan_limits.';
+comment on column core.plan_evidence.scale is 'The quantity that is used to compare the load in the benchmark with the load at the limit.';
+comment on column core.plan_evidence.measured is 'The largest value that the quantity named in scale reached in the benchmark.';
 insert into core.plan_evidence (quantity, scale, measured, source) values
 ('one_server_cores', 'one_server_cores', 0.3, 'bench/plan'),
 ('replay_work', 'wal_mb_second', 0.064, 'bench/plan'),

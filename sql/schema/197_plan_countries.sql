@@ -1,11 +1,12 @@
--- The prefixes are from libphonenumber, and tests/integration/test_plan_costs.py compares them with it.
+-- The phone prefixes are copied from libphonenumber. tests/integration/test_plan_costs.py checks that they still match
+-- that library.
 create table if not exists core.plan_countries (
     country text primary key check (country ~ '^[A-Z]{2}$'),
     prefix text not null check (prefix ~ '^[1-9][0-9]*$')
 );
 comment on table core.plan_countries is 'The phone prefix of each country, by which forecasts find its SMS price in core.message_costs.';
 comment on column core.plan_countries.country is 'ISO 3166-1 alpha-2 code.';
-comment on column core.plan_countries.prefix is 'The calling code without +. Countries that share +1 with the United States and Canada also have an area code.';
+comment on column core.plan_countries.prefix is 'The calling code without +. For countries that share +1 with the United States and Canada, it also includes the area code.';
 insert into core.plan_countries (country, prefix)
 select
     left(c.entry, 2) as country,

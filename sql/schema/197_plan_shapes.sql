@@ -1,5 +1,5 @@
--- The ways to deploy the platform. core.plan_quantities describes the cluster, and the other shapes replace some of its
--- formulas.
+-- The ways to deploy the platform, called shapes. The formulas in core.plan_quantities describe the shape `cluster`,
+-- and each other shape overrides some of them.
 create table if not exists core.plan_shapes (
     shape text primary key check (shape ~ '^[a-z][a-z0-9-]*$'),
     default_from_users float8 unique check (default_from_users >= 0),
@@ -7,7 +7,7 @@ create table if not exists core.plan_shapes (
     meaning text not null
 );
 comment on table core.plan_shapes is 'The ways to deploy the platform for which forecasts can be made.';
-comment on column core.plan_shapes.default_from_users is 'From this number of users on, a forecast that names no shape uses this one. Null if the shape is never the default.';
+comment on column core.plan_shapes.default_from_users is 'The number of users from which forecasts use this shape by default; null if it is never the default.';
 comment on column core.plan_shapes.ignored_limits is 'The rows of core.plan_limits that do not apply to this shape.';
 insert into core.plan_shapes (shape, default_from_users, ignored_limits, meaning) values
 ('one-server', 0, '{replay_work,primary_cores,wal_mb_second,replicas,connections}', 'Everything runs on one machine. No walk is watched while it is down.'),
@@ -25,7 +25,7 @@ create table if not exists core.plan_shape_formulas (
     primary key (shape, quantity)
 );
 create index if not exists plan_shape_formulas_quantity on core.plan_shape_formulas (quantity);
-comment on table core.plan_shape_formulas is 'Formulas that replace those of core.plan_quantities in one shape.';
+comment on table core.plan_shape_formulas is 'Formulas that override those of core.plan_quantities for one way of deploying the platform (core.plan_shapes).';
 insert into core.plan_shape_formulas (shape, quantity, formula) values
 ('one-server', 'replicas', '0'),
 ('one-server', 'replay_work', '0'),

@@ -10,14 +10,14 @@ create table if not exists core.named_streets (
 );
 comment on table core.named_streets is 'The index of streets by name, for searches. core.name_streets builds it from core.road_edges when a city is imported.';
 comment on column core.named_streets.number is 'A number that distinguishes streets with the same name that are more than 300 m apart.';
-comment on column core.named_streets.words is 'core.plain_words of the name.';
+comment on column core.named_streets.words is 'The words of the name, normalised for searching by core.plain_words.';
 comment on column core.named_streets.place is 'A point on the street, near its middle.';
 create index if not exists named_streets_words on core.named_streets using gin (words);
 grant select on core.named_streets to saferoute_api;
 
 grant usage on schema api to web_operator;
--- The operators' data comes from functions in schema ops, whose owner can read everything. core.require_operator guards
--- them.
+-- The operators' console gets its data from functions in schema ops, whose owner can read everything. These functions
+-- therefore call core.require_operator to reject other callers.
 grant usage on schema ops to saferoute_api;
 
 insert into core.error_codes (code, http_status, message, hint) values

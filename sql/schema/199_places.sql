@@ -17,7 +17,7 @@ comment on column core.places.kind is 'The value of the main OSM tag, such as ph
 comment on column core.places.other_names is 'Names in other languages, former names, short names and the brand.';
 comment on column core.places.help_kind is 'police, hospital, pharmacy, station, shop or bar if a walker can find staff there; otherwise null.';
 comment on column core.places.opening_hours is 'The OSM tag as it was written.';
-comment on column core.places.open_minutes is 'Opening times as ranges of minutes since Monday 00:00 local time. The array has one element for the whole year, or one for each month. It is null if they are unknown.';
+comment on column core.places.open_minutes is 'Opening times as ranges of minutes since Monday 00:00 local time; null if they are unknown. The array has a single element if the times are the same all year, and otherwise one for each month.';
 create index if not exists places_city on core.places (city_id);
 create index if not exists places_help on core.places using gist (geom) where help_kind is not null;
 create index if not exists places_settlements on core.places using gist (geom)
@@ -32,7 +32,7 @@ create table if not exists core.addresses (
     geom geometry (point, 4326) not null
 );
 comment on table core.addresses is 'House numbers from the map. A search finds the street first, and then the number here.';
-comment on column core.addresses.number is 'The numeric part. A house number such as 1-5 has a row for each of 1, 3 and 5.';
+comment on column core.addresses.number is 'The numeric part of the house number. A range such as 1-5 has a row for each of 1, 3 and 5.';
 comment on column core.addresses.house_number is 'The house number as written on the map, such as 14 B.';
 create index if not exists addresses_street on core.addresses (city_id, street, number);
 grant select on core.addresses to saferoute_api;
@@ -78,12 +78,12 @@ create table if not exists core.search_entries (
     context tsvector not null
 );
 comment on table core.search_entries is 'The search index: a row for each name of each street and place. core.index_places fills it.';
-comment on column core.search_entries.street_number is 'The number in core.named_streets; null for places, and for streets that only addresses mention.';
-comment on column core.search_entries.importance is 'From 0 to 1. It decides between equally good matches.';
-comment on column core.search_entries.weight is 'The sum of core.word_weight over plain_name.';
+comment on column core.search_entries.street_number is 'The street''s value of core.named_streets.number; null for places, and for streets that are known only from addresses.';
+comment on column core.search_entries.importance is 'How important the street or place is, from 0 to 1. It breaks ties between equally good matches.';
+comment on column core.search_entries.weight is 'The total weight of the words in plain_name (see core.word_weight).';
 comment on column core.search_entries.name is 'The main name, which is shown even if another name matched.';
-comment on column core.search_entries.plain_name is 'core.plain_words of the indexed name.';
-comment on column core.search_entries.words is 'The words of plain_name, and tags: #kind, =number of words, !major, !sample, %city_id and the grid cells of core.search_cell.';
+comment on column core.search_entries.plain_name is 'The name that this row indexes, normalised for searching by core.plain_words.';
+comment on column core.search_entries.words is 'The words of plain_name, plus tags by which a search can filter: # followed by the kind, = followed by the number of words, % followed by the city_id, !major for an important entry, !sample for one entry in 256 (to estimate the number of matches), and the grid cells of core.search_cell.';
 comment on column core.search_entries.context is 'The words of the address and the city. They improve the rank but are not indexed.';
 create index if not exists search_entries_words on core.search_entries using gin (words);
 create index if not exists search_entries_city on core.search_entries (city_id);
@@ -94,7 +94,7 @@ create table if not exists core.search_words (
     variants text[] collate "C" not null
 );
 comment on table core.search_words is 'Every word that has been indexed, for completing words and correcting typing errors.';
-comment on column core.search_words.variants is 'core.word_variants of the word.';
+comment on column core.search_words.variants is 'The word and its forms with one letter deleted (core.word_variants), by which a mistyped word finds it.';
 create index if not exists search_words_variants on core.search_words using gin (variants);
 grant select on core.search_words to saferoute_api;
 
@@ -106,8 +106,8 @@ create table if not exists core.search_synonyms (
 );
 comment on table core.search_synonyms is 'Abbreviations, words for kinds of place, and filler words. sql/schema/955_search_synonyms.sql replaces its rows.';
 comment on column core.search_synonyms.spellings is 'The word''s abbreviations and full forms.';
-comment on column core.search_synonyms.kinds is 'The kinds of place that the word searches for, as tags of core.search_entries.words.';
-comment on column core.search_synonyms.is_filler is 'True for articles and prepositions, which a name need not contain.';
+comment on column core.search_synonyms.kinds is 'The kinds of place that a search for the word finds, written as the kind tags in core.search_entries.words.';
+comment on column core.search_synonyms.is_filler is 'True for articles and prepositions. A name can match a query even if it lacks these words.';
 grant select on core.search_synonyms to saferoute_api;
 
 do $$
@@ -157,8 +157,8 @@ begin
     end if;
 end
 $$;
-comment on type core.map_object is 'An OSM object as an import stages it. A row without geom holds the other names of a street.';
-comment on type core.search_term is 'A word of a search query. It has the tsqueries that match it exactly, as a prefix, with a typing error and as a kind of place, and the tsquery for the index lookup.';
+comment on type core.map_object is 'An OSM object in the form in which an import stages it for loading. A row without geom holds the alternative names of a street.';
+comment on type core.search_term is 'A word of a search query. It has one tsquery for each way of matching the word (exactly, as a prefix, with a typing error, or as a kind of place), and one for the index lookup.';
 comment on type core.found_place is 'A search result with its score, before distance is taken into account.';
 
 insert into core.endpoints (endpoint, class, is_repeatable) values

@@ -10,7 +10,7 @@ create table if not exists core.node_orders (
     city_id integer primary key references core.cities on delete cascade,
     node_order bytea not null
 );
-comment on table core.node_orders is 'The order in which the route engine contracts a city''s junctions. Computing it is the slowest part of loading a new map, so the import stores it. Without a row, the engine computes it itself.';
+comment on table core.node_orders is 'The order in which the route engine contracts a city''s junctions to build its contraction hierarchy. Computing the order is the slowest part of loading a new map, so the import stores it. If a city has no row, the engine computes the order itself.';
 comment on column core.node_orders.node_order is 'The rank of each vertex of core.road_links, counted from 0, as 4-byte little-endian integers in vertex_id order.';
 grant select on core.node_orders to saferoute_api;
 grant select (city_id, refreshed_at) on core.city_risk to saferoute_api;
@@ -22,7 +22,7 @@ select
     concat_ws('/', extract(epoch from c.imported_at), extract(epoch from r.refreshed_at)) as version
 from core.cities as c
 left join core.city_risk as r on c.city_id = r.city_id;
-comment on view core.network_versions is 'The version of each city''s network, which changes with its streets and their risk. Walks that the route engine found in another version are discarded.';
+comment on view core.network_versions is 'The version of each city''s street network. It changes when the streets or their risk change. A walk that the route engine computed from a different version is discarded.';
 grant select on core.network_versions to saferoute_api;
 
 -- Types that the routing functions pass to each other, and to and from the route engine.
@@ -64,18 +64,18 @@ end
 $$;
 comment on type core.walk_wish is 'A request to api.safe_routes, validated and with its defaults filled in.';
 comment on column core.walk_wish.stops is 'The start, the places to pass through and the destination, EPSG:4326.';
-comment on column core.walk_wish.max_detour is 'How much longer than the shortest walk others may be, as a fraction of its length; null for no limit.';
+comment on column core.walk_wish.max_detour is 'How much longer than the shortest walk an alternative may be, as a fraction of the shortest walk''s length; null for no limit.';
 comment on column core.walk_wish.avoid is 'The names of the streets to avoid.';
 comment on type core.trip is 'A requested walk, snapped to the streets of a city.';
-comment on column core.trip.to_city_id is 'The city in which the walk ends. It is the same city, or one that shares junctions with it.';
-comment on column core.trip.edge_ids is 'The link of each stop: start, stops on the way, destination.';
-comment on column core.trip.fractions is 'Each stop''s position on its link, as a fraction of the length from the link''s source.';
+comment on column core.trip.to_city_id is 'The city in which the walk ends. It is either the city of the start, or a neighbouring city whose map shares junctions with it.';
+comment on column core.trip.edge_ids is 'The street segment (a link in core.road_links) on which each stop lies: the start, the stops on the way, and the destination.';
+comment on column core.trip.fractions is 'Each stop''s position along its link, as a fraction of the link''s length, measured from its source vertex.';
 comment on column core.trip.from_distance_m is 'Metres from the requested start to its point on the street.';
 comment on column core.trip.to_distance_m is 'Metres from the requested destination to its point on the street.';
-comment on column core.trip.straight_m is 'Metres from stop to stop in straight lines.';
+comment on column core.trip.straight_m is 'The sum of the straight-line distances between consecutive stops, in metres.';
 comment on column core.trip.avoided is 'The links to avoid. A walk may only use one if a stop lies on it.';
-comment on column core.trip.is_dark is 'Whether the sun is down at any time of the walk. Isolated ways then cost more.';
-comment on type core.found_walk is 'The cheapest walk for an aversion, in the form that core.find_path returns.';
+comment on column core.trip.is_dark is 'Whether the sun is down at any time during the walk. If so, the route search penalises isolated streets and paths.';
+comment on type core.found_walk is 'The lowest-cost walk for one level of risk aversion, in the form that core.find_path returns.';
 
 insert into core.error_codes (code, http_status, message, hint) values
 ('SR170', 422, 'There is no street of this name to avoid.', 'Write it as the steps of a walk do.'),

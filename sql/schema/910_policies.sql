@@ -1,5 +1,6 @@
--- Row-level security is the second barrier: saferoute_api cannot see other users' rows, whatever a function queries.
--- FORCE is not used, because it would make the owner's pg_dump fail, and with it every archive.
+-- Row-level security is a second line of defence: even if a function forgets to filter by user, saferoute_api cannot
+-- see other users' rows. FORCE ROW LEVEL SECURITY is not used, because it would make pg_dump fail for the tables'
+-- owner, and so no partition could be archived.
 alter table core.journeys enable row level security;
 drop policy if exists own_rows on core.journeys;
 create policy own_rows on core.journeys to saferoute_api

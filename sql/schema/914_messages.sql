@@ -1,5 +1,5 @@
--- Row-level security for messages. The API cannot insert a message in another user's name, and can only see old rows,
--- in order to delete them.
+-- Row-level security for outbound messages. The API cannot insert a message in another user's name. It can see only
+-- messages older than 30 days, which it needs in order to delete them.
 alter table core.outbound_messages enable row level security;
 drop policy if exists own_rows on core.outbound_messages;
 create policy own_rows on core.outbound_messages for insert to saferoute_api

@@ -30,5 +30,5 @@ where r.erased_at is null;
 comment on view ops.deletions is 'Accounts and walks that users have deleted, and whose erasure the daily maintenance has not finished yet.';
 comment on column ops.deletions.kind is 'account or journey.';
 comment on column ops.deletions.deleted_at is 'When the user deleted the account or walk.';
-comment on column ops.deletions.waits_for_alert is 'Whether an open alert still needs the data.';
+comment on column ops.deletions.waits_for_alert is 'Whether the erasure is postponed because an open alert still needs the data.';
 grant select on ops.deletions to operator;

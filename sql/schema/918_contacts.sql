@@ -24,7 +24,8 @@ drop policy if exists by_link on core.contact_consents;
 create policy by_link on core.contact_consents for insert to saferoute_api
 with check (contact_id = (select core.linked_contact_id()));
 
--- Let workers update all SMS contacts, because a contact who replies STOP withdraws from all their walkers.
+-- Let workers update all SMS contacts, because a person who replies STOP withdraws their consent from every walker who
+-- lists them as a contact.
 drop policy if exists by_reply on core.contacts;
 create policy by_reply on core.contacts for update to saferoute_tasks
 using (channel = 'sms');

@@ -1,4 +1,5 @@
--- A contact who has connected their account sees the rows that refer to it, and can withdraw.
+-- A contact who has connected their own account can see the rows of core.contacts that refer to that account, and can
+-- withdraw their consent.
 drop policy if exists seen_by_contact on core.contacts;
 create policy seen_by_contact on core.contacts for select to saferoute_api
 using (contact_user_id = (select core.current_user_id()));

@@ -1,5 +1,6 @@
--- Statement triggers on the parent see every row that is written through it, but not writes made directly to a leaf.
--- That is safe: core.add_leaf moves rows without changing the risk, and core.city_risk_inputs detects a dropped month.
+-- Statement triggers on a partitioned table do not fire for writes made directly to one of its partitions. That does no
+-- harm here: core.add_leaf only moves rows between partitions, which does not change the risk, and
+-- core.city_risk_inputs detects when a month's partition has been dropped.
 create or replace trigger _100_keep_inserted after insert on core.crime_data
 referencing new table as new_rows
 for each statement execute function core.tg_crime_data__inserted();

@@ -1,5 +1,5 @@
 -- Row-level security for alerts. A walker sees their own alerts. A contact who was notified of an alert, in the app or
--- by link, sees that alert. Workers see all alerts, and no app role is a worker.
+-- by link, sees that alert. The workers' role sees all alerts, and no app role is a member of it.
 do $$
 declare
     v_table text;
@@ -37,15 +37,16 @@ drop policy if exists opened on core.journey_points;
 create policy opened on core.journey_points for select to saferoute_api
 using (journey_id = (select core.opened_journey_id()));
 
--- Let core.has_consent read the walker's contacts, for the alert that the caller has opened.
+-- When a contact views an alert, let core.has_consent read the contacts of that alert's walker.
 drop policy if exists opened on core.contacts;
 create policy opened on core.contacts for select to saferoute_api
 using (user_id = (select core.opened_walker_id()));
 drop policy if exists opened on core.held_contacts;
 create policy opened on core.held_contacts for select to saferoute_api
 using (alert_id = (select core.opened_alert_id()));
--- Let a contact's acceptance or withdrawal also update the alerts' snapshots of contacts. A row is matched by one of
--- its links, by the account, or by the current contact with the same address.
+-- When a contact accepts or withdraws, let the API also update their rows in the alerts' snapshots of contacts. A row
+-- belongs to the caller if it has their invitation link or their account. It also does if it has the same walker and
+-- address as the contact to whom the caller's link was sent.
 drop policy if exists answered on core.held_contacts;
 create policy answered on core.held_contacts to saferoute_api
 using (

@@ -1,4 +1,4 @@
--- A contact who has opened an alert may read the walker's phone number, until the alert ends.
+-- A contact who is viewing an alert may read the walker's phone number, until the alert ends.
 grant select (user_id, phone) on core.users to saferoute_api;
 
 drop policy if exists in_open_alert on core.users;

@@ -1,11 +1,12 @@
--- This view is the single definition of which deliveries may be sent now. Claiming, queuing and counting all use it.
+-- This view is the single definition of which deliveries may be sent now. The code that claims, queues or counts
+-- deliveries uses it.
 create or replace view core.sendable_deliveries with (security_invoker = true) as
 select d.*
 from core.alert_deliveries as d
 where
     d.state = 'queued' and d.channel <> 'live' and d.address is not null
     and d.next_attempt_at <= clock_timestamp()
-    -- Send a call for help only once its tier has been reached, and no longer after the alert has ended.
+    -- Send a call for help only after the escalation has reached the delivery's tier, and only while the alert is open.
     and exists (
         select from core.alerts as a
         where

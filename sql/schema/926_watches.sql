@@ -1,5 +1,6 @@
--- Row-level security for watched walks. A walker sees their own. The sweep sees all of them, and the live gateway sees
--- what the live.* functions return. No app role can call the functions of either.
+-- Row-level security for watched walks. A walker sees only their own. Workers see all of them, in order to check them.
+-- The live gateway sees only what the live.* functions return. No app role can call the workers' functions or the
+-- live.* functions.
 do $$
 declare
     v_table text;

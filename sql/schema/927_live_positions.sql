@@ -1,5 +1,6 @@
--- The position that was last sent to watchers. New positions are compared with it, because finding the previous one
--- among the partitions of core.journey_points would cost more than storing the new ones.
+-- The position that was last sent to the people watching each walk. New positions are compared with this copy, because
+-- looking up the previous position in the partitions of core.journey_points would take longer than storing the new
+-- positions.
 create table if not exists core.live_positions (
     journey_id uuid primary key,
     user_id uuid not null,
@@ -10,7 +11,7 @@ create table if not exists core.live_positions (
 )
 -- Every upload rewrites a row. Free space in the page allows HOT updates, which touch no index.
 with (fillfactor = 50);
-comment on table core.live_positions is 'The newest position of each walk that was published to watchers. Removed a day later.';
+comment on table core.live_positions is 'For each walk, the newest position that was sent to the people watching it. The row is deleted a day later.';
 comment on column core.live_positions.journey_id is 'The walk.';
 comment on column core.live_positions.user_id is 'The walker.';
 comment on column core.live_positions.recorded_at is 'When the position was recorded.';

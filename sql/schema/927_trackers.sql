@@ -1,5 +1,5 @@
--- Row-level security for trackers. A user sees their own. The functions behind /track can look up any key, and no app
--- role can call them.
+-- Row-level security for trackers. A user sees only their own. The functions that serve /track can look up any tracker
+-- by its key, but no app role can call them.
 alter table core.trackers enable row level security;
 drop policy if exists own_rows on core.trackers;
 create policy own_rows on core.trackers to saferoute_api

@@ -1,5 +1,5 @@
--- Row-level security for reports. A user sees their own. Workers see all reports, and no app role can call their
--- functions.
+-- Row-level security for reports. A user sees only their own. Workers see all reports, but no app role can call the
+-- workers' functions.
 alter table core.reports enable row level security;
 drop policy if exists own_rows on core.reports;
 create policy own_rows on core.reports to saferoute_api

@@ -69,10 +69,10 @@ left join lateral (
         where i.inhparent = coalesce(p.period, a.restored_as) and not i.inhdetachpending
     )
 ) as l on true;
-comment on view ops.partition_periods is 'All periods of the partition sets, including archived ones.';
-comment on column ops.partition_periods.state is 'One of attached, detaching (an interrupted DETACH CONCURRENTLY), detached (its rows are not in the set), archived (dropped, and only in the archive file) or beside (restored as a separate table).';
-comment on column ops.partition_periods.leaves is 'The number of leaves. It is 0 for a plain table that pg_partman created, until maintenance adopts it.';
+comment on view ops.partition_periods is 'All time partitions (periods) of the partitioned tables, including archived ones.';
+comment on column ops.partition_periods.state is 'One of attached, detaching (a DETACH CONCURRENTLY was interrupted), detached (its rows are not visible through the parent table), archived (dropped, and only in the archive file) or beside (restored as a separate table).';
+comment on column ops.partition_periods.leaves is 'The number of the period''s subpartitions by region (leaves). It is 0 for a period that pg_partman created as an unpartitioned table, until maintenance converts it.';
 comment on column ops.partition_periods.row_estimate is 'The number of rows as of the last VACUUM or ANALYZE. It is exact for an archived period.';
-comment on column ops.partition_periods.is_due is 'Whether the period is due for retirement, because part_config.retention has passed since its end and no restore keeps it.';
-comment on column ops.partition_periods.due_at is 'When the period is due for retirement; null if its rows are kept indefinitely.';
+comment on column ops.partition_periods.is_due is 'Whether the period is due to be retired (removed from the database). It is due once part_config.retention has passed since its end, unless it was restored from an archive and is still to be kept.';
+comment on column ops.partition_periods.due_at is 'When the period is due to be retired; null if its rows are kept indefinitely.';
 grant select on ops.partition_periods to operator;

@@ -43,7 +43,8 @@ standing as (
     group by p.parent
 ),
 
--- The periods that core.premake creates. Earlier ones exist only if they have rows, and later ones are not needed yet.
+-- The time partitions (periods) that should exist, which are those that core.premake creates. Earlier periods exist
+-- only if they have rows, and later ones are not needed yet.
 expected as (
     select
         s.parent,
@@ -68,7 +69,7 @@ missing as (
         array_agg(e.starts at time zone 'UTC' order by e.starts) filter (where e.starts < e.this_period) as behind
     from expected as e
     inner join standing as t on e.parent = t.parent
-    -- A period that is only in an archive is not missing: it has been retired.
+    -- Do not report an archived period as missing, because it was removed on purpose.
     where coalesce(e.state, 'none') in ('none', 'detaching', 'detached')
     group by e.parent
 ),
@@ -320,21 +321,21 @@ left join (
     group by x.parent
 ) as p on f.parent = p.parent;
 
-comment on view ops.partition_health is 'The health of each partition set, with advice on each problem.';
+comment on view ops.partition_health is 'The health of each partitioned table, with advice on each problem.';
 comment on column ops.partition_health.state is 'One of red (inserts fail or will fail within days, or maintenance is not running), yellow (needs attention) or green.';
 comment on column ops.partition_health.problems is 'The problems, red before yellow, each with the `saferoute partitions` command that fixes it.';
-comment on column ops.partition_health.periods is 'The number of attached periods.';
-comment on column ops.partition_health.bytes is 'The size of all existing tables, attached or not, including indexes.';
-comment on column ops.partition_health.premade is 'The number of consecutive periods after the current one. The state is red below half of part_config.premake.';
+comment on column ops.partition_health.periods is 'The number of attached time partitions (periods).';
+comment on column ops.partition_health.bytes is 'The total size of the partitions, attached or not, including indexes.';
+comment on column ops.partition_health.premade is 'The number of consecutive periods that already exist after the current one. The state is red if this is less than half of part_config.premake.';
 comment on column ops.partition_health.missing_ahead is 'Lower bounds of the missing periods between the current period and the last existing one.';
 comment on column ops.partition_health.missing_behind is 'Lower bounds of the missing periods before the current one, as far back as partition_sets.keep_behind and retention reach. Archived periods do not count as missing.';
-comment on column ops.partition_health.rows_in_default_leaves is 'The number of rows in default leaves, counting at most 1,000 per leaf.';
-comment on column ops.partition_health.unlisted_leaves is 'Leaves whose prefix is not in core.regions.';
-comment on column ops.partition_health.plain is 'Periods that pg_partman created itself. They are plain tables until maintenance adopts them.';
+comment on column ops.partition_health.rows_in_default_leaves is 'The number of rows in default partitions, counting at most 1,000 per partition.';
+comment on column ops.partition_health.unlisted_leaves is 'Leaf partitions whose geohash prefix is not in core.regions.';
+comment on column ops.partition_health.plain is 'Periods that pg_partman created itself. They are not subpartitioned by region until maintenance converts them.';
 comment on column ops.partition_health.detaching is 'Periods with an interrupted DETACH CONCURRENTLY.';
-comment on column ops.partition_health.detached is 'Detached periods, whose rows are not in the set.';
+comment on column ops.partition_health.detached is 'Detached periods, whose rows are not visible through the parent table.';
 comment on column ops.partition_health.due is 'The number of periods past part_config.retention that still exist.';
-comment on column ops.partition_health.quarantined is 'The number of quarantined points, or of rejected crimes that have not been settled.';
+comment on column ops.partition_health.quarantined is 'The number of quarantined points, or of rejected crimes that have been neither replayed nor discarded.';
 comment on column ops.partition_health.last_maintenance_at is 'The start time of the last maintenance run that ended or was killed.';
-comment on column ops.partition_health.next_retirement is 'The period that is next due for retirement, or is already due.';
+comment on column ops.partition_health.next_retirement is 'The period that is next to be retired (removed from the database). It may already be due.';
 grant select on ops.partition_health to operator;

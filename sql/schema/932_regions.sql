@@ -25,7 +25,7 @@ full outer join (
 ) as l on r.prefix = l.lower_cell
 left join pg_catalog.pg_class as c on l.leaf = c.oid;
 comment on view ops.region_leaves is 'Regions with their partitions.';
-comment on column ops.region_leaves.label is 'The region''s label; null if the leaf no longer belongs to a region because a split or merge is unfinished.';
+comment on column ops.region_leaves.label is 'The region''s label; null if the leaf partition belongs to no region because a split or merge of regions is unfinished.';
 comment on column ops.region_leaves.lower_bound is 'Start of the period, UTC.';
 comment on column ops.region_leaves.row_estimate is 'The estimated number of rows, from the last VACUUM or ANALYZE, or from the activity statistics if neither has run.';
 grant select on ops.region_leaves to operator;

@@ -1,6 +1,6 @@
--- The views through which an export reads alerts. An alert that was cancelled under duress looks like any cancelled
--- alert, because the attacker may also force the walker to export their data. The URLs of a contact's browsers and
--- webhooks are omitted, because they belong to the contact.
+-- The views through which a user's data export reads alerts. They show an alert that was cancelled under duress like
+-- any other cancelled alert, because the attacker may also force the walker to export their data. The URLs of a
+-- contact's browsers and webhooks are omitted, because they belong to the contact.
 create or replace view core.shown_alerts as
 select
     a.alert_id,
@@ -55,7 +55,7 @@ select
 from core.alert_deliveries as d
 inner join core.alerts as a on d.alert_id = a.alert_id
 where d.queued_at < coalesce(a.shown_ended_at, 'infinity');
-comment on view core.shown_alert_deliveries is 'The rows of core.alert_deliveries as the walker may see them, up to the end time that the walker was shown.';
+comment on view core.shown_alert_deliveries is 'The rows of core.alert_deliveries as the walker may see them. Everything after core.alerts.shown_ended_at is omitted, so that a cancellation under duress is not revealed.';
 
 create or replace view core.shown_alert_events as
 select
@@ -69,10 +69,10 @@ select
 from core.alert_events as e
 inner join core.alerts as a on e.alert_id = a.alert_id
 where e.at < coalesce(a.shown_ended_at, 'infinity');
-comment on view core.shown_alert_events is 'The rows of core.alert_events as the walker may see them, up to the end time that the walker was shown.';
+comment on view core.shown_alert_events is 'The rows of core.alert_events as the walker may see them. Everything after core.alerts.shown_ended_at is omitted, so that a cancellation under duress is not revealed.';
 
 create or replace view core.shown_held_contacts as
 select h.*
 from core.held_contacts as h
 where false;
-comment on view core.shown_held_contacts is 'Always empty, because a row in an export would reveal that an alert kept a copy of the contacts.';
+comment on view core.shown_held_contacts is 'What a user''s data export shows of core.held_contacts. It is always empty, because a row would reveal to an attacker that an alert still uses the earlier contacts.';

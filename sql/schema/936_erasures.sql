@@ -7,5 +7,5 @@ select
     e.archives,
     e.proof
 from core.erasures as e;
-comment on view ops.erasures is 'Receipts of erasures, without the users'' identities. An unfinished erasure must be run again.';
+comment on view ops.erasures is 'A record of each erasure of a user, without the user''s identity. An unfinished erasure must be run again.';
 grant select on ops.erasures to operator;

@@ -18,7 +18,7 @@ select
 from core.crime_rejects as r
 inner join core.crime_loads as l on r.load_id = l.load_id
 where r.settled_at is null;
-comment on view core.quarantined is 'Everything in quarantine.';
+comment on view core.quarantined is 'All quarantined rows: the points of walks and the crimes that were rejected and await a decision.';
 comment on column core.quarantined.origin is 'The journey of a point, or the file and line of a crime.';
 
 create or replace view ops.quarantine as

@@ -1,4 +1,4 @@
--- API processes read the catalogue again when one of these limits changes.
+-- Notify the API processes when one of these limits changes, so that they reload their cached copy.
 create or replace trigger _100_notify
 after insert or update or delete on core.call_costs
 for each statement execute function core.tg_catalogue__notify();

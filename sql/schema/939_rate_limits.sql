@@ -8,8 +8,8 @@ select
     is_hard
 from core.rate_limits;
 comment on view ops.rate_limits is 'Rate limits. Operators can change them.';
-comment on column ops.rate_limits.class is 'The endpoint class. It is never sos.';
-comment on column ops.rate_limits.subject is 'The subject by which calls are counted: api_key, user, ip or address.';
+comment on column ops.rate_limits.class is 'The class of endpoints to which the limit applies. The class sos cannot have a limit.';
+comment on column ops.rate_limits.subject is 'What the calls are counted by: api_key, user, ip or address (the phone number or e-mail address in the call).';
 comment on column ops.rate_limits.api_key_id is 'The key to which this limit applies; null for the default of all other keys.';
 comment on column ops.rate_limits.amount is 'The number of calls allowed within window_s.';
 comment on column ops.rate_limits.window_s is 'The length of the window in seconds.';

@@ -98,10 +98,10 @@ comment on column ops.replication_health.problems is 'The problems, red before y
 comment on column ops.replication_health.is_lag_tolerant is 'Whether the standby is allowed to lag, as the analysts'' standby is (see ops.replication_limits).';
 comment on column ops.replication_health.address is 'The standby''s IP address; null if it is disconnected or uses a Unix socket.';
 comment on column ops.replication_health.link is 'The state of the connection: streaming, catchup (receiving WAL that it missed), startup, backup (a base backup is being taken), stopping, or absent (nothing streams from the slot).';
-comment on column ops.replication_health.sync_state is 'Whether commits wait for the standby: sync (they do), quorum (they wait for some of the standbys in this state), potential (they would if another one failed) or async (they do not). It is null if the standby is not streaming.';
+comment on column ops.replication_health.sync_state is 'Whether commits wait for the standby. One of sync (they do), quorum (they wait for a required number of the standbys in this state), potential (they would if a synchronous standby failed) or async (they do not). It is null if the standby is not streaming.';
 comment on column ops.replication_health.connected_at is 'When the standby connected.';
 comment on column ops.replication_health.unsent_bytes is 'Bytes of WAL that this server has written but not yet sent to the standby.';
-comment on column ops.replication_health.unflushed_bytes is 'Bytes of WAL that the standby has not yet flushed to disk. They would be lost in a failover to it now, unless commits waited for them.';
+comment on column ops.replication_health.unflushed_bytes is 'Bytes of WAL that the standby has not yet flushed to disk. A failover to this standby now would lose them, although no confirmed commit is lost if commits wait for this standby.';
 comment on column ops.replication_health.unreplayed_bytes is 'Bytes of WAL that the standby has not yet replayed, and so does not show to readers.';
 comment on column ops.replication_health.flush_lag_s is 'Seconds from a write on this server until the standby has flushed it, as last measured; 0 if it has caught up.';
 comment on column ops.replication_health.replay_lag_s is 'Seconds from a write on this server until the standby has replayed it, as last measured; 0 if it has caught up. It grows while replay is paused.';

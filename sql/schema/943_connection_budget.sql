@@ -4,7 +4,7 @@ with bounds as (
     select
         current_setting('max_connections')::integer as most,
         current_setting('superuser_reserved_connections')::integer
-        -- This setting is missing before PostgreSQL 16, and then counts as 0.
+        -- reserved_connections does not exist before PostgreSQL 16. Use 0 in that case.
         + coalesce(current_setting('reserved_connections', true), '0')::integer as reserved
 ),
 
@@ -72,8 +72,8 @@ from (
 ) as s
 order by s.place, s.consumer;
 
-comment on view ops.connection_budget is 'Connections to this server, allowed and used. The allowance of authenticator, the API''s role, is the maximum for SAFEROUTE_DATABASE_CONNECTIONS.';
+comment on view ops.connection_budget is 'Connections to this server, allowed and used. Do not set SAFEROUTE_DATABASE_CONNECTIONS higher than the number allowed for authenticator, the API''s role.';
 comment on column ops.connection_budget.consumer is 'A role name, superusers, others (all remaining roles) or everybody (the total).';
-comment on column ops.connection_budget.allowed is 'The limit, or null if there is none. For a role it is its CONNECTION LIMIT, which ALTER ROLE changes. For superusers it is the reserved connections. For authenticator it is max_connections minus all of these.';
+comment on column ops.connection_budget.allowed is 'The connection limit, or null if there is none. For a role it is its CONNECTION LIMIT, which ALTER ROLE changes. For superusers it is the number of reserved connections. For authenticator it is what remains of max_connections after subtracting the limits of the other roles and of superusers.';
 comment on column ops.connection_budget.used is 'Connections that are open now. Superusers may have more than is reserved for them.';
 grant select on ops.connection_budget to operator;

@@ -23,6 +23,6 @@ comment on column ops.outbound_health.state is 'One of down (the circuit breaker
 comment on column ops.outbound_health.failing_since is 'When the current run of failures began; null if the service is responding.';
 comment on column ops.outbound_health.error is 'Why the last call failed or was rate-limited.';
 comment on column ops.outbound_health.failures is 'The number of consecutive failed calls.';
-comment on column ops.outbound_health.next_try_at is 'When the next trial call is allowed; null if calls are not restricted. Calls for alerts try the service within 2 s.';
+comment on column ops.outbound_health.next_try_at is 'When the next trial call is allowed; null if calls are not restricted. Calls for alerts need not wait until then: they may try the service every 2 s.';
 comment on column ops.outbound_health.answered_at is 'When the service last recovered from failures.';
 grant select on ops.outbound_health to operator;

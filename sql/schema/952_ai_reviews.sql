@@ -18,12 +18,12 @@ left join core.segment_texts as r
 where t.state = 'ready'
 group by t.provider, t.model, t.is_review;
 
-comment on view ops.ai_reviews is 'How often the strong model agrees with the light one, among the stored texts.';
+comment on view ops.ai_reviews is 'How often the strong model, which reviews texts, agrees with the light model, which writes them first. It covers the texts that are currently stored.';
 comment on column ops.ai_reviews.is_review is 'Whether this is the strong model.';
 comment on column ops.ai_reviews.reviewed is 'The number of texts that the strong model has reviewed.';
 comment on column ops.ai_reviews.agreed_share is 'The share of reviewed texts for which both models gave the same judgement of low, medium or high risk.';
 comment on column ops.ai_reviews.findings is 'The number of findings that are shown to users.';
-comment on column ops.ai_reviews.dropped is 'The number of findings that the figures did not support, which are never shown.';
+comment on column ops.ai_reviews.dropped is 'The number of findings that were discarded because the crime counts did not support them. They are never shown.';
 grant select on ops.ai_reviews to operator;
 
 create or replace view ops.ai_models as
@@ -42,7 +42,7 @@ select
     m.offered_at
 from core.ai_models as m;
 
-comment on view ops.ai_models is 'The models, with the reason why any of them is not being used.';
+comment on view ops.ai_models is 'The AI models, their state and their last error.';
 comment on column ops.ai_models.is_review is 'Whether this is the strong model, which reviews important texts.';
 comment on column ops.ai_models.state is 'One of well, failing (the last call returned no text), closed (it is not called until closed_until) or not offered (no running worker is configured for it).';
 comment on column ops.ai_models.error is 'Why the last call failed.';

@@ -2,7 +2,7 @@
 delete from core.search_synonyms;
 
 with
--- Each group is one word in its full and abbreviated spellings. Commas separate the groups.
+-- Each group lists the full and abbreviated spellings of one word. Commas separate the groups.
 spellings (list) as (
     values
     ('street st str, avenue ave av avn, road rd, boulevard blvd bd bvd boul, drive dr, lane ln, place pl, court ct'),
@@ -23,7 +23,8 @@ spellings (list) as (
     ('улица ул, проспект пр просп, переулок пер, площадь пл, вулиця вул, caddesi cad cd, sokağı sokak sok sk, piazza pza, viale vle')
 ),
 
--- The kinds of place (OSM tag values) that a word searches for. Phrases of two words are written as one.
+-- The kinds of place (OSM tag values) that a search for a word finds. Two-word phrases are written without the space,
+-- as in busstop.
 kinds (kinds, words) as (
     values
     ('pharmacy chemist', 'pharmacy pharmacies chemist drugstore farmacia pharmacie apotheke drogaria फार्मेसी दवाखाना apteekki'),

@@ -6,8 +6,8 @@ create table if not exists core.analytics_settings (
     counted_until timestamptz not null default '-infinity'
 );
 comment on table core.analytics_settings is 'The settings for all views of schema analytics, in one row.';
-comment on column core.analytics_settings.smallest_group is 'The k of k-anonymity. Smaller groups are never shown. Choose it once, because analysts could compare figures from before and after a change.';
-comment on column core.analytics_settings.counted_until is 'Positions recorded before this have been counted (`saferoute refresh-analytics`).';
+comment on column core.analytics_settings.smallest_group is 'The k of k-anonymity: groups of fewer people are never shown. Do not change it later, because analysts could learn about small groups by comparing figures from before and after the change.';
+comment on column core.analytics_settings.counted_until is 'Positions recorded before this time are included in the analysts'' figures. `saferoute refresh-analytics` advances it.';
 insert into core.analytics_settings default values on conflict do nothing;
 
 create table if not exists core.city_cells (
@@ -21,10 +21,10 @@ create table if not exists core.city_cells (
 comment on table core.city_cells is 'Cells that contain streets, each assigned to one city, with their risk, for the analysts'' maps. core.refresh_city_cells builds the rows.';
 comment on column core.city_cells.cell is 'Geohash of six characters: 610 m from north to south, and up to 1.2 km from west to east.';
 comment on column core.city_cells.city_id is 'The city with the most metres of streets in the cell.';
-comment on column core.city_cells.streets_m is 'Metres of streets that begin in the cell.';
+comment on column core.city_cells.streets_m is 'The total length in metres of the city''s street segments that begin in the cell.';
 comment on column core.city_cells.known_share is 'The share of the cell''s street length that police data covers, 0 to 1.';
-comment on column core.city_cells.risks is 'Mean risk per metre of the covered streets at each core.week_hour, 1 to 48; null if none are covered.';
-comment on column core.city_cells.as_of is 'The time of the last change to the city''s map or risk that this row reflects.';
+comment on column core.city_cells.risks is 'The mean risk per metre of the streets that police data covers, for each of the 48 hours of core.week_hour (24 for weekdays, 24 for weekends); null if no street is covered.';
+comment on column core.city_cells.as_of is 'When the city''s map or risk had last changed at the time this row was built. The row is rebuilt after any later change.';
 create index if not exists city_cells_city on core.city_cells (city_id);
 
 create table if not exists core.street_risks (
@@ -47,11 +47,11 @@ create table if not exists core.counted_people (
     week_part smallint not null check (week_part between 0 and 6),
     primary key (user_id, period, cell, week_part)
 );
-comment on table core.counted_people is 'The groups in which each user is counted, so that an erasure can remove them from each. Only the database owner can read it.';
+comment on table core.counted_people is 'The groups in which each user is counted for the analysts'' views. A group is either a cell in a month and part of the week, or an hour. The rows let an erasure remove the user from every group. Only the database owner can read them.';
 comment on column core.counted_people.user_id is 'The walker.';
-comment on column core.counted_people.period is 'The first day of a month, or an hour if cell is empty (UTC).';
-comment on column core.counted_people.cell is 'The place where the user walked in that month, as a geohash of six characters (about a square kilometre). It is empty in a row that counts an hour, regardless of place.';
-comment on column core.counted_people.week_part is 'core.week_part of the walk; 0 if cell is empty.';
+comment on column core.counted_people.period is 'The first day of the month, UTC. In a row whose cell is the empty string, it is the start of the hour instead.';
+comment on column core.counted_people.cell is 'The place where the user walked in that month, as a geohash of six characters (about a square kilometre). It is the empty string in a row that records only the hour in which they walked.';
+comment on column core.counted_people.week_part is 'The part of the week in which the user walked (core.week_part); 0 if cell is the empty string.';
 alter table core.counted_people enable row level security;
 drop policy if exists own_rows on core.counted_people;
 create policy own_rows on core.counted_people to saferoute_api
@@ -63,10 +63,10 @@ create table if not exists core.people_groups (
     week_part smallint not null,
     people integer not null,
     primary key (cell, period, week_part)
--- Leave free space so that an updated row stays in its page. Moving it and adding an index entry could reveal that it
--- changed.
+-- Leave free space so that an updated row stays in its page. If it moved to another page and got a new index entry, an
+-- analyst might detect that this group has changed.
 ) with (fillfactor = 70);
-comment on table core.people_groups is 'The number of people that core.counted_people has in each group, including empty groups. Triggers maintain it, and analysts see it only through core.at_least.';
+comment on table core.people_groups is 'The number of people in each group of core.counted_people, including empty groups. Triggers maintain it. Analysts see the numbers only after core.at_least has rounded them down.';
 comment on column core.people_groups.people is 'The exact number, which is never shown.';
 
 create table if not exists core.group_draws (
@@ -75,15 +75,15 @@ create table if not exists core.group_draws (
     draw uuid not null default gen_random_uuid(),
     primary key (is_of_hours, period)
 );
-comment on table core.group_draws is 'The random seeds for rounding the groups of a month, or the hours of a day. core.redraw_groups redraws them together, so that nobody can tell which group has changed.';
-comment on column core.group_draws.is_of_hours is 'True if period is a day whose hours are shown, and false if it is a month.';
+comment on table core.group_draws is 'The random seeds with which published numbers of people are rounded. One seed covers all groups of a month, or all hours of a day. core.redraw_groups replaces the seeds of changed and unchanged groups alike, so that nobody can tell which group has changed.';
+comment on column core.group_draws.is_of_hours is 'True if the seed is for the hourly figures of a day, and false if it is for the figures by cell of a month.';
 
 create table if not exists core.counted_leaves (
     leaf oid primary key,
     rows_written bigint not null,
     counted_at timestamptz not null default now()
 );
-comment on table core.counted_leaves is 'Leaves of core.journey_points whose people have been counted. A leaf that has received rows since is counted again.';
+comment on table core.counted_leaves is 'The leaf partitions of core.journey_points whose walkers have been added to core.counted_people. A partition that has received rows since then is counted again.';
 comment on column core.counted_leaves.rows_written is 'The total number of rows inserted into the leaf, according to the server''s statistics just before it was counted.';
 
 create table if not exists core.alert_groups (
@@ -96,9 +96,9 @@ create table if not exists core.alert_groups (
     draw uuid not null default gen_random_uuid(),
     primary key (month, city_id)
 );
-comment on table core.alert_groups is 'Alert response times by month and city. Every city has a row for every completed month, so that the amount of data read reveals nothing. core.group_alerts builds the rows.';
+comment on table core.alert_groups is 'Alert response times by month and city. Every city has a row for every completed month, so that analysts cannot tell from the number of rows read whether it had alerts. core.group_alerts builds the rows.';
 comment on column core.alert_groups.people is 'The exact number, which is never shown.';
-comment on column core.alert_groups.told_within_s is 'The k middle values of the time until the first message, rounded by core.shown_seconds. One of them is picked at random and shown.';
+comment on column core.alert_groups.told_within_s is 'The times in seconds until the first message was sent, for the k alerts around the median, where k is the smallest group size. They are rounded by core.shown_seconds. Analysts are shown one of them, picked at random.';
 comment on column core.alert_groups.draw is 'The random seed for rounding, as in core.group_draws.';
 
 create or replace trigger _100_count_added

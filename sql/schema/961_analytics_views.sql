@@ -1,5 +1,5 @@
--- People are counted inside functions, because EXPLAIN ANALYZE would reveal how many rows each step of a plain view
--- reads.
+-- These views count people inside functions. If a view did the counting itself, EXPLAIN ANALYZE would show an analyst
+-- how many rows each step reads, and so reveal the exact numbers.
 create or replace view analytics.walks_by_cell as
 select
     format('%s %s %s', m.month, w.cell, w.week_part) as id,
@@ -16,14 +16,14 @@ select
 from analytics.walk_months() as m (month)
 cross join core.cities as c
 cross join lateral analytics.walks_of_month(c.city_id, m.month) as w;
-comment on view analytics.walks_by_cell is 'The number of distinct people who walked in each cell, by month and part of the week. Every cell with streets has a row. A month appears from the second day after its end. The view is k-anonymous: people is a multiple of k (analytics.smallest_group(), 10 by default), never above the true number and up to 2k - 2 below it. The value may change when a month is counted again.';
+comment on view analytics.walks_by_cell is 'The number of distinct people who walked in each cell, by month and part of the week. Every cell with streets has a row. A month appears from the second day after its end. The view is k-anonymous, where k is analytics.smallest_group(), 10 by default. The column people is a multiple of k, never above the true number and up to 2k - 2 below it. The value may change when a month is counted again.';
 comment on column analytics.walks_by_cell.id is 'A unique key made of month, cell and part of the week.';
 comment on column analytics.walks_by_cell.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.walks_by_cell.city is 'The city with the most streets in the cell.';
 comment on column analytics.walks_by_cell.cell is 'Geohash of six characters: 610 m from north to south, up to 1.2 km from west to east.';
 comment on column analytics.walks_by_cell.week_part is 'The part of the week in the city''s time zone: day (06:00 to 18:00), evening (18:00 to 23:00) or night, on a weekday (Monday to Friday) or at the weekend.';
 comment on column analytics.walks_by_cell.people is 'A lower bound on the number of distinct people. A person who walked in several cells is counted in each, so sums over cells count people more than once.';
-comment on column analytics.walks_by_cell.why_empty is 'Why people is null; null if it is not.';
+comment on column analytics.walks_by_cell.why_empty is 'The reason why the column people is null; null if that column has a value.';
 comment on column analytics.walks_by_cell.geom is 'The cell as a rectangle, EPSG:4326.';
 
 create or replace view analytics.load_by_hour as
@@ -36,11 +36,11 @@ select
             then format('fewer than %s people, or nobody', (select 2 * analytics.smallest_group() - 1))
     end as why_empty
 from analytics.walking_hours() as h;
-comment on view analytics.load_by_hour is 'The load on the platform: how many people walked with it in each hour, in all places together. A day appears once it has ended and has been counted. The view is k-anonymous in the same way as analytics.walks_by_cell.';
+comment on view analytics.load_by_hour is 'The load on the platform: how many people used it for a walk in each hour, in all places together. A day appears once it has ended and has been counted. The view is k-anonymous in the same way as analytics.walks_by_cell.';
 comment on column analytics.load_by_hour.id is 'A unique key: the start of the hour in seconds since 1970.';
 comment on column analytics.load_by_hour.hour is 'The start of the hour, as a timestamp with time zone. Days are UTC days.';
 comment on column analytics.load_by_hour.people is 'A lower bound on the number of distinct people who sent positions. It is a multiple of k, up to 2k - 2 below the true number.';
-comment on column analytics.load_by_hour.why_empty is 'Why people is null; null if it is not.';
+comment on column analytics.load_by_hour.why_empty is 'The reason why the column people is null; null if that column has a value.';
 
 create or replace view analytics.alert_response_times as
 select
@@ -59,7 +59,7 @@ select
 from analytics.alert_months() as m (month)
 cross join lateral analytics.alerts_of_month(m.month) as a
 inner join core.cities as c on a.city = c.name;
-comment on view analytics.alert_response_times is 'Alert response times by month and city. Drills, and alerts that were cancelled before anybody was notified, are excluded. Only each person''s first alert of the month counts. A month appears once it has ended and has been counted. The view is k-anonymous in the same way as analytics.walks_by_cell.';
+comment on view analytics.alert_response_times is 'Alert response times by month and city. Drills, and alerts that were cancelled before anybody was notified, are excluded. Only each person''s first alert of the month in each city counts. A month appears once it has ended and has been counted. The view is k-anonymous in the same way as analytics.walks_by_cell.';
 comment on column analytics.alert_response_times.id is 'A unique key made of month and city.';
 comment on column analytics.alert_response_times.month is 'First day of the month, UTC.';
 comment on column analytics.alert_response_times.city is 'The city in which the alerts were raised, or the smallest if several overlap there.';
@@ -67,7 +67,7 @@ comment on column analytics.alert_response_times.people is 'A lower bound on the
 comment on column analytics.alert_response_times.told_within_s is 'The approximate median time in seconds from the end of the countdown until the first message was sent to a contact. It is rounded up to 5, 10, 20 or 30 s, 1, 2, 5, 10, 20 or 30 min, or 1, 2, 6, 12 or 24 h, and is null if it is longer.';
 comment on column analytics.alert_response_times.answered_within_s is 'The approximate median time until a contact acknowledged the alert, measured and rounded like told_within_s.';
 comment on column analytics.alert_response_times.ended_within_s is 'The approximate median time until the alert was resolved or cancelled, measured and rounded like told_within_s.';
-comment on column analytics.alert_response_times.why_empty is 'Why people is null; null if it is not.';
+comment on column analytics.alert_response_times.why_empty is 'The reason why the column people is null; null if that column has a value.';
 comment on column analytics.alert_response_times.geom is 'Rectangle around the streets of the city, EPSG:4326.';
 
 create or replace view analytics.crimes_by_class_month as
@@ -80,13 +80,13 @@ select
     case when not g.is_published then 'no police force has published this month here' end as why_empty
 from analytics.crime_months() as m (month)
 cross join lateral analytics.crime_classes_of_month(m.month) as g;
-comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class, from the first month of a city''s data to the last. Counts are exact, except that the hidden crimes that analytics.crimes_by_cell_month omits are rounded down to a multiple of k (analytics.smallest_group()). A filter on month reads only the partitions of those months.';
+comment on view analytics.crimes_by_class_month is 'Police-reported crimes by city, month and class, from the first month of a city''s data to the last. Counts are exact, with one exception: analytics.crimes_by_cell_month omits small groups of hidden crimes (core.crime_precision), and this view includes their number rounded down to a multiple of k (analytics.smallest_group()). A filter on month reads only the partitions of those months.';
 comment on column analytics.crimes_by_class_month.id is 'A unique key made of month, city and class.';
 comment on column analytics.crimes_by_class_month.month is 'First day of the month, in the city''s time zone.';
 comment on column analytics.crimes_by_class_month.city is 'The imported city, or the smallest if several overlap.';
 comment on column analytics.crimes_by_class_month.offence_class is 'violence, robbery, property, vehicle, disorder or other.';
 comment on column analytics.crimes_by_class_month.crimes is 'The number of crimes reported.';
-comment on column analytics.crimes_by_class_month.why_empty is 'Why crimes is null; null if it is not.';
+comment on column analytics.crimes_by_class_month.why_empty is 'The reason why the column crimes is null; null if that column has a value.';
 
 create or replace view analytics.risk_by_street as
 select
@@ -108,7 +108,7 @@ select
 from core.cities as c
 inner join core.road_edges as e on c.city_id = e.city_id
 left join core.street_risks as r on e.edge_id = r.edge_id and e.city_id = r.city_id;
-comment on view analytics.risk_by_street is 'The risk of each street, from 0 to 1. 1 is the 95th percentile of its city in an average hour. It is calculated from crimes, not from walks. A filter on city reads only that city.';
+comment on view analytics.risk_by_street is 'The risk of each street, from 0 to 1. The scale is relative to the city: 1 is the 95th percentile of its streets in an average hour. The risk is calculated from crimes, not from walks. A filter on city reads only that city.';
 comment on column analytics.risk_by_street.id is 'The unique id of the piece of street between two junctions. A later import of the map assigns different ids.';
 comment on column analytics.risk_by_street.city is 'The imported city.';
 comment on column analytics.risk_by_street.street is 'The street''s name in OpenStreetMap; null if it has none.';
@@ -118,7 +118,7 @@ comment on column analytics.risk_by_street.length_m is 'The length in metres.';
 comment on column analytics.risk_by_street.risk_by_day is 'Risk in an average hour from 06:00 to 18:00, in the city''s time zone.';
 comment on column analytics.risk_by_street.risk_in_the_evening is 'Risk in an average hour from 18:00 to 23:00.';
 comment on column analytics.risk_by_street.risk_at_night is 'Risk in an average hour from 23:00 to 06:00.';
-comment on column analytics.risk_by_street.why_empty is 'Why the risks are null; null if they are not.';
+comment on column analytics.risk_by_street.why_empty is 'The reason why the risk columns are null; null if they have values.';
 comment on column analytics.risk_by_street.geom is 'The street''s line, EPSG:4326.';
 
 create or replace view analytics.risk_by_cell_hour as
@@ -143,7 +143,7 @@ cross join
         from core.city_cells as k
         where k.city_id = c.city_id
         order by k.cell
-        offset 0 -- Compute the geometry once per cell, not once per hour.
+        offset 0 -- OFFSET 0 prevents inlining, so the geometry is computed once per cell, not once per hour.
     ) as r
 cross join generate_series(1, 48) as h (week_hour);
 comment on view analytics.risk_by_cell_hour is 'The risk of each cell at each hour, from 0 to 1. 1 is the 95th percentile of the city''s streets in an average hour. Crimes are spread evenly over the streets of the cell. It is calculated from crimes, not from walks.';
@@ -154,7 +154,7 @@ comment on column analytics.risk_by_cell_hour.is_weekend is 'True for Saturday a
 comment on column analytics.risk_by_cell_hour.hour is 'The hour of the day, 0 to 23, in the city''s time zone.';
 comment on column analytics.risk_by_cell_hour.risk is 'The mean risk of the cell''s streets whose risk is known.';
 comment on column analytics.risk_by_cell_hour.known_share is 'The share of the cell''s street length whose risk is known, 0 to 1.';
-comment on column analytics.risk_by_cell_hour.why_empty is 'Why risk is null; null if it is not.';
+comment on column analytics.risk_by_cell_hour.why_empty is 'The reason why the column risk is null; null if that column has a value.';
 comment on column analytics.risk_by_cell_hour.geom is 'The cell as a rectangle, EPSG:4326.';
 
 create or replace view analytics.sources as
@@ -222,7 +222,7 @@ select
     'walks',
     nullif(s.counted_until, '-infinity')
 from core.analytics_settings as s;
-comment on view analytics.data_as_of is 'How current the data is. If this server is minutes behind, its replay is waiting for a long query.';
+comment on view analytics.data_as_of is 'How current the data is. If this server is minutes behind the primary, replication is waiting for a long query here to finish.';
 comment on column analytics.data_as_of.data is 'The data that the row describes: "this server" (all data on it) or "walks" (the counts behind analytics.walks_by_cell and analytics.load_by_hour).';
 comment on column analytics.data_as_of.as_of is 'The time up to which the data is complete; null if walks have never been counted.';
 

@@ -16,7 +16,8 @@ DATABASE = "analysed_city"
 PEOPLE = 600
 MONTHS = 3
 PASSWORD = "analyst"
-# Inserts walks on one day in each recent month. Each person mostly walks near their home cell.
+# PERIODS creates the partitions for one day in each recent month, and WALKS inserts walks on those
+# days. Each person mostly walks near their home cell.
 PERIODS = """
 select core.make_period('core.journey_points', date_trunc('month', now(), 'UTC')
     - make_interval(months => m) + interval '9 days')
@@ -65,8 +66,9 @@ inner join (
 
 @pytest.fixture(scope="session")
 def analysed(primary: Primary, monaco: NoopExecutor) -> Iterator[str]:
-    """The filled database. Analysts may connect to it, although normally they use their own
-    standby.
+    """The name of a database with Monaco's streets and synthetic crimes and walks.
+
+    Analysts may connect to it on the primary, although in production they use their own standby.
     """
     with primary.copy(monaco, DATABASE):
         with psycopg.connect(primary.conninfo(DATABASE), autocommit=True) as db:

@@ -1,4 +1,4 @@
-"""Random analysts' queries, and the number of people behind each result."""
+"""Random queries that an analyst might run, and how many people each result describes."""
 
 from collections import Counter
 from random import Random
@@ -26,14 +26,15 @@ def rows_shown(analyst: psycopg.Connection) -> list[Row]:
 
 
 def people_counted(db: psycopg.Connection) -> dict[tuple[object, ...], set[object]]:
-    """Return the real users behind each month, cell and part of the week. Analysts
-    cannot see this.
+    """Return the ids of the users counted in each month, cell and part of the week.
+
+    Analysts cannot see this data.
     """
     return {tuple(key): set(people) for *key, people in db.execute(_COUNTED).fetchall()}
 
 
 def choice(rows: list[Row], random: Random) -> set[Row]:
-    """Select rows with random conditions on their columns."""
+    """Simulate an analyst's query: return the rows that match randomly chosen filters."""
     months = {row[0] for row in rows if random.random() < 0.7}
     parts = {row[2] for row in random.sample(rows, random.randint(1, 8))}
     least = random.choice(rows)[3] if random.random() < 0.3 else 0
@@ -53,10 +54,11 @@ def choice(rows: list[Row], random: Random) -> set[Row]:
 def fewest_people(
     rows: list[Row], people: dict[tuple[object, ...], set[object]], k: int, pairs: int
 ) -> Counter[str]:
-    """Run pairs of random queries, and return counters about their results.
+    """Run pairs of random queries, and return statistics on how anonymous their results are.
 
-    `fewest` is the smallest number of people behind a result or a difference of two results. `odd`
-    counts differences of sums that are not a multiple of k, which could reveal a small group.
+    `fewest` is the smallest number of people that any result, or any difference of two results,
+    describes. `odd` counts the pairs whose totals differ by a number that is not a multiple of k,
+    which could reveal a small group.
     """
     random, seen = Random(20), Counter[str](fewest=1 << 60, odd=0)
 
