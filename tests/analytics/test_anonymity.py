@@ -22,7 +22,9 @@ def test_results_and_their_differences_cover_at_least_k_people(
     assert min(seen["answers"], seen["differences"]) > 500
 
 
-def test_an_erasure_does_not_reveal_the_persons_groups(db: psycopg.Connection) -> None:
+def test_an_erasure_does_not_reveal_which_groups_the_person_was_counted_in(
+    db: psycopg.Connection,
+) -> None:
     query = "select month, cell, week_part, people from analytics.walks_by_cell"
     before, people = set(db.execute(query).fetchall()), people_counted(db)
     (person,) = db.execute(

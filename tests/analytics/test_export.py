@@ -13,7 +13,9 @@ import shapely
 pytestmark = pytest.mark.xdist_group("analytics")
 
 
-def test_geoparquet_has_every_row_with_its_place(run, analyst: psycopg.Connection, tmp_path: Path):
+def test_geoparquet_has_every_row_with_its_geometry(
+    run, analyst: psycopg.Connection, tmp_path: Path
+):
     done = run("export", "risk_by_street", tmp_path / "streets.parquet", "--city", "Monaco")
     assert done.returncode == 0, done.stderr
     table = pyarrow.parquet.read_table(tmp_path / "streets.parquet")
@@ -26,7 +28,7 @@ def test_geoparquet_has_every_row_with_its_place(run, analyst: psycopg.Connectio
     }
 
 
-def test_text_stays_text_in_a_spreadsheet(run, tmp_path: Path):
+def test_csv_escapes_text_that_a_spreadsheet_would_run_as_a_formula(run, tmp_path: Path):
     done = run("export", "risk_by_street", tmp_path / "streets.csv")
     assert done.returncode == 0, done.stderr
     with (tmp_path / "streets.csv").open(newline="") as file:
@@ -84,7 +86,9 @@ def test_an_invalid_export_fails_with_a_clear_message(run, tmp_path, monkeypatch
     assert Path("there.csv").read_text() == "mine"
 
 
-def test_an_outdated_password_is_reported(run, db: psycopg.Connection, tmp_path: Path):
+def test_an_export_with_a_wrong_password_reports_the_authentication_failure(
+    run, db: psycopg.Connection, tmp_path: Path
+):
     done = run("export", "sources", tmp_path / "x.csv", SAFEROUTE_ANALYST_PASSWORD="old")
     assert done.returncode == 2
     assert 'password authentication failed for user "analyst"' in done.stderr
