@@ -3,8 +3,8 @@ language sql volatile strict security invoker
 set search_path = core, public, pg_temp
 as $$
 with homeless as (
-    -- Choose the shortest geohash prefix that overlaps no existing region, so that the whole county of a police force
-    -- needs only a few leaf partitions.
+    -- For each cell, choose the shortest geohash prefix (three to five characters) that overlaps no existing region.
+    -- Short prefixes are large areas, so even crime data for a whole county needs only a few leaf partitions.
     select p.prefix, sum(u.row_count) as row_count
     from unnest(p_cells, p_rows) as u (cell, row_count)
     cross join lateral (
@@ -27,8 +27,8 @@ added as (
             'no city'
         )
     from (select o.prefix, sum(o.row_count) over (order by o.row_count, o.prefix) as rows_so_far from homeless as o) as h
-    -- Add no region for the prefixes with the fewest rows, as long as together they have fewer than 1,000 rows. Those
-    -- rows stay in the default partitions, and ops.partition_health warns only from 1,000 rows on.
+    -- Leave out the prefixes with the fewest rows, as long as together they have fewer than 1,000 rows. Their rows stay
+    -- in the default partitions, which is too few for ops.partition_health to warn about: its threshold is 1,000 rows.
     where h.rows_so_far >= 1000
     on conflict (prefix) do nothing
     returning prefix

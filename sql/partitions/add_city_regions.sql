@@ -7,8 +7,9 @@ declare
     v_added bigint;
 begin
     select * into strict v_city from core.cities where city_id = p_city_id;
-    -- Do not create the regions' leaf partitions here, because an import would hold their locks until it ends. New time
-    -- partitions get them automatically, and core.fill_plan lists the existing time partitions that need them.
+    -- Do not create the regions' leaf partitions here, because the calling import would hold the locks that this takes
+    -- until it ends. Time partitions that are created later get them automatically, and core.fill_plan lists the
+    -- existing time partitions that need them.
     insert into core.regions (prefix, label)
     select u.prefix, v_city.name
     from unnest(core.geohash_cover(v_city.walkable_bounds, 4)) as u (prefix)

@@ -30,7 +30,8 @@ begin
     );
     if v_default is not null then
         -- Lock the whole time partition, not only its default partition. With a narrower lock, an insert could be
-        -- routed to the default partition before the attach, and then violate that partition's new constraint.
+        -- routed to the default partition just before the new leaf partition is attached. It would then fail, because
+        -- its row no longer belongs in the default partition.
         execute format('lock table only %s in access exclusive mode', p_period);
         execute format('lock table %s in access exclusive mode', v_default);
         execute format(

@@ -23,8 +23,9 @@ begin
     where c.oid = p_parent;
     v_name := v_base || core.period_suffix(p_parent, v_lower);
 
-    -- Do all slow work before taking the lock. If the old table has rows, it starts as the only leaf partition. Each
-    -- region's rows are moved out of it later, as from any default partition.
+    -- Do all slow work before locking the parent table. If the old table has rows, create no leaf partitions for
+    -- regions here: the old table becomes the default partition and at first holds all rows. Each region's rows are
+    -- moved out of it later.
     execute format(
         'create table %1$I.%2$I (like %1$I.%3$I including defaults including constraints including storage) partition by range (cell)',
         v_schema, v_name, v_base

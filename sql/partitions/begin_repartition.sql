@@ -43,9 +43,10 @@ begin
         execute format('grant insert on %s to %I', v_parts.log, v_writer);
     end loop;
 
-    -- Generate a dedicated trigger function without SET clauses, for speed. Writing a row takes 12 microseconds, and
-    -- this function adds 6, whereas a generic function with EXECUTE and a search_path took 52. Because the function
-    -- sets no search_path, every name in it must be schema-qualified.
+    -- For speed, generate a trigger function for this repartition alone, and give it no SET clauses. Writing a row
+    -- takes 12 microseconds, and the generated function adds 6, whereas a generic function with EXECUTE and a
+    -- search_path took 52. Because the generated function sets no search_path, every name in it must be
+    -- schema-qualified.
     execute format(
         'create function %1$s() returns trigger language plpgsql volatile security invoker as $body$
         begin
@@ -60,8 +61,9 @@ begin
     execute format('comment on function %s() is %L', v_parts.log, format('Log the key of a changed row of %s.', p_period));
     execute format('revoke all on function %s() from public', v_parts.log);
 
-    -- Create the triggers last, because writers are blocked from here until the commit. Transactions that are already
-    -- writing finish first, so the copy will include their rows.
+    -- Create the triggers last, because that blocks writers until the commit. CREATE TRIGGER waits for transactions
+    -- that are already writing, so their changes, which are not in the log table, are committed before the rows are
+    -- copied to the new partitions.
     foreach v_leaf in array p_old_leaves loop
         execute format(
             'create trigger _900_log_change after insert or update or delete on %s for each row execute function %s()',

@@ -17,8 +17,8 @@ begin
         where a.parent = v_archive.parent and a.lower_bound = v_archive.lower_bound;
     else
         if v_archive.parent = 'core.crime_data'::regclass then
-            -- Block crime imports, so that no import can correct a crime after we have checked its key but before we
-            -- have restored it.
+            -- Block crime imports during the restore. Otherwise an import could correct a crime after we have checked
+            -- that its archived version is still current, and we would restore the outdated version.
             perform pg_advisory_xact_lock(hashtext('saferoute import'));
             superseded := core.remove_superseded_crimes(p_table);
         end if;
@@ -29,7 +29,8 @@ begin
     already_there := brought_back;
 
     if stands_as is not null then
-        -- Insert through the parent, whose triggers record the changes for the risk refresh.
+        -- When restoring into the partitioned table, insert through that table instead of into the partition, because
+        -- its triggers record the changes for the next risk refresh.
         execute format(
             'insert into %s select * from %s on conflict do nothing',
             case when p_is_beside then stands_as else v_archive.parent end, p_table

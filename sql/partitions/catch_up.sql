@@ -3,7 +3,8 @@ returns bigint
 language plpgsql volatile strict security invoker
 set search_path = core, public, pg_temp
 set jit = off
--- Force index scans: few keys are joined to large tables, some of which have no statistics.
+-- Force index scans, because the statements join a few keys to large tables. Some of those tables have no statistics,
+-- so the planner might otherwise scan them in full.
 set enable_hashjoin = off
 set enable_mergejoin = off
 set enable_seqscan = off
@@ -21,15 +22,15 @@ begin
             execute format('lock table %s in share row exclusive mode', v_leaf);
         end loop;
     end if;
-    -- Identify log rows by ctid, which is stable because they are never updated. An identity column would cost every
-    -- writer more than logging the key does.
+    -- Identify the rows of the log table by ctid, which is stable because they are never updated. The table has no
+    -- identity column, because generating its values would slow every writer down more than the logging itself does.
     execute format('select array(select l.ctid from %s as l limit $1)', v_parts.log) into v_marks using p_limit;
     if v_marks = '{}' then
         return 0;
     end if;
-    -- Copy each row's current state instead of replaying its changes, so that order does not matter and the step is
-    -- idempotent. Query the time partition itself, because partition pruning then looks each key up in one leaf
-    -- partition. A union of 32 leaf partitions would look each key up 32 times.
+    -- Copy each changed row's current state instead of replaying its changes, so that order does not matter and the
+    -- step is idempotent. Read the rows from the time partition, not from a union of its old leaf partitions. Partition
+    -- pruning then looks for each key in one leaf partition, instead of in up to 32.
     execute format(
         'delete from %s as t using %s as l where l.ctid = any ($1) and %s', v_parts.staging, v_parts.log, v_parts.key_matches
     ) using v_marks;

@@ -14,5 +14,5 @@ end
 $$;
 
 comment on function core.drop_beside(regclass) is
-'Drops a separate table into which an archive was restored, unless an archive''s record still refers to it. Returns true if the table is gone, and false if it is still referred to or p_table is null.';
+'Drops a standalone table into which an archive was restored, unless a row of core.partition_archives still refers to that table. Returns true if the table is gone, and false if it is still referred to or p_table is null.';
 revoke all on function core.drop_beside(regclass) from public;

@@ -5,8 +5,8 @@ as $$
 declare
     v_has_rows boolean;
 begin
-    -- Lock the time partition first, because an insert locks it before choosing a leaf partition. No insert can then
-    -- have been routed to the partition that is dropped.
+    -- Lock the time partition first. An insert locks the time partition before it chooses a leaf partition, so once we
+    -- hold the lock, no insert can be on its way to the partition that we drop.
     execute format('lock table only %s in access exclusive mode', p_period);
     execute format('lock table %s in access exclusive mode', p_leaf);
     execute format('select exists (select from %s)', p_leaf) into v_has_rows;

@@ -24,5 +24,5 @@ end
 $$;
 
 comment on function core.guard_default_leaf(bigint) is
-'Adds a NOT VALID check constraint to the default partition, stating that it has no rows that belong in the new leaf partitions of a repartition. Once the check is validated, the new partitions can be attached without scanning the default partition. Returns the default partition, or null if there is nothing to validate because it is empty or is itself being replaced.';
+'Adds a NOT VALID check constraint to the default partition, stating that it has no rows that belong in the new leaf partitions of a repartition. Once the constraint is validated, the new partitions can be attached without scanning the default partition. Returns the default partition. If the default partition is empty or is itself being replaced, adds no constraint and returns null.';
 revoke all on function core.guard_default_leaf(bigint) from public;

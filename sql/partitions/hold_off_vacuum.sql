@@ -13,5 +13,5 @@ end
 $$;
 
 comment on function core.hold_off_vacuum(regclass[]) is
-'Takes a weak lock that keeps VACUUM and ANALYZE off these leaf partitions until the transaction ends. Call it before taking a strong lock. Autovacuum yields only after a lock request has waited for deadlock_timeout, and a strong lock that waited so long would stall other queries. Readers and writers do not queue behind the weak lock, so its wait is harmless.';
+'Takes a weak lock that keeps VACUUM and ANALYZE off these leaf partitions until the transaction ends. Call it before taking a strong lock on them. A running autovacuum cancels itself only after a lock request has waited for deadlock_timeout. If a strong lock waited that long, other queries would queue behind it. They do not queue behind the weak lock, so it can wait harmlessly.';
 revoke all on function core.hold_off_vacuum(regclass[]) from public;

@@ -7,8 +7,8 @@ select
     s.parent,
     p.period,
     p.lower_bound,
-    -- If some of the 32 child prefixes have no leaf partition, their rows may be in the default partition, which must
-    -- then be replaced too.
+    -- If some of the 32 child prefixes have no leaf partition, their rows may be in the default partition. The merge
+    -- must then replace the default partition too, in order to move those rows out of it.
     case when o.children = 32 then o.leaves else o.leaves || d.leaf end,
     array[p_prefix]
 from core.partition_sets as s
@@ -24,5 +24,5 @@ order by s.parent::text, p.lower_bound
 $$;
 
 comment on function core.merge_plan(text) is
-'Returns the time partitions that have leaf partitions for children of this geohash prefix. Each comes with the leaf partitions that a single merged partition would replace.';
+'Returns the work needed to merge the child prefixes of this geohash prefix into one region. There is one row for each time partition that has leaf partitions for those children, with the leaf partitions that the merged partition would replace.';
 revoke all on function core.merge_plan(text) from public;

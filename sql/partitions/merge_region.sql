@@ -37,5 +37,5 @@ end
 $$;
 
 comment on function core.merge_region(text) is
-'Replaces the children of a geohash prefix with the prefix itself in core.regions. Returns false if core.regions was already changed by an earlier call, and only some leaf partitions remain to be merged.';
+'Replaces the children of a geohash prefix with the prefix itself in core.regions, and returns true. Returns false if an earlier call has already done so but some leaf partitions have yet to be merged.';
 revoke all on function core.merge_region(text) from public;

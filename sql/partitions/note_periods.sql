@@ -5,7 +5,8 @@ as $$
 begin
     delete from core.known_periods as k
     where k.parent = p_parent and not exists (select from pg_catalog.pg_class as c where c.oid = k.period);
-    -- Keep the entry of a detached table until it is dropped, even if another table has taken its place.
+    -- Keep the entry of a detached time partition until its table is dropped, even if another table has since been
+    -- attached for the same time range.
     insert into core.known_periods as k (parent, lower_bound, upper_bound, period)
     select p_parent, p.lower_bound, p.upper_bound, p.period from core.periods(p_parent) as p
     on conflict (parent, lower_bound) do update

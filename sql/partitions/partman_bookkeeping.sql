@@ -20,10 +20,11 @@ begin
             p_parent, cardinality(v_attached), to_char(v_attached[1], 'YYYY-MM-DD')),
         hint = 'Retire them first; pg_partman would detach them under an ACCESS EXCLUSIVE lock on the whole set.';
     end if;
-    -- Disable retention and minimise premake while pg_partman runs, so that it neither creates nor detaches a time
-    -- partition. It would create time partitions without subpartitions, and its rounding would create one too many
-    -- during the second half of each day or month. It would also detach restored partitions that must be kept for a
-    -- while.
+    -- While pg_partman runs, disable its retention and set premake (the number of future partitions) to 1, so that it
+    -- neither creates nor detaches a time partition. Any time partition that it created would lack subpartitions. With
+    -- the normal premake it would create an extra one during the second half of each day or month, because it rounds
+    -- when it counts the existing partitions. With retention, it would detach restored partitions that must be kept for
+    -- a while.
     perform core.premake(p_parent);
     update partman.part_config set retention = null, premake = 1 where parent_table = v_parent;
     perform partman.run_maintenance(p_parent_table := v_parent, p_analyze := false);

@@ -10,8 +10,8 @@ declare
 begin
     select ('1 ' || s.unit)::interval, date_trunc(s.unit, now()) into strict v_step, v_now
     from core.partition_sets as s where s.parent = p_parent;
-    -- Count back from the newest existing time partition if it is in the past. If maintenance has not run for a long
-    -- time, there are no partitions for recent dates.
+    -- If the newest existing time partition is in the past, count the last seven partitions back from it instead of
+    -- from today. That happens when maintenance has not run for a long time.
     select least(v_now, max(p.lower_bound)) into v_newest from core.periods(p_parent) as p;
     return core.regions_with_data(p_parent, v_newest - 7 * v_step, v_now + v_step);
 end

@@ -7,7 +7,8 @@ with passed_on as (
     from (
         select distinct on (o.prefix) o.prefix, c.name
         from core.regions as o
-        -- Match on the first four characters, so that the parts of a split region stay together.
+        -- Test for overlap with only the first four characters of the region's prefix, so that all parts of a region
+        -- that was split go to the same city.
         inner join core.cities as c on c.walkable_bounds && core.geohash_box(left(o.prefix, 4))
         where o.label = p_label
         order by o.prefix, c.name <> p_label, c.city_id
@@ -21,5 +22,5 @@ order by r.prefix
 $$;
 
 comment on function core.release_regions(text) is
-'Reassigns each region with the label p_label to a city that overlaps it, after a city was removed or moved. Returns the prefixes of the regions that no city overlaps.';
+'Relabels regions after the city named p_label was removed or its bounds changed. Each region with that label gets the name of a city that overlaps it. Returns the prefixes of the regions that no city overlaps.';
 revoke all on function core.release_regions(text) from public;

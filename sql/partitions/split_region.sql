@@ -20,5 +20,5 @@ end
 $$;
 
 comment on function core.split_region(text) is
-'Replaces a region''s geohash prefix with its 32 child prefixes in core.regions. Returns false if core.regions was already changed by an earlier call, and only some leaf partitions remain to be split.';
+'Replaces a region''s geohash prefix with its 32 child prefixes in core.regions, and returns true. Returns false if an earlier call has already done so but some leaf partitions have yet to be split.';
 revoke all on function core.split_region(text) from public;

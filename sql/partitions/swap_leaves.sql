@@ -17,7 +17,7 @@ begin
     where l.lower_cell is null;
 
     -- Lock the time partition, not only its leaf partitions. An insert locks the time partition before it chooses a
-    -- leaf partition, so no insert can then have been routed to an old partition.
+    -- leaf partition, so once we hold the lock, no insert can be on its way to an old leaf partition.
     execute format('lock table only %s in access exclusive mode', v_parts.period);
     foreach v_old in array v_repartition.old_leaves loop
         execute format('lock table %s in access exclusive mode', v_old);

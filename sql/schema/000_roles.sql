@@ -1,10 +1,11 @@
 -- Database roles. They follow least privilege: an app role reaches tables only through api.* functions.
 --
--- Roles belong to the whole server, so a role of the same name may be another application's. We recognise ours by their
--- comment: do not reword one. `saferoute install --check` reads the lists in this file.
+-- Roles are shared by all databases of a server, so an existing role with one of our names may belong to another
+-- application. We recognise our roles by their COMMENT ON ROLE text, so do not reword those texts. `saferoute install
+-- --check` parses the lists in this file.
 --
--- Every statement that needs a privilege runs only if it changes something. So after a DBA has run this file once
--- (`saferoute install --sql`), the owner of the database can run it again.
+-- Every statement that needs a special privilege is skipped if it would change nothing. So after a DBA has run this
+-- file once (`saferoute install --sql`), the owner of the database can run it again without those privileges.
 do $$
 declare
     v_role record;
@@ -31,15 +32,16 @@ begin
         ) as roles (name, attributes, meaning)
     loop
         v_oid := (select r.oid from pg_catalog.pg_roles as r where r.rolname = v_role.name);
-        -- Skip the replication role if it exists or we are not a superuser. Only our own standbys need it, Patroni
-        -- creates it first, and it gets no rights from us.
+        -- Skip the role replicator if it already exists or if we are not a superuser. Skipping it is safe: only
+        -- standbys that we run ourselves need it, Patroni creates it before this file runs, and we grant it no rights.
         continue when v_role.attributes like '%replication%'
             and (v_oid is not null or current_setting('is_superuser') = 'off');
         if v_oid is null then
             execute format('create role %I %s', v_role.name, v_role.attributes);
             execute format('comment on role %I is %L', v_role.name, v_role.meaning);
         elsif shobj_description(v_oid, 'pg_authid') is distinct from v_role.meaning and not (
-            -- Also accept a role that this installation already uses, because a DBA may have changed its comment.
+            -- The role's comment is not ours. Accept the role anyway if this installation already uses it, because a
+            -- DBA may have changed the comment.
             to_regnamespace('core') is not null and exists (
                 select from pg_catalog.pg_shdepend as s
                 inner join pg_catalog.pg_database as d on d.oid in (s.dbid, s.objid)
@@ -66,14 +68,15 @@ begin
             ('authenticated', 'authenticator'),
             ('integrator', 'authenticator'),
             ('web_operator', 'authenticator'),
-            -- The owner needs these memberships to replace api.* and auth.* functions. The functions' owners gain no
-            -- rights.
+            -- saferoute_owner must be a member of the roles that own the api.* and auth.* functions, in order to
+            -- replace those functions. This gives those roles no additional rights.
             ('saferoute_api', 'saferoute_owner'),
             ('saferoute_auth', 'saferoute_owner'),
             ('saferoute_ingest', 'saferoute_owner'),
             ('saferoute_live', 'saferoute_owner'),
             ('saferoute_tasks', 'saferoute_owner'),
-            -- The owner needs this membership to create the task queues, which belong to the role worker.
+            -- saferoute_owner must be a member of the role worker in order to create the task queues, which worker
+            -- owns.
             ('worker', 'saferoute_owner')
         ) as t (role, member)
         where not pg_has_role(t.member, t.role, 'member')
@@ -100,9 +103,10 @@ begin
 end
 $$;
 
--- Set statement timeouts, unless a DBA has set them. PostgreSQL applies a role's setting only at login, so the timeout
--- of authenticator is the ceiling, and the API reads the other roles' timeouts and enforces them itself. An analyst can
--- override theirs for a session. Their hard limit is max_standby_streaming_delay on the analysts' standby.
+-- Set each role's statement timeout, unless a DBA has set one. PostgreSQL applies a role's settings only at login, not
+-- on SET ROLE. The API logs in as authenticator, so that role's timeout is the upper limit for all requests. The API
+-- reads the timeouts of the roles that it switches to, and enforces them itself. Analysts can override their timeout
+-- for a session, so their real limit is max_standby_streaming_delay on the analysts' standby.
 do $$
 declare
     v_role record;
@@ -124,8 +128,9 @@ begin
     end loop;
 end
 $$;
--- Set connection limits per server, unless a DBA has set them (see ops.connection_budget). The connections of
--- authenticator are limited by SAFEROUTE_DATABASE_CONNECTIONS, and analysts have their own standby.
+-- Limit each role's connections per server, unless a DBA has set a limit (see ops.connection_budget). Two login roles
+-- get no limit here: authenticator, because SAFEROUTE_DATABASE_CONNECTIONS limits its connections, and analyst, because
+-- analysts have their own standby.
 do $$
 declare
     v_role record;
@@ -156,13 +161,14 @@ begin
             -- Do not log error messages, because they may quote personal data ("invalid input syntax for type ...").
             -- The API itself logs the failures that the server causes.
             ('authenticator', 'log_min_messages', 'log'),
-            -- Turn JIT off for operators. It took 8 s to compile a 0.4 s query on the views over the catalogue.
+            -- Turn JIT off for operators. For a query on the views over the system catalogue, JIT compilation took 8 s
+            -- while the query itself took 0.4 s.
             ('operator', 'jit', 'off'),
             -- Make analysts' sessions read-only, so that a write is rejected before it is planned, even on a server
             -- that is not a standby.
             ('analyst', 'default_transaction_read_only', 'on'),
-            -- End sessions that are left idle in a transaction, because they would delay WAL replay on their standby
-            -- for hours.
+            -- End analysts' sessions that are left idle in a transaction, because they would delay WAL replay on the
+            -- analysts' standby for hours.
             ('analyst', 'idle_in_transaction_session_timeout', '10min'),
             ('analyst', 'search_path', 'analytics, public'),
             -- Detect a dead client host after 11 s. With the default keepalive settings, it would keep its connection
@@ -202,8 +208,9 @@ begin
 end
 $$;
 
--- Default the database to UTC, because partitions are UTC days and months. pg_partman names and bounds new periods in
--- the session's time zone. In New York time it would name Monday's period after Sunday, and start months on the 31st.
+-- Set the database's default time zone to UTC, because partitions are UTC days and months. pg_partman derives the names
+-- and bounds of new partitions from the session's time zone. In New York time it would give Monday's partition Sunday's
+-- date as its name, and start monthly partitions on the 31st.
 do $$
 begin
     if not exists (

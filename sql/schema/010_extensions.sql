@@ -6,7 +6,7 @@ create extension if not exists pgrouting schema public;
 create extension if not exists pg_trgm schema public;
 create extension if not exists pg_partman schema partman;
 
--- pg_partman requires these grants to be run by a role that is not a superuser.
+-- saferoute_owner is not a superuser, so it needs these privileges in order to run pg_partman.
 grant all on schema partman to saferoute_owner;
 grant all on all tables in schema partman to saferoute_owner;
 grant execute on all functions in schema partman to saferoute_owner;

@@ -7,7 +7,7 @@ create table if not exists core.migrations (
 );
 comment on table core.migrations is 'The migrations applied to this database. A fresh installation records all existing migrations with the time of installation.';
 comment on column core.migrations.checksum is 'SHA-256 of the file as it was applied.';
-comment on column core.migrations.finished_at is 'When the migration finished. It is null while the migration runs, and if a non-transactional one was interrupted, in which case it runs again.';
+comment on column core.migrations.finished_at is 'When the migration finished; null while it runs. It also stays null if a non-transactional migration was interrupted, and that migration is then run again.';
 
 create table if not exists core.installed_files (
     path text primary key,

@@ -14,7 +14,7 @@ comment on table core.cities is 'Imported cities.';
 comment on column core.cities.time_zone is 'IANA time zone name. Hours of the day, and crime times without a zone, are interpreted in it.';
 comment on column core.cities.utm_srid is 'EPSG code of the UTM zone of the city''s centre, in which distances are measured.';
 comment on column core.cities.walkable_bounds is 'Bounding box of the walkable ways, EPSG:4326.';
-comment on column core.cities.osm_digest is 'SHA-256 of the imported OSM file and of the import rules. Importing the same file again changes nothing, unless a newer release reads it differently.';
+comment on column core.cities.osm_digest is 'SHA-256 of the imported OSM file together with the import rules. Importing the same file again changes nothing, unless a newer release of Safe Route has different import rules.';
 comment on column core.cities.display_name is 'The name shown to users. If it is null, core.city_facts derives it from name.';
 comment on column core.cities.country is 'ISO 3166-1 alpha-2 code. If it is null, core.city_facts derives it from time_zone.';
 comment on column core.cities.emergency_number is 'Set by an operator to override the number in core.countries.';
@@ -26,6 +26,6 @@ create table if not exists core.regions (
     label text not null,
     created_at timestamptz not null default now()
 );
-comment on table core.regions is 'Geohash prefixes with their own partitions (leaves). No region contains another.';
+comment on table core.regions is 'The regions by which each time partition is subdivided. A region is a geohash prefix whose rows get their own leaf partition. No region contains another.';
 comment on column core.regions.label is 'The name of the city for which the region was created.';
 grant select on core.regions to saferoute_api;

@@ -1,6 +1,6 @@
--- These tables have no foreign keys to core.cities. Only imports write here, while they lock the city's row, and
--- checking keys row by row would cost 1.3 s of the 8 s of CPU that 102,000 edges take. A trigger on core.cities deletes
--- the streets.
+-- These tables have no foreign keys to core.cities. They are not needed, because only imports write here, and an import
+-- locks the city's row. They would also be slow: checking them row by row would cost 1.3 s of the 8 s of CPU time that
+-- an import of 102,000 edges takes. A trigger on core.cities deletes the streets of a deleted city.
 create table if not exists core.road_vertices (
     vertex_id bigint primary key,
     city_id integer not null,
@@ -40,11 +40,11 @@ comment on column core.road_edges.highway is 'The OSM highway tag.';
 comment on column core.road_edges.is_lit is 'Whether the way is lit, according to OSM; null if the map does not say. A sidewalk without its own tag inherits the value of its street.';
 comment on column core.road_edges.walkable_direction is '0 for both directions, 1 for source to target only, -1 for target to source only.';
 comment on column core.road_edges.length_m is 'Metres along the way, on the WGS 84 spheroid.';
-comment on column core.road_edges.is_connected is 'Whether the edge is in its city''s largest connected component, in which walks start and end.';
-comment on column core.road_edges.component is 'The number of the edge''s connected component within its city. Component 1 has the most vertices. 0 marks an edge that an earlier release imported outside the largest one.';
+comment on column core.road_edges.is_connected is 'Whether the edge is in the largest connected component of its city''s street graph. Walks start and end in that component.';
+comment on column core.road_edges.component is 'The number of the edge''s connected component within its city. Component 1 has the most vertices. 0 means that the edge is outside component 1 and was imported by an earlier release, which did not number the components.';
 comment on column core.road_edges.level is '-1 in a tunnel or underground, 1 on a bridge or an upper floor, 0 on the ground.';
 comment on column core.road_edges.has_sidewalk is 'Whether the street has a sidewalk, by OSM; null if the map does not say.';
-comment on column core.road_edges.is_sidewalk is 'Whether this way is the sidewalk of a street, by its tags or by core.find_sidewalks.';
+comment on column core.road_edges.is_sidewalk is 'Whether this way is the sidewalk of a street, according to its OSM tags or as detected by core.find_sidewalks.';
 comment on column core.road_edges.sidewalk_of is 'The name of the street that this sidewalk runs along.';
 comment on column core.road_edges.isolation is 'The share of the edge''s length that is isolated, 0 to 1. See core.rate_isolation.';
 comment on column core.road_edges.isolation_reason is 'The main reason why the edge is isolated; null if no part of it is.';
@@ -52,9 +52,10 @@ create index if not exists road_edges_geom on core.road_edges using gist (geom);
 create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;
 
--- One row per edge. The table is deliberately narrow, because pgRouting rebuilds its graph from these rows in every
--- call. It has no foreign key: an import fills it by selecting from the edges, and locking each edge again took 30 % of
--- that statement. A trigger on core.road_edges deletes the links.
+-- core.road_links has one row (a link) for each row of core.road_edges. The table is deliberately narrow, because
+-- pgRouting rebuilds its graph from these rows in every call. It has no foreign key to core.road_edges. An import fills
+-- it by selecting from that table, and the key's check, which locks each edge, took 30 % of that statement's time.
+-- Instead, a trigger on core.road_edges deletes the links of deleted edges.
 create table if not exists core.road_links (
     edge_id bigint primary key,
     city_id integer not null,
@@ -73,16 +74,16 @@ create table if not exists core.road_links (
     assumed_all_density float8,
     assumed_street_density float8
 ) with (fillfactor = 80);
-comment on table core.road_links is 'Walkable streets as the route search reads them, with risk.';
-comment on column core.road_links.neighbourhood is 'Index (from 1) into the factor arrays of core.risk_terms.';
-comment on column core.road_links.all_density is 'Time-decayed, severity-weighted density of all crimes; null if no source covers the link.';
+comment on table core.road_links is 'The graph that the route search reads: one row for each walkable street in core.road_edges, with its crime densities.';
+comment on column core.road_links.neighbourhood is 'The number of the link''s neighbourhood (see core.neighbourhoods). It is the index, from 1, into the arrays of risk factors that core.risk_terms returns.';
+comment on column core.road_links.all_density is 'The density of all crimes along the link, weighted by severity and with older crimes counting less; null if no source of crime data covers the link.';
 comment on column core.road_links.street_density is 'Like all_density, but for street violence only.';
 comment on column core.road_links.bounds is 'Bounding box in metres of the UTM zone of the city.';
 comment on column core.road_links.source_at is 'Position of the source vertex, in metres of the city''s UTM zone. The search uses it for a lower bound on the remaining distance.';
 comment on column core.road_links.target_at is 'Position of the target vertex, in metres of the city''s UTM zone.';
 comment on column core.road_links.component is 'The connected component, as in core.road_edges. No walk leads from one component to another.';
-comment on column core.road_links.night_penalty is 'The amount that a search adds to this link''s risk after dark, 0 to 1. It is core.night_penalty of the edge.';
-comment on column core.road_links.assumed_all_density is 'For a link of unknown risk, the all_density of the known links near it; otherwise null. See core.assume_densities.';
+comment on column core.road_links.night_penalty is 'The amount, 0 to 1, that a route search adds to this link''s risk after dark because the link is isolated. It is computed by core.night_penalty.';
+comment on column core.road_links.assumed_all_density is 'For a link without crime data, the all_density that routing assumes, taken from nearby links that have data; otherwise null. See core.assume_densities.';
 comment on column core.road_links.assumed_street_density is 'Like assumed_all_density, but for street_density.';
 create index if not exists road_links_bounds on core.road_links using gist (bounds);
 create index if not exists road_links_city on core.road_links (city_id);
@@ -97,7 +98,7 @@ create table if not exists core.road_surroundings (
     geom geometry (geometry, 4326) not null
 );
 comment on table core.road_surroundings is 'Map features that are not walkable, but that show how isolated a street is or why no walk exists.';
-comment on column core.road_surroundings.kind is 'woods, cemetery, park and industrial are polygons. building and shop are sets of points. road (closed to walkers, but it may have a sidewalk) and ferry are lines.';
+comment on column core.road_surroundings.kind is 'The kind of feature, which determines its geometry. "woods", "cemetery", "park" and "industrial" are polygons. "building" and "shop" are sets of points. "road" and "ferry" are lines. A "road" is closed to walkers, but may have a sidewalk.';
 comment on column core.road_surroundings.name is 'The name of a road or a ferry.';
 comment on column core.road_surroundings.is_lit is 'Whether a road has street lighting; null if the map does not say.';
 create index if not exists road_surroundings_city on core.road_surroundings (city_id, kind);
@@ -113,7 +114,7 @@ create table if not exists core.road_closures (
     closed int4multirange not null,
     check (num_nonnulls(edge_id, vertex_id) = 1)
 );
-comment on table core.road_closures is 'The times when ways and gates are closed to walkers, such as parks at night. Each has one row for every month with a closure.';
+comment on table core.road_closures is 'The times when ways and gates are closed to walkers, such as parks at night. A way or gate has one row for each calendar month in which it is closed at some time.';
 comment on column core.road_closures.edge_id is 'The way that is closed; null for a gate.';
 comment on column core.road_closures.vertex_id is 'The gate that is closed, which no walk may pass; null for a way.';
 comment on column core.road_closures.closed is 'The closed times, as ranges of minutes since Monday 00:00 in the city''s time zone, 0 to 10,080.';

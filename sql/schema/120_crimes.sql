@@ -22,8 +22,8 @@ create table if not exists core.crime_data (
 ) partition by range (occurred_at);
 comment on table core.crime_data is 'Reported crimes, partitioned by month, each month by geohash region.';
 comment on column core.crime_data.source is 'Publisher and force, for example data.police.uk/northern-ireland.';
-comment on column core.crime_data.source_id is 'The publisher''s id, or a digest of the content if there is none. It is followed by @ and the month of publication, and by #n for its nth occurrence in that month. A rejected row that an operator has fixed has #fixed and the number of the reject.';
-comment on column core.crime_data.occurred_at is 'When the crime occurred. If only the day or month is known, this is its first moment in city time. If only the shift is known, it is an hour within the shift (see core.has_hour).';
+comment on column core.crime_data.source_id is 'The crime''s id within its source, in the form id@month#n. id is the publisher''s id, or a digest of the row''s content if there is none. month is the month of publication, and n counts the occurrences of that id in that month. If the row was rejected and an operator has fixed it, #n is replaced by #fixed and its core.crime_rejects.reject_id.';
+comment on column core.crime_data.occurred_at is 'When the crime occurred. If only the day or month is known, this is the start of that day or month in the city''s time zone. If only the police shift is known, it is a time chosen within that shift (see core.has_hour).';
 comment on column core.crime_data.cell is 'Geohash of five characters.';
 comment on column core.crime_data.published_category is 'The category as the publisher names it.';
 create index if not exists crime_data_geom on core.crime_data using gist (geom);
@@ -37,8 +37,8 @@ create table if not exists core.crime_key (
     published_at timestamptz not null,
     primary key (source, source_id)
 );
-comment on table core.crime_key is 'The location of each crime''s current version in core.crime_data. This table enforces that crimes are unique, which a partitioned table cannot do.';
-comment on column core.crime_key.published_at is 'When the crime was reported, or when it occurred if the publisher gives no report date. A file replaces the crimes of the months that it was published for.';
+comment on table core.crime_key is 'One row per crime, with the partition keys of its current version in core.crime_data. This table''s primary key keeps crimes unique. core.crime_data cannot do that itself, because a unique index on a partitioned table must include the partition keys.';
+comment on column core.crime_key.published_at is 'When the crime was reported, or when it occurred if the publisher gives no report date. An imported file replaces the stored crimes of the months that it covers, and this column determines a crime''s month.';
 create index if not exists crime_key_published on core.crime_key (source, published_at);
 
 create table if not exists core.crime_loads (
@@ -63,11 +63,11 @@ create table if not exists core.crime_loads (
 );
 comment on table core.crime_loads is 'Imports of crime files. Importing the same file again adds no row.';
 comment on column core.crime_loads.file_digest is 'SHA-256 of the file.';
-comment on column core.crime_loads.publisher is 'The publisher whose format was used. This and the following columns record how the file was read, so that a rejected row can be read again.';
-comment on column core.crime_loads.columns is 'Maps each column role (id, time, month, day, time_of_day, minute, reported, lon, lat, category, area, force) to its position in the header, counted from 1.';
+comment on column core.crime_loads.publisher is 'The publisher whose file format was used. This column and the following ones record how the file was parsed, so that a rejected row can be parsed again later.';
+comment on column core.crime_loads.columns is 'Maps each field that the import needs (id, time, month, day, time_of_day, minute, reported, lon, lat, category, area, force) to the number of the file''s column that holds it, counted from 1.';
 comment on column core.crime_loads.srid is 'EPSG code of the file''s coordinates.';
 comment on column core.crime_loads.time_zone is 'The time zone assumed for times in the file that have none.';
-comment on column core.crime_loads.is_day_first is 'Whether the file''s dates put the day first, so that 3/2/2017 is in February; null if neither its dates nor the operator settled that.';
+comment on column core.crime_loads.is_day_first is 'Whether the file''s dates put the day first, so that 3/2/2017 is in February; null if the dates do not show the order and the operator did not specify it.';
 create index if not exists crime_loads_source on core.crime_loads (source, city_id);
 
 create table if not exists core.crime_files (
@@ -101,12 +101,12 @@ create table if not exists core.crime_rejects (
     replayed_source text,
     replayed_as text
 );
-comment on table core.crime_rejects is 'Rows of crime files that could not be loaded, with the reason. A row is kept after it is settled, so that it is not rejected again when a later file contains it.';
+comment on table core.crime_rejects is 'Rows of crime files that could not be loaded, with the reason. A row is kept even after it has been replayed (loaded on a later attempt) or discarded, so that it is not recorded as rejected again when a later file contains it.';
 comment on column core.crime_rejects.content is 'The row as it was read. It maps header names to fields, or is {"fields": [...]} if the number of fields does not match the header.';
 comment on column core.crime_rejects.fixed is 'The fields as an operator has corrected them, in header order; null if they have not been corrected.';
-comment on column core.crime_rejects.settled_at is 'When the row was replayed or discarded; null while it is pending.';
-comment on column core.crime_rejects.replayed_source is 'The source of the crime that the replay created.';
-comment on column core.crime_rejects.replayed_as is 'The source_id of the crime that the replay created; null if the row is pending or was discarded. Importing a file that still has the rejected row does not remove that crime.';
+comment on column core.crime_rejects.settled_at is 'When the row was replayed (loaded on a later attempt) or discarded; null while it is pending.';
+comment on column core.crime_rejects.replayed_source is 'The source of the crime that was created when the row was replayed.';
+comment on column core.crime_rejects.replayed_as is 'The source_id of the crime that was created when the row was replayed; null if the row is pending or was discarded. That crime is kept even if a file that still has the faulty row is imported again.';
 create index if not exists crime_rejects_load on core.crime_rejects (load_id);
 
 create table if not exists core.crime_coverage (

@@ -62,7 +62,8 @@ insert into core.crime_category_names (published_name, category) values
 -- Names used by Vancouver, New York and Denver for groups of crimes that are mostly assaults.
 ('offence against a person', 'assault'),
 ('other-crimes-against-persons', 'assault'),
--- FBI NIBRS codes that have no other meaning in any other list.
+-- Offence codes of the FBI's reporting system NIBRS. Only codes that mean nothing else in other publishers' lists are
+-- included.
 ('09a', 'homicide'),
 ('09b', 'homicide'),
 ('11a', 'sexual offence'),

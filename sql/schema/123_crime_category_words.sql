@@ -2,7 +2,7 @@ create table if not exists core.crime_category_words (
     words text primary key check (words = lower(btrim(words))),
     category text references core.crime_categories on update cascade on delete cascade
 );
-comment on table core.crime_category_words is 'Keywords that classify an unknown crime name. A row matches if the name contains all its words, in any order. A matching row that has the same words and more takes precedence. If several rows remain, the most severe category wins.';
+comment on table core.crime_category_words is 'Keywords for classifying a crime name that is not in core.crime_category_names. A row matches if the name contains all of the row''s words, in any order. A matching row is ignored if another matching row has all its words and more. If several rows remain, the most severe category wins.';
 comment on column core.crime_category_words.category is 'The category; null if a name with these words cannot be classified.';
 
 -- Insert only missing rows, so that a DBA's edits are kept. The words were chosen and tested with the offence lists of

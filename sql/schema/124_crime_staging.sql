@@ -1,5 +1,5 @@
--- These tables are empty except during an import. They are unlogged instead of temporary, so that the functions that
--- use them can be checked statically like all others.
+-- These tables are empty except during an import. They are unlogged tables instead of temporary ones, because a static
+-- check (plpgsql_check) of the functions that use them needs the tables to exist.
 create unlogged table if not exists core.crime_staging (
     line_number bigint not null,
     fields text[] not null
@@ -25,7 +25,7 @@ create unlogged table if not exists core.crime_candidates (
 );
 comment on table core.crime_candidates is 'The parsed rows of the crime file that is being imported.';
 comment on column core.crime_candidates.area is 'The reporting area as the publisher names it.';
-comment on column core.crime_candidates.action is 'The outcome for a row of the file: loaded, replaced, unchanged or rejected. A stored crime that is missing from the file is removed, or is marked kept until core.keep_missing_crimes has reported it.';
-comment on column core.crime_candidates.reason is 'Why the row is rejected: fields, time, future, position, outside or pile.';
+comment on column core.crime_candidates.action is 'What the import does with the crime. For a row of the file it is "loaded", "replaced", "unchanged" or "rejected". A stored crime that is missing from the file has "removed" if it is to be deleted. If core.keep_missing_crimes decides to keep such a crime, it has "kept" until that function has reported it in the import summary.';
+comment on column core.crime_candidates.reason is 'Why the row is rejected: "fields" (wrong number of fields), "time" (no readable time), "future" (the time is in the future), "position" (no readable position), "outside" (over 300 km from the city''s streets) or "pile" (on a point that the publisher uses as a placeholder for secret or unknown places).';
 comment on column core.crime_candidates.stood_at is 'The occurred_at of the crime''s earlier version in core.crime_data.';
 comment on column core.crime_candidates.stood_in is 'The cell of the crime''s earlier version in core.crime_data.';

@@ -1,9 +1,10 @@
--- Crime names in Spanish, Portuguese, French, German and Hindi. Most words are translated one by one
--- (core.translated_crime_word) and then match the English rows, so the rows here are for phrases. A DBA's edits are
+-- Crime names in Spanish, Portuguese, French, German and Hindi. Most names need no row here, because
+-- core.translated_crime_word translates their words one by one, after which they match the English rows. The rows here
+-- are for phrases that cannot be translated word by word. Only missing rows are inserted, so that a DBA's edits are
 -- kept.
 insert into core.crime_category_names (published_name, category) values
--- Map "robo" to robbery only if it is the whole name, where it contrasts with "hurto" (theft). In longer names it means
--- theft, because Mexico calls every theft a robo and adds what was taken.
+-- The Spanish "robo" on its own means robbery, as opposed to "hurto" (theft), so it is matched here as a whole name.
+-- Within longer names it is read as theft, because Mexican data calls every theft a "robo" and adds what was taken.
 ('robo', 'robbery'),
 ('robo total', 'robbery'),
 -- Match the French "viol" (rape) only in whole names and phrases, because in English lists it is short for "violation".

@@ -6,7 +6,7 @@ create table if not exists core.precision_levels (
     time_unit text
 );
 comment on table core.precision_levels is 'The levels of core.crime_precision.';
-comment on column core.precision_levels.grid is 'The precision that core.coarse_position is called with.';
+comment on column core.precision_levels.grid is 'The name of the grid to which positions are snapped, as passed to core.coarse_position.';
 comment on column core.precision_levels.shift_m is 'The farthest that this grid moves a position, metres.';
 comment on column core.precision_levels.time_unit is 'The unit to which times are truncated, in the city''s time zone; null leaves them unchanged.';
 insert into core.precision_levels (level, coarseness, grid, shift_m, time_unit) values
@@ -22,10 +22,10 @@ create table if not exists core.crime_precision (
     level text not null references core.precision_levels on delete restrict,
     primary key (source, category)
 );
-comment on table core.crime_precision is 'How precisely crimes are shown by crimes_near, the incident counts of routes, analyses, map tiles and the analysts'' views. A row that names both source and category takes precedence. Otherwise the coarsest matching row applies. Without a row, a crime is shown as published.';
-comment on column core.crime_precision.source is 'A source, a publisher with all its forces, or * for every source.';
+comment on table core.crime_precision is 'Rules for how precisely the place and time of crimes are shown. They apply to crimes_near, the incident counts of routes, analyses, map tiles and the analysts'' views. If several rows match a crime, a row that names both its source and its category applies, or else the coarsest row. A crime that matches no row is shown as published.';
+comment on column core.crime_precision.source is 'The crimes to which the rule applies: those of one source, those of all police forces of one publisher, or * for every source.';
 comment on column core.crime_precision.category is 'One of core.crime_categories, or * for every category.';
-comment on column core.crime_precision.level is 'One of exact (as published), street (a 100 m grid and the day), area (a 1 km grid and the month) or hidden (only counted in analysts'' groups of at least k crimes).';
+comment on column core.crime_precision.level is 'One of "exact" (as published), "street" (position on a 100 m grid, time truncated to the day), "area" (1 km grid, truncated to the month) or "hidden". A hidden crime is only counted in the analysts'' k-anonymous views, in groups of at least k crimes.';
 grant select on core.precision_levels, core.crime_precision to saferoute_api, saferoute_tasks;
 
 -- Coarsen these categories by default, because an exact place and time could identify the victim. Reinstalling keeps a

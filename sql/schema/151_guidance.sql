@@ -45,9 +45,9 @@ comment on column core.walk_segment.starts_m is 'Metres from the start of the wa
 comment on column core.walk_segment.name is 'The name of the way, or of the street whose sidewalk it is; null if there is none.';
 comment on column core.walk_segment.kind is 'sidewalk, tunnel, or else the OSM highway tag.';
 comment on column core.walk_segment.risk is 'Risk from 0 to 1 at the hour of the walk; null if unknown.';
-comment on column core.walk_segment.isolation is 'The share of its street that is isolated.';
+comment on column core.walk_segment.isolation is 'The fraction, 0 to 1, of the segment''s street that is isolated.';
 comment on column core.walk_segment.side_bearings is 'Bearings of the ways at the segment''s start that the walk does not use; null if the start is not a junction.';
-comment on column core.walk_segment.fork_bearings is 'The side_bearings of ways that lead onwards, and so could be mistaken for the walk''s own way.';
+comment on column core.walk_segment.fork_bearings is 'The subset of side_bearings for ways that a walker could mistake for the walk''s own way. It leaves out very short ways, and ways that belong to the same street as the walk.';
 comment on type core.maneuver is 'The action that a walker takes at the start of a step.';
 comment on column core.maneuver.segment is 'Index of the step''s first segment. For an arrival it is one past the last segment.';
 comment on column core.maneuver.type is 'OSRM''s type: depart, turn, continue, fork, new name or arrive.';

@@ -1,5 +1,6 @@
--- The phrases of instructions in English, Spanish, French, German, Portuguese and Hindi, in this order. A phrase must
--- begin with an ASCII letter, a placeholder or a script without capitals, because upper() may not handle other letters.
+-- The phrases of instructions in English, Spanish, French, German, Portuguese and Hindi, in this order. An
+-- instruction's first letter is capitalised with upper(), which may not handle non-ASCII letters. A phrase must
+-- therefore begin with an ASCII letter, a placeholder, or a letter of a script that has no capitals.
 insert into core.guidance_phrases (language, phrase, words)
 select
     w.language,
@@ -64,8 +65,9 @@ from (
     ('compass 270', array['west', 'el oeste', 'l’ouest', 'Westen', 'o oeste', 'पश्चिम']),
     ('compass 315', array['north-west', 'el noroeste', 'le nord-ouest', 'Nordwesten', 'o noroeste', 'उत्तर-पश्चिम']),
 
-    -- Ways, by name or by core.walk_segment.kind. The German phrases are in the accusative and the Hindi ones in the
-    -- oblique case. The Portuguese ones include the preposition, because it merges with the article.
+    -- Phrases that refer to a way, by its name or else by its kind (core.walk_segment.kind). The German phrases are in
+    -- the accusative and the Hindi ones in the oblique case. The Portuguese ones include the preposition, because it
+    -- merges with the article.
     ('named way', array['%s', '%s', '%s', '%s', 'por %s', '%s']),
     ('way footway', array['the footpath', 'el camino peatonal', 'le chemin piéton', 'den Fußweg', 'pelo caminho de pedestres', 'पैदल पथ']),
     ('way sidewalk', array['the sidewalk', 'la acera', 'le trottoir', 'den Gehweg', 'pela calçada', 'फ़ुटपाथ']),
@@ -109,7 +111,8 @@ from (
     ('on the left', array[', on the left', ', a la izquierda', ', sur la gauche', ', auf der linken Seite', ', à esquerda', ', बाईं ओर']),
     ('on the right', array[', on the right', ', a la derecha', ', sur la droite', ', auf der rechten Seite', ', à direita', ', दाईं ओर']),
 
-    -- Announcements. "ahead" takes a distance and a maneuver, "then" two maneuvers, "isolated" a distance.
+    -- Spoken announcements. The arguments of "ahead" are a distance and a maneuver, those of "then" are two maneuvers,
+    -- and that of "isolated" is a distance.
     ('ahead', array['in %s, %s', 'en %s, %s', 'dans %s, %s', 'in %s %s', 'em %s, %s', '%s बाद %s']),
     ('then', array['%s, then %s', '%s y luego %s', '%s, puis %s', '%s, dann %s', '%s, depois %s', '%s, फिर %s']),
     ('isolated', array[

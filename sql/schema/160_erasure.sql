@@ -14,7 +14,7 @@ comment on column core.user_data.user_column is 'The uuid column that identifies
 comment on column core.user_data.erase_order is 'The order of erasure, lowest first. Rows that are needed to find others (as a journey is for its points) are erased after them.';
 comment on column core.user_data.erase_with is 'The function in schema core that erases up to p_limit rows of p_user_id and returns (leaf, removed). If it is null, rows are deleted by the user column, which is indexed.';
 comment on column core.user_data.secrets is 'Columns that are omitted from exports, because anyone who found the file could misuse them.';
-comment on column core.user_data.shown_as is 'A view in schema core, with the same columns, that an export reads instead of the table; null for the table itself. It hides what an attacker who forces an export must not learn.';
+comment on column core.user_data.shown_as is 'The name of a view in schema core that an export reads instead of the table; null to read the table itself. The view has the same columns, but hides what an attacker must not learn by forcing the user to export their data.';
 comment on column core.user_data.description is 'A description of the data, written for the user who receives an export.';
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description) values
@@ -42,9 +42,9 @@ create table if not exists core.erasures (
 comment on table core.erasures is 'Receipts of erasures. A receipt stays open until the erasure is verified everywhere, and running the erasure again continues it.';
 comment on column core.erasures.user_digest is 'SHA-256 of the user id as text (lower case, with hyphens), in hexadecimal. The id itself is not stored.';
 comment on column core.erasures.removed is 'The number of rows erased, by table.';
-comment on column core.erasures.archives is 'For every archive that could contain the user, by file name: its period, the result (pending, not in it, rewriting, rewritten, superseded or out of reach) and the number of rows erased.';
+comment on column core.erasures.archives is 'The progress for each archive file that could contain the user''s rows, keyed by file name. Each entry has the archive''s period, the number of rows erased, and the result: "pending", "not in it" (the archive has no rows of the user), "rewriting", "rewritten", "superseded" or "out of reach" (the file could not be read).';
 comment on column core.erasures.lsn is 'The WAL position of the erasure. A replica that has replayed it has no data of the user left.';
-comment on column core.erasures.proof is 'The number of rows found afterwards (0) on the primary and on each replica that was queried, and the replay position of the other replicas.';
+comment on column core.erasures.proof is 'Evidence that the erasure is complete. For the primary and each replica that was queried, it is the number of the user''s rows found afterwards, which is 0. For each other replica, it is the WAL position that the replica has replayed.';
 comment on column core.erasures.digest is 'SHA-256 of the receipt, in hexadecimal, against which a copy can be checked.';
 create unique index if not exists erasures_open on core.erasures (user_digest) where finished_at is null;
 create index if not exists erasures_user on core.erasures (user_digest);

@@ -5,7 +5,7 @@ create table if not exists core.endpoint_classes (
     description text not null
 );
 comment on table core.endpoint_classes is 'Classes of endpoints, for rate limits, API keys and priority.';
-comment on column core.endpoint_classes.is_priority is 'Whether these calls have reserved database connections, which reads and other writes never use.';
+comment on column core.endpoint_classes.is_priority is 'Whether calls of this class may use the reserved database connections, which classes without priority (reads and ordinary writes) never use.';
 comment on column core.endpoint_classes.description is 'A description of the calls in this class.';
 
 create table if not exists core.endpoints (

@@ -9,7 +9,7 @@ comment on table core.numbering_plans is 'The structure of phone numbers, by cou
 comment on column core.numbering_plans.calling_code is 'The country calling code, without +.';
 comment on column core.numbering_plans.numbers is 'Pattern of a whole number without its calling code.';
 comment on column core.numbering_plans.trunk is 'Pattern of the trunk prefix (0 in most countries), which is dialled within the country and omitted after the calling code; null if there is none.';
-comment on column core.numbering_plans.trunk_becomes is 'The replacement for the trunk prefix if the pattern''s last group matched; null to remove the prefix.';
+comment on column core.numbering_plans.trunk_becomes is 'The text that replaces the trunk prefix if the last capture group of the pattern in "trunk" matched. If this is null or that group did not match, the prefix is simply removed.';
 grant select on core.numbering_plans to saferoute_api;
 
 insert into core.numbering_plans (calling_code, numbers, trunk, trunk_becomes) values

@@ -30,11 +30,11 @@ comment on column core.outbound_messages.user_id is 'The user who triggered the 
 comment on column core.outbound_messages.channel is 'The channel: sms or email, or web_push or fcm for a warning to a walker.';
 comment on column core.outbound_messages.address is 'The recipient: a number in E.164, or an e-mail address in lower case.';
 comment on column core.outbound_messages.country is 'Calling code of the number, as in core.message_costs; null for an e-mail.';
-comment on column core.outbound_messages.prefix is 'The number without its last four digits, or @ and the domain.';
+comment on column core.outbound_messages.prefix is 'The group of addresses to which the recipient belongs, for sending limits: a phone number without its last four digits, or @ and the domain of an e-mail address.';
 comment on column core.outbound_messages.template is 'The name of the message template.';
 comment on column core.outbound_messages.language is 'Language of the text, BCP 47.';
 comment on column core.outbound_messages.parameters is 'The values for the template, such as the code or the link. They are cleared once the message is sent or abandoned.';
-comment on column core.outbound_messages.cost is 'The cost of all the message''s parts, estimated from core.message_costs.';
+comment on column core.outbound_messages.cost is 'The cost of the message, including every part of a long SMS, estimated from core.message_costs.';
 comment on column core.outbound_messages.status is 'One of queued, claimed (by a worker), sent or failed (abandoned).';
 comment on column core.outbound_messages.created_at is 'When the message was requested.';
 comment on column core.outbound_messages.not_after is 'When the message expires. It is not sent after this time.';
@@ -47,7 +47,7 @@ comment on column core.outbound_messages.provider is 'The provider through which
 comment on column core.outbound_messages.provider_id is 'The provider''s id for the message.';
 comment on column core.outbound_messages.error is 'Why the last attempt failed. It never contains an address.';
 comment on column core.outbound_messages.endpoint_id is 'The row of core.notification_endpoints for a push message; otherwise null.';
-comment on column core.outbound_messages.parts is 'How many parts the provider bills; 1 for anything but an SMS.';
+comment on column core.outbound_messages.parts is 'The number of parts (SMS segments) for which the provider bills; 1 for anything but an SMS.';
 create index if not exists outbound_messages_old on core.outbound_messages (created_at);
 create index if not exists outbound_messages_user on core.outbound_messages (user_id);
 create index if not exists outbound_messages_address on core.outbound_messages (address);
@@ -61,7 +61,7 @@ create table if not exists core.message_costs (
 );
 comment on table core.message_costs is 'Prices of messages. Change the rows to what your provider charges.';
 comment on column core.message_costs.channel is 'sms, email or voice.';
-comment on column core.message_costs.country is 'A calling code without +, or a longer prefix if part of the code costs more (1876). The longest match applies. A country without a row is charged at the highest price of its channel, which is at least the price of *.';
+comment on column core.message_costs.country is 'A calling code without +, or a longer prefix for numbers that cost more than the rest of their calling code (such as 1876, Jamaica). The longest match applies. A number that matches no row is charged at the highest price of its channel, so the row * sets a minimum for that price.';
 comment on column core.message_costs.cost is 'The price of one part of an SMS, one e-mail, or one call.';
 
 create table if not exists core.alert_charges (
@@ -72,8 +72,8 @@ create table if not exists core.alert_charges (
     parts smallint not null,
     cost numeric not null
 );
-comment on table core.alert_charges is 'The cost of the SMS, calls and e-mails about alerts in the last 30 days. No limit applies to them, and no row identifies a person.';
-comment on column core.alert_charges.charge_id is 'The id of the lease under which the message was sent, so that it is counted once.';
+comment on table core.alert_charges is 'The cost of the SMS, calls and e-mails about alerts in the last 30 days. Sending limits never apply to these messages. No row identifies a person.';
+comment on column core.alert_charges.charge_id is 'The id of the worker''s lease on the message when it was sent. Using it as the key ensures that the message is counted only once.';
 comment on column core.alert_charges.charged_at is 'When the provider accepted the message.';
 comment on column core.alert_charges.channel is 'sms, voice or email.';
 comment on column core.alert_charges.country is 'Calling code of the number, as in core.outbound_messages.';
@@ -91,9 +91,9 @@ create table if not exists core.message_limits (
     primary key (channel, scope, subject, period),
     check (subject = '*' or scope in ('prefix', 'country'))
 );
-comment on table core.message_limits is 'Limits on the number and cost of messages. All matching limits apply. Rows for a specific subject replace the rows for *.';
+comment on table core.message_limits is 'Limits on the number and cost of messages. A message must stay within every limit that matches it. If a prefix or country has rows of its own, they apply instead of the default rows, whose subject is *.';
 comment on column core.message_limits.channel is 'sms or email.';
-comment on column core.message_limits.scope is 'The scope of the limit. number: one phone number or e-mail address. prefix: all numbers that differ only in the last four digits, or one e-mail domain. country: one calling code. spend: the total cost of codes, invitations and arrival messages. invitations, warnings, arrivals: one account''s messages of that kind.';
+comment on column core.message_limits.scope is 'What the limit counts. "number": the messages to one phone number or e-mail address. "prefix": the messages to all numbers that differ only in the last four digits, or to one e-mail domain. "country": the messages to one calling code. "spend": the total cost of one-time codes, invitations and arrival messages. "invitations", "warnings", "arrivals": one account''s messages of that kind.';
 comment on column core.message_limits.subject is 'The prefix (+4420794600, @example.com) or country (44). * is the default for all that have no rows of their own.';
 comment on column core.message_limits.period is 'The length of the sliding window in which the limit applies.';
 comment on column core.message_limits.amount is 'The maximum number of messages or, for spend, their maximum cost. 0 blocks all messages in this scope.';
@@ -110,8 +110,8 @@ create table if not exists core.message_counts (
 );
 comment on table core.message_counts is 'Counters of sent messages, for the limits. Phone numbers and e-mail addresses are stored as digests, and only while they count towards a limit.';
 comment on column core.message_counts.channel is 'The channel, as in core.message_limits.';
-comment on column core.message_counts.scope is 'The scope, as in core.message_limits, or invitation_share for the part of a limit that is not reserved for codes.';
-comment on column core.message_counts.subject is 'The prefix or country, the SHA-256 of a number, e-mail address or account, or * for spend.';
+comment on column core.message_counts.scope is 'The scope, as in core.message_limits, or "invitation_share". The latter counts invitations and arrival messages against the fraction of a country or spend limit that they may use (core.site.invitation_share).';
+comment on column core.message_counts.subject is 'What is counted: a prefix, a country, or the SHA-256 of a phone number, e-mail address or user id. It is * for the scope "spend".';
 comment on column core.message_counts.period is 'The length of the window, as in core.message_limits.';
 comment on column core.message_counts.bucket is 'Start of this bucket, which covers a twelfth of the period.';
 comment on column core.message_counts.amount is 'The number of messages or, for spend, their cost.';

@@ -1,4 +1,4 @@
--- Phones turn any word that ends in one of these top-level domains into a link.
+-- Phones display any word that ends in a dot and one of these top-level domains as a link.
 create table if not exists core.link_endings (
     ending text primary key check (ending = lower(ending))
 );

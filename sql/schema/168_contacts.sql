@@ -10,9 +10,9 @@ create table if not exists core.site (
 comment on table core.site is 'Settings of the platform that messages need, in one row.';
 comment on column core.site.public_url is 'The public URL of the API, without a trailing slash. Links in messages begin with it.';
 comment on column core.site.allows_local_webhooks is 'Whether webhooks may use http and local addresses. It is for testing only, and must be off if strangers can sign up.';
-comment on column core.site.sos_joins_within is 'An SOS joins an open alert whose newest call is more recent than this. With 0, every SOS is a separate alert.';
-comment on column core.site.usual_alerts_a_day is 'If a user raises more alerts than this in 24 hours, their repeated messages are delayed and the operator gets a concern.';
-comment on column core.site.invitation_share is 'The share, 0 to 1, of each budget and each country limit in core.message_limits that invitations and arrival messages may use. The rest is reserved for codes.';
+comment on column core.site.sos_joins_within is 'A user''s new SOS is merged into their open alert if that alert was raised, or last received an SOS, less than this long ago. With 0, every SOS is a separate alert.';
+comment on column core.site.usual_alerts_a_day is 'If a user raises more alerts than this in 24 hours, repeat SMS and calls to their contacts are delayed, and the operator''s console reports the account.';
+comment on column core.site.invitation_share is 'The fraction, 0 to 1, of each spend limit and each country limit in core.message_limits that invitations and arrival messages may use. The rest is reserved for one-time codes.';
 insert into core.site (public_url) values ('http://127.0.0.1:18000') on conflict do nothing;
 grant select on core.site to saferoute_api, saferoute_auth;
 
@@ -68,11 +68,11 @@ comment on column core.contacts.state is 'One of invited (no answer yet), accept
 comment on column core.contacts.added_at is 'When the walker added the contact.';
 comment on column core.contacts.invited_at is 'When the last invitation was sent.';
 comment on column core.contacts.answered_at is 'When the contact last accepted or refused; null if they have not answered.';
-comment on column core.contacts.code_digest is 'SHA-256 of contact_id and the code of the last invitation. The code has only six digits, so its protection is the limit of five attempts.';
+comment on column core.contacts.code_digest is 'SHA-256 of contact_id and the code of the last invitation. The code has only six digits, so what prevents guessing is the limit of five attempts, not the hash.';
 comment on column core.contacts.code_expires_at is 'When the code expires.';
 comment on column core.contacts.code_tries is 'The number of wrong attempts since the last invitation. After five, the code is invalid.';
 comment on column core.contacts.contact_user_id is 'The contact''s own account, once they have opened their link while signed in; null until then.';
-comment on column core.contacts.blocked_by is 'Our sender number that the contact has blocked; null if there is none. The provider rejects our SMS until the contact sends START to it. If the number is unknown, this is the id of the messaging service.';
+comment on column core.contacts.blocked_by is 'The phone number from which we send SMS, if the contact has blocked it; otherwise null. The provider rejects our SMS until the contact sends START to that number. If we do not know the number, this holds the id of the provider''s messaging service instead.';
 create index if not exists contacts_reached on core.contacts (address);
 create index if not exists contacts_account on core.contacts (contact_user_id);
 grant select, insert, update, delete on core.contacts to saferoute_api;
@@ -83,7 +83,7 @@ create table if not exists core.contact_links (
     user_id uuid not null,
     made_at timestamptz not null default now()
 );
-comment on table core.contact_links is 'Links that were sent to contacts. A link can be used to accept or withdraw for as long as the contact exists with that address, because an opt-out must never fail.';
+comment on table core.contact_links is 'Links that were sent to contacts, with which they accept or withdraw their consent. A link does not expire, because an opt-out must never fail. It works for as long as the contact exists with the same address.';
 comment on column core.contact_links.digest is 'SHA-256 of the link''s token, which has 256 random bits.';
 comment on column core.contact_links.contact_id is 'The contact to whom the link was sent.';
 comment on column core.contact_links.user_id is 'The walker.';
@@ -109,10 +109,10 @@ comment on column core.contact_consents.consent_id is 'UUIDv7.';
 comment on column core.contact_consents.user_id is 'The walker.';
 comment on column core.contact_consents.contact_id is 'The contact. There is no foreign key, because the ledger outlives the contact.';
 comment on column core.contact_consents.event is 'The event: invited, the contact''s answer (given, declined or withdrawn), or removed if the walker deleted the contact or changed its address.';
-comment on column core.contact_consents.means is 'How the contact answered: link, code (read out to the walker), reply (to an SMS) or account.';
+comment on column core.contact_consents.means is 'How the contact answered: "link" (through the link in the invitation), "code" (by reading the invitation''s code out to the walker), "reply" (by replying to an SMS) or "account" (from their own account).';
 comment on column core.contact_consents.wording_version is 'The version of the statement in core.consent_wordings that the contact was shown.';
 comment on column core.contact_consents.language is 'The language in which the statement was shown.';
-comment on column core.contact_consents.address_digest is 'SHA-256 of the walker, channel and address. It lets us find the records of somebody who gives their address, although the address itself is deleted with the contact.';
+comment on column core.contact_consents.address_digest is 'SHA-256 of the walker''s id, the channel and the contact''s address. The address itself is deleted with the contact, but the digest still lets us find the records of a person who gives us their address.';
 comment on column core.contact_consents.recorded_at is 'When the event happened.';
 create index if not exists contact_consents_address on core.contact_consents (user_id, address_digest, recorded_at);
 create index if not exists contact_consents_contact on core.contact_consents (contact_id);

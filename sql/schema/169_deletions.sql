@@ -1,5 +1,6 @@
--- Accounts and walks that users have deleted themselves. The data disappears for the user at once, and these rows
--- remain until it is also gone from the archives. While an alert needs the data, it is only hidden.
+-- Accounts and walks that users have deleted themselves. The user stops seeing the data at once, and the rows here
+-- track the erasure until the data is also gone from the archives. Data that an alert still needs is hidden at first,
+-- and erased later.
 create table if not exists core.deleted_accounts (
     id_digest bytea primary key,
     person_id uuid unique,
@@ -27,7 +28,7 @@ create table if not exists core.removed_journeys (
     removed_at timestamptz not null default clock_timestamp(),
     erased_at timestamptz
 );
-comment on table core.removed_journeys is 'Walks that their walkers have removed. A row is kept for 30 days after the erasure, so that a late retry of an app cannot start the walk again.';
+comment on table core.removed_journeys is 'Walks that their walkers have deleted. A row is kept for 30 days after the walk was erased, so that an app''s delayed retry of its start request cannot create the walk again.';
 comment on column core.removed_journeys.journey_id is 'The walk.';
 comment on column core.removed_journeys.user_id is 'The walker.';
 comment on column core.removed_journeys.walked is 'The UTC days on which the walk had positions; empty if it had none.';
@@ -36,8 +37,8 @@ comment on column core.removed_journeys.erased_at is 'When the walk was also era
 create index if not exists removed_journeys_user on core.removed_journeys (user_id);
 grant select, insert on core.removed_journeys to saferoute_api;
 
--- An export omits erased_at, because a late erasure would reveal that the walk was kept for an alert cancelled under
--- duress.
+-- An export omits erased_at. If the walker was forced to cancel an alert (under duress), the alert secretly stays open
+-- and delays the erasure of the walk. A late erased_at would reveal that.
 insert into core.user_data (relation, user_column, erase_order, description, secrets) values
 ('core.removed_journeys', 'user_id', 84, 'Walks that you removed recently.', '{erased_at}')
 on conflict (relation) do update set
@@ -60,5 +61,6 @@ insert into core.endpoints (endpoint, class, is_repeatable) values
 ('/auth/account', 'sign_in', false)
 on conflict (endpoint) do update set class = excluded.class, is_repeatable = excluded.is_repeatable;
 
--- Only the owner may erase data. These roles do it through the functions of schema ops that are granted to them.
+-- Only saferoute_owner may erase data. These roles need access to schema ops in order to call the functions there that
+-- erase on their behalf.
 grant usage on schema ops to saferoute_api, saferoute_auth, saferoute_tasks;

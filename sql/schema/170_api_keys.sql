@@ -19,6 +19,6 @@ comment on column core.api_keys.scopes is 'The endpoint classes (core.endpoint_c
 comment on column core.api_keys.expires_at is 'When the key expires; null if it never does.';
 comment on column core.api_keys.revoked_at is 'When the key was revoked; null if it has not been.';
 comment on column core.api_keys.last_used_at is 'When the key was last used, accurate to an hour; null if it never was.';
--- Grant single columns, because the API does not need to know who owns a key.
+-- Grant access to individual columns only, because the API does not need to know who owns a key.
 grant select (api_key_id, digest, scopes, expires_at, revoked_at, last_used_at) on core.api_keys to authenticator;
 grant update (last_used_at) on core.api_keys to authenticator;

@@ -11,16 +11,16 @@ create table if not exists core.rate_limits (
     constraint only_keys_have_their_own check (api_key_id is null or subject = 'api_key'),
     -- Allow limits per address only for the classes whose requests contain a phone number or e-mail address.
     constraint addresses_of_people check (subject <> 'address' or class in ('sign_in', 'sign_up', 'codes')),
-    -- A hard limit stores the time of every request, so it must be small.
+    -- Enforcing a hard limit means storing the time of every request, so its amount must be small.
     constraint hard_limits_are_small check (not is_hard or amount <= 1000)
 );
-comment on table core.rate_limits is 'Rate limits. Calls are counted by API key, user or IP address, whichever comes first in that order and has a row for the class. A class without rows is not limited. API processes pick up a change within seconds.';
-comment on column core.rate_limits.class is 'The endpoint class. It is never sos.';
+comment on table core.rate_limits is 'Rate limits for each endpoint class. A call is counted against its API key, its user or its IP address: the first of these that the call has and for which the class has a row. A class without rows is not limited. API processes pick up a change within seconds.';
+comment on column core.rate_limits.class is 'The endpoint class. It is never "sos", because SOS calls are not rate-limited.';
 comment on column core.rate_limits.subject is 'The subject by which calls are counted: api_key, user, ip (the /64 for IPv6), or address (the phone number or e-mail address in the call). An address limit applies in addition to the others.';
 comment on column core.rate_limits.api_key_id is 'The key to which this limit applies instead of the default; null for the default of all keys without their own limit.';
 comment on column core.rate_limits.amount is 'The number of calls allowed within window_s.';
 comment on column core.rate_limits.window_s is 'The length of the window in seconds, at most a day.';
-comment on column core.rate_limits.is_hard is 'If true, no window ever has more than amount calls (moving window). If false, two fixed windows are counted (sliding-window counter), which is cheaper but may allow up to twice as many calls around their boundary.';
+comment on column core.rate_limits.is_hard is 'If true, the limit is exact: no period of window_s seconds ever has more than "amount" calls (moving window). If false, the rate is estimated from the counts of two consecutive fixed windows (sliding-window counter). That is cheaper, but may allow up to twice as many calls around the boundary between the windows.';
 create index if not exists rate_limits_api_key on core.rate_limits (api_key_id) where api_key_id is not null;
 grant select on core.rate_limits to authenticator;
 

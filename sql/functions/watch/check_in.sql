@@ -8,7 +8,8 @@ begin
     update core.watches as w set
         starts_at = least(w.starts_at, p_now),
         checked_in_at = greatest(w.checked_in_at, p_now),
-        -- A check-in accepts the current detour and geofence crossings. Only new ones raise a concern again.
+        -- A check-in means that the walker's current deviation from the route and past geofence crossings are intended.
+        -- Clear them, so that only a new deviation or crossing leads to a warning.
         is_straying_known = w.is_straying_known or w.strayed_at is not null,
         strayed_at = null,
         crossed_at = null
@@ -29,6 +30,6 @@ end
 $$;
 
 comment on function core.check_in(uuid, uuid, timestamptz) is
-'Records that the walker is fine. This clears every concern, restarts the timers, and starts the watch if it was only planned. If the walker is answering the question "Are you home?", the check-in counts as an arrival. It does not end an alert, which must be cancelled or resolved instead.';
+'Records that the walker is fine. This clears every concern (a reason to warn the walker, such as a missed check-in), restarts the timers, and starts the watch if it was only planned. If the walker is answering the question "Are you home?", the check-in counts as an arrival. It does not end an alert, which must be cancelled or resolved instead.';
 revoke all on function core.check_in(uuid, uuid, timestamptz) from public;
 grant execute on function core.check_in(uuid, uuid, timestamptz) to saferoute_api, saferoute_tasks;

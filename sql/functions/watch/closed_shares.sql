@@ -4,8 +4,9 @@ set search_path = core, public, pg_temp
 as $$
 select u.share_id
 from unnest(p_share_ids) as u (share_id)
--- Live gateways check all their links every two seconds, and core.share_closes_at costs ten times as much as these
--- lookups. So it is only called for links that are not plainly open.
+-- First make a cheap test that recognises most open links: the link has not expired or been revoked, and its walk has
+-- not ended. core.share_closes_at is called only for links that fail this test, because it costs ten times as much and
+-- the live gateways check all their links every two seconds.
 left join lateral (
     select
         s as share,

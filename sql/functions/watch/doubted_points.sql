@@ -10,8 +10,8 @@ begin
     if not core.has_leap(p_watch.last_position, p_watch.located_at, p_points) then
         return p_points;
     end if;
-    -- Compare with several earlier positions. The last one may itself be wrong, and would make every true position
-    -- after it look like a jump.
+    -- Compare the new positions with several earlier ones, not only with the last. That position may itself be wrong,
+    -- and would then make every correct position after it look like a GPS jump.
     select core.recent_points(j, p_points[1].recorded_at - interval '1 microsecond', true) into v_earlier
     from core.journeys as j
     where j.journey_id = p_watch.journey_id;
@@ -27,6 +27,6 @@ end
 $$;
 
 comment on function core.doubted_points(core.watches, core.journey_points[]) is
-'Returns the new positions of a watched walk, in order, with the implausible ones (core.plausible_points) marked as invalid. Those then only count as a sign of life from the phone.';
+'Returns the new positions of a watched walk, in order, with the implausible ones (see core.plausible_points) marked as invalid. The watch ignores where an invalid position lies, and takes it only as evidence that the phone is still sending.';
 revoke all on function core.doubted_points(core.watches, core.journey_points[]) from public;
 grant execute on function core.doubted_points(core.watches, core.journey_points[]) to saferoute_tasks;

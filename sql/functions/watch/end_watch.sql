@@ -35,6 +35,6 @@ end
 $$;
 
 comment on function core.end_watch(core.journeys, boolean, timestamptz) is
-'Ends the watch of a walk that its walker has ended, and notifies its watchers. It counts as an arrival if p_has_arrived is true, or if that is null and the walker is at the destination. An open alert stays open.';
+'Ends the watch of a walk that its walker has ended, and notifies its watchers. The end is recorded as an arrival if p_has_arrived is true, or if p_has_arrived is null and the walker is at the destination. An open alert stays open.';
 revoke all on function core.end_watch(core.journeys, boolean, timestamptz) from public;
 grant execute on function core.end_watch(core.journeys, boolean, timestamptz) to saferoute_api;

@@ -24,6 +24,6 @@ end
 $$;
 
 comment on function core.extend_watch(uuid, uuid, timestamptz, timestamptz) is
-'Changes the expected arrival time; null removes it. A time in the future clears the concern that the walker is overdue.';
+'Changes the walker''s expected arrival time; null removes it. If the new time is in the future, the walker no longer counts as overdue.';
 revoke all on function core.extend_watch(uuid, uuid, timestamptz, timestamptz) from public;
 grant execute on function core.extend_watch(uuid, uuid, timestamptz, timestamptz) to saferoute_api;

@@ -18,8 +18,9 @@ begin
     watch := p_watch;
     has_arrived := false;
     if watch.start_m is not null then
-        -- The walker has left the start after 100 m, or after half the distance to the destination if that is less. A
-        -- round trip always needs the full 100 m, which is more than positions drift.
+        -- The walker counts as having left the start once they are 100 m from it, or half the distance to the
+        -- destination if that is less. On a round trip the threshold is always 100 m, so that GPS drift alone cannot
+        -- exceed it.
         v_length_m := st_distance(watch.start_m, watch.destination_m);
         if st_distance(watch.start_m, p_at_m) - v_accuracy_m
             > (case when v_length_m > c_door then least(100, v_length_m / 2) else 100 end)
@@ -28,8 +29,9 @@ begin
         end if;
     end if;
     if watch.checkpoints_m is not null and core.position_quality(p_point.accuracy_m) <> 'useless' then
-        -- Test the checkpoints against the straight line from the previous position, so that few are missed during a
-        -- gap in the positions.
+        -- Mark as passed every checkpoint of a round trip that lies near the straight line from the previous position
+        -- to this one. Testing only the position itself would miss the checkpoints that the walker passed while no
+        -- positions were recorded.
         v_step := coalesce(st_makeline(st_transform(watch.last_position, st_srid(p_at_m)), p_at_m), p_at_m);
         v_reach_m := least(greatest(st_length(watch.route_m) / 24, 30), 100);
         if st_distance(watch.checkpoints_m, v_step) <= v_reach_m then
@@ -50,7 +52,7 @@ end
 $$;
 
 comment on function core.follow_arrival(core.watches, geometry, core.journey_points) is
-'Updates the arrival state from one valid position (p_at_m is in metres). The walker is at the destination after a good position within 50 m of it, provided that they have left the start and, on a round trip, passed 16 of its 24 checkpoints. They have arrived after a minute there. Writes nothing.';
+'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. After a minute at the destination they have arrived. Returns the updated watch without storing it.';
 revoke all on function core.follow_arrival(core.watches, geometry, core.journey_points) from public;
 grant execute on function core.follow_arrival(core.watches, geometry, core.journey_points)
 to saferoute_api, saferoute_tasks;

@@ -26,8 +26,8 @@ begin
 
         if watch.destination_m is not null then
             v_at_m := st_transform(v_point.geom, st_srid(watch.destination_m));
-            -- Skip core.follow_arrival between the start and the destination. It would change nothing there, and each
-            -- call copies the whole watch.
+            -- Skip core.follow_arrival while the walker has left the start but is not yet near the destination. It
+            -- would change nothing there, and each call copies the whole watch row.
             if coalesce(watch.start_m, watch.checkpoints_m) is not null or watch.arriving_since is not null
                 or st_distance(watch.destination_m, v_at_m) <= 100
             then
@@ -46,8 +46,8 @@ begin
             then
                 watch.strayed_at := coalesce(watch.strayed_at, v_point.recorded_at);
             end if;
-        -- Check whether the walker is back on the route. Subtract the accuracy only for a good position, so that an
-        -- inaccurate one cannot end a real deviation.
+        -- Check whether the walker is back on the route. Subtract the position's accuracy from its distance to the
+        -- route only if the position is rated "good". Otherwise an inaccurate position could end a real deviation.
         elsif v_quality <> 'useless'
             and v_away_m - (case when v_quality = 'good' then coalesce(v_point.accuracy_m, 0) else 0 end) <= watch.deviation_m * 0.8
         then
@@ -86,6 +86,6 @@ end
 $$;
 
 comment on function core.follow_points(core.watches, core.journey_points[]) is
-'Updates a watch from new positions, in order: arrival (core.follow_arrival), leaving the route, pace and battery. The walker has left the route after three positions and 30 s that are further from it than deviation_m plus their accuracy, and is back when within 80 % of deviation_m. Writes nothing.';
+'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace and battery level. A position is off the route if its distance from the route exceeds deviation_m plus its accuracy. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. Returns the updated watch without storing it.';
 revoke all on function core.follow_points(core.watches, core.journey_points[]) from public;
 grant execute on function core.follow_points(core.watches, core.journey_points[]) to saferoute_api, saferoute_tasks;

@@ -16,6 +16,6 @@ from core.geofences as g
 where g.journey_id = p_watch.journey_id
 $$;
 
-comment on function core.geofences_of(core.watches) is 'Returns the areas of a watched walk as its walker sees them, in the order in which they were added.';
+comment on function core.geofences_of(core.watches) is 'Returns the geofences of a watched walk in the form shown to its walker, in the order in which they were added.';
 revoke all on function core.geofences_of(core.watches) from public;
 grant execute on function core.geofences_of(core.watches) to saferoute_api;

@@ -13,6 +13,6 @@ select exists (
 $$;
 
 comment on function core.has_open_alert(core.watches) is
-'Returns whether the walk has an alert that its walker sees as open. Such a walk must not end by arrival, because its share links would close and apps would stop sending positions. An alert that was cancelled under duress does not count, because a watch that kept running would reveal it.';
+'Returns whether the walk has an alert that its walker sees as open. Callers use this to stop an arrival from ending such a walk, which would close its share links and make apps stop sending positions. An alert that the walker was forced to cancel (under duress) secretly stays open, but does not count here, because a watch that kept running would reveal that.';
 revoke all on function core.has_open_alert(core.watches) from public;
 grant execute on function core.has_open_alert(core.watches) to saferoute_api, saferoute_tasks;

@@ -10,6 +10,6 @@ select not exists (
 $$;
 
 comment on function core.is_alert_over(uuid) is
-'Returns whether an alert has ended, or appears so because it was cancelled under duress. Both cases must look the same to somebody standing beside the walker.';
+'Returns whether an alert has ended, or only appears to have ended because the walker was forced to cancel it (under duress). Both cases must look the same to somebody standing beside the walker.';
 revoke all on function core.is_alert_over(uuid) from public;
 grant execute on function core.is_alert_over(uuid) to saferoute_tasks;

@@ -11,7 +11,8 @@ begin
     select j.* into v_journey
     from core.journeys as j
     where j.journey_id = p_journey_id
-        -- Removing the walk does not hide it from contacts while an alert is open.
+        -- A walk that its walker has deleted stays visible while it has an open alert, so that the contacts can still
+        -- follow it.
         and (j.erasing_since is null or exists (
             select from core.alerts as a
             where a.user_id = j.user_id and a.journey_id = j.journey_id and a.state in ('active', 'acknowledged')
@@ -26,8 +27,9 @@ begin
     return json_build_object(
         'type', 'snapshot',
         'topic', 'journey:' || p_journey_id,
-        -- seq identifies the newest position, because clients resume the path from it. Events are numbered by the
-        -- server's clock, so they have the separate state_seq.
+        -- seq is the number of the newest position, which a client passes back to get only the rest of the path.
+        -- Positions are numbered by the phone's clock but events by the server's, so the newest event's number is sent
+        -- separately, as state_seq.
         'seq', coalesce(core.microseconds(v_point.recorded_at), 0),
         'state_seq', coalesce(v_state_seq, 0),
         'state', case when v_journey.ended_at is not null then 'ended' else coalesce(v_watch.state, 'active') end,
@@ -58,6 +60,6 @@ end
 $$;
 
 comment on function core.journey_snapshot(uuid, bigint, text) is
-'Returns the first view of a walk for a new watcher: state, expected and estimated arrival, newest position, the path after p_since_seq at the link''s precision, battery, local time zone, and the cause of an open alert. It does not reveal the walker, the origin or the destination. Returns null if the walk does not exist.';
+'Returns the snapshot of a walk that a watcher receives on connecting. It has the state, the expected and estimated arrival, the newest position, the path after p_since_seq at the share link''s precision, the battery level, the local time zone, and the cause of an open alert. It does not reveal the walker''s identity, the origin or the destination. Returns null if the walk does not exist.';
 revoke all on function core.journey_snapshot(uuid, bigint, text) from public;
 grant execute on function core.journey_snapshot(uuid, bigint, text) to saferoute_live;

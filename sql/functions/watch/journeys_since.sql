@@ -10,12 +10,13 @@ cross join lateral (
     from core.journey_events as l
     where l.journey_id = u.journey_id and l.seq > u.seq and l.event in ('state', 'eta')
     order by l.seq
-    -- Force one index lookup per walk. A plain join would be planned as a hash of all events.
+    -- OFFSET 0 forces one index lookup per walk. Without it, the planner would choose a hash join that reads all
+    -- events.
     offset 0
 ) as e
 $$;
 
 comment on function core.journeys_since(uuid[], bigint[]) is
-'Returns, for each walk, the messages for watchers about changes of state and expected arrival after the given seq, in order.';
+'Returns the messages that watchers of the given walks have not seen yet. For each walk, these are the changes of state and of expected arrival whose sequence number is above that walk''s entry in p_seqs, in order.';
 revoke all on function core.journeys_since(uuid[], bigint[]) from public;
 grant execute on function core.journeys_since(uuid[], bigint[]) to saferoute_live;

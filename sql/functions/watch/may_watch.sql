@@ -11,7 +11,8 @@ select exists (
                 select from core.alerts as a
                 where a.journey_id = j.journey_id
                     and a.user_id = j.user_id
-                    -- Contacts get no access while the alert is still in its countdown.
+                    -- Contacts get no access during the alert's countdown, when the walker can still cancel it before
+                    -- anyone is notified.
                     and a.state in ('active', 'acknowledged')
                     and core.has_consent(a.alert_id, null, p_user_id, null)
             )
@@ -19,6 +20,6 @@ select exists (
 )
 $$;
 comment on function core.may_watch(uuid, uuid) is
-'Returns whether a person may watch a walk: their own, or one with an open alert for which they have consent as a contact.';
+'Returns whether a user may watch a walk. Users may watch their own walks. They may watch somebody else''s walk only if it has an open alert and they are an accepted emergency contact of its walker (core.has_consent).';
 revoke all on function core.may_watch(uuid, uuid) from public;
 grant execute on function core.may_watch(uuid, uuid) to saferoute_live;

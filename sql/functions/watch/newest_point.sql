@@ -7,7 +7,8 @@ declare
     v_newest core.journey_points;
     v_are_shown boolean [];
 begin
-    -- Always include the last good positions for comparison, however many bad ones have arrived since.
+    -- If any of the latest positions is inaccurate, also read the usable positions before them. core.shown_points needs
+    -- those for comparison, however many inaccurate positions have arrived since.
     if exists (select from unnest(v_points) as p where core.position_quality(p.accuracy_m) <> 'good') then
         v_points := core.recent_points(p_journey, v_points[1].recorded_at - interval '1 microsecond', true) || v_points;
     end if;

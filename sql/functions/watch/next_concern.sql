@@ -11,19 +11,21 @@ declare
         else p_watch.expected_at
     end;
     v_silence constant timestamptz := case
-        -- If the phone has never sent a position, ignore silence and rely on the expected arrival time. Without such a
-        -- time, silence does count.
+        -- If the phone has never sent a position, set no deadline for its silence, and rely on the expected arrival
+        -- time instead. If the watch has no expected arrival time, the deadline for silence still applies.
         when p_watch.heard_at is null and p_watch.expected_at is not null then null
-        -- At the destination, count silence from the arrival instead of the last position. Indoors a phone still sends
-        -- an occasional poor position, which must not postpone "Are you home?" for ever.
+        -- Once the walker is at the destination, measure the phone's silence from when they got there, not from its
+        -- last position. Indoors a phone still sends an occasional inaccurate position, which would otherwise postpone
+        -- the question "Are you home?" for ever.
         else greatest(coalesce(p_watch.arriving_since, p_watch.heard_at), v_known_at) + p_watch.silence_after
     end;
     -- Fall back to heard_at for a watch that began before the upgrade that added located_at.
     v_located_at constant timestamptz := coalesce(
         p_watch.located_at, case when p_watch.last_position is not null then p_watch.heard_at end
     );
-    -- The deadline for the next usable position. If the silence check is off, a watched route still gets ten minutes,
-    -- because deviations cannot be detected without positions.
+    -- The deadline by which the phone must send a position that is accurate enough to use. If the check for silence is
+    -- off but the check for leaving the route is on, the deadline is ten minutes, because a deviation cannot be
+    -- detected without positions.
     v_unlocated timestamptz := greatest(v_located_at, v_known_at)
         + coalesce(p_watch.silence_after, case when p_watch.deviation_m is not null then interval '10 minutes' end);
 begin
@@ -46,6 +48,6 @@ end
 $$;
 
 comment on function core.next_concern(core.watches) is
-'Returns the earliest concern about a watched walk, past or future, and when it is due; null if there will be none. While the walker is at the destination, every concern is at_destination, which never leads to an alarm.';
+'Returns the earliest concern about a watched walk, and the time (past or future) from which it applies. A concern is a reason to warn the walker, such as a missed check-in or a silent phone. Returns null if no concern applies or is pending. While the walker is at the destination, every concern is reported as at_destination, which never leads to an alarm.';
 revoke all on function core.next_concern(core.watches) from public;
 grant execute on function core.next_concern(core.watches) to saferoute_api, saferoute_tasks;

@@ -13,8 +13,9 @@ begin
         return least(v_soon, p_watch.state_since + p_watch.grace);
     elsif p_watch.state = 'active' then
         v_concern := core.next_concern(p_watch);
-        -- Ignore this deadline once it has passed, or every run of core.sweep_journeys would find the journey due. The
-        -- deadline stays in the past while an alert is open, because core.step_watch does not act on it then.
+        -- Ignore the deadline for asking "Are you home?" once it has passed. While an alert is open, core.step_watch
+        -- does not ask that question, so the deadline stays in the past. Returning it would make every run of
+        -- core.sweep_journeys check this journey again.
         if v_concern.cause = 'at_destination' and v_concern.due_at <= p_now then
             return v_soon;
         end if;

@@ -10,8 +10,8 @@ begin
     insert into core.journey_events (journey_id, seq, user_id, event, from_state, state, reason, eta, content, at)
     values (
         p_watch.journey_id,
-        -- Keep seq strictly increasing. The watch is locked, so the next writer waits for this commit and no watcher
-        -- sees a later seq first.
+        -- Keep seq strictly increasing within the walk. The lock on the watch makes the next writer wait for this
+        -- commit, so watchers see the events in the order of their seq.
         greatest(core.microseconds(p_at), p_watch.last_seq + 1),
         p_watch.user_id, p_event, p_from_state, p_watch.state, p_reason, coalesce(p_watch.eta, p_watch.expected_at), p_content, p_at
     )
@@ -19,8 +19,8 @@ begin
     p_watch.last_seq := v_event.seq;
     if p_event in ('state', 'eta') then
         p_watch.told_eta := v_event.eta;
-        -- Publish the event only during an API request. Events from core.sweep_journeys reach watchers when the live
-        -- gateways next poll the database.
+        -- Publish the event at once only if this is a user's API request. Events that core.sweep_journeys records reach
+        -- watchers when the live gateways next poll the database.
         if core.current_user_id() is not null then
             perform core.publish('journey:' || p_watch.journey_id, core.state_message(v_event));
         end if;

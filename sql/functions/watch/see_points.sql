@@ -12,7 +12,8 @@ declare
     v_followed record;
     v_watch core.watches;
 begin
-    -- Ignore positions from before the watch began, except as a sign of life from the phone (heard_at).
+    -- Do not evaluate positions that were recorded before the watch began. They only show that the phone is still
+    -- sending, so they only update heard_at.
     if p_points[1].recorded_at < p_watch.starts_at then
         v_points := array(select p from unnest(p_points) as p where p.recorded_at >= p_watch.starts_at);
     end if;

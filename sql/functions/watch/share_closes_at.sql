@@ -2,7 +2,8 @@ create or replace function core.share_closes_at(p_share core.journey_shares) ret
 language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
--- The extra ten minutes let watchers see the arrival, without following the walker afterwards.
+-- The link stays open for ten more minutes. That is long enough for watchers to see the arrival, but too short to keep
+-- tracking the walker.
 select least(p_share.expires_at, p_share.revoked_at, core.walk_ended_at(j) + interval '10 minutes')
 from core.journeys as j
 where j.journey_id = p_share.journey_id and j.erasing_since is null

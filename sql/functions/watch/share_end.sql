@@ -13,6 +13,6 @@ where s.digest = p_token_digest and not coalesce(core.share_closes_at(s) > now()
 $$;
 
 comment on function core.share_end(bytea) is
-'Returns why a share link is closed: ended if the walk ended while the link was valid, or closed if it expired or was revoked. Returns null if the link is open or unknown.';
+'Returns why a share link is closed: "ended" if the walk ended while the link was valid, or "closed" if the link expired or was revoked. Returns null if the link is open or unknown.';
 revoke all on function core.share_end(bytea) from public;
 grant execute on function core.share_end(bytea) to saferoute_live;

@@ -18,8 +18,8 @@ begin
     if not coalesce(p_precision in ('exact', 'street', 'area'), false) then
         perform core.fail('SR018', 'precision is exact, street or area');
     end if;
-    -- Serialise requests for this walk, so that two cannot both pass the limit. Expired and revoked links do not count
-    -- towards it.
+    -- Serialise requests for this walk, so that two concurrent requests cannot together exceed the limit of 20 links.
+    -- Expired and revoked links do not count towards the limit.
     perform pg_advisory_xact_lock(hashtextextended('core.journey_shares ' || p_journey_id, 0));
     if (
         select count(*) from core.journey_shares as s

@@ -7,8 +7,8 @@ from core.alerts as a
 where a.journey_id = p_journey.journey_id
     and a.user_id = p_journey.user_id
     and a.state in ('active', 'acknowledged')
-    -- Show no more than the walker's own phone does, because the link may be open on a screen beside the walker, or on
-    -- the phone of the person they fear.
+    -- Reveal no alert that the walker's own phone hides. The share link may be open on a screen beside the walker, or
+    -- on the phone of the person whom the walker fears.
     and a.shown_ended_at is null
     and not a.is_silent
     and not a.is_drill

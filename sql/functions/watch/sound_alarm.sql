@@ -6,7 +6,8 @@ declare
     v_now timestamptz := coalesce(p_now, clock_timestamp());
     v_watch core.watches;
 begin
-    -- Pick a due watch at random, so that a watch whose alert keeps failing cannot block the others.
+    -- Pick at random among the watches whose alarm is due, so that a watch whose alert keeps failing cannot block the
+    -- others.
     select w.* into v_watch
     from core.watches as w
     where w.is_alarm_due
@@ -29,6 +30,6 @@ end
 $$;
 
 comment on function core.sound_alarm(timestamptz) is
-'Raises the alert for one walk whose alarm is due, and returns the ids of the walk and alert, or null if none is due. Call it once per transaction: an alert locks its recipients'' inboxes in order, so two in one transaction could deadlock.';
+'Raises the alert for one walk whose alarm is due, and returns the ids of the walk and the alert, or null if no alarm is due. Call it only once per transaction. Each alert locks its recipients'' inboxes in a fixed order to avoid deadlocks, and a second alert in the same transaction would break that order.';
 revoke all on function core.sound_alarm(timestamptz) from public;
 grant execute on function core.sound_alarm(timestamptz) to saferoute_tasks;

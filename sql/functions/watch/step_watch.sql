@@ -8,12 +8,14 @@ declare
     v_is_over boolean;
 begin
     watch := p_watch;
-    -- After 24 hours without any activity or deadline, there is nothing left to watch for.
+    -- There is nothing left to watch for once 24 hours have passed since the watch's start, the expected arrival, the
+    -- last check-in and the last position.
     v_is_over := p_now > greatest(watch.starts_at, watch.expected_at, watch.checked_in_at, watch.heard_at) + interval '24 hours';
     if watch.state = 'planned' and watch.starts_at <= p_now then
         watch := core.move_watch(watch, 'active', 'started', p_now);
     elsif watch.state = 'alarm' and core.is_alert_over(watch.alert_id) then
-        -- The alert has dealt with the concerns that caused it, so clear them as a check-in would.
+        -- The alert is over, so clear the concerns that caused it, as a check-in would. Otherwise they would start
+        -- another escalation.
         update core.watches as w set
             checked_in_at = p_now, is_straying_known = w.is_straying_known or w.strayed_at is not null, strayed_at = null, crossed_at = null
         where w.journey_id = watch.journey_id
@@ -36,8 +38,8 @@ begin
     elsif watch.state in ('late', 'overdue') and v_concern is null then
         watch := core.move_watch(watch, 'active', 'cleared', p_now);
     elsif watch.state in ('late', 'overdue') and (v_concern = 'at_destination') <> (watch.reason = 'at_destination') then
-        -- The walker has reached the destination or left it again. That is a different warning, so the grace period
-        -- starts again.
+        -- Since the last warning, the walker has reached the destination or has left it again. That calls for a
+        -- different warning, so start the grace period (the time that the walker has to respond) again.
         watch := core.move_watch(core.move_watch(watch, 'active', 'cleared', p_now), 'late', v_concern, p_now);
         warning := 'late';
     elsif watch.state = 'late' and p_now >= watch.state_since + watch.grace and v_concern = 'at_destination' then

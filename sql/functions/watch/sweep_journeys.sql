@@ -7,8 +7,9 @@ set jit = off
 as $$
 declare
     v_now timestamptz := coalesce(p_now, clock_timestamp());
-    -- Compute this bound in a variable, because interval arithmetic is not immutable and would prevent partition
-    -- pruning inside the query. Planning for all partitions took about a second in a large city.
+    -- Compute the time bounds in variables. Written inside the query, the interval arithmetic would prevent partition
+    -- pruning at planning time, because it is not immutable. Planning for all partitions took about a second in a large
+    -- city.
     v_since constant timestamptz := v_now - interval '1 day';
     v_until constant timestamptz := v_now + core.clock_tolerance();
     v_due record;
@@ -42,8 +43,9 @@ begin
                 select p as point
                 from core.journeys as j
                 cross join lateral unnest(j.cells) as c (cell)
-                -- Join one cell at a time, because run-time partition pruning works with a value but not with an array.
-                -- The days are pruned at planning time, from v_now.
+                -- Join the walk's geohash cells one at a time, because run-time partition pruning works with a single
+                -- value but not with an array. The daily partitions are already pruned at planning time, by the time
+                -- bounds computed from v_now.
                 inner join core.journey_points as p
                     on p.journey_id = j.journey_id and p.cell = c.cell collate "C"
                 where j.journey_id = (d.watch).journey_id
@@ -81,13 +83,13 @@ begin
     update core.watches as w set next_look_at = q.until
     from unnest(v_quiet, v_quiet_until) as q (journey_id, until)
     where w.journey_id = q.journey_id and w.state <> 'ended';
-    -- Do this last, because it locks inboxes until the transaction ends.
+    -- Add the warnings to the walkers' inboxes last, because that locks the inboxes until the transaction ends.
     perform core.add_inbox_entries(v_warnings);
     return json_build_object('looked', v_looked, 'changed', v_events, 'is_more', v_looked >= p_limit);
 end
 $$;
 
 comment on function core.sweep_journeys(timestamptz, integer) is
-'Checks up to p_limit watched walks that are due: reads their new positions and advances each by at most one step. Concurrent sweeps share the work. Returns how many walks were checked, how many changed, and whether more may be due.';
+'Checks up to p_limit watched walks whose next check is due. It reads each walk''s new positions and advances its watch by at most one state transition. Concurrent calls share the work. Returns how many walks were checked, how many changed, and whether more may be due.';
 revoke all on function core.sweep_journeys(timestamptz, integer) from public;
 grant execute on function core.sweep_journeys(timestamptz, integer) to saferoute_tasks;

@@ -25,7 +25,8 @@ begin
     if v_journey.ended_at is not null then
         perform core.fail('SR095', format('journey %s', p_journey_id));
     end if;
-    -- If two first calls race, the second waits here and then updates the new watch.
+    -- If two concurrent calls both try to create the watch, the second waits here and then updates the watch that the
+    -- first created.
     insert into core.watches (journey_id, user_id, state, state_since, starts_at, grace, next_look_at)
     values (p_journey_id, p_user_id, 'planned', p_now, coalesce(p_starts_at, p_now), '5 minutes', p_now)
     on conflict (journey_id) do nothing;

@@ -33,14 +33,15 @@ begin
             end;
         end if;
         p_watch.route := v_route;
-        -- Simplify to 2 m, which is below any phone's accuracy, because every new position is compared with the whole
-        -- route.
+        -- Simplify the route with a tolerance of 2 m, which is finer than any phone's accuracy. This saves time,
+        -- because every new position is compared with the whole route.
         p_watch.route_m := st_simplify(st_transform(v_route, v_srid), 2);
         if p_watch.last_seq = 0 or p_watch.start_m is not null or p_watch.destination_m is null then
             p_watch.start_m := st_transform(coalesce(v_origin, st_startpoint(v_route)), v_srid);
         end if;
         p_watch.destination_m := st_transform(v_destination, v_srid);
-        -- A route that ends near its beginning and is far longer than the gap is a round trip.
+        -- Treat the route as a round trip if its start is near the destination and the route is far longer than the
+        -- distance between the two.
         v_gap_m := st_distance(st_startpoint(p_watch.route_m), p_watch.destination_m);
         p_watch.checkpoints_m := case
             when v_gap_m <= 150 and st_length(p_watch.route_m) > greatest(300, 3 * v_gap_m) then (
@@ -53,8 +54,8 @@ begin
         end if;
     end if;
     p_watch.deviation_m := case when v_route is not null then p_deviation_m end;
-    -- Reset the deviation state for a new route. Also reset it if the check is turned off, because nothing would then
-    -- notice a return to the route.
+    -- Reset the record of the walker's deviation if the route is new. Also reset it if the check for deviations is
+    -- turned off, because nothing would then notice a return to the route.
     if v_is_new_route or p_watch.deviation_m is null then
         p_watch.off_route_since := null;
         p_watch.off_route_points := 0;
@@ -66,6 +67,6 @@ end
 $$;
 
 comment on function core.with_route(core.watches, core.journeys, text, real) is
-'Returns the watch with this planned route (GeoJSON, an encoded polyline, or null for none), projected to metres. Its destination is that of the walk, or else the end of the route. A round trip also gets its checkpoints.';
+'Returns the watch with its planned route set to p_route (GeoJSON, an encoded polyline, or null for none) and projected to metres. The watch''s destination is that of the walk or, if the walk has none, the end of the route. A round trip also gets checkpoints along the route, which core.follow_arrival uses to tell its end from its start.';
 revoke all on function core.with_route(core.watches, core.journeys, text, real) from public;
 grant execute on function core.with_route(core.watches, core.journeys, text, real) to saferoute_api;
