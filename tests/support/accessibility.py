@@ -7,7 +7,7 @@ PHONE = {"width": 390, "height": 750}
 
 
 async def violations(page: Page) -> list[str]:
-    """Return the accessibility violations that axe finds."""
+    """Return the violations that the accessibility checker axe finds on the page."""
     found = (await Axe().run(page, options={"resultTypes": ["violations"]})).response["violations"]
     return [f"{rule['id']}: {node['html'][:200]}" for rule in found for node in rule["nodes"]]
 

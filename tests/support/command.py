@@ -21,7 +21,10 @@ from ops.command import main
 from tests.support.forked import Forked, forks
 
 get_command = cache(typer.main.get_command)
-"""Typer's command builder, cached because loading all commands takes 60 ms."""
+"""Typer's function that builds the command tree.
+
+It is cached because loading all commands takes 60 ms.
+"""
 
 
 def saferoute(*arguments: object, **environment: str) -> subprocess.CompletedProcess[str]:

@@ -26,8 +26,9 @@ class Contact:
     links: list[str] = field(default_factory=list)
     """The link tokens from the messages that the contact received."""
     newest_known: datetime | None = None
-    """Set when the contact's consent ends: the time of the walker's last position before that
-    moment.
+    """The simulated time at which the contact's consent ended, or None.
+
+    The contact must never see a position that is newer than this.
     """
 
 

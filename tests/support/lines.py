@@ -60,8 +60,8 @@ async def at_once(
 ) -> list[httpx.Response]:
     """Send all requests before reading any response, and return the responses.
 
-    A 503 is retried, as apps do, because on a busy machine the API rejects requests that have
-    queued for 2 s.
+    A request that gets a 503 is retried, as real apps do. This is needed because on a busy machine
+    the API rejects requests that have queued for 2 s.
     """
     async with lines(url, len(posts)) as opened:
         for line, (body, headers) in zip(opened, posts, strict=True):

@@ -1,4 +1,7 @@
-"""Finds ACCESS EXCLUSIVE locks after the fact by reading the WAL, which logs them for standbys."""
+"""Finds out afterwards which tables were locked in ACCESS EXCLUSIVE mode.
+
+It reads the WAL, in which PostgreSQL records these locks so that standbys can take them too.
+"""
 
 import re
 from collections.abc import Iterator

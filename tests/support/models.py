@@ -1,4 +1,4 @@
-"""Run the stand-in for language model providers in a thread of the test process."""
+"""Run the stand-in (a fake server) for language model providers in a thread of the test process."""
 
 import threading
 from collections.abc import Iterator

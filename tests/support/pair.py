@@ -116,6 +116,6 @@ def set_standbys(database: psycopg.Connection, names: str) -> None:
     database.execute("select pg_reload_conf()")
     shown = "select setting from pg_settings where name = 'synchronous_standby_names'"
     eventually(lambda: database.execute(shown).fetchone() == (names,))
-    # Wait for a checkpoint, because commits only wait for standbys once the checkpointer has
-    # applied the new setting.
+    # Wait for a checkpoint, to be sure that the checkpointer has applied the new setting. Until it
+    # has, commits do not wait for standbys.
     database.execute("checkpoint")

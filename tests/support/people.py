@@ -174,8 +174,8 @@ def _settle(db: psycopg.Connection) -> None:
         walk(db, ANNA, ago)
     for ago in (*ARCHIVED, WITHOUT_ANNA, 33, 2, 0):
         walk(db, BERT, ago)
-    # Stretch one of Anna's journeys over all archived days, so that an erasure must also search an
-    # archive that has none of her rows.
+    # Extend the time range of one of Anna's journeys over all archived days, so that erasing her
+    # data must also search an archive that has none of her rows.
     db.execute(
         "update core.journeys set points_from = %s where user_id = %s and started_at >= %s",
         [day(50), ANNA, day(1)],
@@ -315,7 +315,7 @@ def watch(db: psycopg.Connection, user_id: UUID) -> None:
 
 
 def walk(db: psycopg.Connection, user_id: UUID, ago: int) -> None:
-    """Create a journey `ago` days ago with POINTS_A_DAY points, and four more in quarantine."""
+    """Create a journey `ago` days ago with POINTS_A_DAY points and four quarantined points."""
     start = day(ago)
     (journey_id,) = db.execute(
         """insert into core.journeys (

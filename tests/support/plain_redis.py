@@ -1,4 +1,4 @@
-"""A real Redis without cluster mode, as a provider or Debian's package runs it."""
+"""Run a real Redis without cluster mode, as a hosting provider or Debian's package does."""
 
 import subprocess
 from collections.abc import Iterator

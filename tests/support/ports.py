@@ -7,7 +7,10 @@ from contextlib import ExitStack
 from ops.servers.ports import is_free
 
 _FIRST, _COUNT = 20_000, 10_000
-"""Ports come from below the ephemeral range, so that no outgoing connection takes one."""
+"""The range of ports to allocate.
+
+It lies below the kernel's ephemeral range, so that no outgoing connection takes one of them.
+"""
 _reservations = ExitStack()
 """The UDP sockets that reserve the allocated port numbers until this process ends. Other test
 processes fail to bind the same UDP port and skip it, even if the TCP server has not started yet.

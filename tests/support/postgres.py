@@ -137,7 +137,7 @@ def _make_installed_server(primary: Primary) -> None:
 
 
 def template_of(primary: Primary) -> DatabaseJanitor:
-    """Return the janitor that creates and drops the database TEMPLATE."""
+    """Return pytest-postgresql's `DatabaseJanitor`, which creates and drops `TEMPLATE`."""
     return DatabaseJanitor(
         user=primary.user,
         host=primary.host,

@@ -98,7 +98,7 @@ class TestCluster:
         return self.master_of(key)
 
     def wait_until_whole(self) -> None:
-        """Return once every node runs, and every replica follows its master."""
+        """Wait until every node is running and every replica is replicating from its master."""
         redis_cluster.wait_until_whole(self.nodes, self.password, PATIENCE_S)
 
     def heal(self) -> None:
@@ -147,7 +147,8 @@ def start_cluster(
             cluster.start(node)
         redis_cluster.create(nodes, cluster.password)
         cluster.wait_until_whole()
-    except BaseException:  # Stop the nodes here, because the caller never gets the cluster.
+    # Stop the nodes on failure, because the caller gets no cluster object to stop them with.
+    except BaseException:
         for process in cluster.processes.values():
             process.kill()
             process.wait()

@@ -140,10 +140,11 @@ class RiskModel:
         return (crimes * street + 48 * everything) / (crimes + 48)
 
     def _ratios(self) -> Floats:
-        """Return each neighbourhood's share of street crime in each of the six parts of the week,
-        divided by the city's share.
+        """Return each neighbourhood's share of street crime in each of six periods, divided by the
+        city's share.
 
-        Empirical Bayes shrinkage pulls the ratios of neighbourhoods with few crimes towards 1.
+        The periods are the day, evening and night of weekdays and of weekends. Empirical Bayes
+        shrinkage pulls the ratios of neighbourhoods with few crimes towards 1.
         """
         places = 1 + int(self.neighbourhood.max())
         counts, shares, weights = [], [], []

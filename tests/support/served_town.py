@@ -37,7 +37,8 @@ class Town:
     def moves(self, walk: Walk, ahead_s: float = 1, **more: object) -> None:
         """Record a position whose timestamp is `ahead_s` seconds in the future.
 
-        The timestamp is in the future so that a share link created just now shows the position.
+        A future timestamp makes the position newer than a share link created just now, so that the
+        link shows it.
         """
         points = [point(at(seconds=-ahead_s), **more)]
         self.call("record_points", walk, journey_id=walk.journey_id, points=points)

@@ -77,8 +77,8 @@ def serve(
     port, admin_port = int(settings.get("SAFEROUTE_API_PORT", free_port())), free_port()
     environment = {
         "PATH": os.environ["PATH"],
-        # Pass this variable on, because the next test run uses it to find and stop the process if
-        # this run is killed.
+        # Pass this variable on to the child. If this test run is killed, the next run uses the
+        # variable to find and stop the leftover process.
         RUN_FOLDER: os.environ[RUN_FOLDER],
         "SAFEROUTE_ENV_FILE": "/nonexistent",
         "SAFEROUTE_DATABASE_HOSTS": ",".join(f"127.0.0.1:{host}" for host in hosts),

@@ -19,16 +19,16 @@ DATABASE = "tutorial"
 FOLDERS = ("api", "common", "ops", "sql", "migrations", "docs/reference", "tests/sql/accounts")
 EDITED_TESTS = ("tests/contract/story.py", "tests/integration/test_standby.py")
 SLOW_COMMANDS = {
-    # The test starts the API itself, so only the migration of `make up` is left to do.
+    # The test starts the API itself, so replace `make up` with just its migration step.
     "make up\n": ".venv/bin/saferoute migrate >&2\n",
-    # tests/integration/test_reference.py covers this command.
+    # Skip this command, because tests/integration/test_reference.py already tests it.
     ".venv/bin/saferoute reference\n": "",
 }
 
 
 @pytest.fixture
 def clone(tmp_path: Path) -> Path:
-    """The files that the tutorial needs, with a `.venv` whose commands run the copied code."""
+    """Copy the files that the tutorial needs to a temporary folder, and link `.venv` into it."""
     for folder in FOLDERS:
         shutil.copytree(REPOSITORY / folder, tmp_path / folder)
     for file in ("pyproject.toml", *EDITED_TESTS):
@@ -40,7 +40,8 @@ def clone(tmp_path: Path) -> Path:
 
 def test_the_tutorial_adds_a_working_endpoint(clone: Path, primary: Primary, template) -> None:
     steps = blocks(TUTORIAL, "sh")
-    # A second pytest would start servers of its own. The new pgTAP file is run below instead.
+    # Skip the tutorial's pytest step, because a nested pytest would start its own servers. This
+    # test runs the tutorial's new pgTAP file directly instead.
     (nested_pytest,) = [step for step in steps if ".venv/bin/pytest" in step]
     script = "".join(steps).replace(nested_pytest, "")
     for command, replacement in SLOW_COMMANDS.items():

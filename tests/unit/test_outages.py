@@ -21,8 +21,8 @@ def test_all_waiting_writes_resume_when_a_primary_responds() -> None:
             for number in range(20)
         ]
         await asyncio.sleep(0)
-        # This must not wake any request, because the primary's response is not newer than the
-        # failure of the writes.
+        # This must not wake any request. Only a response that the primary gave after the writes
+        # failed shows that it is back.
         outages.wake(now)
         await asyncio.sleep(0)
         assert not any(call.done() for call in calls)
