@@ -1,5 +1,6 @@
 // @ts-check
-// If an SOS waited longer than this for a network, the page shows when it was pressed and when it arrived.
+// If an SOS reached the server more than this long after it was pressed, for example because the
+// phone had no network, the page shows both times.
 var LATE_MS = 60000;
 var last = "alert_by_link";
 var known = null;

@@ -13,7 +13,7 @@ from api.http.traffic import Traffic
 CLIENTS = 100
 
 
-def test_a_burst_of_connections_is_accepted_within_a_few_slow_iterations():
+def test_a_burst_of_connections_is_accepted_within_a_few_event_loop_iterations():
     answered = []
 
     async def application(scope, _receive, send):
@@ -24,7 +24,9 @@ def test_a_burst_of_connections_is_accepted_within_a_few_slow_iterations():
     async def scene():
         config = uvicorn.Config(application, port=0, lifespan="off", log_config=None, ws="none")
         traffic = Traffic(None, CLIENTS, lambda: None)
-        traffic.look = lambda: None  # uvicorn's own connections have no deadlines to check.
+        # Disable the deadline check, because this test uses plain uvicorn connections, which have
+        # no deadlines.
+        traffic.look = lambda: None
         server, listening = HttpServer(config, traffic, 0), config.bind_socket()
         serving = asyncio.create_task(server.serve([listening]))
         while not server.started:

@@ -100,7 +100,7 @@ def test_unknown_keys_cause_no_extra_queries(clock: Clock) -> None:
     asyncio.run(story())
 
 
-def test_callers_share_one_query_and_a_stale_result_is_discarded(
+def test_concurrent_callers_share_one_query_which_is_repeated_if_keys_change_meanwhile(
     clock: Clock,
 ) -> None:
     async def story() -> None:

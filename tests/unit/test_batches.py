@@ -49,7 +49,7 @@ async def test_writes_that_come_one_at_a_time_never_wait(writes, store):
 
 
 @pytest.mark.usefixtures("long_linger")
-async def test_overlapping_writes_wait_until_there_are_enough(writes, store):
+async def test_overlapping_writes_wait_until_enough_have_gathered_for_a_batch(writes, store):
     tasks = [asyncio.create_task(writes.add(item)) for item in range(2)]
     for item in range(2, 10):
         await settle()
@@ -58,7 +58,7 @@ async def test_overlapping_writes_wait_until_there_are_enough(writes, store):
     assert store.batches == [[0, 1], list(range(2, 10))]
 
 
-async def test_a_write_that_lingers_alone_is_stored_and_ends_the_lingering(
+async def test_if_no_other_write_joins_a_waiting_write_the_next_write_does_not_wait(
     writes, store, monkeypatch
 ):
     await asyncio.gather(writes.add(0), writes.add(1))
@@ -72,7 +72,7 @@ async def test_a_write_that_lingers_alone_is_stored_and_ends_the_lingering(
 
 
 @pytest.mark.usefixtures("long_linger")
-async def test_closing_stores_lingering_writes(writes, store):
+async def test_closing_stores_writes_that_are_still_waiting_for_a_batch(writes, store):
     await asyncio.gather(writes.add(0), writes.add(1))
     task = asyncio.create_task(writes.add(2))
     await settle()

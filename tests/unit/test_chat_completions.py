@@ -62,7 +62,9 @@ def test_reasoning_tokens_count_once_however_they_are_reported(
         ("ours.services.ai.azure.com", "max_completion_tokens", 3),
     ],
 )
-def test_a_server_gets_the_limit_under_the_name_that_it_accepts(host, refused, calls) -> None:
+def test_the_output_limit_is_sent_under_the_parameter_name_that_the_server_accepts(
+    host, refused, calls
+) -> None:
     sent = []
 
     def server(request):
@@ -79,7 +81,7 @@ def test_a_server_gets_the_limit_under_the_name_that_it_accepts(host, refused, c
     assert sent[-1][accepted] == 1000
 
 
-def test_a_server_that_refuses_both_names_is_asked_twice_and_no_more() -> None:
+def test_a_server_that_refuses_both_limit_parameters_gets_only_two_requests() -> None:
     sent = []
 
     def server(request):

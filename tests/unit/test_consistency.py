@@ -4,7 +4,7 @@ from api.database.consistency import History, Position
 
 
 @pytest.mark.parametrize("token", ["1-0/3A2B4C8", "12-1F/FFFFFFFF", "1-0/0"])
-def test_a_token_survives_a_round_trip(token: str) -> None:
+def test_a_consistency_token_is_unchanged_by_parsing_and_formatting(token: str) -> None:
     assert str(Position.of(token)) == token
 
 
@@ -25,7 +25,7 @@ def test_a_malformed_token_is_rejected(token: str) -> None:
         ("2-0/F", "1-0/10", False),
     ],
 )
-def test_a_server_covers_a_token_by_timeline_and_position(
+def test_a_server_satisfies_a_token_only_if_its_timeline_and_wal_position_reach_it(
     server: str, token: str, covers: bool
 ) -> None:
     assert Position.of(server).covers(Position.of(token)) is covers
@@ -45,7 +45,7 @@ def test_lag_is_the_age_of_the_oldest_unreplayed_write() -> None:
     assert history.lag(11.5, Position(1, 200)) == 0
 
 
-def test_a_standby_on_an_old_timeline_lags_since_the_promotion() -> None:
+def test_the_lag_of_a_standby_on_an_old_timeline_is_the_time_since_the_promotion() -> None:
     history = History()
     history.add(10, Position(1, 500))
     history.add(20, Position(2, 400))

@@ -115,13 +115,13 @@ def test_header_names_are_normalised(header: str, tmp_path: Path) -> None:
     assert read(tmp_path, lines(header=header))[1][1] == ROWS[1]
 
 
-def test_lines_are_counted_as_an_editor_counts_them(tmp_path: Path) -> None:
+def test_line_numbers_include_blank_lines_and_line_breaks_inside_fields(tmp_path: Path) -> None:
     two_lines = ROBBERY.replace("Robbery", '"Robbery,\nof a shop"')
     content = f"A title\n\n{HEADER}\n{two_lines}\n\n{ROBBERY}\n"
     assert [line for line, _ in read(tmp_path, content)] == [3, 5, 7]
 
 
-def test_a_footnote_is_not_a_cut_off_file(tmp_path: Path) -> None:
+def test_a_footnote_is_not_mistaken_for_a_truncated_last_row(tmp_path: Path) -> None:
     for footnote in ("Total: 2", "\nprovisional", "Source: police.example, 2019", "* provisional"):
         found = read(tmp_path, lines(footnote))
         assert found[1][1] == ROWS[1]
@@ -130,7 +130,7 @@ def test_a_footnote_is_not_a_cut_off_file(tmp_path: Path) -> None:
         assert len(found) == 3
 
 
-def test_excel_leaves_out_empty_fields_at_the_end(tmp_path: Path) -> None:
+def test_rows_whose_trailing_empty_fields_excel_omitted_are_padded(tmp_path: Path) -> None:
     header = HEADER + ",Outcome,Context"
     full, short = f"{ROBBERY},none,", f"{ROBBERY},none"
     found = read(tmp_path, "\n".join([header, full, short, ROBBERY, full, ROBBERY]))

@@ -14,7 +14,7 @@ KNOWN = wanted(FormatName.AUTO, None, None)
 MAP = "id=no,time=when,lon=x,lat=y,category=what,srid=2913"
 
 
-def test_published_formats_are_known_by_their_header() -> None:
+def test_published_formats_are_recognised_by_their_header() -> None:
     assert choose(KNOWN, POLICE_HEADER) is POLICE_UK
     assert choose(KNOWN, DC_HEADER) is DC_MPD
     assert choose(KNOWN, [name.lower() for name in reversed(DC_HEADER)]) is DC_MPD
@@ -27,7 +27,7 @@ def test_a_data_row_is_not_taken_for_a_header() -> None:
         )
 
 
-def test_positions_count_from_one_and_ignore_case() -> None:
+def test_columns_are_numbered_from_one_and_matched_regardless_of_case() -> None:
     positions = POLICE_UK.positions([name.upper() for name in POLICE_HEADER])
     assert positions == {
         **{"id": 1, "time": 2, "force": 3, "lon": 5, "lat": 6, "area": 8},
@@ -47,7 +47,7 @@ def test_the_first_of_two_columns_with_one_name_is_used() -> None:
     assert mapped("time=when,lon=x,lat=y,category=what", "a").positions(header)["time"] == 1
 
 
-def test_a_map_names_columns_and_their_epsg_code() -> None:
+def test_the_map_option_sets_the_column_names_and_the_epsg_code() -> None:
     format_ = choose(wanted(FormatName.AUTO, MAP, "example.org"), ["no", "when", "x", "y", "what"])
     assert (format_.publisher, format_.srid) == ("example.org", 2913)
     assert format_.columns["category"] == "what"
@@ -63,7 +63,7 @@ def test_a_map_names_columns_and_their_epsg_code() -> None:
         ("", "lacks time, lon, lat, category"),
     ],
 )
-def test_an_invalid_map_is_rejected(mapping: str, message: str) -> None:
+def test_an_invalid_map_option_is_rejected(mapping: str, message: str) -> None:
     with pytest.raises(OperatorError, match=message):
         mapped(mapping, "example.org")
 
@@ -83,7 +83,7 @@ def test_incompatible_options_are_rejected(
         wanted(name, mapping, source)
 
 
-def test_a_source_takes_the_place_of_the_publisher() -> None:
+def test_a_given_source_name_replaces_the_formats_default_publisher() -> None:
     mirrored = choose(wanted(FormatName.AUTO, None, "a mirror"), DC_HEADER)
     assert mirrored.publisher == "a mirror"
     assert wanted(FormatName.DC_MPD, None, None) == (DC_MPD,)

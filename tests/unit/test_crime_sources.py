@@ -41,7 +41,7 @@ def months(sources: list[crime_files.Source]) -> list[str]:
     return found
 
 
-def test_an_archive_and_its_folder_yield_the_same_files(tmp_path: Path) -> None:
+def test_a_zip_archive_and_its_extracted_folder_yield_the_same_files(tmp_path: Path) -> None:
     archive = pack(tmp_path / "download.zip", {**DOWNLOAD, "__MACOSX/2018-07/._x.csv": "?"})
     folder = tmp_path / "download"
     with zipfile.ZipFile(archive) as packed:
@@ -75,7 +75,7 @@ def test_files_are_sorted_in_natural_order(tmp_path: Path) -> None:
     assert find(given)[0] == given[:2]
 
 
-def test_one_file_is_taken_whatever_its_name(tmp_path: Path) -> None:
+def test_a_single_file_is_imported_whatever_its_name(tmp_path: Path) -> None:
     path = tmp_path / "2018-07-city-of-london-outcomes.csv"
     path.write_text("a")
     assert find([path]) == ([path], [])

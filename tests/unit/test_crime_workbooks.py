@@ -87,7 +87,7 @@ def test_an_unusable_workbook_is_refused_with_the_reason(
         read(book(sheets), tmp_path)
 
 
-def test_a_cell_far_away_is_refused(tmp_path: Path) -> None:
+def test_a_sheet_that_spans_too_many_cells_is_refused(tmp_path: Path) -> None:
     made = book({"Data": [HEADER, CELLS]})
     made["Data"].cell(1_048_576, 16_384, "x")
     with pytest.raises(OperatorError, match=r"cannot be read .*Cell limit.* save the sheet as CSV"):

@@ -19,7 +19,9 @@ def test_a_missing_file_skips_a_test_but_fails_it_in_ci(ci, outcome, monkeypatch
     assert caught.type is outcome
 
 
-def test_a_clone_without_the_history_is_told_to_fetch_it(tmp_path: Path, monkeypatch) -> None:
+def test_a_clone_without_the_previous_release_fails_with_a_hint_to_fetch_the_history(
+    tmp_path: Path, monkeypatch
+) -> None:
     subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
     monkeypatch.setattr(releases, "REPOSITORY", tmp_path)
     with pytest.raises(pytest.fail.Exception, match="git fetch --unshallow"):

@@ -59,7 +59,7 @@ def test_the_same_bytes_are_written_every_time(directory: Path, tmp_path: Path) 
     assert digests(tmp_path) == DIGESTS
 
 
-def test_another_seed_draws_another_city(tmp_path: Path, directory: Path) -> None:
+def test_a_different_seed_generates_a_different_city(tmp_path: Path, directory: Path) -> None:
     demo.write(tmp_path, 2)
     other, one = digests(tmp_path), digests(directory)
     assert other.keys() == one.keys()
@@ -109,7 +109,9 @@ def test_the_street_crimes_have_the_flaws_of_real_data(directory: Path) -> None:
     assert len({row["Month"] for row in rows}) == 36
 
 
-def test_the_incidents_follow_the_hours_of_the_week(directory: Path) -> None:
+def test_violent_incidents_are_more_frequent_on_saturday_night_than_on_tuesday_morning(
+    directory: Path,
+) -> None:
     with (directory / demo.INCIDENTS).open(newline="") as stream:
         rows = list(csv.DictReader(stream))
     times = {row["id"]: datetime.fromisoformat(row["time"]) for row in rows}

@@ -58,7 +58,7 @@ def test_brackets_in_strings_do_not_count(chance: random.Random) -> None:
             assert is_too_deep(json.dumps(value).encode()) == (depth(value) > DEPTH_LIMIT), value
 
 
-def test_random_values_are_judged_by_their_real_depth(chance: random.Random) -> None:
+def test_the_depth_check_agrees_with_the_real_depth_of_random_values(chance: random.Random) -> None:
     found = set()
     for _ in range(1000):
         value = any_value(chance)

@@ -73,7 +73,9 @@ def test_each_private_key_is_readable_only_by_its_user(
         assert "tls/ca.crt" in found
 
 
-def test_gateways_verify_the_processes(inventory: Inventory, tmp_path: Path) -> None:
+def test_nginx_verifies_the_tls_certificates_of_its_upstream_processes(
+    inventory: Inventory, tmp_path: Path
+) -> None:
     text = render(inventory, tmp_path, "g1")["nginx.conf"].text
     assert "proxy_pass http://" not in text
     assert "proxy_ssl_verify on;" in text
@@ -81,7 +83,7 @@ def test_gateways_verify_the_processes(inventory: Inventory, tmp_path: Path) -> 
     assert "ssl_certificate /etc/saferoute/tls/host.crt;" in text
 
 
-def test_clients_are_shown_a_certificate_that_they_trust(
+def test_nginx_serves_the_inventorys_public_certificate_even_without_internal_tls(
     inventory: Inventory, tmp_path: Path
 ) -> None:
     given = inventory.model_copy(update={"tls": False, "certificate": Path("/etc/public")})

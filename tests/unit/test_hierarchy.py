@@ -32,7 +32,9 @@ def network(request: pytest.FixtureRequest) -> tuple[np.ndarray, np.ndarray, Hie
 
 
 @pytest.mark.parametrize("highest", [10, 10_000, NEVER // 3])
-def test_both_libraries_agree_on_several_starts_and_ends(highest, monkeypatch) -> None:
+def test_routingkit_and_scipy_agree_on_searches_with_several_starts_and_ends(
+    highest, monkeypatch
+) -> None:
     """The cases include a first search radius that is too small, a start with no cost, and a sum of
     costs that overflows.
     """
@@ -53,7 +55,9 @@ def test_both_libraries_agree_on_several_starts_and_ends(highest, monkeypatch) -
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_costs_are_the_least(network: tuple[np.ndarray, np.ndarray, Hierarchy], seed: int) -> None:
+def test_path_costs_equal_those_of_dijkstra(
+    network: tuple[np.ndarray, np.ndarray, Hierarchy], seed: int
+) -> None:
     """The same contraction hierarchy gives correct results for any set of arc costs, including
     costs that close some arcs.
     """

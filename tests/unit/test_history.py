@@ -57,7 +57,7 @@ def test_an_unacknowledged_write_may_or_may_not_be_stored(outcome: str, kept: se
     assert broken(history(first, again), ledger(**told)) == []
 
 
-def test_a_lost_call_for_help_is_found_with_its_call() -> None:
+def test_a_lost_sos_is_found_and_the_report_names_its_request() -> None:
     found = violations(history(), ledger(alerts=set()))
     assert [violation.rule for violation in found] == ["lost"]
     assert "sos s1 acknowledged, began 10.000, ended 11.000" in report(found)
@@ -87,11 +87,11 @@ def test_a_missing_live_message_is_found(shown: list[Shown]) -> None:
     assert broken(history(shown=shown), ledger()) == ["not shown"]
 
 
-def test_an_alert_that_nobody_asked_for_is_found() -> None:
+def test_an_alert_without_a_matching_sos_request_is_found() -> None:
     assert broken(history(), ledger(alerts={"s1", "s9"})) == ["invented"]
 
 
-def test_an_old_primary_that_accepts_a_write_begun_after_a_newer_one_is_found() -> None:
+def test_a_write_accepted_by_the_old_primary_after_the_new_primarys_write_is_found() -> None:
     newer = replace(DIRECT, key="d2", server="b", timeline=2, began=20, ended=21)
     late = replace(DIRECT, key="d3", began=21.5, ended=21.6)
     assert broken(history(newer, late), ledger()) == ["two primaries"]
@@ -99,18 +99,18 @@ def test_an_old_primary_that_accepts_a_write_begun_after_a_newer_one_is_found() 
     assert broken(history(newer, late_sos), ledger()) == ["two primaries"]
 
 
-def test_writes_of_two_timelines_that_overlap_prove_nothing() -> None:
+def test_overlapping_writes_on_the_old_and_the_new_primary_are_not_a_violation() -> None:
     newer = replace(DIRECT, key="d2", server="b", timeline=2, began=20, ended=21)
     together = replace(DIRECT, key="d3", began=20.5, ended=23)
     assert broken(history(newer, together), ledger()) == []
 
 
-def test_two_servers_on_one_timeline_are_found() -> None:
+def test_two_servers_that_accept_writes_on_the_same_timeline_are_found() -> None:
     other = replace(DIRECT, key="d2", server="b", began=10.5, ended=10.9)
     assert broken(history(other), ledger()) == ["two primaries"]
 
 
-def test_a_read_that_does_not_show_the_write_of_its_token_is_found() -> None:
+def test_a_read_that_misses_a_write_covered_by_its_consistency_token_is_found() -> None:
     stale = replace(READ, key="r2", missing=("j1",))
     assert broken(history(stale), ledger()) == ["stale"]
     # A lost write is reported as lost, not as a stale read.
@@ -125,11 +125,11 @@ def test_a_refusal_other_than_503_is_found() -> None:
     assert broken(history(limited), ledger()) == ["wrong answer"]
 
 
-def test_a_broken_chain_is_found() -> None:
+def test_a_broken_hash_chain_of_alert_events_is_found() -> None:
     assert broken(history(), ledger(broken_chains=1)) == ["broken chain"]
 
 
-def test_lost_positions_and_reads_without_an_answer_are_stated() -> None:
+def test_lost_positions_and_unanswered_reads_are_counted_but_are_not_violations() -> None:
     tries = [Call("browse", "b1", 12 + n, 12.5 + n, REFUSED, status=503) for n in range(2)]
     more = [replace(POINT, key="p2"), *tries]
     stated = figures(history(*more), ledger())
@@ -150,7 +150,7 @@ def test_an_outage_is_the_longest_gap_between_acknowledged_calls() -> None:
     assert seen.outage("points", 10, 12) == 2
 
 
-def test_journals_are_read_while_they_are_written(tmp_path: Path) -> None:
+def test_a_journal_can_be_read_while_it_is_still_being_written(tmp_path: Path) -> None:
     journal, other = Journal(tmp_path / "one.jsonl"), Journal(tmp_path / "two.jsonl")
     reader = Reader(tmp_path)
     first = journal.began("sos", "s1")

@@ -50,7 +50,7 @@ def closed(tags: Tags, times: list[str], weekday: int = MONDAY, month: int = 6) 
     ids=str,
 )
 @pytest.mark.parametrize("month", [1, 6])
-def test_every_spelling_of_8_to_21_closes_the_gate_at_night(
+def test_every_way_of_tagging_open_from_8_to_21_closes_the_gate_at_night(
     tags: dict[str, str], month: int
 ) -> None:
     times = ["07:59", "08:00", "12:00", "20:59", "21:00", "23:00"]
@@ -79,7 +79,7 @@ def test_every_spelling_of_8_to_21_closes_the_gate_at_night(
         ({"amenity": "cafe", "opening_hours": "08:00-16:00"}, "23:00", MONDAY, 6, False),
     ],
 )
-def test_gates_follow_the_sun_season_weekday_and_access_tags(
+def test_whether_a_gate_is_closed_depends_on_sun_season_weekday_and_access_tags(
     tags: dict[str, str], at: str, weekday: int, month: int, expected: bool
 ) -> None:
     assert closed(GATE | tags, [at], weekday, month) == [expected]

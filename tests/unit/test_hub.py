@@ -64,7 +64,7 @@ def test_a_gap_is_filled_from_the_database_before_later_messages() -> None:
     assert watcher.seqs == [1, 2, 3]
 
 
-def test_a_watcher_who_is_further_behind_waits_for_an_earlier_read() -> None:
+def test_a_database_read_that_would_skip_messages_is_not_delivered_to_a_lagging_watcher() -> None:
     hub, watcher, subscription, _ = watching(PERSON)
     ahead = Watcher()
     hub.subscribe(ahead, PERSON, ID, 7)
@@ -82,7 +82,7 @@ def test_a_watcher_with_a_full_buffer_gets_the_rest_later() -> None:
     assert watcher.seqs == [1, 2]
 
 
-def test_positions_wait_for_the_snapshot() -> None:
+def test_positions_are_held_back_until_the_watcher_has_its_snapshot() -> None:
     hub, watcher, subscription, _ = watching(WALK, NOT_YET)
     publish(hub, WALK, entry(30, "position"))
     assert not watcher.told
@@ -92,12 +92,13 @@ def test_positions_wait_for_the_snapshot() -> None:
     assert watcher.seqs == [30, 40]
 
 
-def test_a_topic_ends_with_its_last_watcher() -> None:
+def test_the_hub_unsubscribes_from_a_topic_when_its_last_watcher_leaves() -> None:
     hub, watcher, subscription, _ = watching(PERSON)
     left: list[bytes] = []
     hub.leave = left.append
     again = hub.subscribe(watcher, PERSON, ID, 0)
-    hub.unsubscribe(subscription)  # The second subscription has replaced this one.
+    # This has no effect, because the second subscription has replaced the first.
+    hub.unsubscribe(subscription)
     assert not left
     hub.unsubscribe(again)
     assert left == [channel(PERSON).encode()]

@@ -106,7 +106,9 @@ async def test_calls_that_arrive_during_a_write_are_grouped(
     assert await asyncio.gather(*calls) == ["+ca", "+cb", "+cd"]
 
 
-async def test_a_statement_holds_no_more_than_512(collector: GroupCommit, primary: Primary) -> None:
+async def test_a_statement_combines_at_most_512_calls(
+    collector: GroupCommit, primary: Primary
+) -> None:
     await fill(collector)
     post(collector, *(f"c{number}" for number in range(600)))
     await settle()
@@ -115,7 +117,7 @@ async def test_a_statement_holds_no_more_than_512(collector: GroupCommit, primar
     assert len(primary.statements[-1]) == 512
 
 
-async def test_after_an_error_each_call_is_left_to_run_separately(
+async def test_if_the_combined_statement_fails_each_call_falls_back_to_running_separately(
     collector: GroupCommit, primary: Primary
 ) -> None:
     calls = post(collector, "ca", "cb")

@@ -1,4 +1,4 @@
-"""A token of an outside issuer proves an identity at that issuer, and grants nothing else."""
+"""A token from an external issuer proves the caller's identity there, and grants nothing else."""
 
 import json
 import threading
@@ -45,7 +45,8 @@ def provider() -> Iterator[Provider]:
             known.asked.append(self.path)
             found = known.documents.get(self.path)
             if found == 403 or self.headers["user-agent"].startswith("Python-urllib"):
-                self.send_error(403, "error code: 1010")  # Cloudflare answers like this.
+                # Imitate Cloudflare, which blocks urllib's default user agent with this error.
+                self.send_error(403, "error code: 1010")
                 return
             if isinstance(found, str):
                 self.send_response(302)
@@ -109,7 +110,7 @@ async def refused(tokens: Tokens, token: bytes, status: int = 401) -> None:
     assert raised.value.status == status
 
 
-async def test_an_outside_token_maps_to_a_person_of_that_issuer(
+async def test_an_external_token_maps_to_a_user_id_derived_from_its_issuer_and_subject(
     provider: Provider, tokens: Tokens
 ) -> None:
     claimed = claims(provider, role="saferoute_owner", sid="x", aud=["other", "walks"])
@@ -185,7 +186,7 @@ async def test_cached_keys_work_for_an_hour_while_the_issuer_is_down(
     await refused(tokens, signed(claims(provider, sub="carla")), 503)
 
 
-async def test_help_is_not_refused_while_keys_cannot_be_fetched(
+async def test_urgent_calls_use_expired_cached_keys_while_new_keys_cannot_be_fetched(
     provider, tokens, monkeypatch, caplog
 ) -> None:
     await tokens.caller(signed(claims(provider)))
@@ -210,14 +211,14 @@ def tokens_of(*issuers: dict[str, Any]) -> Tokens:
 
 
 @pytest.mark.parametrize("audiences", [[["ios", "web"]], ["ios", "web"]], ids=["list", "twice"])
-async def test_one_issuer_has_several_audiences(provider, audiences) -> None:
+async def test_one_issuer_may_be_configured_with_several_audiences(provider, audiences) -> None:
     tokens = tokens_of(*({"issuer": f"{provider.url}/a", "audience": each} for each in audiences))
     ios, web = [await tokens.caller(signed(claims(provider, aud=app))) for app in ("ios", "web")]
     assert ios.user_id == web.user_id is not None
     await refused(tokens, signed(claims(provider, aud="account")))
 
 
-def test_entries_of_one_issuer_must_agree() -> None:
+def test_conflicting_settings_for_one_issuer_or_an_empty_audience_are_rejected() -> None:
     entry = {"issuer": "https://a.example", "audience": "ios"}
     with pytest.raises(ValueError, match="named twice"):
         tokens_of(entry, {**entry, "jwks_url": "https://b.example/keys"})
@@ -225,7 +226,7 @@ def test_entries_of_one_issuer_must_agree() -> None:
         tokens_of({**entry, "audience": []})
 
 
-async def test_both_spellings_of_google_name_the_same_person(provider) -> None:
+async def test_googles_issuer_with_and_without_https_gives_the_same_user_id(provider) -> None:
     names = ("accounts.google.com", "https://accounts.google.com")
     people = set()
     for name in names:
@@ -247,7 +248,9 @@ async def test_both_spellings_of_google_name_the_same_person(provider) -> None:
         ({"firebase": {"sign_in_provider": "password"}}, "authenticated"),
     ],
 )
-async def test_anonymous_sessions_are_not_accounts(provider, tokens, session, role) -> None:
+async def test_an_issuers_anonymous_session_is_not_signed_in_unless_allow_anonymous_is_set(
+    provider, tokens, session, role
+) -> None:
     token = signed(claims(provider, **session))
     caller = await tokens.caller(token)
     assert (caller.role, caller.user_id is None) == (role, role == "web_anon")
@@ -259,7 +262,7 @@ async def test_anonymous_sessions_are_not_accounts(provider, tokens, session, ro
     assert (await lenient.caller(token)).role == "authenticated"
 
 
-async def test_redirects_and_other_issuers_documents_are_refused(
+async def test_a_redirect_or_a_discovery_document_that_names_another_issuer_is_refused(
     provider: Provider, tokens: Tokens
 ) -> None:
     provider.documents["/b/keys"] = f"{provider.url}/a/keys"
@@ -291,7 +294,7 @@ async def test_a_malformed_key_document_gives_503(
 @pytest.mark.parametrize(
     "address", ["http://example.com/keys", "file:///etc/passwd", "http://127.0.0.1.example.com/"]
 )
-def test_keys_come_by_tls_or_from_this_machine(address: str) -> None:
+def test_a_key_set_url_must_use_https_unless_it_is_on_this_machine(address: str) -> None:
     with pytest.raises(ValueError, match="https"):
         Settings(_env_file=None, jwks_url=address)
     issuer: Any = {"issuer": "https://a.example", "audience": "b", "jwks_url": address}

@@ -33,7 +33,7 @@ NO_CALLS = "SAFEROUTE_TWILIO_VOICE_NUMBER is not set: there is no number to call
         ),
     ],
 )
-def test_a_worker_says_at_once_what_is_missing(
+def test_a_worker_logs_the_missing_settings_at_start_up(
     known: dict[str, str],
     said: list[str],
     monkeypatch: pytest.MonkeyPatch,

@@ -20,7 +20,7 @@ async def waits(queue: Lanes, is_priority: bool = False) -> "asyncio.Task[None]"
 
 
 @pytest.mark.parametrize(("size", "kept"), [(2, 1), (8, 1), (16, 2)])
-def test_some_connections_are_for_priority_calls_alone(size: int, kept: int) -> None:
+def test_some_database_connections_are_reserved_for_priority_calls(size: int, kept: int) -> None:
     queue = Lanes(size)
     fill(queue, size - kept)
     assert not queue.enter(False)
@@ -55,7 +55,7 @@ async def test_a_waiting_call_times_out_with_503(monkeypatch: pytest.MonkeyPatch
     assert queue.enter(False)
 
 
-async def test_a_long_queue_is_refused_at_once() -> None:
+async def test_a_call_is_refused_immediately_if_the_queue_is_full() -> None:
     queue = Lanes(2)
     fill(queue, 1)
     tasks = [await waits(queue) for _ in range(128)]

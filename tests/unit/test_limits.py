@@ -23,22 +23,24 @@ from common.settings import Settings
         ("192.0.2.1, 192.0.2.2", "unknown"),
     ],
 )
-def test_ipv4_counts_by_address_and_ipv6_by_network(client: str, counted: str) -> None:
+def test_ipv4_clients_are_rate_limited_by_address_and_ipv6_clients_by_network(
+    client: str, counted: str
+) -> None:
     assert network(client) == counted
 
 
 @pytest.mark.parametrize("proxies", ["*", "proxy.example", "10.0.0.0/8;192.0.2.1", "10.0.0.1,"])
-def test_trusted_proxies_are_addresses(proxies: str) -> None:
+def test_trusted_proxies_that_are_not_a_list_of_ip_addresses_are_rejected(proxies: str) -> None:
     with pytest.raises(ValidationError):
         Settings(trusted_proxies=proxies)
 
 
-def test_nobody_is_trusted_by_default() -> None:
+def test_no_proxy_is_trusted_by_default() -> None:
     assert Settings().trusted_proxies == ""
 
 
 @pytest.mark.parametrize("amount", [1, 3, 100])
-def test_the_wait_ends_exactly_when_a_call_is_admitted(amount: int) -> None:
+def test_the_reported_wait_time_ends_exactly_when_a_call_would_be_admitted(amount: int) -> None:
     """The wait time that a rate-limited caller is given is exact: a request just before it ends is
     refused, and a request just after is admitted.
     """
@@ -68,7 +70,7 @@ def test_the_wait_ends_exactly_when_a_call_is_admitted(amount: int) -> None:
             assert is_admitted(last, current, left - waited - 0.001)
 
 
-def test_counts_in_memory_expire_at_once_and_are_swept_seldom(monkeypatch) -> None:
+def test_in_memory_counters_expire_on_time_but_are_deleted_only_periodically(monkeypatch) -> None:
     counts = LocalCounts()
     counts.timer.join()
 

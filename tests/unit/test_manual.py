@@ -100,7 +100,7 @@ def test_the_index_has_the_words_that_people_search_for(words: str) -> None:
     assert words.lower() in (DOCS / "README.md").read_text().lower()
 
 
-def test_the_architecture_maps_every_folder_of_functions() -> None:
+def test_the_architecture_page_mentions_every_folder_of_sql_functions() -> None:
     page = (DOCS / "architecture.md").read_text()
     folders = {path.name for path in (REPOSITORY / "sql" / "functions").iterdir() if path.is_dir()}
     assert not {name for name in folders if f"`{name}`" not in page}
@@ -223,7 +223,7 @@ def test_database_objects_in_the_manual_exist() -> None:
     assert not {name for name in found if "_p2" not in name}, "partitions are named by their day"
 
 
-def test_figures_of_the_readme_are_those_of_the_benchmarks() -> None:
+def test_the_figures_in_the_readme_appear_on_the_performance_page() -> None:
     figures = (REPOSITORY / "README.md").read_text().partition("## Figures")[2].partition("##")[0]
     named = re.findall(r"\d[\d.,]* (?:ms|s|×)", figures)
     measured = (DOCS / "performance.md").read_text()
@@ -231,7 +231,7 @@ def test_figures_of_the_readme_are_those_of_the_benchmarks() -> None:
     assert not [figure for figure in named if figure not in measured]
 
 
-def test_rules_for_alerts_use_metrics_that_the_page_lists() -> None:
+def test_alerting_rules_on_the_metrics_page_use_only_metrics_that_it_lists() -> None:
     page = (DOCS / "reference" / "metrics.md").read_text()
     names = re.findall(r"^(?:\||-) (`saferoute_\w+[{`].*?)(?: \||: )", page, re.M)
     listed = set(re.findall(r"`(saferoute_\w+)[{`]", " ".join(names)))

@@ -6,7 +6,7 @@ from starlette.applications import Starlette
 from api.pages import pages
 
 
-async def test_only_pages_with_a_map_may_reach_the_style() -> None:
+async def test_the_content_security_policy_allows_the_style_host_only_on_pages_with_a_map() -> None:
     routes = pages("https://maps.example/city.json?key=k", "https://a.example, https://b.example")
     transport = httpx.ASGITransport(Starlette(routes=routes))
     async with httpx.AsyncClient(transport=transport, base_url="http://test") as client:

@@ -1,4 +1,6 @@
-"""The Gemini and OpenAI clients against the stand-in, with every outcome of a model call."""
+"""Tests the Gemini and OpenAI clients against a fake provider (the stand-in), with every possible
+outcome of a model call.
+"""
 
 import json
 from collections.abc import Iterator
@@ -140,14 +142,18 @@ def test_each_fault_raises_its_own_error(
     assert stand_in.get("/stats").json()["calls"] == 1, "nobody but the caller tries again"
 
 
-def test_unreported_usage_counts_as_the_maximum(provider: Provider, stand_in: httpx.Client) -> None:
+def test_a_response_without_token_usage_is_counted_as_the_maximum_possible_usage(
+    provider: Provider, stand_in: httpx.Client
+) -> None:
     order(stand_in, "no_usage")
     most = Usage(provider.most_input_tokens(ASK), 0, ASK.most_output_tokens)
     assert provider.write(ASK, within_s=30).usage == most
 
 
 @pytest.mark.parametrize("fault", ["fenced", "think_tags"])
-def test_json_in_markdown_or_after_thinking_is_read(provider, stand_in, fault) -> None:
+def test_json_inside_a_markdown_fence_or_after_think_tags_is_parsed(
+    provider, stand_in, fault
+) -> None:
     order(stand_in, fault)
     assert provider.write(ASK, within_s=30).value["segments"][0]["segment"] == 1
 
@@ -224,7 +230,7 @@ def test_incomplete_settings_disable_models_and_are_logged_once(
     assert [record.message for record in caplog.records] == said
 
 
-def test_prices_of_the_default_models_are_published(providers: dict[str, Provider]) -> None:
+def test_the_price_library_knows_the_default_gemini_models(providers: dict[str, Provider]) -> None:
     gemini = providers["gemini"]
     tokens = Tokens(input_tokens=1000, output_tokens=1000)
     light, strong = (

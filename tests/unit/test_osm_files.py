@@ -56,7 +56,7 @@ def test_ways_may_come_before_their_nodes(tmp_path: Path) -> None:
     assert len(streets(path).first) == 3
 
 
-def test_positions_may_be_in_the_ways(tmp_path: Path) -> None:
+def test_node_locations_that_are_stored_in_the_ways_are_read(tmp_path: Path) -> None:
     """`osmium add-locations-to-ways` and Overpass write such files, which have no nodes."""
     path = tmp_path / "town.osm.pbf"
     kind = osmium.io.File(str(path), "pbf,locations_on_ways=true")
@@ -80,7 +80,7 @@ def test_nodes_and_ways_with_negative_ids_are_read(tmp_path: Path) -> None:
     assert found.length_m.sum() == pytest.approx(2 * 80.6 + 111.1 + 80.6 + 111.1, abs=0.5)
 
 
-def test_extracts_that_were_joined_hold_every_way_once(tmp_path: Path) -> None:
+def test_concatenated_extracts_yield_only_the_newest_version_of_each_way(tmp_path: Path) -> None:
     newer = way(12, [2, 4], {"highway": "footway", "foot": "no"}, version=2)
     path = write_text(tmp_path / "town.osm", *NODES, *WAYS, *NODES, WAYS[0], newer)
     found = streets(path)
@@ -128,7 +128,7 @@ def test_a_history_file_is_refused_with_the_command_that_converts_it(tmp_path: P
         (b"<osm><remark> runtime error: Query timed out</remark></osm>", "query has failed"),
     ],
 )
-def test_other_files_are_refused_with_the_reason(
+def test_unusable_files_are_refused_with_a_one_line_reason(
     tmp_path: Path, content: bytes, words: str
 ) -> None:
     path = tmp_path / "town.osm.pbf"
@@ -138,7 +138,7 @@ def test_other_files_are_refused_with_the_reason(
     assert "\n" not in str(error.value)
 
 
-def test_a_whole_country_is_refused_from_its_first_nodes(
+def test_a_country_sized_file_is_refused_after_reading_only_its_first_nodes(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The file has no ways, so the error would be different if the importer read the whole file

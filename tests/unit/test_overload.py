@@ -45,16 +45,16 @@ def test_searches_are_shed_first_positions_last_and_sos_never(lag_s, expected):
     assert refused(lagging(overload, lag_s, seconds=2)) == expected
 
 
-def test_a_database_queue_sheds_reads_but_no_positions():
+def test_a_queue_for_the_database_causes_reads_to_be_shed_but_not_positions():
     overload = lagging(Overload(lambda: 1.5), 0, seconds=2)
     assert refused(overload) == ["routes", "tiles", "reads"]
 
 
-def test_help_nearby_is_never_shed():
+def test_requests_to_help_nearby_are_never_shed():
     assert refused(lagging(Overload(lambda: 1.5), 0, seconds=2), "help_nearby") == []
 
 
-def test_a_burst_sheds_nothing():
+def test_a_short_burst_of_load_sheds_no_requests():
     assert refused(lagging(Overload(lambda: 0), 0.3, seconds=0.8)) == []
 
 

@@ -80,19 +80,19 @@ def test_a_fresh_machine_gets_the_postgresql_of_its_distribution(tmp_path, major
     assert f"postgresql-{major}-postgis-3" in result.stdout
 
 
-def test_only_what_is_missing_is_added_and_tests_need_more(tmp_path) -> None:
+def test_the_test_mode_installs_only_the_test_packages_that_are_missing(tmp_path) -> None:
     machine = Machine(tmp_path, 15, PYTHON + server(15))
     machine.add("test")
     assert machine.added == ["postgresql-15-pgtap", "postgresql-15-plpgsql-check", "faketime"]
 
 
-def test_a_newer_postgresql_that_is_there_is_used(tmp_path) -> None:
+def test_a_newer_postgresql_that_is_already_installed_is_used(tmp_path) -> None:
     machine = Machine(tmp_path, 15, [*PYTHON, *server(15), "postgresql-17"])
     machine.add("run")
     assert machine.added == server(17)[1:4]
 
 
-def test_a_complete_machine_is_left_alone(tmp_path) -> None:
+def test_nothing_is_run_on_a_machine_that_has_all_packages(tmp_path) -> None:
     machine = Machine(tmp_path, 15, PYTHON + server(15))
     result = machine.add("run")
     assert (result.returncode, result.stdout, machine.commands) == (0, "", [])
@@ -113,7 +113,9 @@ def test_a_postgresql_that_is_too_old_is_refused_before_anything_is_added(tmp_pa
     assert not [line for line in machine.commands if "install" in line.split()]
 
 
-def test_debians_own_server_is_off_for_this_installation_only(tmp_path) -> None:
+def test_debians_default_cluster_is_suppressed_only_while_the_packages_are_installed(
+    tmp_path,
+) -> None:
     machine = Machine(tmp_path, 15, [*PYTHON, *SERVICES])
     machine.add("run")
     kinds = [line.split()[0] for line in machine.commands]
@@ -128,7 +130,9 @@ def test_debians_own_services_are_neither_started_nor_enabled(tmp_path, services
     machine.add("run")
     kinds = [line.split()[0] for line in machine.commands]
     disabled = [f"update-rc.d {service} disable" for service in services]
-    if POLICY.exists():  # The administrator's own policy decides what gets started.
+    # This machine already has a policy-rc.d, which decides whether services start, so the script
+    # must not write its own.
+    if POLICY.exists():
         assert kinds == ["apt-get", "env", *["update-rc.d"] * len(disabled)]
     else:
         assert kinds == ["apt-get", "tee", "chmod", "env", *["update-rc.d"] * len(disabled), "rm"]

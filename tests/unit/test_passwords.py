@@ -46,7 +46,9 @@ async def test_an_unknown_account_costs_the_same_hashing_work(
     assert len(parameters) == 2
 
 
-async def test_older_parameters_are_noticed(passwords: Passwords) -> None:
+async def test_a_hash_with_older_parameters_still_verifies_but_is_reported_as_outdated(
+    passwords: Passwords,
+) -> None:
     older = PasswordHasher(time_cost=1, memory_cost=8192, parallelism=1).hash(PASSWORD)
     assert await passwords.verify(older, PASSWORD)
     assert passwords.is_outdated(older)

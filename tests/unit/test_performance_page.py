@@ -1,5 +1,5 @@
-"""Tests that docs/performance.md reports benchmark results completely, including every peer and
-every missed goal.
+"""Tests that docs/performance.md reports benchmark results completely, including every missed goal
+and every peer (a system that a result is compared with).
 """
 
 import json
@@ -21,13 +21,13 @@ def row(page, start):
     return next(line for line in page.splitlines() if line.startswith(f"|{start}"))
 
 
-def test_a_headline_lists_every_peer(tmp_path):
+def test_a_headline_result_lists_every_system_that_it_is_compared_with(tmp_path):
     peers = [Result(CALLS, 1700, "1/s", *peer) for peer in (("FastAPI", 6.6), ("bare", 0.61))]
     record(tmp_path, "rpc", *peers)
     assert "6.6 × FastAPI; 0.61 × bare" in row(performance.page(tmp_path), "calls of one API")
 
 
-def test_every_missed_goal_is_listed_even_without_a_headline(tmp_path):
+def test_every_missed_goal_is_listed_even_if_it_is_not_a_headline_result(tmp_path):
     record(
         tmp_path,
         "rpc",
@@ -51,7 +51,7 @@ def test_a_result_shows_its_date_and_its_age_in_commits(tmp_path):
     assert "|2026-01-02|600|" in row(performance.page(tmp_path), "calls of one API")
 
 
-def test_a_benchmark_without_a_result_says_so(tmp_path):
+def test_a_benchmark_without_a_result_is_shown_as_not_measured_yet(tmp_path):
     assert "|not measured yet|" in row(performance.page(tmp_path), "users on one machine")
 
 

@@ -26,5 +26,7 @@ CLOCK = Clock("Europe/Helsinki", 24.94, 60.17, date(2026, 12, 1))
         ("from 8 until late", None),
     ],
 )
-def test_hours_are_read_or_unknown(tag: str, expected: list[str] | None) -> None:
+def test_opening_hours_are_parsed_or_else_reported_as_unknown(
+    tag: str, expected: list[str] | None
+) -> None:
     assert open_minutes(tag, CLOCK) == expected

@@ -12,7 +12,7 @@ ALERT = {
 }
 
 
-def test_a_text_has_the_words_beside_the_coordinates() -> None:
+def test_a_text_message_gives_the_street_name_as_well_as_the_coordinates() -> None:
     expected = "Monroe Street NW near 13th Street, Washington; 38.93270,-77.02890"
     assert phrases.where(ALERT, "en") == expected
     assert phrases.where(ALERT | {"place_in_words": None}, "en") == "38.93270,-77.02890"

@@ -29,7 +29,7 @@ def earlier(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     settings.cache_clear()
 
 
-def test_the_gateway_gets_the_address_that_was_the_apis(earlier: Path) -> None:
+def test_nginx_takes_over_the_public_port_that_the_api_had(earlier: Path) -> None:
     profile = open_profile()
     assert profile.url == "http://127.0.0.1:28000"
     assert profile.gateway.api == ("127.0.0.1:28010", "127.0.0.1:28011")
@@ -38,7 +38,7 @@ def test_the_gateway_gets_the_address_that_was_the_apis(earlier: Path) -> None:
     assert open_profile() == profile
 
 
-def test_a_port_that_is_given_twice_is_named(
+def test_a_port_assigned_to_two_processes_gives_an_error_that_names_both(
     earlier: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SAFEROUTE_LIVE_PORT", "28010")
@@ -58,7 +58,7 @@ def test_the_model_stand_in_runs_until_a_provider_is_set(earlier: Path) -> None:
     assert "SAFEROUTE_AI_PROVIDER='gemini'" in earlier.read_text()
 
 
-def test_an_address_of_models_without_a_provider_is_refused(
+def test_setting_ai_url_without_ai_provider_is_refused(
     earlier: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SAFEROUTE_AI_URL", "https://models.example/v1")
@@ -66,7 +66,7 @@ def test_an_address_of_models_without_a_provider_is_refused(
         open_profile()
 
 
-def test_only_a_replicas_folder_counts_as_a_leftover(earlier: Path) -> None:
+def test_only_a_folder_named_like_a_replica_counts_as_leftover_replica_data(earlier: Path) -> None:
     profile = open_profile()
     names = ("replica2", "primary.before-20261124T024825Z", "../another", "backup")
     for name in names:

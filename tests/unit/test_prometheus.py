@@ -24,7 +24,7 @@ def promtool(*words):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_the_rules_page_when_they_should():
+def test_the_alerting_rules_pass_their_promtool_unit_tests():
     promtool("test", "rules", "rules_test.yml")
 
 
@@ -39,7 +39,7 @@ def test_the_queries_of_the_dashboard_are_valid(tmp_path):
     promtool("check", "rules", tmp_path / "rules.yml")
 
 
-def test_rules_and_dashboard_name_only_metrics_of_the_reference():
+def test_rules_and_dashboard_use_only_metrics_listed_in_the_reference():
     """Use the metrics reference as the list of existing metrics. tests/contract/test_metrics.py
     checks that reference against a running process.
     """
@@ -49,7 +49,7 @@ def test_rules_and_dashboard_name_only_metrics_of_the_reference():
     assert named - set(re.findall(r"`(saferoute_\w+)", reference)) == set()
 
 
-def test_failed_calls_for_help_are_counted_from_the_start():
+def test_the_series_for_failed_sos_requests_exists_before_the_first_failure():
     labels = {"function": "raise_sos", "status": "5xx"}
     assert REGISTRY.get_sample_value("saferoute_request_duration_seconds_count", labels) is not None
 
@@ -58,7 +58,7 @@ def test_failed_calls_for_help_are_counted_from_the_start():
     ("status", "code", "counted"),
     [(404, "42P01", 1), (409, "23505", 1), (401, "42501", 0), (429, "SR041", 0)],
 )
-def test_a_broken_database_is_counted_but_a_stranger_cannot_page(status, code, counted):
+def test_the_sos_error_metric_counts_database_faults_but_not_refused_callers(status, code, counted):
     name, log = "saferoute_sos_database_errors_total", RequestLog()
     before, call = REGISTRY.get_sample_value(name), log.began({"headers": []})
     call.function = "raise_sos"

@@ -89,7 +89,7 @@ def test_a_name_is_resolved_only_once(monkeypatch) -> None:
     assert names.answers == [["10.0.0.1"]]
 
 
-def test_an_unknown_name_is_retried_later(monkeypatch) -> None:
+def test_a_host_name_that_does_not_resolve_raises_a_retryable_error(monkeypatch) -> None:
     def unknown(*_: object, **__: object) -> list[tuple]:
         raise socket.gaierror
 
@@ -98,7 +98,7 @@ def test_an_unknown_name_is_retried_later(monkeypatch) -> None:
         checked("https://nowhere.example/")
 
 
-def test_hanging_lookups_do_not_block_those_for_providers(
+def test_hanging_dns_lookups_do_not_block_the_lookups_for_message_providers(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     found, released = socket.getaddrinfo, threading.Event()

@@ -47,11 +47,11 @@ def refusal(file: Path, *options: object) -> str:
         *("https://walks.example?x", "https://walks..example", "https://[::1", ""),
     ],
 )
-def test_a_wrong_address_is_refused(file: Path, url: str) -> None:
+def test_an_invalid_public_url_is_refused(file: Path, url: str) -> None:
     assert "as in https://walks.example" in refusal(file, "--public", url)
 
 
-def test_an_address_gets_its_usual_spelling() -> None:
+def test_the_public_url_is_normalised() -> None:
     assert public.checked_url("https://Walks.Example:443/") == URL
     assert (
         public.checked_url("https://münchen.example:8443") == "https://xn--mnchen-3ya.example:8443"
@@ -73,7 +73,9 @@ def test_an_address_gets_its_usual_spelling() -> None:
         (["--from-backup", __file__], "is not the saferoute.env of a server"),
     ],
 )
-def test_a_wrong_option_is_refused(file: Path, options: list[str], said: str) -> None:
+def test_an_invalid_option_is_refused_with_the_reason(
+    file: Path, options: list[str], said: str
+) -> None:
     assert said in refusal(file, "--public", URL, *options)
 
 
@@ -91,7 +93,7 @@ def test_a_certificate_that_browsers_would_refuse_is_refused(file: Path, tmp_pat
     assert "in PEM format" in said(good)
 
 
-def test_a_failed_first_run_can_be_repeated_in_a_folder_that_existed(file: Path) -> None:
+def test_a_failed_first_run_can_be_retried_if_the_folder_already_existed(file: Path) -> None:
     file.parent.mkdir()
     with pytest.raises(OperatorError, match="not a folder"):
         choices.apply(_behind_proxy(backup_to="/nowhere"))
@@ -102,14 +104,16 @@ def _behind_proxy(**more: object) -> choices.Choices:
     return choices.Choices(public.Options(URL, proxies="127.0.0.1"), **more)
 
 
-def test_a_public_server_is_small_and_can_grow(file: Path) -> None:
+def test_a_public_server_starts_with_a_minimal_set_of_programs_and_more_can_be_added(
+    file: Path,
+) -> None:
     profile = choices.apply(_behind_proxy())
     servers = [name for name in profile.programs if not name.startswith(("api", "worker"))]
     assert servers == ["primary", "redis-1", "routing", "live-1", "gateway"]
     assert "analysts" in choices.apply(choices.Choices(analysts=True)).programs
 
 
-def test_at_full_size_it_has_standbys_and_a_redis_cluster(file: Path) -> None:
+def test_a_full_size_public_server_has_standbys_and_a_redis_cluster(file: Path) -> None:
     profile = choices.apply(_behind_proxy(full_size=True))
     assert {"replica", "analysts", "redis-6", "live-2"} <= set(profile.programs)
 
@@ -126,7 +130,9 @@ def test_development_settings_are_removed_at_every_start(file: Path) -> None:
     assert settings().issuer == URL
 
 
-def test_a_public_url_keeps_removed_development_settings_off(file: Path) -> None:
+def test_removed_development_settings_are_not_restored_while_a_public_url_is_set(
+    file: Path,
+) -> None:
     open_profile()
     kept = {k: v for k, v in environment.read(file).items() if k not in environment.DEVELOPMENT}
     environment.write(file, kept | {"SAFEROUTE_PUBLIC_URL": URL})
@@ -144,7 +150,7 @@ def test_a_change_that_fails_leaves_the_settings_as_they_were(file: Path, tmp_pa
     assert file.read_text() == before
 
 
-def test_settings_of_the_environment_are_kept_unchanged(
+def test_a_setting_from_the_environment_is_saved_with_its_quotes_and_backslashes(
     file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sender = "O'Neill \\ Walks <alerts@walks.example>"

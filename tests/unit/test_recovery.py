@@ -42,7 +42,7 @@ def test_an_invalid_time_is_refused_in_one_line(text: str, reason: str) -> None:
     assert "\n" not in str(error.value)
 
 
-def test_a_moment_is_understood_in_any_zone() -> None:
+def test_a_target_time_may_have_a_utc_offset_or_be_latest() -> None:
     assert parse("2026-11-24T13:30:00+02:00", NOON) == at(-30)
     assert parse("latest", NOON) is None
 
@@ -53,14 +53,14 @@ def test_a_restore_starts_from_the_newest_earlier_backup() -> None:
     assert archive.way_to(at(20))[0].label == "c"
 
 
-def test_a_moment_before_the_first_backup_is_out_of_reach() -> None:
+def test_a_target_time_before_the_first_backup_is_refused() -> None:
     with pytest.raises(OperatorError, match="the first ended at 2026-11-24 12:10:00 UTC"):
         Archive([backup("b", 10)], {}, {}).way_to(at(5))
     with pytest.raises(OperatorError, match="there are none"):
         Archive([], {}, {}).way_to(at(5))
 
 
-def test_each_moment_is_looked_for_on_the_timeline_of_its_time() -> None:
+def test_a_restore_uses_the_timeline_that_was_current_at_the_target_time() -> None:
     """The archive has three timelines. At minute 30, an operator restored the database to minute 5,
     which began the second. At minute 50, they restored it to minute 20, which began the third.
     """
@@ -80,7 +80,7 @@ def test_each_moment_is_looked_for_on_the_timeline_of_its_time() -> None:
     }
 
 
-def test_a_failover_is_followed() -> None:
+def test_a_restore_to_just_before_a_failover_uses_the_new_primarys_timeline() -> None:
     """The old primary's last writes may be archived only by the new primary."""
     archive = Archive(
         [backup("a", 0)],
@@ -90,7 +90,7 @@ def test_a_failover_is_followed() -> None:
     assert archive.way_to(at(29)) == (archive.backups[0], 2)
 
 
-def test_a_restore_cannot_cross_dropped_wal() -> None:
+def test_a_target_time_beyond_a_gap_in_the_wal_archive_is_refused() -> None:
     archive = Archive([backup("a", 0)], {}, segments(1, 2, 5, 6))
     (gap,) = archive.gaps(archive.backups[0])
     assert (gap.first[-2:], gap.last[-2:], gap.until) == ("03", "04", at(2))
@@ -99,6 +99,6 @@ def test_a_restore_cannot_cross_dropped_wal() -> None:
         archive.way_to(at(5))
 
 
-def test_no_gap_is_seen_where_one_log_ends_and_the_next_begins() -> None:
+def test_the_rollover_of_wal_segment_names_after_ff_is_not_taken_for_a_gap() -> None:
     names = {"0000000100000000000000FF": at(1), "000000010000000100000000": at(2)}
     assert Archive([backup("a", 0)], {}, names).gaps(backup("a", 0)) == []

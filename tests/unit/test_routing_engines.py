@@ -73,7 +73,7 @@ async def test_each_engine_is_called_in_its_own_protocol(name: str, engines: Sta
         ("valhalla", 200, b'{"trip": {"legs": []}}', "an answer of another shape"),
     ],
 )
-async def test_operators_are_told_what_is_wrong(
+async def test_an_unusable_response_raises_an_error_with_a_reason_for_operators(
     engines: StandIn, name: str, status: int, body: bytes, reason: str
 ) -> None:
     engines.instead = (status, {}, body)

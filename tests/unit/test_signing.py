@@ -60,7 +60,9 @@ async def test_a_token_has_subject_audience_and_lifetime(known: Settings) -> Non
     assert await accepted(Tokens(known), token)
 
 
-def test_only_its_owner_reads_a_key_and_nobody_gets_its_private_part(known: Settings) -> None:
+def test_only_the_owner_can_read_a_key_file_and_the_private_key_is_not_published(
+    known: Settings,
+) -> None:
     key = signing_keys.add(known.signing_keys_directory)
     path = known.signing_keys_directory / f"{key.kid}.jwk"
     assert stat.S_IMODE(path.stat().st_mode) == 0o600
@@ -70,7 +72,9 @@ def test_only_its_owner_reads_a_key_and_nobody_gets_its_private_part(known: Sett
     assert set(published) == {"kty", "crv", "x", "kid", "alg", "use"}
 
 
-async def test_keys_change_without_a_refused_token(known: Settings, clock: Clock) -> None:
+async def test_rotating_keys_never_causes_a_valid_token_to_be_refused(
+    known: Settings, clock: Clock
+) -> None:
     signer = Signing(known)
     tokens = Tokens(known, signer)
     assert signer.token(PERSON, SESSION) is None
@@ -102,7 +106,9 @@ async def test_keys_change_without_a_refused_token(known: Settings, clock: Clock
     assert await accepted(tokens, token)
 
 
-async def test_a_key_that_is_deleted_is_refused(known: Settings, clock: Clock) -> None:
+async def test_a_token_is_refused_after_its_signing_key_is_deleted(
+    known: Settings, clock: Clock
+) -> None:
     key = signing_keys.add(known.signing_keys_directory)
     signer = Signing(known)
     token = signer.token(PERSON, SESSION)

@@ -54,7 +54,9 @@ ROUND = 111.3 + 4 * 111.0 + 111.3
     ],
     ids=str,
 )
-def test_people_walk_straight_across(tmp_path: Path, tags: Tags) -> None:
+def test_a_route_crosses_a_square_or_platform_in_a_straight_line(
+    tmp_path: Path, tags: Tags
+) -> None:
     outline = way(3, [1, 2, 3, 4, 1], tags)
     assert walk_m(town(tmp_path, outline)) == pytest.approx(STRAIGHT, abs=1)
 
@@ -66,7 +68,7 @@ def test_a_square_drawn_as_a_relation_is_crossed(tmp_path: Path, tags: Tags) -> 
     assert walk_m(town(tmp_path, *halves, square)) == pytest.approx(STRAIGHT, abs=1)
 
 
-def test_nobody_walks_through_a_fountain(tmp_path: Path) -> None:
+def test_a_route_does_not_pass_through_a_fountain(tmp_path: Path) -> None:
     outlines = [way(3, [1, 2, 3, 4, 1], {}), way(4, [7, 8, 9, 10, 7], {"natural": "water"})]
     square = multipolygon(1, [3], [4], PEDESTRIAN)
     assert walk_m(town(tmp_path, *outlines, square)) == pytest.approx(ROUND, abs=1)
@@ -83,8 +85,8 @@ def test_a_private_square_is_not_crossed(tmp_path: Path) -> None:
     assert walk_m(town(tmp_path, *halves, square)) == np.inf
 
 
-def test_a_square_at_the_edge_of_the_file_is_walked_round(tmp_path: Path) -> None:
-    """Node 99 is missing from the file."""
+def test_a_square_with_an_incomplete_outline_can_still_be_walked_round(tmp_path: Path) -> None:
+    """Node 99 of the outline is missing from the file, as happens at the edge of an extract."""
     halves = [way(3, [1, 2, 3], {}), way(4, [3, 99, 4, 1], {})]
     park = way(5, [7, 8, 99, 7], {"leisure": "park", "opening_hours": "06:00-21:00"})
     square = multipolygon(1, [3, 4, 98], [], PEDESTRIAN)

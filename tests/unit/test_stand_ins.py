@@ -36,7 +36,7 @@ def reply(stand_ins: StandIns, text: str, fragment: str = "", **others: str) -> 
     ("fragment", "attempts"),
     [("", 1), ("#rc=5", 1), ("#rp=4xx&rc=3", 1), ("#rc=2&rp=5xx", 3), ("#rc=5&rp=all", 6)],
 )
-def test_a_failed_callback_is_retried_only_if_the_url_says_so(
+def test_a_failed_callback_is_retried_only_if_the_url_fragment_asks_for_retries(
     stand_ins: StandIns, fragment: str, attempts: int
 ) -> None:
     stand_ins.recorder.behave("broken", service="webhook")
@@ -45,7 +45,7 @@ def test_a_failed_callback_is_retried_only_if_the_url_says_so(
     assert [record["address"] for record in records] == [f"{stand_ins.url}/hooks/sms"] * attempts
 
 
-def test_without_a_connection_it_is_sent_once_more(stand_ins: StandIns) -> None:
+def test_a_callback_that_cannot_connect_is_retried_once(stand_ins: StandIns) -> None:
     assert reply(stand_ins, "OK", url="http://127.0.0.1:1/sms")["status"] == 0
     assert len(stand_ins.recorder.records("callback")) == 2
 
@@ -58,7 +58,7 @@ def test_the_fallback_url_is_told_which_url_failed(stand_ins: StandIns) -> None:
     assert second["form"]["MessageSid"] == first["form"]["MessageSid"]
 
 
-def test_texts_that_came_are_listed_in_pages(stand_ins: StandIns) -> None:
+def test_inbound_messages_are_listed_in_pages_newest_first(stand_ins: StandIns) -> None:
     sids = [reply(stand_ins, f"OK {number}")["sid"] for number in range(5)]
     url: str | None = f"/2010-04-01/Accounts/{ACCOUNT}/Messages.json"
     query = {"To": NUMBER, "DateSent>": "2026-01-01T00:00:00Z", "PageSize": "2"}

@@ -30,13 +30,13 @@ def path(tmp_path: Path) -> Path:
     return tmp_path / "small.osm.pbf"
 
 
-def test_ways_are_cut_where_they_meet(path: Path) -> None:
+def test_ways_are_split_where_they_meet(path: Path) -> None:
     streets = network(path, ([0, 10, 20], FOOTWAY), ([11, 10], FOOTWAY))
     assert grid_edges(streets) == [(0, 10), (10, 20), (11, 10)]
     assert len(streets.vertices) == 4
 
 
-def test_a_bend_that_nothing_shares_is_no_vertex(path: Path) -> None:
+def test_a_bend_that_no_other_way_shares_does_not_become_a_vertex(path: Path) -> None:
     streets = network(path, ([0, 10, 11], FOOTWAY))
     assert grid_edges(streets) == [(0, 11)]
     # The lengths of 0.001 degrees of longitude and latitude at 43.7 N on the ellipsoid.
@@ -54,7 +54,7 @@ def test_a_motorway_is_left_out_and_counted(path: Path) -> None:
     assert (streets.ways_read, streets.rejected.total()) == (2, 1)
 
 
-def test_a_closed_barrier_cuts_the_walk(path: Path) -> None:
+def test_a_closed_barrier_disconnects_the_two_sides_of_a_way(path: Path) -> None:
     ways = ([0, 10, 20], FOOTWAY)
     assert grid_edges(network(path, ways)) == [(0, 20)]
     walled = network(path, ways, tagged={10: {"barrier": "wall"}})
@@ -63,7 +63,7 @@ def test_a_closed_barrier_cuts_the_walk(path: Path) -> None:
     assert sorted(walled.component.tolist()) == [1, 2]
 
 
-def test_a_closed_barrier_where_ways_meet_cuts_them_all(path: Path) -> None:
+def test_a_closed_barrier_at_a_junction_disconnects_all_its_ways(path: Path) -> None:
     ways = (([0, 10], FOOTWAY), ([10, 20], FOOTWAY), ([10, 11], FOOTWAY))
     streets = network(path, *ways, tagged={10: {"barrier": "gate", "access": "private"}})
     assert len(streets.vertices) == 6
@@ -80,22 +80,22 @@ def test_a_way_that_touches_itself_is_cut_there(path: Path) -> None:
     assert grid_edges(streets) == [(0, 10), (10, 21), (21, 10)]
 
 
-def test_a_way_there_and_back_has_no_loop(path: Path) -> None:
+def test_a_way_that_doubles_back_to_its_start_becomes_two_edges_not_a_loop(path: Path) -> None:
     assert grid_edges(network(path, ([0, 10, 0], FOOTWAY))) == [(0, 10), (10, 0)]
 
 
-def test_a_hole_in_the_file_is_not_bridged(path: Path) -> None:
+def test_no_edge_spans_a_node_that_is_missing_from_the_file(path: Path) -> None:
     streets = network(path, ([0, 10, 20, 30, 40], FOOTWAY), missing=[20])
     assert grid_edges(streets) == [(0, 10), (30, 40)]
 
 
-def test_a_way_of_which_one_node_is_known_is_rejected(path: Path) -> None:
+def test_a_way_with_only_one_of_its_nodes_in_the_file_is_rejected(path: Path) -> None:
     streets = network(path, ([0, 10], FOOTWAY), ([20, 30], FOOTWAY), missing=[30])
     assert grid_edges(streets) == [(0, 10)]
     assert streets.rejected == {TOO_SHORT: 1}
 
 
-def test_repeated_nodes_make_no_edge_without_length(path: Path) -> None:
+def test_repeated_nodes_create_no_zero_length_edge(path: Path) -> None:
     streets = network(path, ([0, 0, 10, 10, 20], FOOTWAY), ([10, 11], FOOTWAY))
     assert grid_edges(streets) == [(0, 10), (10, 11), (10, 20)]
 
@@ -107,7 +107,7 @@ def test_two_nodes_at_one_place_stay_connected(path: Path) -> None:
     assert set(streets.component.tolist()) == {1}
 
 
-def test_parts_of_the_network_are_numbered_by_their_size(path: Path) -> None:
+def test_connected_components_are_numbered_from_the_largest_down(path: Path) -> None:
     streets = network(
         path, ([40, 41], FOOTWAY), ([0, 10, 20], FOOTWAY), ([10, 11], FOOTWAY), ([60, 61], FOOTWAY)
     )
@@ -116,7 +116,7 @@ def test_parts_of_the_network_are_numbered_by_their_size(path: Path) -> None:
     assert {parts[0], parts[3]} == {2, 3}
 
 
-def test_the_same_file_gives_the_same_numbers(path: Path) -> None:
+def test_the_same_file_always_gives_the_same_vertex_ids(path: Path) -> None:
     ways = (([0, 10, 20], FOOTWAY), ([10, 11], FOOTWAY), ([20, 21, 11], FOOTWAY))
     one, other = network(path, *ways), network(path, *ways)
     assert one.source.tolist() == other.source.tolist()
@@ -134,7 +134,7 @@ def test_an_unreadable_file_gives_a_one_line_error(tmp_path: Path) -> None:
         assert "\n" not in str(error.value)
 
 
-def test_nodes_that_are_not_on_earth_are_holes(path: Path) -> None:
+def test_nodes_with_invalid_coordinates_are_treated_as_missing(path: Path) -> None:
     with pytest.raises(OperatorError, match="walkable"):
         network(path, ([0, 10], FOOTWAY), north=95)
 

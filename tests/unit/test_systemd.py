@@ -31,9 +31,10 @@ def verify_warnings(units: Iterable[Path]) -> list[str]:
     return [line for line in done.stderr.splitlines() if "saferoute" in line]
 
 
-def test_systemd_takes_the_units(tmp_path: Path) -> None:
+def test_systemd_accepts_the_units(tmp_path: Path) -> None:
     for unit in UNITS:
-        # systemd checks that the program exists, and /opt/saferoute may not exist here.
+        # Replace the program's path, because systemd checks that the program exists, and
+        # /opt/saferoute may not exist on this machine.
         text = re.sub(r"(?m)^(Exec\w+=)/opt/\S+", r"\1/bin/true", unit.read_text())
         # A template unit is verified as one of its instances.
         (tmp_path / unit.name.replace("@", "@alarm")).write_text(text)
@@ -42,7 +43,7 @@ def test_systemd_takes_the_units(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["c", "g1"])
-def test_systemd_takes_the_units_of_a_rendered_host(tmp_path: Path, name: str) -> None:
+def test_systemd_accepts_the_units_rendered_for_a_cluster_host(tmp_path: Path, name: str) -> None:
     inventory = read(DEFAULT)
     host, there = inventory.host(name), place.real(15)
     found = units.render(inventory, host, there)
@@ -67,7 +68,8 @@ def test_the_public_url_comes_from_the_inventory(
     has_it = {path.stem for path, file in found.items() if line in file.text.replace('"', "")}
     ours = {f"saferoute-{each}" for each in ("api-1", "live-1", "worker-alarm-1", "worker-default")}
     assert has_it == ours | {"saferoute-worker-bulk", "saferoute-worker-beat"}
-    # `saferoute ha install` writes this setting to the database.
+    # The inventory's URL must also override the environment in the settings, because `saferoute ha
+    # install` writes that setting to the database.
     monkeypatch.setenv("SAFEROUTE_ENV_FILE", os.devnull)
     monkeypatch.setenv("SAFEROUTE_PUBLIC_URL", "https://elsewhere.example")
     clusters.use(Cluster(inventory, tmp_path))
@@ -76,7 +78,9 @@ def test_the_public_url_comes_from_the_inventory(
 
 
 @pytest.mark.parametrize("name", ["a", "g1"])
-def test_nft_takes_the_rules_of_a_rendered_host(tmp_path: Path, name: str) -> None:
+def test_nft_accepts_the_firewall_rules_rendered_for_a_cluster_host(
+    tmp_path: Path, name: str
+) -> None:
     nft = shutil.which("nft", path=f"/usr/sbin:{os.environ['PATH']}")
     if nft is None or os.geteuid() != 0:
         pytest.skip("nft is not installed, or this is not root: nothing can check its rules")

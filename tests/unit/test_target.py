@@ -33,7 +33,10 @@ SERVERS = {
 
 @dataclass
 class Machine:
-    """A simulated machine with a clone. `files` has the settings file of each kind of platform."""
+    """A simulated machine with a clone of the repository.
+
+    `files` maps each kind of platform to the path of its settings file.
+    """
 
     folder: Path
     files: dict[str, Path] = field(default_factory=dict)
@@ -95,14 +98,14 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Machine
 
 
 @pytest.mark.parametrize("kind", list(SERVERS))
-def test_the_only_platform_of_a_machine_needs_no_name(machine: Machine, kind: str) -> None:
+def test_a_machines_only_platform_is_chosen_automatically(machine: Machine, kind: str) -> None:
     machine.has(kind)
     assert machine.listed() == machine.key(kind)
     assert machine.run("keys", "rotate").returncode == 0
     assert len(machine.key(kind)) == 2
 
 
-def test_with_several_platforms_a_change_needs_a_name(machine: Machine) -> None:
+def test_with_several_platforms_a_command_that_changes_data_must_name_one(machine: Machine) -> None:
     machine.has("local", "cluster")
     refused = machine.run("keys", "rotate")
     assert (refused.returncode, refused.stdout) == (2, "")
@@ -126,7 +129,7 @@ def test_a_read_only_command_uses_the_first_platform_and_says_so(machine: Machin
 
 
 @pytest.mark.parametrize("kind", list(SERVERS))
-def test_the_option_on_overrides_the_environment(machine: Machine, kind: str) -> None:
+def test_the_on_option_overrides_the_environment_variables(machine: Machine, kind: str) -> None:
     machine.has(*SERVERS)
     machine.write("host", other := machine.folder / "other.env")
     shell = {
@@ -154,8 +157,8 @@ def test_env_file_overrides_the_variables_of_another_platform(machine: Machine) 
         "SAFEROUTE_OWNER_PASSWORD": "of-host",
     }
     assert machine.listed(**file, **changed, **sourced) == machine.key("local")
-    # This one variable does not identify another installation, so it overrides the value in the
-    # settings file as usual.
+    # SAFEROUTE_SIGNING_KEYS_DIRECTORY alone does not identify another installation, so it overrides
+    # the value in the settings file as usual.
     assert machine.listed(**file, **changed) == machine.key("host")
 
 
@@ -214,7 +217,7 @@ def test_missing_settings_give_a_one_line_error(machine: Machine) -> None:
             assert said in refused.stderr
 
 
-def test_settings_need_no_file(machine: Machine) -> None:
+def test_settings_from_environment_variables_work_without_a_settings_file(machine: Machine) -> None:
     alone = {"SAFEROUTE_SIGNING_KEYS_DIRECTORY": str(machine.folder / "keys-host")}
     machine.write("host", machine.folder / "unused.env")
     gone = {"SAFEROUTE_ENV_FILE": str(machine.folder / "gone.env")}
@@ -222,7 +225,9 @@ def test_settings_need_no_file(machine: Machine) -> None:
 
 
 @pytest.mark.parametrize("command", [("roll",), ("stack", "roll")])
-def test_roll_acts_on_the_chosen_platform(machine: Machine, command: tuple[str, ...]) -> None:
+def test_the_roll_command_acts_on_the_chosen_platform(
+    machine: Machine, command: tuple[str, ...]
+) -> None:
     machine.has("local", "cluster")
     assert "say which one is meant" in machine.run(*command).stderr
     machine.has("host")
@@ -243,7 +248,7 @@ def test_help_works_without_choosing_a_platform(machine: Machine) -> None:
     assert "Erase" in machine.run("users", "erase", "--help").stdout
 
 
-def test_help_fills_the_lines_of_a_terminal(machine: Machine) -> None:
+def test_help_text_is_rewrapped_to_the_width_of_the_terminal(machine: Machine) -> None:
     told = machine.run("--help", COLUMNS="80").stdout
     assert " environment, or else the only platform on this machine. If there " in told
 
@@ -266,7 +271,7 @@ def test_the_platform_is_announced_only_on_a_terminal(tmp_path: Path) -> None:
     assert complaints.read_text() == ""
 
 
-def test_every_command_that_is_listed_exists() -> None:
+def test_every_command_with_special_platform_selection_exists() -> None:
     for path in READS | OWN:
         found = get_command(app)
         for word in path.split():

@@ -8,7 +8,7 @@ AT = "2026-11-23T23:51:07.5+01:00"
 DELHI = {"place": "Delhi", "time_zone": "Asia/Kolkata", "lon": 77.209, "lat": 28.6139}
 
 
-def test_only_plain_placeholders_are_replaced() -> None:
+def test_placeholders_with_indexes_attributes_or_conversions_are_not_replaced() -> None:
     template = "{from_name} is asking for help. {0} {from_name.__class__} {from_name!r} {}"
     assert names(template) == {"from_name"}
     told = rendered(template, {"from_name": "{link}", "link": "secret"})
@@ -45,7 +45,7 @@ def test_times_and_positions_are_shown_as_people_read_them() -> None:
     assert shown({}, "tlh")["position"] == "position not known"
 
 
-def test_a_time_is_on_the_clock_of_the_place() -> None:
+def test_a_time_is_shown_in_the_time_zone_of_the_place() -> None:
     at = {"raised_at": "2026-12-20T23:40:00+00:00"}
     assert shown(DELHI | at, "en")["time"] == "05:10 in Delhi"
     assert shown(DELHI | at, "hi")["time"] == "Delhi में 05:10"
@@ -64,7 +64,9 @@ def test_a_time_is_on_the_clock_of_the_place() -> None:
         ("hi", "Delhi में 05:10 पर बटन दबाया गया, हम तक 08:10 पर ही पहुँचा", "(05:07 पर)"),
     ],
 )
-def test_a_call_that_came_late_says_so(language: str, time: str, position: str) -> None:
+def test_a_delayed_sos_shows_when_it_was_pressed_and_when_it_arrived(
+    language: str, time: str, position: str
+) -> None:
     given = DELHI | {
         "raised_at": "2026-12-20T23:40:00+00:00",
         "received_at": "2026-12-21T02:40:00+00:00",
@@ -74,7 +76,7 @@ def test_a_call_that_came_late_says_so(language: str, time: str, position: str) 
     assert (told["time"], told["position"]) == (time, f"28.61390,77.20900 {position}")
 
 
-def test_a_time_of_another_day_names_the_day() -> None:
+def test_a_time_on_a_different_day_includes_the_date() -> None:
     given = DELHI | {
         "raised_at": "2026-08-19T17:30:00+00:00",
         "received_at": "2026-08-20T02:30:00+00:00",
@@ -101,7 +103,9 @@ def test_a_time_of_another_day_names_the_day() -> None:
         ("hi", "13 बजकर 5 मिनट", "0 बजे"),
     ],
 )
-def test_a_voice_gets_times_in_words(language: str, past: str, sharp: str) -> None:
+def test_times_in_voice_calls_are_written_as_they_are_spoken(
+    language: str, past: str, sharp: str
+) -> None:
     def spoken(at: str) -> str:
         given = {"raised_at": f"2026-12-20T{at}:00+00:00"}
         return shown(given, language, is_spoken=True)["time"]
@@ -117,7 +121,7 @@ def test_spoken_times_use_the_singular_for_one() -> None:
     assert "Pulsado a la 1 hora y 1 minuto UTC" in shown(late, "es", is_spoken=True)["time"]
 
 
-def test_a_warning_says_the_time_within_its_own_sentence() -> None:
+def test_the_spoken_due_time_of_a_warning_is_rendered_without_a_preposition() -> None:
     given = {"due_at": "2026-12-20T13:05:00+00:00"}
     assert shown(given, "en", is_spoken=True)["time"] == "1:05 PM UTC"
 
@@ -125,7 +129,9 @@ def test_a_warning_says_the_time_within_its_own_sentence() -> None:
 @pytest.mark.parametrize(
     ("language", "place"), [("en", "Sao Paulo"), ("pt", "São Paulo"), ("de", "Sao Paulo")]
 )
-def test_the_name_of_a_place_makes_no_sms_longer(language: str, place: str) -> None:
+def test_accents_in_a_place_name_are_dropped_if_they_would_lengthen_the_sms(
+    language: str, place: str
+) -> None:
     given = {"place": "São Paulo", "time_zone": "America/Sao_Paulo", "raised_at": AT}
     assert shown(given, language)["time"].endswith(place)
     assert "Zürich" in shown(given | {"place": "Zürich"}, language)["time"]
@@ -139,5 +145,5 @@ def test_the_name_of_a_place_makes_no_sms_longer(language: str, place: str) -> N
         ("ज़ोया", "ज़ोया"),
     ],
 )
-def test_a_value_stays_one_line(name: str, line: str) -> None:
+def test_line_breaks_and_control_characters_are_removed_from_values(name: str, line: str) -> None:
     assert shown({"from_name": name}, "en")["from_name"] == line

@@ -37,7 +37,7 @@ def identity(folder: Path, name: str = "a", key: str = "a") -> Settings:
 
 
 def expire(folder: Path, names: dict[str, list[str]]) -> None:
-    """Make certificates that have expired."""
+    """Create certificates that have already expired."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(certificates, "DAYS", -1)
         patch.setattr(certificates, "_EARLIER", timedelta(days=2))
@@ -50,7 +50,7 @@ def test_without_tls_files_connections_are_unencrypted() -> None:
     assert "ssl" not in plain.conninfo("somebody", None)
 
 
-def test_with_an_authority_servers_are_verified(folder: Path) -> None:
+def test_servers_are_verified_if_a_certificate_authority_is_configured(folder: Path) -> None:
     known = given(tls_ca=folder / "ca.crt")
     context = tls.trust(known)
     assert context is not None
@@ -97,12 +97,12 @@ def test_an_unusable_file_gives_a_one_line_error(folder: Path, capfd) -> None:
         assert line in said
 
 
-def test_an_unencrypted_broker_is_refused(folder: Path) -> None:
+def test_an_unencrypted_broker_url_is_refused_if_tls_is_configured(folder: Path) -> None:
     with pytest.raises(ValidationError, match="rediss://"):
         given(tls_ca=folder / "ca.crt", broker_url="redis://:secret@127.0.0.1:6379/0")
 
 
-def test_certificates_stay_while_they_are_good(folder: Path) -> None:
+def test_valid_certificates_are_not_renewed(folder: Path) -> None:
     assert certificates.make(folder, NAMES) == []
     found = Certificate(folder, "a")
     named = found.content.extensions.get_extension_for_class(x509.SubjectAlternativeName)
@@ -112,7 +112,9 @@ def test_certificates_stay_while_they_are_good(folder: Path) -> None:
     assert folder.stat().st_mode & 0o777 == 0o700
 
 
-def test_certificates_are_renewed_when_they_are_due(folder: Path) -> None:
+def test_a_certificate_is_renewed_if_its_names_change_it_expires_soon_or_its_key_is_wrong(
+    folder: Path,
+) -> None:
     assert certificates.make(folder, {**NAMES, "b": ["10.77.0.99"]}) == ["b"]
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(certificates, "DAYS", certificates.RENEW_DAYS - 1)

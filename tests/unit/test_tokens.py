@@ -125,20 +125,20 @@ async def test_a_key_is_accepted_only_for_its_own_algorithm(key_set: str) -> Non
 
 
 @pytest.mark.parametrize("algorithm", [[], {}, 5, None])
-async def test_an_algorithm_that_is_not_a_name_is_refused(algorithm: object) -> None:
+async def test_a_token_whose_alg_header_is_not_a_string_is_refused(algorithm: object) -> None:
     head, _, rest = jwt.encode(CLAIMS, RSA, "RS256").partition(".")
     head = base64.urlsafe_b64encode(json.dumps({"alg": algorithm}).encode()).decode().rstrip("=")
     assert await code(verifier(), f"{head}.{rest}") == "PGRST301"
 
 
-async def test_an_issuer_that_does_not_answer_is_503() -> None:
+async def test_an_unreachable_issuer_gives_503() -> None:
     token = jwt.encode(CLAIMS, RSA, "RS256", headers={"kid": "rsa"})
     with pytest.raises(RequestError) as raised:
         await caller(verifier(jwks_url="http://127.0.0.1:9/keys"), token)
     assert raised.value.status == 503
 
 
-async def test_a_remembered_token_still_expires(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_cached_token_still_expires(monkeypatch: pytest.MonkeyPatch) -> None:
     now = 1_800_000_000.0
     monkeypatch.setattr(tokens.time, "time", lambda: now)
     verify = verifier(jwt_secret=SECRET)

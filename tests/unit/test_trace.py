@@ -27,7 +27,9 @@ def test_the_callers_ids_are_kept() -> None:
         *(b"447700900123", b"+447700900123", b"51.21356", b"0770-0900123"),
     ],
 )
-def test_an_id_that_is_not_sane_is_replaced(request_id: bytes) -> None:
+def test_a_request_id_that_is_malformed_or_looks_like_personal_data_is_replaced(
+    request_id: bytes,
+) -> None:
     trace = Trace.of({b"x-request-id": request_id})
     assert trace.request_id == trace.trace_id
 

@@ -1,4 +1,6 @@
-"""The requests of tracker apps become the same points, whatever their units and oddities."""
+"""Tests that the requests of all GPS tracker apps are parsed into the same points, whatever units
+and quirks each app has.
+"""
 
 import json
 from datetime import UTC, datetime
@@ -26,7 +28,7 @@ def of_query(query):
 
 
 @pytest.mark.parametrize("name", apps.APPS)
-def test_every_app_has_its_own_units(name):
+def test_each_apps_units_are_converted_to_the_same_point(name):
     report = report_of(apps.APPS[name].request(KEY, FIX))
     assert (report.key, report.is_sos, report.is_unreadable) == (KEY, False, False)
     assert report.points == [
@@ -73,31 +75,31 @@ def test_an_unreadable_position_is_not_guessed(query):
     assert (report.points, report.is_unreadable) == ([], True)
 
 
-def test_unknown_values_do_not_cost_the_position():
+def test_a_position_is_kept_if_its_accuracy_speed_or_battery_is_invalid():
     [point] = of_query("location=1.5,2.5&accuracy=0.0&speed=-1&batt=1e300").points
     assert (point["lat"], point["lon"]) == (1.5, 2.5)
     assert point["accuracy_m"] is point["speed_mps"] is point["battery_pct"] is None
 
 
-def test_a_key_in_the_url_wins_over_the_apps_own_id():
+def test_a_key_in_the_url_takes_precedence_over_the_device_id_in_the_body():
     assert read(f"id={KEY}".encode(), None, b"id=12345678&lat=1&lon=2").key == KEY
     assert read(b"", None, b"id=12345678&lat=1&lon=2").key is None
 
 
 @pytest.mark.parametrize("name", ["traccar_query", "traccar_json", "traccar_form"])
-def test_only_the_sos_alarm_is_an_sos(name):
+def test_the_alarm_type_sos_counts_as_an_sos_but_low_battery_does_not(name):
     request = apps.APPS[name].request
     report = report_of(request(KEY, FIX, alarm="sos"))
     assert (report.is_sos, report.sos_at) == (True, FIX.at)
     assert not report_of(request(KEY, FIX, alarm="lowBattery")).is_sos
 
 
-def test_an_sos_survives_whatever_else_is_wrong():
+def test_an_sos_is_recognised_even_if_the_rest_of_the_request_is_invalid():
     assert read(b"", None, f"id={KEY}&x=%ff\xff&lat=no&alarm=sos".encode("latin-1")).is_sos
     assert of_query("alarm=sos&lat=1&lon=2&timestamp=never").points
 
 
-def test_old_places_with_a_new_time_are_not_positions():
+def test_messages_that_repeat_an_old_location_with_a_new_time_yield_no_position():
     assert not report_of(apps.owntracks(KEY, FIX, t="p")).points
     assert not report_of(apps.owntracks(KEY, FIX, _type="transition")).points
     assert not of_query("lat=1&lon=2&valid=false").points
@@ -140,5 +142,5 @@ VALUES = st.recursive(
 
 @settings(max_examples=150, derandomize=True, deadline=None)
 @given(st.binary(), st.binary(), VALUES)
-def test_no_request_makes_the_reader_fail(query, credential, value):
+def test_arbitrary_request_bytes_never_raise_an_exception(query, credential, value):
     assert read(query, b"Basic " + credential, json.dumps(value).encode()).key is None

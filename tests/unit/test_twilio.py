@@ -23,7 +23,7 @@ def test_the_signature_matches_twilios_example() -> None:
 
 
 @pytest.mark.parametrize("other", ["https://mycompany.com:443", "https://mycompany.com"])
-def test_the_usual_port_may_be_named_or_not(other: str) -> None:
+def test_a_signature_is_valid_with_or_without_port_443_in_the_url(other: str) -> None:
     signed = signature(TOKEN, URL.replace("https://mycompany.com", other), FORM)
     assert is_signed(TOKEN, URL, FORM.items(), signed)
     assert is_signed(TOKEN, URL.replace(".com/", ".com:443/"), FORM.items(), signed)

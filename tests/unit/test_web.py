@@ -1,4 +1,6 @@
-"""Routes outside `/rpc` return errors in our format, and the link pages suit old phones."""
+"""Routes outside `/rpc` return errors in the API's format, and the pages that links in messages
+open work on old phones.
+"""
 
 import asyncio
 import contextlib
@@ -59,7 +61,9 @@ def ask(method: str, path: str) -> httpx.Response:
         ("GET", "/failing/123456", 500, "XX000"),
     ],
 )
-def test_errors_have_four_keys(method: str, path: str, status: int, code: str) -> None:
+def test_an_error_body_has_code_message_details_and_hint(
+    method: str, path: str, status: int, code: str
+) -> None:
     response = ask(method, path)
     assert response.status_code == status
     assert list(response.json()) == ["code", "message", "details", "hint"]
@@ -68,7 +72,7 @@ def test_errors_have_four_keys(method: str, path: str, status: int, code: str) -
     assert response.headers["content-type"] == "application/json; charset=utf-8"
 
 
-def test_headers_of_an_error_are_kept() -> None:
+def test_an_error_response_keeps_its_retry_after_or_allow_header() -> None:
     assert ask("POST", "/refusing").headers["retry-after"] == "3"
     assert ask("GET", "/refusing").headers["allow"] == "POST"
 
@@ -82,7 +86,7 @@ def test_an_exception_is_logged_without_its_message(caplog: pytest.LogCaptureFix
 
 
 @pytest.mark.parametrize("name", ["shared", *NAMES])
-def test_a_page_says_the_same_in_every_language(name: str) -> None:
+def test_a_page_has_the_same_texts_and_placeholders_in_every_language(name: str) -> None:
     texts = json.loads((FOLDER / f"{name}.json").read_text())
     assert list(texts) == ["en", "es", "fr", "de", "pt", "hi"]
     told = {key: set(re.findall(r"\{\w+\}", text)) for key, text in texts["en"].items()}
@@ -93,7 +97,7 @@ def test_a_page_says_the_same_in_every_language(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["shared", *NAMES])
-def test_old_phones_understand_the_script(name: str) -> None:
+def test_page_scripts_use_no_javascript_features_that_old_phones_lack(name: str) -> None:
     script = re.sub(r"//.*", "", (FOLDER / f"{name}.js").read_text())
     newer = r"=>|`|\b(?:let|const|class|async|await|fetch|Promise|Map|Set)\b|\.\.\.|Object\.assign"
     methods = r"\.(?:includes|startsWith|endsWith|find|padStart|from|entries|values)\("

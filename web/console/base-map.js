@@ -1,5 +1,6 @@
 // @ts-check
-// The MapLibre layers that draw the tile set `base`. Shapes go below the streets, and labels above them.
+// The MapLibre layers that draw the background map from the tile set `base`. Shapes such as parks
+// and water are drawn below the streets, and labels above them.
 
 const isArea = ["==", ["geometry-type"], "Polygon"];
 const SETTLEMENTS = ["city", "town", "village", "suburb", "borough", "quarter", "neighbourhood", "hamlet"];
@@ -13,7 +14,8 @@ export function baseLayers(colours) {
       layout: { "text-field": ["get", "name"], "text-font": ["system-ui"], "text-max-width": 8, "text-padding": 6, ...layout },
       paint: { "text-color": colours.name, "text-halo-color": colours.halo, "text-halo-width": 1.6 },
     });
-  // Turn antialiasing off: large areas come in pieces, and it would show the seams between them.
+  // Turn antialiasing off, because large areas are split into several polygons and antialiasing
+  // would show the seams between them.
   const fill = (colour) => ({ "fill-color": colour, "fill-antialias": false });
   return {
     shapes: [

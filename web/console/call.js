@@ -33,7 +33,8 @@ export async function rpc(name, given = {}, { signal, bearer } = {}) {
     if (error.status !== 401 || !proof) {
       throw error;
     }
-    // Retry with a new token: the phone's clock may have been changed, or the server may have new keys.
+    // The token was refused, perhaps because the phone's clock was changed or the server has new
+    // signing keys. Retry once with a new token.
     return send(await token({ isRefused: proof }));
   }
 }

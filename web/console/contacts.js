@@ -1,6 +1,7 @@
 // @ts-check
-// The page /contacts. It lists the person's contacts in the order in which they are alerted, who can see the person's position now, and the
-// walkers who have named this person as a contact.
+// The page /contacts. It shows three lists: the user's contacts in the order in which they are
+// alerted, the people who can see the user's position now, and the walkers who have named the user
+// as a contact.
 
 import { rpc } from "./call.js";
 import { byId, inputById, make, say } from "./dom.js";
@@ -18,7 +19,10 @@ const ARROWS = { earlier: "M6 14.5l6-6 6 6", later: "M6 9.5l6 6 6-6" };
 
 let people = [];
 let drawnWatchers = "";
-/** The token of a contact invitation to connect to this account, if the URL has one. The page /contact puts it in its link to this page. */
+/**
+ * The invitation token from the URL fragment, if there is one. The invitation page /contact links here with this token, so that an
+ * invited contact can connect the invitation to their own account.
+ */
 let invitation = /^#connect=([\w-]{43})$/.exec(location.hash)?.[1];
 
 /** Call an API function, then reload the page's lists. */

@@ -1,7 +1,9 @@
--- A share link also shows alerts that are not secret, and says why it no longer shows the walk.
+-- Tests that a share link shows the walk's alerts unless they are drills or must stay secret, and that a link which no
+-- longer works reports the reason.
 begin;
 select plan(14);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker.
+-- Normally an SOS that closely follows another is merged into the same alert. Turn that off, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 
 create function pg_temp.walk(n integer) returns uuid language sql immutable as $$select format('00000000-0000-7000-8000-00000000000%s', n)::uuid$$;
@@ -58,8 +60,8 @@ reset role;
 select is((
     select a.is_duress from core.alerts as a
     where a.alert_id = pg_temp.alert(3)
-), true, 'the walker cancels under duress');
-select ok(pg_temp.alerted() is null, 'the link shows a duress cancellation as a real one');
+), true, 'cancelling with the duress code marks the alert as under duress');
+select ok(pg_temp.alerted() is null, 'after a cancellation under duress the link shows no alert, as after a real cancellation');
 
 select ok(pg_temp.ended(l.first) is null, 'a valid link has no end reason') from links as l;
 select ok(pg_temp.ended('{"link": "/watch#forged"}') is null, 'a forged link has no end reason') from links;

@@ -66,10 +66,10 @@ select core.raise_alert(
 );
 select ok(pg_temp.contact_watches(), 'a contact may watch a walk with an open alert');
 update core.alerts set state = 'countdown';
-select ok(not pg_temp.contact_watches(), 'a contact may not watch during the countdown');
+select ok(not pg_temp.contact_watches(), 'a contact may not watch while the alert is still counting down');
 update core.alerts set state = 'acknowledged';
 update core.contacts set state = 'withdrawn';
-select ok(not pg_temp.contact_watches(), 'a withdrawn contact may not watch');
+select ok(not pg_temp.contact_watches(), 'a contact who has withdrawn their consent may not watch');
 update core.contacts set state = 'accepted';
 update core.alerts set
     journey_id = null;
@@ -88,7 +88,7 @@ select results_eq(
 select is_empty(
     $$select n.* from live.journeys_since(array['00000000-0000-7000-8000-000000000001'::uuid], '{0}') as s,
       live.journeys_since(array[s.journey_id], array[s.seq]) as n
-      where s.message ->> 'state' = 'active'$$, 'journeys_since returns no event twice'
+      where s.message ->> 'state' = 'active'$$, 'journeys_since returns nothing after the sequence number of the newest event'
 );
 select throws_ok($$select tasks.sweep_journeys()$$, '42501', null, 'the gateway''s role cannot run the sweep');
 reset session authorization;

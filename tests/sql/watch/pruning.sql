@@ -1,8 +1,10 @@
--- Looking at a walk plans only its recent partitions. Planning a month of them took most of a large city's CPU.
+-- Tests partition pruning: the queries that check a watched walk must plan only the recent daily partitions of
+-- core.journey_points. Without pruning, planning a month of partitions takes most of the CPU time in a large city.
 begin;
 select plan(3);
 
--- The planner locks every partition that it does not prune.
+-- Count the partitions older than four days that this transaction has planned. The planner locks every partition that
+-- it does not prune, so pg_locks reveals them.
 create function pg_temp.old_periods_planned() returns bigint language sql as $$
     select count(*) from core.periods('core.journey_points') as p
     inner join pg_locks as l on l.relation = p.period and l.pid = pg_backend_pid()
@@ -20,11 +22,11 @@ select
 reset role;
 reset session authorization;
 
-select is(tasks.sweep_journeys(now() + interval '20 seconds') ->> 'looked', '1', 'the sweep looks at the walk');
-select is(pg_temp.old_periods_planned(), 0::bigint, 'the sweep plans no old day');
+select is(tasks.sweep_journeys(now() + interval '20 seconds') ->> 'looked', '1', 'the periodic sweep checks the watched walk');
+select is(pg_temp.old_periods_planned(), 0::bigint, 'the sweep plans no partition older than four days');
 
 select (core.newest_point(j)).cell from core.journeys as j;
-select is(pg_temp.old_periods_planned(), 0::bigint, 'reading the newest position plans no old day');
+select is(pg_temp.old_periods_planned(), 0::bigint, 'reading the newest position plans no partition older than four days');
 
 select * from finish();
 rollback;

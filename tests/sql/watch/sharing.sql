@@ -45,14 +45,14 @@ select
 grant select on shares to public;
 select matches(
     (select s.exact ->> 'link' from shares as s), '^http://127.0.0.1:18000/watch#[A-Za-z0-9_-]{43}$',
-    'the link has its token in the fragment, which reaches no server log'
+    'the link carries its token in the URL fragment, so that the token appears in no server log'
 );
 select is((select (s.exact ->> 'expires_at')::timestamptz from shares as s), now() + interval '8 hours', 'a link is valid for eight hours by default');
 select is((select (s.area ->> 'expires_at')::timestamptz from shares as s), now() + interval '1 hour', 'a link is valid for the requested time');
 select is(json_array_length(api.my_shares(pg_temp.walk())), 3, 'the walker lists their links');
 select unalike(api.my_shares(pg_temp.walk())::text, '%watch#%', 'the list of links omits their tokens');
-select throws_ok($$select api.share_journey(pg_temp.walk(), '8 days')$$, 'SR018', null, 'a validity above a week is rejected');
-select throws_ok($$select api.share_journey(pg_temp.walk(), '-1 hour')$$, 'SR018', null, 'a negative validity is rejected');
+select throws_ok($$select api.share_journey(pg_temp.walk(), '8 days')$$, 'SR018', null, 'a link that would be valid for more than a week is rejected');
+select throws_ok($$select api.share_journey(pg_temp.walk(), '-1 hour')$$, 'SR018', null, 'a link with a negative lifetime is rejected');
 select throws_ok($$select api.share_journey(pg_temp.walk(), '1 hour', 'metre')$$, 'SR018', null, 'an unknown precision is rejected');
 select throws_ok($$select api.share_journey('00000000-0000-7000-8000-000000000009')$$, 'SR002', null, 'an unknown walk cannot be shared');
 reset role;
@@ -67,7 +67,7 @@ select is(
         'journey_id', pg_temp.walk(), 'precision', 'exact', 'show_route', false, 'since_seq', core.microseconds(now()),
         'expires_at', now() + interval '8 hours'
     ),
-    'the gateway learns what the link shows'
+    'open_share returns the walk, precision and expiry of the link'
 );
 select ok(pg_temp.opened('http://127.0.0.1:18000/watch#forged') is null, 'a forged link opens nothing');
 select is(
@@ -77,7 +77,7 @@ select is(
         'expected_at', null, 'eta', null, 'ended_at', null, 'path', '[]'::json,
         'precision', 'exact', 'battery_pct', 41, 'time_zone', 'America/New_York', 'alert', null
     ),
-    'the snapshot has the walk''s state, but not the walker, its ends, or the path before the link'
+    'the snapshot has the state of the walk, but omits the walker''s identity, the origin, the destination and the path from before the link was created'
 );
 select is(
     (select pg_temp.seen(pg_temp.opened(s.exact ->> 'link')) -> 'position' ->> 'lat' from shares as s), '38.9004',
@@ -87,7 +87,7 @@ insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Georgetown', 'America/New_York', 32618, st_makeenvelope(-77.1, 38.85, -77, 38.95, 4326));
 select is(
     (select pg_temp.seen(pg_temp.opened(s.exact ->> 'link')) ->> 'time_zone' from shares as s), 'America/New_York',
-    'the snapshot has a time zone where the maps of two cities overlap'
+    'the snapshot has a time zone even if the position lies within the bounds of two cities'
 );
 select is(
     (select pg_temp.seen(pg_temp.opened(s.exact ->> 'link'), 0) -> 'path' from shares as s)::text,
@@ -104,12 +104,12 @@ select cmp_ok(
                 st_point((p.p ->> 'lon')::float8, (p.p ->> 'lat')::float8, 4326)::geography, 'srid=4326;point(-77.0294 38.9004)'
             )
         from shares as s, lateral (select pg_temp.seen(pg_temp.opened(s.street ->> 'link')) -> 'position') as p (p)
-    ), '<', 71::float8, 'a street link''s position is off by at most half the diagonal of a 100 m grid'
+    ), '<', 71::float8, 'a link with the precision street shows a position that is off by at most half the diagonal of a 100 m grid cell'
 );
 select is(
     (select pg_temp.seen(pg_temp.opened(s.area ->> 'link'))::jsonb #>> '{position,lat}' from shares as s),
     (round((round(38.9004 / (1000 / 111320.0)) * 1000 / 111320.0), 6)::float8)::text,
-    'an area link''s position is on a grid of 1 km'
+    'a link with the precision area rounds the position to a 1 km grid'
 );
 select is(
     (select json_array_length(pg_temp.seen(pg_temp.opened(s.area ->> 'link'), 0) -> 'path') from shares as s), 1,
@@ -124,7 +124,7 @@ select core.watch_journey(
 select results_eq(
     $$select (s.seen ->> 'seq')::bigint, (s.seen ->> 'state_seq')::bigint > core.microseconds(now()), s.seen ->> 'state'
       from (select pg_temp.seen(pg_temp.opened(street ->> 'link')) as seen from shares) as s$$,
-    $$select core.microseconds(now() - interval '1 minute'), true, 'active'$$, 'seq follows the newest position, and state_seq the newest state'
+    $$select core.microseconds(now() - interval '1 minute'), true, 'active'$$, 'seq is the sequence number of the newest position, and state_seq that of the newest state change'
 );
 
 select tests.authenticate_as(pg_temp.walker());
@@ -153,7 +153,7 @@ select is(
     'a link stays valid for ten minutes after the walk ends'
 );
 update core.journeys set started_at = now() - interval '1 hour', ended_at = now() - interval '10 minutes';
-select ok((select pg_temp.opened(s.street ->> 'link') is null from shares as s), 'a link opens nothing ten minutes after the walk has ended');
+select ok((select pg_temp.opened(s.street ->> 'link') is null from shares as s), 'a link stops working ten minutes after the walk has ended');
 select tests.authenticate_as(pg_temp.walker());
 select throws_ok($$select api.share_journey(pg_temp.walk())$$, 'SR095', null, 'an ended walk cannot be shared');
 reset role;

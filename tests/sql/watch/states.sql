@@ -1,5 +1,6 @@
--- Tests all allowed and forbidden transitions of a watch. The functions take the current time as an argument, so
--- nothing has to wait.
+-- Tests all allowed and forbidden state transitions of a watch. If the walker does not arrive or react, a watch goes
+-- from planned through active, late and overdue to alarm. The functions take the current time as an argument, so the
+-- tests never have to wait.
 begin;
 select plan(46);
 
@@ -10,7 +11,7 @@ $$;
 create function pg_temp.at(p_minutes float8) returns timestamptz language sql stable as $$
 select date_trunc('second', now()) - interval '4 hours' + p_minutes * interval '1 minute'
 $$;
--- Run the worker's sweep at this minute.
+-- Run the worker's periodic check of watches (the sweep) at this minute.
 create function pg_temp.sweep(p_minutes float8) returns void language plpgsql as $$
 begin
     set local session authorization worker;
@@ -38,8 +39,8 @@ begin
 end
 $$;
 
--- Nothing happens before its time, and every step waits for the one before.
-select is(pg_temp.watch(1, 10), 'planned', 'a walk that begins later is planned');
+-- The walker never arrives. The watch passes through every state in order, and enters none of them early.
+select is(pg_temp.watch(1, 10), 'planned', 'a watch with a start time in the future is in the state planned');
 select pg_temp.sweep(9.9);
 select is(pg_temp.state(), 'planned', 'a watch stays planned until its start');
 select pg_temp.sweep(10);
@@ -84,11 +85,11 @@ select is(pg_temp.state(), 'active alert_ended', 'the watch stays active for ten
 select pg_temp.sweep(72);
 select pg_temp.sweep(77);
 select pg_temp.sweep(82);
-select is((select count(*) from core.alerts), 2::bigint, 'a second alarm is an alert of its own');
+select is((select count(*) from core.alerts), 2::bigint, 'a second alarm raises a new alert');
 update core.alerts set is_duress = true, shown_ended_at = now()
 where ended_at is null;
 select pg_temp.sweep(83);
-select is(pg_temp.state(), 'active alert_ended', 'an alert cancelled under duress looks the same to a bystander');
+select is(pg_temp.state(), 'active alert_ended', 'a cancellation under duress makes the watch active again like a real one, so that a bystander sees no difference');
 select core.end_journey(pg_temp.walker(), pg_temp.walk(), null);
 select is(pg_temp.state(), 'ended journey_ended', 'the end of the journey ends the watch');
 select results_eq(
@@ -99,7 +100,7 @@ select results_eq(
       ('late', 'overdue', 'overdue', 35), ('overdue', 'alarm', 'overdue', 40), ('alarm', 'active', 'alert_ended', 62),
       ('active', 'late', 'overdue', 72), ('late', 'overdue', 'overdue', 77), ('overdue', 'alarm', 'overdue', 82),
       ('alarm', 'active', 'alert_ended', 83)$$,
-    'every step is an event with its reason'
+    'every state change is recorded as an event with its reason'
 );
 
 -- The walker reacts.
@@ -124,7 +125,7 @@ select core.extend_watch(pg_temp.walker(), pg_temp.walk(3), null, pg_temp.at(6))
 select pg_temp.sweep(300);
 select is(pg_temp.state(3), 'active check_in', 'without an expected arrival the walker is never late');
 select pg_temp.sweep(24 * 60 + 5.1);
-select is(pg_temp.state(3), 'ended given_up', 'a watch ends after a day without any sign of life');
+select is(pg_temp.state(3), 'ended given_up', 'a watch ends after a day without a position or a check-in');
 select pg_temp.watch(4, 20);
 select core.end_journey(pg_temp.walker(), pg_temp.walk(4), null);
 select is(pg_temp.state(4), 'ended journey_ended', 'ending a planned walk ends its watch');
@@ -132,13 +133,13 @@ select is(pg_temp.state(4), 'ended journey_ended', 'ending a planned walk ends i
 -- However late the sweep runs, the walker is warned before the contacts are alerted.
 select pg_temp.watch(5);
 select pg_temp.sweep(200);
-select is(pg_temp.state(5), 'late overdue', 'after hours without a sweep the watch only becomes late');
+select is(pg_temp.state(5), 'late overdue', 'after hours without a sweep, the next sweep makes the watch late and does not skip to the alarm');
 select pg_temp.sweep(201);
-select is(pg_temp.state(5), 'late overdue', 'the grace period starts at the late sweep');
+select is(pg_temp.state(5), 'late overdue', 'the grace period starts when the delayed sweep runs, not at the expected arrival');
 select pg_temp.sweep(205);
-select is(pg_temp.state(5), 'overdue overdue', 'the watch becomes overdue one grace period after the late sweep');
+select is(pg_temp.state(5), 'overdue overdue', 'the watch becomes overdue one grace period after the delayed sweep');
 select pg_temp.sweep(210);
-select is(pg_temp.state(5), 'alarm overdue', 'the alarm follows two grace periods after the late sweep');
+select is(pg_temp.state(5), 'alarm overdue', 'the alarm follows two grace periods after the delayed sweep');
 select pg_temp.sweep(210);
 select is(
     (
@@ -181,13 +182,13 @@ select is(pg_temp.moves('ended'), null, 'an ended watch cannot change');
 select throws_ok(
     $$select core.move_watch(w, 'late', 'test', now())
       from (select (jsonb_populate_record(w, '{"state": "active"}')).* from core.watches as w where w.journey_id = pg_temp.walk(5)) as w$$,
-    '55000', 'the watch is no longer active', 'a transition from a stale state is rejected'
+    '55000', 'the watch is no longer active', 'a transition is rejected if the watch has changed state since the caller read it'
 );
 select throws_ok(
-    $$select pg_temp.check_in(300, 1)$$, 'SR095', null, 'a check-in after arrival is rejected'
+    $$select pg_temp.check_in(300, 1)$$, 'SR095', null, 'a check-in after the walk has ended is rejected'
 );
 select throws_ok(
-    $$select core.extend_watch(pg_temp.walker(), pg_temp.walk(), pg_temp.at(400), pg_temp.at(300))$$, 'SR095', null, 'an extension after arrival is rejected'
+    $$select core.extend_watch(pg_temp.walker(), pg_temp.walk(), pg_temp.at(400), pg_temp.at(300))$$, 'SR095', null, 'postponing the expected arrival after the walk has ended is rejected'
 );
 select throws_ok($$select pg_temp.watch(1)$$, 'SR095', null, 'an ended walk cannot be watched');
 select core.start_journey(pg_temp.walker(), pg_temp.walk(6), -77.03, 38.9, null, null, pg_temp.at(0));

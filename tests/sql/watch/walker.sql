@@ -30,14 +30,14 @@ select is(
         'is_at_destination', false, 'tell_arrival', false, 'would_tell', '[]'::jsonb,
         'notice', 'Nobody would be told if something went wrong: no contact has accepted your invitation.'
     ),
-    'by default a watch covers silence, deviation and battery'
+    'by default a watch monitors silence, deviation from the route and the battery'
 );
 select is(pg_temp.published(), 't planned watched, t active started', 'watchers are notified');
 select is(
     api.watch_journey(pg_temp.walk(), expected_at => now() + interval '30 minutes', route => (select w.route from way as w)) ->> 'state',
     'active', 'repeating watch_journey succeeds'
 );
-select is(json_array_length(api.my_watch(pg_temp.walk()) -> 'events'), 2, 'the repeated call adds no event');
+select is(json_array_length(api.my_watch(pg_temp.walk()) -> 'events'), 2, 'repeating watch_journey with the same settings adds no event');
 select is(
     api.watch_journey(pg_temp.walk(), check_in_every => '20 minutes', silence_after => null) ->> 'silence_after', null,
     'the settings of a watch can be changed'
@@ -46,7 +46,7 @@ select is(
     (api.my_watch(pg_temp.walk()) ->> 'next_check_in_at')::timestamptz, (api.my_watch(pg_temp.walk()) ->> 'starts_at')::timestamptz
     + interval '20 minutes', 'an added setting takes effect'
 );
-select is(api.my_watch(pg_temp.walk()) ->> 'route', null, 'an omitted setting is removed');
+select is(api.my_watch(pg_temp.walk()) ->> 'route', null, 'a setting that is omitted from a later watch_journey call is removed');
 select is(json_array_length(api.my_watch(pg_temp.walk()) -> 'events'), 3, 'changing the settings adds an event');
 select
     is(
@@ -80,7 +80,7 @@ select is(
 );
 select is(
     json_array_length(api.add_geofence(pg_temp.walk(), pg_temp.walk(), 'leave', 'Home', lon => -77.02, lat => 38.91, radius_m => 90)), 1,
-    'adding an area with the same id replaces it'
+    'adding a geofence with an existing id replaces that geofence'
 );
 select is(api.remove_geofence(pg_temp.walk(), pg_temp.walk())::text, '[]', 'an area can be removed');
 select throws_ok(format($$select api.add_geofence(pg_temp.walk(), pg_temp.walk(), %s)$$, a.arguments), a.code, null, 'rejected: ' || a.arguments)

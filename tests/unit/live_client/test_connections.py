@@ -9,7 +9,7 @@ from saferoute_client import LiveClient, client
 from tests.unit.live_client.gateway import USER, alert, gateway, heard, say, subscription, take
 
 
-async def test_the_token_goes_into_the_handshake():
+async def test_the_token_is_sent_in_the_handshakes_authorization_header():
     seen = []
 
     async def script(connection: ServerConnection) -> None:
@@ -24,7 +24,7 @@ async def test_the_token_goes_into_the_handshake():
 
 
 @pytest.mark.parametrize("code", [1011, 1012, 1013])
-async def test_alerts_are_shown_once_and_in_order_over_a_reconnect(code):
+async def test_alerts_are_delivered_once_and_in_order_across_a_reconnect(code):
     asked = []
 
     async def first(connection: ServerConnection) -> None:
@@ -78,7 +78,7 @@ async def test_the_client_reconnects_if_the_gateway_hangs(monkeypatch):
         assert len(await take(live, 1, USER)) == 1
 
 
-async def test_a_bye_frame_overrides_the_backoff(monkeypatch):
+async def test_the_reconnect_delay_in_a_bye_frame_overrides_the_backoff(monkeypatch):
     monkeypatch.setattr(client, "pause", lambda _failures: 60)
 
     async def stop(connection: ServerConnection) -> None:

@@ -27,7 +27,7 @@ from tests.unit.live_client.gateway import (
 )
 
 
-async def test_messages_are_typed():
+async def test_frames_are_parsed_into_typed_messages_and_unknown_types_are_skipped():
     async def script(connection: ServerConnection) -> None:
         assert await subscription(connection) == {"subscribe": USER, "last_seq": None}
         assert await subscription(connection) == {"subscribe": JOURNEY, "last_seq": None}
@@ -49,7 +49,7 @@ async def test_messages_are_typed():
     assert late.state == "late"
 
 
-async def test_a_walker_is_reminded_in_the_sequence_of_their_alerts():
+async def test_reminders_and_alerts_share_one_sequence_and_are_delivered_once():
     reminder = {"type": "watch", "topic": USER, "seq": 2, "journey_id": "j", "event": "late"}
     reminder |= {"reason": "check_in", "at": AT, "act_before": AT}
 
@@ -65,7 +65,7 @@ async def test_a_walker_is_reminded_in_the_sequence_of_their_alerts():
     assert messages[1] == Reminder(USER, 2, "j", "late", "check_in", at, at)
 
 
-async def test_messages_up_to_since_are_skipped():
+async def test_messages_up_to_the_sequence_number_given_as_since_are_skipped():
     async def script(connection: ServerConnection) -> None:
         assert (await subscription(connection))["last_seq"] == 7
         await say(connection, alert(6), alert(7), alert(8))
@@ -76,7 +76,7 @@ async def test_messages_up_to_since_are_skipped():
     assert [message.seq for message in shown] == [8]
 
 
-async def test_older_positions_are_dropped_but_states_are_not():
+async def test_a_position_older_than_the_last_position_is_dropped_but_a_state_change_is_not():
     async def script(connection: ServerConnection) -> None:
         # The walker's clock is ahead of the server's clock, which timestamps the states.
         await subscription(connection)

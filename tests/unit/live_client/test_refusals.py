@@ -17,7 +17,7 @@ from tests.unit.live_client.gateway import (
 
 
 @pytest.mark.parametrize("code", [1009, 4400, 4401, 4403, 4404, 4409])
-async def test_a_refusal_is_raised_and_not_tried_again(code):
+async def test_a_refusal_raises_an_error_and_the_client_does_not_reconnect(code):
     connections = []
 
     async def refuse(connection: ServerConnection) -> None:
@@ -33,7 +33,7 @@ async def test_a_refusal_is_raised_and_not_tried_again(code):
 
 
 @pytest.mark.parametrize(("status", "code"), [(401, 4401), (403, 4403), (404, 4404), (400, 400)])
-async def test_a_refused_handshake_is_raised(status, code):
+async def test_a_refused_handshake_raises_refused_error(status, code):
     async def answer(connection: ServerConnection, _request) -> object:
         return connection.respond(status, "no\n")
 
@@ -83,7 +83,7 @@ async def test_a_token_that_has_expired_is_replaced():
     assert tokens == ["new"]
 
 
-async def test_a_refused_new_token_raises():
+async def test_the_client_raises_an_error_if_the_refreshed_token_is_refused_too():
     async def token() -> str:
         return "wrong"
 

@@ -10,7 +10,7 @@ from tests.support.waiting import PATIENCE_S
 from tests.unit.live_client.gateway import answer, gateway, heard, say
 
 
-async def test_points_are_answered():
+async def test_send_points_returns_the_gateways_result_or_raises_its_error():
     async def script(connection: ServerConnection) -> None:
         frame = await heard(connection)
         assert frame["points"] == {"journey_id": "j", "points": [{"lon": 1}]}
