@@ -98,7 +98,10 @@ def pytest_asyncio_loop_factories() -> dict[str, Callable[[], asyncio.AbstractEv
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Create the folder that all processes of the run share. The user postgres must reach it."""
+    """Create the temporary folder that all pytest processes share.
+
+    The OS user postgres must be able to enter it.
+    """
     if not hasattr(config, "workerinput"):
         end_killed_runs()
         folder = Path(tempfile.mkdtemp(prefix=f"{PREFIX}{os.getpid()}-"))
@@ -173,8 +176,10 @@ def standby(primary: Primary, cluster_directory: Path) -> Iterator[Primary]:
 
 @pytest.fixture(scope="session")
 def redis_dead_ms(request: pytest.FixtureRequest) -> int:
-    """Return Redis's node timeout: short if tests kill nodes, so that failover is quick, and
-    otherwise long, so that a busy machine causes none.
+    """Return how long a Redis node may be unresponsive before the cluster declares it dead.
+
+    The timeout is short if any selected test kills nodes, so that failover is quick. Otherwise it
+    is long, so that a busy machine does not trigger a failover.
     """
     kills = any(item.get_closest_marker("servers") for item in request.session.items)
     return DEAD_MS if kills else LATE_MS

@@ -38,7 +38,7 @@ def main() -> None:
         if not beside.is_file():
             parser.error(f"there is no file {beside}: name it with --functions")
         folder = Path(tempfile.mkdtemp(prefix=f"saferoute-test-{os.getpid()}-"))
-        folder.chmod(0o755)  # The user postgres must be able to enter it.
+        folder.chmod(0o755)  # The OS user postgres must be able to enter this folder.
         os.environ[RUN_FOLDER] = str(folder)
         try:
             primary, _ = installed_server(folder / "servers" / "primary")

@@ -20,7 +20,7 @@ class Difference(NamedTuple):
 
     reason: str
     expect: Mapping[str, Any]
-    """Overrides these parts of the case's expectation."""
+    """Values that replace those with the same keys in the case's `expect`."""
 
 
 DIFFERENCES = {

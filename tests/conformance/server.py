@@ -1,4 +1,4 @@
-"""Runs the API on a database that has the cases' functions."""
+"""Runs the API on a database that has the SQL functions that the conformance cases call."""
 
 import json
 from collections.abc import Iterator

@@ -244,7 +244,8 @@ class Story:
             from core.alerts where alert_id = %s""",
             [alert_id],
         )
-        self.kim.call("operator_concerns")  # The alert is still unanswered.
+        # Call this now, while no contact has acknowledged the alert.
+        self.kim.call("operator_concerns")
         self.anybody.call("alert_by_link", token=token)
         self.anybody.call("acknowledge_by_link", token=token)
         sam.call("acknowledge_alert", **first)

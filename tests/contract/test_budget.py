@@ -60,7 +60,8 @@ def test_processes_never_have_more_than_the_budget(
             )
             for server in (primary, standby)
         }
-        # The warning is not logged again after the server was briefly unreachable.
+        # Make the database briefly unreachable. The end of the test checks that this does not
+        # repeat the warning that the budget has no room for the `late` process.
         for is_there in (False, True):
             open_on[primary.port].execute(f"alter database budget allow_connections {is_there}")
             eventually(lambda: states(late) == ["full" if is_there else "gone"] * 2)  # noqa: B023
@@ -115,4 +116,4 @@ def test_keepalives_free_a_dead_clients_connection(hosts: list[int], primary: Pr
         shown = connection.execute(
             "select current_setting('tcp_keepalives_idle'), current_setting('tcp_user_timeout')"
         ).fetchone()
-    assert shown == ("5", "10000")  # The second value is in ms.
+    assert shown == ("5", "10000")  # tcp_keepalives_idle is in s, and tcp_user_timeout in ms.

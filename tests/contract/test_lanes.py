@@ -50,7 +50,8 @@ def test_calls_for_help_succeed_while_all_other_connections_are_busy(
 ) -> None:
     asked = standby if method == "GET" else primary
     with ThreadPoolExecutor(20) as pool, holding(asked) as held:
-        # Sign in, because that raises the statement timeout from 5 s to 10 s.
+        # Send a user's token, because signed-in users have a statement timeout of 10 s instead of 5
+        # s.
         headers = bearer(sub=str(uuid4()))
         calls = [pool.submit(client.post, f"/rpc/{slow}", headers=headers) for _ in range(20)]
         eventually(lambda: held.count() == 4)

@@ -40,7 +40,7 @@ def test_a_report_is_a_file_once_it_is_ready(client, database, asked) -> None:
     assert answer.headers["content-disposition"].endswith('.html"')
     assert answer.headers["cache-control"] == "no-store"
     assert answer.headers["x-content-type-options"] == "nosniff"
-    # The sandbox stops an HTML report from acting with our origin's rights.
+    # The CSP `sandbox` directive stops an HTML report from running with our origin's privileges.
     assert "sandbox" in answer.headers["content-security-policy"].split("; ")
     assert "ratelimit" in answer.headers
 

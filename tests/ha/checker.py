@@ -178,8 +178,8 @@ def _unheard(history: History, _: Ledger) -> Iterator[str]:
 
 def _stale(history: History, ledger: Ledger) -> Iterator[str]:
     for call in history.acknowledged("read"):
-        # Ignore writes that the final database lacks too, because the rule `lost` already reports
-        # them.
+        # A read is not stale for lacking a write that the final database also lacks. The rule
+        # `lost` reports such writes.
         if missing := [key for key in call.missing if key in ledger.journeys]:
             yield f"{call}, without {', '.join(missing)}"
 

@@ -135,7 +135,7 @@ class Faults:
 
     @contextmanager
     def stopped(self, pids: Sequence[int]) -> Iterator[None]:
-        """Freeze these processes with SIGSTOP."""
+        """Freeze these processes with SIGSTOP for the duration of the block."""
         _signal(pids, "STOP")
         try:
             yield

@@ -35,7 +35,8 @@ def settings(redis_cluster: TestCluster, folder: Path) -> dict[str, str]:
 def unlimited(database: psycopg.Connection) -> Iterator[None]:
     """Remove the rate limits, because all tests call from the same IP address.
 
-    Raising the limits is not enough, since a hard limit cannot exceed 1,000 requests.
+    Raising the limits is not enough, since a limit with `is_hard` set (one that is counted exactly)
+    cannot exceed 1,000 requests.
     """
     database.execute("update core.message_limits set amount = 1e9")
     kept = database.execute("delete from core.rate_limits returning *").fetchall()

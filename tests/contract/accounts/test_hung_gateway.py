@@ -1,4 +1,4 @@
-"""A hung live gateway's unread messages do not fill Redis, so people can still sign in."""
+"""Messages that a hung live gateway leaves unread do not fill Redis, so sign-in still works."""
 
 import json
 import signal

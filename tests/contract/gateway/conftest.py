@@ -57,7 +57,8 @@ def started(database, primary: Primary, standby: Primary) -> Iterator[Apis]:
             "contract",
             primary.password,
             SAFEROUTE_API_PORT=str(port),
-            # Count the two processes started here and the one from tests/contract/conftest.py.
+            # Three API processes share the connection budget: the two started here and the one from
+            # tests/contract/conftest.py.
             SAFEROUTE_API_PROCESSES="3",
             SAFEROUTE_TRUSTED_PROXIES="127.0.0.1",
             SAFEROUTE_PUBLIC_URL=PUBLIC,

@@ -62,7 +62,9 @@ TEXTS = st.one_of(
 
 @dataclass
 class Scene:
-    """A watcher, `victim`, and an unrelated user who sends the generated frames."""
+    """The users of a fuzz test: a watcher (`victim`), and an unrelated user who sends the generated
+    frames.
+    """
 
     town: Town
     gateway: Api
