@@ -36,7 +36,9 @@ def as_grafana_sends_it(query: str, month: str) -> str:
 
 
 @pytest.mark.parametrize("path", DASHBOARDS, ids=lambda path: path.stem)
-def test_every_panel_gets_an_answer(path: Path, primary: Primary, analysed: str, analyst) -> None:
+def test_every_dashboard_panels_query_returns_rows(
+    path: Path, primary: Primary, analysed: str, analyst
+) -> None:
     (month,) = analyst.execute("select max(m)::text from analytics.walk_months() as m").fetchone()
     empty = set()
     for title, source, query in queries(json.loads(path.read_text())):
@@ -46,11 +48,11 @@ def test_every_panel_gets_an_answer(path: Path, primary: Primary, analysed: str,
         with psycopg.connect(where) as connection:
             if not connection.execute(as_grafana_sends_it(query, f"'{month}'")).fetchall():
                 empty.add(title)
-    # The test database has no alerts and no standbys.
+    # These two panels may be empty, because the test database has no alerts and no standbys.
     assert empty <= {"How fast is help?", "Replicas"}
 
 
-def test_crimes_by_class_follows_the_data_however_old_it_is(analyst) -> None:
+def test_the_crimes_by_class_panel_ends_at_the_newest_month_with_data(analyst) -> None:
     board = json.loads((TOOLS / "grafana/dashboards/analysts.json").read_text())
     (query,) = (query for title, _, query in queries(board) if title == "Crimes by class")
     rows = analyst.execute(as_grafana_sends_it(query, "''")).fetchall()
@@ -61,7 +63,7 @@ def test_crimes_by_class_follows_the_data_however_old_it_is(analyst) -> None:
     assert any(any(row[1:]) for row in rows)
 
 
-def test_dashboards_name_data_sources_that_are_provisioned() -> None:
+def test_dashboards_use_only_provisioned_data_sources() -> None:
     provisioned = (TOOLS / "grafana/provisioning/datasources/saferoute.yaml").read_text()
     for path in DASHBOARDS:
         for uid in set(re.findall(r'"uid": "(saferoute-[a-z]+)"', path.read_text())) - {

@@ -61,7 +61,7 @@ def test_the_admin_port_responds_while_every_connection_is_taken(
     assert answers == [200, 200, 200]
 
 
-def test_ready_without_redis_says_so_and_serves(admin: httpx.Client) -> None:
+def test_without_redis_ready_returns_200_and_reports_the_outage(admin: httpx.Client) -> None:
     ready = admin.get("/ready")
     assert ready.status_code == 200
     assert ready.json()["redis"]["up"] is False

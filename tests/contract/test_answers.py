@@ -148,7 +148,7 @@ def test_every_function_is_described_and_called(
     assert {name for name, is_void in rows if not is_void} == description.answers.keys()
 
 
-def test_answers_are_as_described(description: Description, answers: Answers) -> None:
+def test_responses_match_their_schemas(description: Description, answers: Answers) -> None:
     wrong = []
     for name, found in answers.items():
         if name not in description.answers:

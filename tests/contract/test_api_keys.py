@@ -33,7 +33,7 @@ def is_refused(client: httpx.Client, headers: dict[str, str]) -> bool:
     return client.get("/rpc/where_read", headers=headers).status_code == 401
 
 
-def test_a_key_makes_the_caller_an_integrator(
+def test_a_request_with_an_api_key_runs_as_the_integrator_role(
     client: httpx.Client, database: psycopg.Connection
 ) -> None:
     api_key_id, headers = create(client, database, "reads")
@@ -93,7 +93,7 @@ def test_a_key_ends_when_it_expires(client: httpx.Client, database: psycopg.Conn
     eventually(lambda: is_refused(client, headers))
 
 
-def test_scopes_narrow_what_the_role_may_do(
+def test_a_key_can_call_only_functions_within_its_scopes(
     client: httpx.Client, database: psycopg.Connection
 ) -> None:
     _, reads = create(client, database, "reads")
@@ -106,7 +106,9 @@ def test_scopes_narrow_what_the_role_may_do(
     assert_error(client.post("/rpc/risk_at", json=place, headers=reads), 422, "SR014")
 
 
-def test_a_refused_scope_writes_nothing(client: httpx.Client, database: psycopg.Connection) -> None:
+def test_a_call_outside_the_keys_scopes_writes_nothing(
+    client: httpx.Client, database: psycopg.Connection
+) -> None:
     _, writes = create(client, database, "writes")
     _, reads = create(client, database, "reads")
     database.execute("grant usage on sequence api.calls to integrator")
@@ -132,7 +134,9 @@ def test_integrators_cannot_call_personal_functions(
     assert_error(client.post(f"/rpc/{name}", json=arguments, headers=headers), 403, "42501")
 
 
-def test_a_token_cannot_name_the_role_and_get_more(client: httpx.Client) -> None:
+def test_a_jwt_with_the_integrator_role_cannot_call_personal_functions(
+    client: httpx.Client,
+) -> None:
     headers = bearer("integrator", sub=WALKER)
     assert_error(client.post("/rpc/my_journeys", headers=headers), 403, "42501")
 

@@ -175,7 +175,9 @@ def assert_fine(answer: httpx.Response, sent: str) -> None:
     assert list(body) == ["code", "message", "details", "hint"], body
     assert answer.headers["proxy-status"] == f"PostgREST; error={body['code']}"
     for found in INSIDE.findall(str(body)):
-        assert found.lower() in sent.lower(), body  # An error may quote the request.
+        # Text that looks like an internal detail is allowed only if the error quotes it from the
+        # request.
+        assert found.lower() in sent.lower(), body
 
 
 @pytest.fixture(scope="module")
@@ -307,7 +309,9 @@ def test_bad_query_strings_are_refused(
 
 
 @pytest.mark.parametrize("levels", [65, 10_000, 150_000])
-def test_json_within_a_text_may_nest(client: httpx.Client, levels: int) -> None:
+def test_deeply_nested_json_inside_a_string_argument_is_left_to_the_sql_function(
+    client: httpx.Client, levels: int
+) -> None:
     """The API's JSON nesting limit does not apply to JSON inside a string argument, because only
     the SQL function parses that string.
     """
@@ -326,7 +330,7 @@ def test_json_within_a_text_may_nest(client: httpx.Client, levels: int) -> None:
         (b'"message": "help", "lon": NaN, "lat": 1e400', "help"),
     ],
 )
-def test_a_call_for_help_goes_out_whatever_its_text_holds(
+def test_an_sos_is_raised_even_if_its_body_has_invalid_characters_or_numbers(
     client: httpx.Client, body: bytes, message: str
 ) -> None:
     alert_id = str(uuid.uuid4())
@@ -337,7 +341,9 @@ def test_a_call_for_help_goes_out_whatever_its_text_holds(
         assert (answer.status_code, answer.json()["message"]) == (200, message)
 
 
-def test_a_position_that_is_not_a_number_is_named(client: httpx.Client) -> None:
+def test_an_sos_with_a_non_finite_position_succeeds_and_lists_it_in_left_out(
+    client: httpx.Client,
+) -> None:
     headers = {**bearer(sub=str(uuid.uuid4())), "Content-Type": "application/json"}
     for lon in (b"NaN", b"1e400", b"-Infinity", b"9" * 400):
         content = b'{"lon": %b, "lat": 51}' % lon
@@ -346,7 +352,7 @@ def test_a_position_that_is_not_a_number_is_named(client: httpx.Client) -> None:
 
 
 @pytest.mark.parametrize("function", ["raise_sos", "raise_drill"])
-def test_no_argument_stops_a_call_for_help(
+def test_no_invalid_argument_prevents_an_sos(
     client: httpx.Client, arguments: dict[str, list[str]], function: str
 ) -> None:
     """An alert is raised whatever the arguments are."""

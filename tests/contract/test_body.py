@@ -77,7 +77,7 @@ def test_invalid_gzip_is_refused(client: httpx.Client, body: bytes) -> None:
     assert_error(post(client, body), 400, "SR031")
 
 
-def test_a_bomb_is_refused_before_it_is_unpacked(client: httpx.Client) -> None:
+def test_a_gzip_bomb_is_refused_with_413(client: httpx.Client) -> None:
     bomb = gigabyte()
     assert len(bomb) < LIMIT
     assert_error(post(client, bomb), 413, "SR030")

@@ -158,7 +158,7 @@ def test_a_reply_acknowledges_in_every_language(client, database, language, text
     assert alert.delivery_state() == "acknowledged"
 
 
-def test_a_reply_that_comes_twice_changes_nothing(alert: Alert) -> None:
+def test_a_duplicate_reply_acknowledges_the_alert_only_once(alert: Alert) -> None:
     first = alert.reply("1").text
     events = alert.events()
     assert alert.reply("1").text == first

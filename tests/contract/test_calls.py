@@ -23,7 +23,7 @@ def logged(api: Api, request_id: str) -> dict[str, object] | None:
 
 
 @pytest.mark.parametrize("path", ["/rpc/rows", "/rpc/nosuch", "/nosuch"])
-def test_every_answer_names_its_request(client: httpx.Client, path: str) -> None:
+def test_every_response_has_a_request_id(client: httpx.Client, path: str) -> None:
     assert client.get(path, headers={"x-request-id": "mine"}).headers["x-request-id"] == "mine"
     assert client.get(path, headers={"traceparent": PARENT}).headers["x-request-id"] == TRACE
     made = {client.get(path).headers["x-request-id"] for _ in range(2)}
@@ -46,7 +46,9 @@ def test_the_database_sees_the_request_id(client: httpx.Client, standby: Primary
         eventually(lambda: watcher.execute(query).fetchone() is None)
 
 
-def test_a_statement_names_its_function_and_trace(client: httpx.Client) -> None:
+def test_the_sql_statement_has_a_comment_with_the_function_name_and_trace_id(
+    client: httpx.Client,
+) -> None:
     seen = client.get("/rpc/statement", headers={"traceparent": PARENT}).json()
     assert f"/*action='statement',traceparent='{PARENT}'*/\"" in seen
     for hostile in ("x'*/; drop schema api cascade; --", "x*/ or 1=1 /*"):
@@ -54,7 +56,7 @@ def test_a_statement_names_its_function_and_trace(client: httpx.Client) -> None:
         assert hostile not in client.get("/rpc/statement", headers=headers).json()
 
 
-def test_a_function_name_is_escaped_in_the_comment(client: httpx.Client) -> None:
+def test_a_function_name_is_escaped_in_the_sql_comment(client: httpx.Client) -> None:
     assert "/*action='Odd%2A%27--',traceparent='00-" in client.get("/rpc/Odd*'--").json()
 
 
@@ -66,7 +68,7 @@ def test_calls_are_counted_by_function_and_status(api: Api, client: httpx.Client
     assert answered(api, "echo", "4xx") == before["4xx"] + 1
 
 
-def test_unknown_functions_become_no_labels(api: Api, client: httpx.Client) -> None:
+def test_unknown_function_names_do_not_become_metric_labels(api: Api, client: httpx.Client) -> None:
     before = answered(api, "unknown", "4xx")
     for name in ("nosuch1", "nosuch2", "a/b"):
         assert client.get(f"/rpc/{name}").status_code == 404

@@ -34,7 +34,7 @@ def call(client: httpx.Client, body: str, path: str = "ask_for_help", **headers:
         ({"left_out": 7, "x": 1}, ["x"]),
     ],
 )
-def test_unusable_arguments_are_left_out_and_named(
+def test_unusable_arguments_are_ignored_and_listed_in_left_out(
     client: httpx.Client, arguments: dict[str, object], left_out: list[str]
 ) -> None:
     answer = call(client, json.dumps({"note": "help", **arguments}))
@@ -109,7 +109,7 @@ def test_an_sos_is_never_blocked_by_its_idempotency_key(client: httpx.Client) ->
         ),
     ],
 )
-def test_an_alert_is_raised(
+def test_raise_sos_raises_one_alert_despite_unusable_arguments(
     client: httpx.Client, arguments: dict[str, object], left_out: list[str]
 ) -> None:
     alert = {"alert_id": str(uuid.uuid4()), "message": "help", **arguments}
@@ -127,11 +127,11 @@ def test_an_alert_without_an_id_gets_one(client: httpx.Client) -> None:
         assert uuid.UUID(call(client, body, "raise_sos")["alert_id"])
 
 
-def test_nobody_calls_for_help_without_a_token(client: httpx.Client) -> None:
+def test_an_sos_without_a_token_is_refused(client: httpx.Client) -> None:
     assert_error(client.post("/rpc/raise_sos", json={"lon": ""}), 401, "42501")
 
 
-def test_other_functions_stay_strict(client: httpx.Client) -> None:
+def test_other_functions_still_refuse_invalid_arguments(client: httpx.Client) -> None:
     for sent, status in (({"words": "x", "more": 1}, 404), ({"words": "x", "times": ""}, 400)):
         assert client.post("/rpc/echo", json=sent).status_code == status
     as_text = {"content-type": "text/plain"}

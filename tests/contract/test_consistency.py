@@ -83,7 +83,7 @@ def test_a_read_with_the_token_sees_the_write(pair: Pair, delay: int) -> None:
     eventually(lambda: read(pair, token)["is_standby"] is True)
 
 
-def test_with_the_replay_paused_the_primary_answers(pair: Pair) -> None:
+def test_while_standby_replay_is_paused_a_read_with_a_token_goes_to_the_primary(pair: Pair) -> None:
     with pair.paused(pair.standby):
         token = write(pair, 1000)
         assert read(pair, token) == {"written": 1000, "is_standby": False}
@@ -96,7 +96,8 @@ def test_not_found_on_a_standby_is_retried_on_the_primary(pair: Pair) -> None:
     with pair.paused(pair.standby):
         write(pair, 1500)
         found = pair.client.get("/rpc/find_note", params={"value": 1500})
-        assert (found.status_code, found.json()) == (200, False)  # The primary answered.
+        # The function returns false if it ran on the primary.
+        assert (found.status_code, found.json()) == (200, False)
         assert_error(pair.client.get("/rpc/find_note", params={"value": 1501}), 404, "SR054")
 
 
@@ -113,7 +114,7 @@ def test_an_empty_track_is_retried_on_the_primary(pair: Pair) -> None:
         assert track.json()["properties"]["points"] == 1
 
 
-def test_a_replica_too_far_behind_is_left_out_and_taken_back(pair: Pair) -> None:
+def test_a_lagging_replica_gets_no_reads_until_it_catches_up(pair: Pair) -> None:
     with pair.paused(pair.standby):
         write(pair, 2000)
         began = time.monotonic()

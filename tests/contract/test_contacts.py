@@ -94,7 +94,7 @@ def test_a_contact_accepts_and_withdraws_without_an_account(invited: Invited) ->
     assert_error(invited.answer("accept_contact"), 404, "SR054")
 
 
-def test_wrong_codes_are_refused_and_stay_counted(invited: Invited) -> None:
+def test_after_five_wrong_codes_even_the_right_code_is_refused(invited: Invited) -> None:
     wrong = f"{(int(invited.code) + 1) % 10**6:06}"
     for code in (*[wrong] * 5, invited.code):
         assert_error(invited.call("verify_contact", code=code), 400, "SR042")
@@ -105,7 +105,7 @@ def test_the_code_also_confirms_a_contact(invited: Invited) -> None:
     assert invited.call("verify_contact", code=invited.code).json()["state"] == "accepted"
 
 
-def test_a_message_that_is_refused_leaves_no_contact(
+def test_no_contact_is_created_if_the_invitation_cannot_be_sent(
     client: httpx.Client, database: psycopg.Connection
 ) -> None:
     walker = bearer(sub=str(uuid.uuid4()))
@@ -118,7 +118,7 @@ def test_a_message_that_is_refused_leaves_no_contact(
     assert database.execute(query, [body["contact_id"]]).fetchone() is None
 
 
-def test_a_number_is_read_as_people_write_it(client: httpx.Client) -> None:
+def test_phone_numbers_are_normalised_and_need_a_country_code(client: httpx.Client) -> None:
     walker = bearer(sub=str(uuid.uuid4()))
 
     def add(address: str) -> httpx.Response:
@@ -173,7 +173,7 @@ def test_a_page_is_self_contained_and_has_a_strict_csp(client: httpx.Client, nam
     assert not re.search(r"\son\w+=|style=", page.text), "which the policy would not run"
 
 
-def test_the_page_speaks_every_language_a_contact_can_be_asked_in(
+def test_the_page_is_translated_into_every_language_that_has_a_consent_text(
     page: httpx.Response, database: psycopg.Connection
 ) -> None:
     (content,) = re.findall(r'id="texts">(.*?)</script>', page.text, re.DOTALL)
@@ -193,7 +193,9 @@ def test_the_page_calls_only_functions_that_exist(page: httpx.Response, invited:
         eventually(lambda: invited.answer(name).status_code == 200)  # noqa: B023
 
 
-def test_a_preview_of_the_link_changes_nothing(client: httpx.Client, invited: Invited) -> None:
+def test_a_link_previews_get_request_does_not_change_the_invitation(
+    client: httpx.Client, invited: Invited
+) -> None:
     path = invited.link.removeprefix("http://127.0.0.1:18000")
     assert path.startswith("/contact#")
     for method in ("GET", "HEAD"):

@@ -91,7 +91,7 @@ def test_other_origins_and_methods_are_refused(
         ("/auth/sessions", {}, 401),
     ],
 )
-def test_the_page_can_read_answers_and_errors(
+def test_an_allowed_origin_can_read_responses_and_errors(
     open_client: httpx.Client, path: str, headers: dict[str, str], status: int
 ) -> None:
     answer = open_client.get(path, headers={**headers, "Origin": PAGE})

@@ -20,7 +20,7 @@ def test_the_document_is_valid(client: httpx.Client, headers: dict[str, str]) ->
     validate(answer.json())
 
 
-def test_everybody_sees_what_they_may_call(client: httpx.Client) -> None:
+def test_the_document_lists_only_functions_that_the_caller_may_call(client: httpx.Client) -> None:
     anyone, person = (client.get("/", headers=headers).json()["paths"] for headers in ({}, PERSON))
     assert "/rpc/safe_routes" in anyone.keys() & person.keys()
     assert "/rpc/my_journeys" in person.keys() - anyone.keys()
@@ -62,7 +62,7 @@ def test_a_cacheable_response_has_an_etag(client: httpx.Client) -> None:
     assert "etag" not in client.get("/rpc/rows").headers
 
 
-def test_the_file_is_up_to_date(db: psycopg.Connection) -> None:
+def test_the_committed_openapi_file_is_up_to_date(db: psycopg.Connection) -> None:
     row = db.execute(QUERY.replace("$1", "'api'").replace("$2", "'authenticated'")).fetchone()
     assert row is not None
     assert FILE.read_text() == text(row[0], "authenticated"), "run `python -m api.openapi`"

@@ -25,7 +25,7 @@ def pair(cluster_directory: Path) -> Iterator[Pair]:
         yield served
 
 
-def test_reads_outlive_the_standby_and_go_back_to_it(pair: Pair) -> None:
+def test_reads_continue_while_the_standby_is_down_and_return_to_it_afterwards(pair: Pair) -> None:
     assert pair.reads_on_standby()
     pair.standby.stop("immediate")
     pair.assert_reads()
@@ -35,7 +35,7 @@ def test_reads_outlive_the_standby_and_go_back_to_it(pair: Pair) -> None:
     eventually(pair.reads_on_standby)
 
 
-def test_without_a_primary_reads_go_on_and_writes_are_503(pair: Pair) -> None:
+def test_without_a_primary_reads_continue_and_writes_get_503(pair: Pair) -> None:
     assert pair.write().status_code == 200
     pair.primary.stop("immediate")
     for _ in range(20):
@@ -46,7 +46,8 @@ def test_without_a_primary_reads_go_on_and_writes_are_503(pair: Pair) -> None:
     assert pair.ready() == 200
 
     pair.ask(pair.standby, "select pg_promote()")
-    # The first response reveals the promotion, so the API need not wait for its next health check.
+    # The API learns of the promotion from the server's response to this read, so the write below
+    # succeeds without waiting for the next health check.
     assert not pair.reads_on_standby()
     assert pair.write().status_code == 200
     assert pair.write().headers[TOKEN].startswith("2-")
@@ -59,7 +60,7 @@ def test_without_a_primary_reads_go_on_and_writes_are_503(pair: Pair) -> None:
     eventually(lambda: pair.ready() == 503)
 
 
-def test_the_api_waits_for_its_database(cluster_directory: Path) -> None:
+def test_the_api_starts_without_its_database_and_responds_with_503(cluster_directory: Path) -> None:
     with (
         serve([free_port()], "postgres", "none") as api,
         httpx.Client(base_url=api.url) as client,
@@ -70,7 +71,7 @@ def test_the_api_waits_for_its_database(cluster_directory: Path) -> None:
         assert httpx.get(f"{api.admin}/ready").status_code == 503
 
 
-def test_a_replica_of_the_old_timeline_serves_no_token_of_the_new(pair: Pair) -> None:
+def test_a_read_with_a_new_timelines_token_avoids_replicas_on_the_old_timeline(pair: Pair) -> None:
     """A replica that stays on the old timeline can have a higher WAL position than a consistency
     token from the new primary, even though it lacks that token's write.
     """

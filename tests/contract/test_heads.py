@@ -62,7 +62,7 @@ def test_the_size_of_the_head_is_limited(front: Fronted, head: bytes, code: str 
     assert len(front.recorder.seen) == (code is None)
 
 
-def test_a_head_in_two_packets_counts_as_a_whole(front: Fronted) -> None:
+def test_the_size_limit_applies_to_a_head_split_over_two_packets(front: Fronted) -> None:
     """The first packet also carries a complete request. The test waits for its response to be sure
     that the server has read that packet before the second is sent.
     """
@@ -77,7 +77,7 @@ def test_a_head_in_two_packets_counts_as_a_whole(front: Fronted) -> None:
     assert answer.code == "SR034"
 
 
-def test_a_second_request_has_a_head_of_its_own(front: Fronted) -> None:
+def test_the_head_size_limit_applies_to_each_request_separately(front: Fronted) -> None:
     """Earlier requests on the connection do not count towards the limit."""
     body = b"x" * 100_000
     post = b"POST /first HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\n" + body

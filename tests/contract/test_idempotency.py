@@ -54,7 +54,7 @@ def test_status_and_headers_are_replayed(
         assert orders(database, name) == 1
 
 
-def test_another_request_with_the_same_key_is_refused(
+def test_a_different_request_with_the_same_key_is_refused(
     client: httpx.Client, database: psycopg.Connection
 ) -> None:
     headers = with_key()
@@ -66,7 +66,9 @@ def test_another_request_with_the_same_key_is_refused(
 
 
 @pytest.mark.parametrize(("quoted", "bare"), [('"{}"', "{}"), (r'"a \"b\" \\ {}"', r'a "b" \ {}')])
-def test_a_key_in_quotation_marks_is_the_same(client: httpx.Client, quoted: str, bare: str) -> None:
+def test_quoted_and_unquoted_forms_of_a_key_are_the_same_key(
+    client: httpx.Client, quoted: str, bare: str
+) -> None:
     key = str(uuid.uuid4())
     answers = [
         client.post("/rpc/place_order", json={"item": key}, headers=with_key(way.format(key)))
@@ -101,18 +103,23 @@ def test_anonymous_callers_cannot_use_keys(client: httpx.Client) -> None:
         assert_error(answer, 400, "SR081")
 
 
-def test_a_refused_call_can_be_retried(client: httpx.Client, database: psycopg.Connection) -> None:
+def test_a_call_that_returned_an_error_without_rolling_back_can_be_retried(
+    client: httpx.Client, database: psycopg.Connection
+) -> None:
     headers = with_key()
     refused = client.post("/rpc/place_if_known", json={"item": "jam"}, headers=headers)
     assert (refused.status_code, refused.json()["code"]) == (400, "SR042")
-    assert orders(database, "jam") == 1  # The refused call's write is committed.
+    # The function returns its error instead of raising it, so its write is committed.
+    assert orders(database, "jam") == 1
     for replayed in (None, "true"):
         answer = client.post("/rpc/place_if_known", json={"item": "jam"}, headers=headers)
         assert (answer.json(), answer.headers.get("idempotency-replayed")) == ("known", replayed)
     assert orders(database, "jam") == 2
 
 
-def test_a_failed_call_can_be_retried(client: httpx.Client, database: psycopg.Connection) -> None:
+def test_a_call_that_raised_an_exception_can_be_retried(
+    client: httpx.Client, database: psycopg.Connection
+) -> None:
     headers = with_key()
 
     def call() -> httpx.Response:
@@ -155,14 +162,14 @@ async def test_a_retry_after_a_disconnect_does_not_run_twice(
     assert orders(database, "rice") == 1
 
 
-def test_a_read_needs_no_key(client: httpx.Client) -> None:
+def test_a_read_ignores_the_idempotency_key(client: httpx.Client) -> None:
     for _ in range(2):
         answer = client.post("/rpc/echo", json={"words": "x"}, headers=with_key("k" * 300))
         assert answer.json() == "x"
         assert "idempotency-replayed" not in answer.headers
 
 
-def test_points_with_a_key_are_replayed_too(client: httpx.Client) -> None:
+def test_record_points_with_a_key_replays_its_response(client: httpx.Client) -> None:
     headers, journey_id = with_key(), str(uuid.uuid4())
     start = {"journey_id": journey_id, "from_lon": 7.42, "from_lat": 43.73}
     client.post("/rpc/start_journey", json=start, headers=bearer(sub=PERSON)).raise_for_status()

@@ -110,7 +110,7 @@ def kept(database: psycopg.Connection, walk: Walk) -> list[object]:
 
 
 @pytest.mark.usefixtures("gap")
-async def test_every_call_is_answered_and_stored_as_it_would_be_alone(
+async def test_grouped_calls_respond_and_store_the_same_as_separate_calls(
     database: psycopg.Connection, api: Api
 ) -> None:
     chance = random.Random(4)
@@ -173,7 +173,9 @@ async def test_points_after_the_end_are_quarantined(database: psycopg.Connection
 
 
 @pytest.mark.parametrize("sub", [None, "", "nobody", "{a}"])
-async def test_a_token_without_a_person_gets_the_usual_error(api: Api, sub: str | None) -> None:
+async def test_a_token_without_a_valid_user_id_gets_the_same_error_as_without_grouping(
+    api: Api, sub: str | None
+) -> None:
     body = Walk().body(json.dumps([point()]))
     headers = {**bearer(sub=sub), "Content-Type": "application/json"}
     one, other = await at_once(api.url, "record_points", [(body, headers), (body + ALONE, headers)])
@@ -181,7 +183,7 @@ async def test_a_token_without_a_person_gets_the_usual_error(api: Api, sub: str 
     assert one.text == other.text
 
 
-async def test_an_erasure_blocks_and_rejects_only_its_own_person(
+async def test_erasing_an_account_delays_and_rejects_only_that_users_points(
     database: psycopg.Connection, api: Api, primary: Primary
 ) -> None:
     erased, *others = [Walk() for _ in range(30)]
@@ -275,7 +277,7 @@ def test_batches_in_different_orders_do_not_deadlock(
         conninfo = f"{primary.conninfo('contract')} user=authenticator"
         with psycopg.connect(conninfo, autocommit=True) as connection:
             for number, moment in enumerate(moments):
-                # Every round adds a cell to each journey.
+                # Move north in each iteration, so that every journey gains a new geohash cell.
                 lat = LAT + number / 20
                 recorded_at = moment if are_same else moment.replace("Z", f"{speed}Z")
                 points = json.dumps([point(recorded_at, lat=lat)])

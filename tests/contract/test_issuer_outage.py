@@ -20,7 +20,7 @@ ISSUER = "https://issuer.example"
 KEY = ec.generate_private_key(ec.SECP256R1())
 
 
-def test_a_new_process_accepts_a_call_for_help_with_stored_keys(
+def test_during_an_issuer_outage_a_new_process_verifies_an_sos_with_stored_keys(
     database, primary, tmp_path
 ) -> None:
     keys = tmp_path / "keys.json"

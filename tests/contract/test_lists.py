@@ -48,7 +48,7 @@ def ids(rows) -> list[str]:
 
 
 @pytest.mark.parametrize("get", [False, True])
-def test_all_walks_are_searched_not_only_the_first_page(rest, get: bool) -> None:
+def test_filters_and_ordering_apply_to_all_walks_not_only_the_first_page(rest, get: bool) -> None:
     def walks(**how):
         return rest.rpc("my_journeys", {}, get=get, **how)
 
@@ -62,7 +62,7 @@ def test_all_walks_are_searched_not_only_the_first_page(rest, get: bool) -> None
     assert (len(counted.data), counted.count) == (3, 25)
 
 
-def test_a_chosen_row_is_the_same_as_in_a_plain_call(rest) -> None:
+def test_a_filtered_row_equals_the_same_row_of_an_unfiltered_call(rest) -> None:
     plain = rest.rpc("my_journeys", {}).execute().data[0]
     chosen = rest.rpc("my_journeys", {}).eq("started_at", plain["started_at"]).single().execute()
     assert chosen.data == plain
@@ -80,19 +80,19 @@ def test_a_functions_own_paging_arguments_still_work(walker: httpx.Client) -> No
     assert_error(walker.get("/rpc/my_journeys?order=nothing"), 400, "42703")
 
 
-def test_csv_has_a_row_for_each_item_and_no_formula(walker: httpx.Client) -> None:
+def test_csv_has_one_row_per_item_and_escapes_spreadsheet_formulas(walker: httpx.Client) -> None:
     text = walker.get("/rpc/my_contacts", headers={"Accept": "text/csv"}).text
     rows = list(csv.DictReader(io.StringIO(text)))
     assert [row["name"] for row in rows] == [f"'{NAMES[0]}", *NAMES[1:]]
     assert (rows[0]["address"], rows[0]["answered_at"]) == ("+442079460000", "")
 
 
-def test_an_empty_list_counts_nothing(walker: httpx.Client) -> None:
+def test_an_empty_list_has_a_count_of_zero(walker: httpx.Client) -> None:
     answer = walker.get("/rpc/my_reports", headers={"Prefer": "count=exact"})
     assert (answer.json(), answer.headers["content-range"]) == ([], "*/0")
 
 
-def test_columns_picks_the_keys_of_the_body(client: httpx.Client) -> None:
+def test_the_columns_parameter_selects_which_body_keys_are_arguments(client: httpx.Client) -> None:
     body = {"words": "ab", "times": 2, "other": 1}
     assert client.post("/rpc/echo?columns=words", json=body).json() == "ab"
     assert client.post('/rpc/echo?columns="words",times', json=[body, {"x": 1}]).json() == "abab"

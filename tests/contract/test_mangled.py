@@ -103,7 +103,9 @@ def front() -> Iterator[Fronted]:
 
 @fuzz(300)
 @given(st.lists(mangled() | st.just(REQUEST) | st.binary(max_size=50), min_size=1, max_size=4))
-def test_a_mangled_request_ends_its_pipeline(front: Fronted, requests: list[bytes]) -> None:
+def test_no_pipelined_request_is_answered_after_a_corrupted_one(
+    front: Fronted, requests: list[bytes]
+) -> None:
     """A refused request closes the connection without further responses, and the server
     survives.
     """

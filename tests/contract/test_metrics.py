@@ -44,7 +44,7 @@ def test_errors_are_counted_by_code(api: Api, client: httpx.Client) -> None:
     ]
 
 
-def test_other_paths_are_counted_by_their_route(api: Api, client: httpx.Client) -> None:
+def test_paths_outside_rpc_are_counted_by_route_pattern(api: Api, client: httpx.Client) -> None:
     before = answered(api, "/auth/sessions/{id}", "4xx")
     client.delete("/auth/sessions/447700900123")
     assert answered(api, "/auth/sessions/{id}", "4xx") == before + 1

@@ -30,7 +30,7 @@ def call(client: httpx.Client, name: str, **arguments: Any) -> Any:
 
 
 @pytest.mark.parametrize("name", CALLS)
-def test_each_answer_names_pages_that_open(client: httpx.Client, name: str) -> None:
+def test_manual_pages_that_responses_refer_to_exist(client: httpx.Client, name: str) -> None:
     found = str(call(client, name))
     pages = set(re.findall(r"'((?:how-to|reference)/[a-z-]+)'", found))
     assert pages
@@ -41,7 +41,7 @@ def test_each_answer_names_pages_that_open(client: httpx.Client, name: str) -> N
 
 
 @pytest.mark.parametrize("name", [*CALLS, "decide_incidents"])
-def test_others_are_refused(client: httpx.Client, name: str) -> None:
+def test_anonymous_callers_and_walkers_are_refused(client: httpx.Client, name: str) -> None:
     arguments = {"report_ids": [], "state": "accepted"} if name == "decide_incidents" else {}
     assert_error(client.post(f"/rpc/{name}", json=arguments), 401, "42501")
     walker = bearer("authenticated", sub=str(WALKER))
@@ -81,7 +81,7 @@ def test_an_incident_is_moderated(client: httpx.Client, database: psycopg.Connec
     database.execute("delete from core.cities where name = 'Gridton'")
 
 
-def test_manual_serves_only_the_manual(client: httpx.Client) -> None:
+def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Client) -> None:
     # The manual's pages link to each other with the .md suffix.
     shown = client.get("/manual/how-to/look-after-replicas.md")
     assert shown.status_code == 200

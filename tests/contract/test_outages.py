@@ -153,7 +153,7 @@ def test_a_retryable_call_survives_a_lost_connection(lasting_pair: Pair) -> None
         assert pair.ask(pair.primary, items) == ["again"]
 
 
-def test_no_call_waits_for_ever(pair: Pair) -> None:
+def test_without_a_primary_a_waiting_write_gets_503_at_the_time_limit(pair: Pair) -> None:
     pair.primary.stop("immediate")
     with callers(pair) as people:
         began = time.monotonic()
@@ -202,7 +202,9 @@ def test_an_unreplicated_write_is_not_acknowledged(lasting_pair: Pair) -> None:
             assert people.client.post("/rpc/write_note", json={"value": 4}).status_code == 204
 
 
-def test_a_retry_with_a_key_waits_for_the_standbys(lasting_pair: Pair) -> None:
+def test_replaying_an_idempotent_write_waits_for_the_synchronous_standbys(
+    lasting_pair: Pair,
+) -> None:
     pair = lasting_pair
     headers = bearer(sub=str(uuid.uuid4())) | {"Idempotency-Key": str(uuid.uuid4())}
     with superuser(pair, pair.primary) as database, callers(pair) as people:
@@ -244,7 +246,9 @@ def reading(pair: Pair) -> bool:
         return bool(waiting_for(database, "PgSleep"))
 
 
-def test_a_read_that_replay_cancels_is_answered_by_the_primary(lasting_pair: Pair) -> None:
+def test_a_read_cancelled_by_a_recovery_conflict_is_retried_on_the_primary(
+    lasting_pair: Pair,
+) -> None:
     pair = lasting_pair
     with replay_waits_for_nobody(pair), callers(pair) as people:
         read = people.post("read_note_slowly", {"seconds": 1})
@@ -253,7 +257,7 @@ def test_a_read_that_replay_cancels_is_answered_by_the_primary(lasting_pair: Pai
         assert read.result().json() == {"is_standby": False}
 
 
-def test_a_read_that_replay_cancels_gets_503_without_a_primary(pair: Pair) -> None:
+def test_a_read_cancelled_by_a_recovery_conflict_gets_503_without_a_primary(pair: Pair) -> None:
     with replay_waits_for_nobody(pair), callers(pair) as people:
         with pair.paused(pair.standby):
             pair.ask(pair.primary, "truncate api.empty_note")
@@ -268,7 +272,7 @@ def test_a_read_that_replay_cancels_gets_503_without_a_primary(pair: Pair) -> No
         assert read.result().headers["retry-after"] == "1"
 
 
-def test_reads_leave_a_standby_that_is_silent(lasting_pair: Pair) -> None:
+def test_reads_move_to_the_primary_if_the_standby_stops_responding(lasting_pair: Pair) -> None:
     """This simulates a paused or partitioned standby host, whose connections stay open but never
     respond.
     """

@@ -130,7 +130,9 @@ def test_other_engines_walks_come_after_ours(caller: httpx.Client, trip: Trip) -
     assert answer.headers["cache-control"] == "no-store"
 
 
-def test_only_googles_duration_is_shown(caller: httpx.Client, trip: Trip, engines: StandIn) -> None:
+def test_googles_duration_is_shown_but_its_route_is_not(
+    caller: httpx.Client, trip: Trip, engines: StandIn
+) -> None:
     found = caller.post(PATH, json=trip).json()
     assert found["google_duration_s"] == round(engines.walks[0].duration_s)
     assert found["google_attribution"] == "Google Maps"
@@ -138,7 +140,7 @@ def test_only_googles_duration_is_shown(caller: httpx.Client, trip: Trip, engine
     assert "google" not in [feature["properties"].get("source") for feature in found["features"]]
 
 
-def test_googles_walk_is_used_outside_our_maps(
+def test_googles_route_is_returned_where_we_have_no_map(
     caller: httpx.Client, asking: Api, engines: StandIn, database: psycopg.Connection
 ) -> None:
     abroad = {"from_lon": 100, "from_lat": 10, "to_lon": 100.01, "to_lat": 10}
@@ -183,7 +185,7 @@ def test_a_bad_engine_response_does_not_affect_our_walks(
     assert len(engines.asked) == 2  # A redirect is not followed.
 
 
-def test_an_engines_walk_between_other_places_is_left_out(
+def test_an_engines_route_that_misses_the_requested_endpoints_is_dropped(
     caller: httpx.Client, trip: Trip, engines: StandIn, database: psycopg.Connection
 ) -> None:
     engines.walks = [walk(database, [(1000, 1000), (600, 0)])]
@@ -192,7 +194,7 @@ def test_an_engines_walk_between_other_places_is_left_out(
     assert answer.json()["notice"] == UNUSABLE
 
 
-def test_no_route_does_not_count_as_a_failure(
+def test_an_engine_that_finds_no_route_does_not_count_as_failing(
     caller: httpx.Client, trip: Trip, engines: StandIn, database: psycopg.Connection
 ) -> None:
     engines.bounds = (0, 0, 1, 1)
@@ -236,7 +238,9 @@ def test_a_hung_engine_times_out(caller: httpx.Client, trip: Trip, engines: Stan
     assert answer.json()["notice"] == UNANSWERED
 
 
-def test_arguments_are_those_of_safe_routes(caller: httpx.Client, trip: Trip) -> None:
+def test_the_endpoint_takes_the_same_arguments_as_safe_routes(
+    caller: httpx.Client, trip: Trip
+) -> None:
     whole = caller.post(PATH, json=trip).json()
     assert caller.get(PATH, params=trip).json() == whole
     at = {**trip, "at": AT}
@@ -260,7 +264,7 @@ def test_arguments_are_those_of_safe_routes(caller: httpx.Client, trip: Trip) ->
         ({"at": AT}, "PGRST202"),  # `at` conflicts with `depart_at`.
     ],
 )
-def test_refusals_are_those_of_safe_routes(
+def test_the_endpoint_returns_the_same_errors_as_safe_routes(
     caller: httpx.Client, trip: Trip, change: Trip, code: str
 ) -> None:
     wrong = {**trip, **change}
@@ -329,6 +333,8 @@ def test_no_url_key_or_position_is_logged(
         assert secret not in log
 
 
-def test_without_settings_it_answers_as_safe_routes(client: httpx.Client, trip: Trip) -> None:
+def test_with_no_engine_configured_the_response_equals_that_of_safe_routes(
+    client: httpx.Client, trip: Trip
+) -> None:
     ours = client.post("/rpc/safe_routes", json=trip).json()
     assert client.post(PATH, json=trip).json() == ours

@@ -155,7 +155,7 @@ def test_the_newest_position_is_published_and_cached(
 
 
 @pytest.mark.parametrize("alone", [False, True])
-def test_a_jump_is_not_published(
+def test_an_implausibly_distant_position_is_not_published(
     publishing_api: Api, redis_cluster: TestCluster, database: psycopg.Connection, alone: bool
 ) -> None:
     walk = Walk()

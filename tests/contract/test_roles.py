@@ -20,13 +20,13 @@ def test_without_a_token_the_caller_is_anonymous(client: httpx.Client) -> None:
     assert seen["claims"] == {"role": "web_anon"}
 
 
-def test_the_token_names_role_and_person(client: httpx.Client) -> None:
+def test_the_token_determines_the_role_and_the_user(client: httpx.Client) -> None:
     seen = client.get("/rpc/where_read", headers=bearer(sub=WALKER)).json()
     assert seen["role"] == "authenticated"
     assert seen["claims"]["sub"] == WALKER
 
 
-def test_one_request_leaves_nothing_to_the_next(client: httpx.Client) -> None:
+def test_role_and_claims_do_not_leak_into_the_next_request(client: httpx.Client) -> None:
     for _ in range(40):
         assert role_of(client, bearer(sub=WALKER)) == "authenticated"
         assert client.get("/rpc/where_read").json()["claims"] == {"role": "web_anon"}
@@ -59,7 +59,7 @@ def test_an_unknown_role_is_refused(client: httpx.Client, role: str) -> None:
     assert response.json()["message"] == f'role "{role}" does not exist'
 
 
-def test_an_empty_token_is_not_anonymous(client: httpx.Client) -> None:
+def test_an_empty_token_is_refused_instead_of_treated_as_anonymous(client: httpx.Client) -> None:
     response = client.get("/rpc/where_read", headers={"Authorization": "Bearer"})
     assert_error(response, 401, "PGRST301")
 

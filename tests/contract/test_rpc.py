@@ -33,7 +33,7 @@ def test_arguments_not_sent_have_their_defaults(client: httpx.Client) -> None:
     assert client.post("/rpc/echo_types").json() == [None] * 6
 
 
-def test_types_are_those_of_the_function(client: httpx.Client) -> None:
+def test_arguments_are_converted_to_the_functions_parameter_types(client: httpx.Client) -> None:
     expected = [1.5, True, "2026-02-28", [1, 2], {"a": [1]}, {"b": None}]
     values = {
         "number": 1.5,
@@ -74,7 +74,9 @@ def test_names_that_need_quotes_work(client: httpx.Client) -> None:
     assert client.post("/rpc/Two%20Words", json={"first word": "x"}).json() == "x"
 
 
-def test_a_list_goes_whole_to_an_unnamed_json_parameter(client: httpx.Client) -> None:
+def test_a_json_array_body_is_passed_as_is_to_an_unnamed_json_parameter(
+    client: httpx.Client,
+) -> None:
     assert client.post("/rpc/whole", json=[1, 2]).json() == "array"
     assert_error(client.post("/rpc/echo", json=["x"]), 400, "PGRST102")
 
@@ -202,7 +204,7 @@ def test_100_000_points_are_refused(client: httpx.Client) -> None:
 
 
 @pytest.mark.parametrize("text", INJECTIONS)
-def test_sql_in_any_text_stays_text(client: httpx.Client, text: str) -> None:
+def test_sql_injection_attempts_are_treated_as_plain_text(client: httpx.Client, text: str) -> None:
     assert client.post("/rpc/echo", json={"words": text}).json() == text
     assert client.get("/rpc/echo", params={"words": text}).json() == text
     assert client.post("/rpc/echo", json={"words": "x", text: 1}).status_code == 404
@@ -214,7 +216,9 @@ def test_sql_in_any_text_stays_text(client: httpx.Client, text: str) -> None:
     assert seen.json()["claims"]["sub"] == text
 
 
-def test_functions_see_the_request_but_no_secret(client: httpx.Client) -> None:
+def test_functions_see_the_request_except_its_authorization_and_cookie_headers(
+    client: httpx.Client,
+) -> None:
     headers = {"x-trip": "a", "cookie": "session=secret", **bearer(sub=WALKER)}
     seen = client.get("/rpc/where_read?", headers=headers).json()
     assert (seen["method"], seen["path"]) == ("GET", "/rpc/where_read")
@@ -222,7 +226,7 @@ def test_functions_see_the_request_but_no_secret(client: httpx.Client) -> None:
     assert not {"authorization", "cookie"} & seen["headers"].keys()
 
 
-def test_only_the_api_profile_is_accepted(client: httpx.Client) -> None:
+def test_profile_headers_can_select_only_the_api_schema(client: httpx.Client) -> None:
     answer = client.get("/rpc/rows", headers={"accept-profile": "api"})
     assert (answer.status_code, answer.headers["content-profile"]) == (200, "api")
     assert "content-profile" not in client.get("/rpc/rows").headers

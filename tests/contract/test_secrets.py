@@ -66,7 +66,7 @@ def calls(functions: list[tuple[str, list[str]]]) -> Iterator[tuple[str, str, di
         yield "POST", f"/auth/{path}", {"json": {**known, "email": EMAIL}}
 
 
-def test_nothing_that_was_sent_is_in_a_log(
+def test_no_secret_from_a_request_appears_in_a_log(
     api: Api,
     primary: Primary,
     standby: Primary,

@@ -58,7 +58,7 @@ def test_invalid_filters_are_refused(client: httpx.Client, query: str, code: str
     assert_error(answer, 404 if code == "42883" else 400, code)
 
 
-def test_a_scalar_has_no_columns_to_filter(client: httpx.Client) -> None:
+def test_a_column_filter_on_a_scalar_result_is_refused(client: httpx.Client) -> None:
     assert_error(client.get("/rpc/echo?words=x&number=eq.1"), 400, "42703")
     assert client.get("/rpc/echo?words=x&limit=1").json() == "x"
 
@@ -70,7 +70,7 @@ def test_many_filters_work_up_to_the_url_limit(client: httpx.Client) -> None:
 
 
 @pytest.mark.parametrize("text", [*INJECTIONS, "a,b", '"', "\\", "it's", "(", "x)--", "\0"])
-def test_filter_values_stay_text(client: httpx.Client, text: str) -> None:
+def test_filter_values_cannot_inject_sql(client: httpx.Client, text: str) -> None:
     quoted = '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
     for query in (
         {"name": f"neq.{text}"},
@@ -94,7 +94,8 @@ def test_arguments_in_the_query_of_a_post_are_refused(client: httpx.Client) -> N
     answer = client.post("/rpc/echo?times=2", json={"words": "x"})
     assert assert_error(answer, 400, "SR102")["details"] == "times"
     assert client.post("/rpc/echo?_=1734", json={"words": "x"}).json() == "x"
-    for query in ("name=two", "page=2", "sort=name", "state=="):  # Other APIs' filter syntax.
+    # These use other APIs' syntax for filtering, paging and sorting, and must be refused.
+    for query in ("name=two", "page=2", "sort=name", "state=="):
         answer = client.post(f"/rpc/rows?{query}", json={})
         assert assert_error(answer, 400, "SR102")["details"] == query.partition("=")[0]
 
@@ -127,7 +128,7 @@ def test_accept_selects_the_media_type(client: httpx.Client, accept: str, kind: 
             assert accept in str(assert_error(answer, 406, "PGRST107")["message"])
 
 
-def test_nulls_may_be_left_out(client: httpx.Client) -> None:
+def test_nulls_stripped_omits_null_fields(client: httpx.Client) -> None:
     query = "/rpc/rows?select=name,nothing:name->x&limit=1"
     whole = client.get(query)
     assert whole.json() == [{"name": "one", "nothing": None}]
@@ -151,7 +152,7 @@ def listed(database: psycopg.Connection) -> int:
         *(("handling=lenient, max-affected=1", ""), ("handling=strict, return=minimal", "")),
     ],
 )
-def test_an_unmet_preference_prevents_the_write(
+def test_a_prefer_header_that_cannot_be_honoured_prevents_the_write(
     client: httpx.Client, database: psycopg.Connection, prefer: str, code: str
 ) -> None:
     before = listed(database)
@@ -177,7 +178,7 @@ def test_a_dry_run_answers_and_writes_nothing(
 @pytest.mark.parametrize(
     ("name", "rows"), [("rows", 2), ("numbers", 2), ("no_rows", 0), ("my_contacts", 0)]
 )
-def test_one_object_is_refused_for_zero_or_many_rows(
+def test_requesting_a_single_object_fails_for_zero_or_several_rows(
     client: httpx.Client, name: str, rows: int
 ) -> None:
     headers = {**ONE, **bearer(sub="00000000-0000-4000-8000-000000000013")}
@@ -185,7 +186,7 @@ def test_one_object_is_refused_for_zero_or_many_rows(
         client.post(f"/rpc/{name}", json={}, headers=headers),
         client.get(f"/rpc/{name}", headers=headers),
     ):
-        # postgrest-js looks for "0 rows" in order to return null.
+        # postgrest-js looks for "0 rows" in the error's details to decide whether to return null.
         details = assert_error(answer, 406, "PGRST116")["details"]
         assert details == f"The result contains {rows} rows"
 
@@ -201,7 +202,7 @@ def test_one_object_can_be_requested(client: httpx.Client) -> None:
     assert found.json() == {"a": 1}
 
 
-def test_a_write_whose_answer_is_refused_is_undone(
+def test_a_write_is_rolled_back_if_its_result_does_not_fit_the_accept_header(
     client: httpx.Client, database: psycopg.Connection
 ) -> None:
     before = listed(database)
@@ -210,7 +211,7 @@ def test_a_write_whose_answer_is_refused_is_undone(
     assert listed(database) == before
 
 
-def test_views_are_read(
+def test_views_can_be_read_but_not_written(
     client: httpx.Client, database: psycopg.Connection, primary: Primary, standby: Primary
 ) -> None:
     database.execute("create view api.signs as select * from api.rows()")

@@ -99,7 +99,7 @@ def test_an_open_connection_is_served_after_the_listener_closes() -> None:
 
 
 @pytest.mark.servers
-def test_no_connection_is_made_that_nobody_would_serve(monkeypatch) -> None:
+def test_no_new_connection_is_established_after_the_server_stops_accepting(monkeypatch) -> None:
     """During shutdown, no TCP handshake may complete after the server's last `accept`, because that
     connection would never be served.
     """
@@ -116,14 +116,15 @@ def test_no_connection_is_made_that_nobody_would_serve(monkeypatch) -> None:
 def test_an_idle_connection_is_eventually_closed() -> None:
     with fronted() as front, front.connect() as quiet:
         quiet.sendall(GET)
-        begun = quiet.recv(65536)  # The body may arrive later.
+        # This may read only part of the response; the rest is read below.
+        begun = quiet.recv(65536)
         stop(front)
         (answer,) = answers(begun + read_all(quiet))
         assert answer.status == 200
         eventually(lambda: not front.traffic.connections)
 
 
-def test_a_second_signal_ends_it_at_once() -> None:
+def test_a_second_sigterm_stops_the_server_at_once() -> None:
     with fronted(drain_s=60) as front, slow_call(front) as client:
         stop(front)
         front.front.handle_exit(signal.SIGTERM, None)

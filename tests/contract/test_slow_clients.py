@@ -38,7 +38,9 @@ def trickle(client: socket.socket, piece: bytes) -> bytes:
     client.settimeout(0.02)
     deadline = time.monotonic() + 10
     while time.monotonic() < deadline:
-        with contextlib.suppress(ConnectionError):  # The response is still readable.
+        # Ignore a failed send: even if the server has closed the connection, its response can still
+        # be read.
+        with contextlib.suppress(ConnectionError):
             client.sendall(piece)
         with contextlib.suppress(TimeoutError):
             return client.recv(65536) + read_all(client)
@@ -87,7 +89,7 @@ def test_a_client_that_reads_nothing_is_cut_off(front: Fronted) -> None:
         eventually(lambda: not front.traffic.connections)
 
 
-def test_an_unused_body_is_not_read_forever(front: Fronted) -> None:
+def test_an_endless_body_is_cut_off_after_an_early_response(front: Fronted) -> None:
     early = b"POST /early HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
     with front.connect() as client:
         client.sendall(early)

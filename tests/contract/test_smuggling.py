@@ -190,7 +190,7 @@ def test_expect_100_continue_is_supported(front: Fronted) -> None:
         assert client.recv(100).startswith(b"HTTP/1.1 200 OK\r\n")
 
 
-def test_http_1_0_closes(front: Fronted) -> None:
+def test_an_http_1_0_connection_is_closed_after_the_response(front: Fronted) -> None:
     asked = b"GET /first HTTP/1.0\r\nConnection: keep-alive\r\n\r\n"
     (answer,) = front.exchange(asked)
     assert (answer.status, answer.headers["connection"]) == (200, "close")

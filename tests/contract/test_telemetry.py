@@ -58,7 +58,7 @@ def attributes(span: Span) -> dict[str, object]:
     }
 
 
-def test_a_request_is_a_span_with_its_statements(
+def test_a_request_produces_a_span_with_child_spans_for_its_sql(
     primary: Primary, standby: Primary, database: psycopg.Connection
 ) -> None:
     with collector() as (address, spans):
@@ -78,7 +78,8 @@ def test_a_request_is_a_span_with_its_statements(
     assert (request.trace_id.hex(), request.parent_span_id.hex()) == (TRACE, PARENT)
     assert attributes(request)["http.response.status_code"] == 200
     assert told.headers["x-request-id"] == TRACE
-    assert f"00-{TRACE}-{request.span_id.hex()}-01" in told.json()  # It is in the SQL comment.
+    # The function returns its own SQL statement, whose comment must contain the span's id.
+    assert f"00-{TRACE}-{request.span_id.hex()}-01" in told.json()
     [statement] = [span for span in spans if span.parent_span_id == request.span_id]
     assert (statement.name, statement.kind) == ("postgresql read", Span.SPAN_KIND_CLIENT)
     assert str(attributes(statement)["db.query.text"]).startswith("select * from core.call")
@@ -88,7 +89,7 @@ def test_a_request_is_a_span_with_its_statements(
         assert not any(secret in str(span) for span in spans)
 
 
-def test_without_a_collector_nothing_is_imported() -> None:
+def test_without_a_collector_the_tracing_modules_are_not_imported() -> None:
     program = "import sys, json, api.__main__; print(json.dumps(sorted(sys.modules)))"
     output = subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, check=True

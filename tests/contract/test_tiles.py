@@ -127,11 +127,14 @@ def test_tile_coordinates_are_accurate(client: httpx.Client, place: tuple[float,
         x = (lon + 180) / 360 * across % 1 * 4096
         y = (1 - math.asinh(math.tan(math.radians(lat))) / math.pi) / 2 * across % 1 * 4096
         metre = 4096 * across / (40_075_017 * math.cos(math.radians(lat)))
-        distances = [math.hypot(a - x, 4096 - b - y) / metre for a, b in ends]  # y points up.
+        # The decoded tile's y axis points up and that of `y` points down, hence 4096 - b.
+        distances = [math.hypot(a - x, 4096 - b - y) / metre for a, b in ends]
         assert min(distances) == pytest.approx(math.hypot(30, 30), abs=1 + 1 / metre)
 
 
-def test_incidents_are_counted_in_squares(client: httpx.Client, place: tuple[float, float]) -> None:
+def test_incidents_are_aggregated_into_grid_squares(
+    client: httpx.Client, place: tuple[float, float]
+) -> None:
     """An incident that a user reported is not counted."""
     for zoom in (9, 12, 14, 18):
         [found] = features(client.get(address("incidents", place, zoom)), "incidents")

@@ -47,7 +47,7 @@ def test_a_time_without_a_zone_is_refused(client: httpx.Client, time: str | int)
     assert assert_error(answer, 400, "SR101")["details"] == "until"
 
 
-def test_now_null_and_infinity_need_no_zone(client: httpx.Client) -> None:
+def test_the_values_now_null_and_infinity_need_no_zone(client: httpx.Client) -> None:
     assert client.post("/rpc/time_of", json={"at": "now"}).status_code == 200
     assert client.post("/rpc/time_of", json={"at": None}).json() is None
     answer = client.post("/rpc/time_of", json={"at": "now", "until": "infinity"})

@@ -11,7 +11,7 @@ from tests.support.waiting import eventually
 TOKEN = "x-consistency-token"
 
 
-def test_a_read_with_the_token_sees_what_no_standby_has(
+def test_a_read_with_the_token_sees_a_write_that_no_standby_has_replayed(
     client: httpx.Client, primary: Primary, standby: Primary
 ) -> None:
     with psycopg.connect(standby.conninfo("postgres"), autocommit=True) as replica:

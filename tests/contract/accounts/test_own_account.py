@@ -28,7 +28,7 @@ def test_the_account_is_read_and_its_language_changed(client, person: Person) ->
     assert_error(client.get("/auth/me", headers=bearer(sub=str(uuid.uuid4()))), 404, "SR048")
 
 
-def test_a_new_password_ends_the_other_sessions(client, person: Person) -> None:
+def test_changing_the_password_ends_the_other_sessions(client, person: Person) -> None:
     here, there = person.sign_up(), person.sign_in().json()
 
     def change(password: str, new_password: str) -> httpx.Response:
@@ -65,7 +65,7 @@ def test_a_deleted_account_leaves_no_row(client, person: Person, database) -> No
     assert person.sign_up()["user_id"] != tokens["user_id"]
 
 
-def test_a_person_of_another_issuer_must_have_just_signed_in(client) -> None:
+def test_an_external_providers_user_needs_a_recent_sign_in_to_delete_the_account(client) -> None:
     user_id = str(uuid.uuid4())
     assert_error(delete(client, bearer(sub=user_id)), 401, "SR232")
     assert_error(delete(client, bearer(sub=user_id, auth_time=time.time() - 600)), 401, "SR232")

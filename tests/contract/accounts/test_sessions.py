@@ -74,7 +74,7 @@ def set_back(cluster: TestCluster, user_id: str, **changes: float) -> None:
             redis.hset(key, session_id, orjson.dumps(state))
 
 
-def test_a_rotation_that_redis_lost_signs_nobody_out(
+def test_a_session_survives_if_redis_loses_a_refresh_token_rotation(
     person: Person, redis_cluster: TestCluster
 ) -> None:
     tokens = person.sign_up()

@@ -13,7 +13,7 @@ from tests.support.answers import assert_error
 from tests.support.waiting import eventually
 
 
-def test_a_new_password_ends_every_session(person: Person) -> None:
+def test_resetting_the_password_ends_every_session(person: Person) -> None:
     tokens = person.sign_up()
     code = person.code("reset_password")
     body = {"phone": person.phone, "password": OTHER_PASSWORD}
@@ -66,7 +66,7 @@ def test_attempts_are_limited_per_account(person: Person) -> None:
         assert person.refresh(tokens["refresh_token"]).status_code == 200, "who is in stays in"
 
 
-def test_the_key_set_verifies_and_rotates(
+def test_the_published_jwks_verifies_tokens_and_supports_key_rotation(
     client: httpx.Client, person: Person, folder: Path
 ) -> None:
     tokens = person.sign_up()

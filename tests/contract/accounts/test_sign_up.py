@@ -40,7 +40,7 @@ def test_a_person_signs_up_starts_a_journey_and_signs_out(person: Person) -> Non
     assert row == ("pt-PT", person.phone, True)
 
 
-def test_an_address_has_one_account_however_it_is_written(person: Person) -> None:
+def test_different_spellings_of_a_phone_number_or_email_reach_one_account(person: Person) -> None:
     person.sign_up()
     spaced = f"{person.phone[:4]} {person.phone[4:7]}-{person.phone[7:]}"
     answer = person.post("sign-in", phone=spaced, password=PASSWORD)
@@ -54,7 +54,7 @@ def test_an_address_has_one_account_however_it_is_written(person: Person) -> Non
     assert made.status_code == 201
 
 
-def test_a_mailbox_may_have_letters_of_every_script(person: Person) -> None:
+def test_an_email_address_may_contain_non_ascii_letters(person: Person) -> None:
     name = f"jörg.{person.phone[-4:]}"
     asked = person.post("codes", email=f"{name}@münchen.example", purpose="sign_up")
     assert asked.status_code == 202
@@ -123,7 +123,7 @@ def test_concurrent_uses_of_a_code_create_one_account(person: Person) -> None:
     assert sorted(answer.status_code for answer in answers) == [201] + 7 * [409]
 
 
-def test_guesses_in_parallel_are_counted_one_by_one(person: Person) -> None:
+def test_concurrent_wrong_guesses_are_counted_up_to_the_limit_of_five(person: Person) -> None:
     person.code()
     body = {"phone": person.phone, "password": PASSWORD}
     wrong = other(person.text()[1])
@@ -154,7 +154,7 @@ def test_a_second_address_can_be_verified(client: httpx.Client, person: Person) 
     assert signed_in.json()["user_id"] == tokens["user_id"]
 
 
-def test_message_limits_are_the_same_for_everybody(person: Person) -> None:
+def test_message_limits_apply_whether_or_not_the_number_has_an_account(person: Person) -> None:
     person.sign_up()
     with no_texts_to("351", person.database):
         stranger = Person(person.client, person.database)

@@ -62,7 +62,7 @@ def eventually_200(ask: Callable[[], httpx.Response]) -> httpx.Response:
     return answer
 
 
-def test_a_master_that_dies_in_mid_flight_signs_nobody_out(
+def test_nobody_is_signed_out_if_a_redis_master_dies_during_token_refreshes(
     client: httpx.Client, database: psycopg.Connection, redis_cluster: TestCluster
 ) -> None:
     people = [Person(client, database) for _ in range(6)]

@@ -37,7 +37,7 @@ async def test_hundreds_of_callbacks_at_once_all_reach_the_api(strict_front: Fro
 
 
 @pytest.mark.parametrize("name", FORMS)
-async def test_no_kind_of_callback_is_limited_and_the_log_names_each(
+async def test_no_callback_type_is_rate_limited_and_its_path_is_logged(
     strict_front: Front, name: str
 ) -> None:
     answered = await call_back(strict_front, [name] * 50)

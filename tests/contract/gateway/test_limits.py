@@ -41,7 +41,7 @@ def test_nginx_exempts_exactly_the_endpoints_of_class_sos(db: psycopg.Connection
     assert {name for (name,) in rows} == set(VITAL)
 
 
-def test_a_key_is_limited_whatever_addresses_it_comes_from(strict_front: Front) -> None:
+def test_an_api_key_is_rate_limited_across_ip_addresses(strict_front: Front) -> None:
     headers = {"X-API-Key": "sr_" + "a" * 40}
     began = time.monotonic()
     statuses: list[int] = []

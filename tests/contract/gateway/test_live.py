@@ -67,7 +67,9 @@ def test_a_token_always_reaches_the_same_process(front: Front, lives: Apis) -> N
 
 
 @pytest.mark.servers
-def test_a_token_reaches_another_process_if_its_own_dies(front: Front, lives: Apis) -> None:
+def test_a_token_is_routed_to_another_process_if_its_usual_one_dies(
+    front: Front, lives: Apis
+) -> None:
     token = bearer(sub=str(uuid4()))
     [home] = greeted_by(front, [token])
     lives.kill(home)
@@ -76,7 +78,7 @@ def test_a_token_reaches_another_process_if_its_own_dies(front: Front, lives: Ap
     lives.heal()
 
 
-def test_a_page_sends_its_token_as_a_subprotocol(front: Front) -> None:
+def test_a_token_sent_as_a_websocket_subprotocol_is_accepted_and_not_logged(front: Front) -> None:
     token = bearer(sub=str(uuid4()))["Authorization"].removeprefix("Bearer ")
     url, name = f"ws://127.0.0.1:{front.gateway.port}/live", {"X-Request-Id": "a-page"}
     with connect(url, subprotocols=["bearer", token], additional_headers=name) as watcher:  # type: ignore[list-item]
@@ -86,7 +88,7 @@ def test_a_page_sends_its_token_as_a_subprotocol(front: Front) -> None:
     assert token[:20] not in front.gateway.access_log.read_text() + front.errors()
 
 
-def test_watchers_are_limited_per_address(front: Front) -> None:
+def test_websocket_connections_are_limited_per_ip_address(front: Front) -> None:
     url = f"ws://127.0.0.1:{front.gateway.port}/live"
     headers = bearer(sub=str(uuid4()))
     with contextlib.ExitStack() as watchers:

@@ -58,7 +58,7 @@ def test_reads_and_idempotent_writes_survive_a_killed_process(front: Front, apis
 
 
 @pytest.mark.servers
-def test_a_write_without_a_key_is_never_sent_twice(
+def test_a_write_without_an_idempotency_key_is_never_sent_twice(
     front: Front, apis: Apis, database: psycopg.Connection
 ) -> None:
     """The outcome of the write is unknown, so nginx returns 503 instead of retrying it."""
@@ -95,5 +95,6 @@ def test_with_no_process_left_callers_get_503_and_retry_after(
         assert answer.headers["proxy-status"] == "PostgREST; error=PGRST000"
         assert list(answer.json()) == ["code", "message", "details", "hint"]
     apis.heal()
-    # Requests succeed at once, because nginx does not skip a process that failed a moment ago.
+    # Requests succeed as soon as the processes are back, because nginx does not keep avoiding a
+    # process that failed a moment ago.
     assert [caller.get("/rpc/echo?words=x").status_code for _ in range(10)] == [200] * 10

@@ -39,7 +39,7 @@ def site(days: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
         (60, "other", "problem", "is another Safe Route"),
     ],
 )
-def test_the_certificate_and_the_sites_keys_are_checked(
+def test_an_expiring_certificate_or_another_sites_keys_are_reported(
     monkeypatch: pytest.MonkeyPatch, days: int, key: str, level: str, said: str
 ) -> None:
     with site(days, monkeypatch) as url:

@@ -38,7 +38,7 @@ BREAKING = {
 
 
 @pytest.mark.parametrize("code", BREAKING)
-def test_oversized_or_malformed_requests_get_the_apis_errors(
+def test_oversized_or_malformed_requests_get_errors_in_the_apis_format(
     front: Front, database: psycopg.Connection, code: str
 ) -> None:
     [answer] = exchange(front, BREAKING[code])
@@ -137,7 +137,7 @@ def test_the_log_holds_no_positions_tokens_or_addresses(caller: httpx.Client, fr
         assert word not in kept, word
 
 
-def test_large_responses_are_compressed_and_the_key_set_is_not(caller: httpx.Client) -> None:
+def test_large_responses_are_compressed_but_the_jwks_is_not(caller: httpx.Client) -> None:
     large = caller.get("/rpc/echo", params={"words": "street ", "times": 1000})
     assert large.headers["content-encoding"] == "gzip"
     assert large.json() == "street " * 1000

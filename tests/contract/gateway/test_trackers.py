@@ -7,7 +7,7 @@ from tests.support.nginx import Front
 from tests.support.serving import bearer
 
 
-def test_a_tracker_passes_the_limits_and_its_key_stays_out_of_the_log(strict_front: Front) -> None:
+def test_a_tracker_is_not_rate_limited_and_its_key_is_not_logged(strict_front: Front) -> None:
     arguments = {"tracker_id": str(uuid.uuid4()), "name": "Phone"}
     with client(strict_front, "127.0.5.40") as phone:
         added = phone.post(

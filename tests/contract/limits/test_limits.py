@@ -53,7 +53,7 @@ def test_each_class_has_its_own_limit(client: httpx.Client) -> None:
     exhaust(client, "reports", **somebody)
 
 
-def test_a_caller_without_a_token_is_counted_by_address(client: httpx.Client) -> None:
+def test_a_caller_without_a_token_is_limited_by_ip_address(client: httpx.Client) -> None:
     exhaust(client, "reads", **{"x-forwarded-for": "192.0.2.1"})
     assert call(client, "reads", **{"x-forwarded-for": "192.0.2.2"}).status_code == 200
 
@@ -83,13 +83,13 @@ def test_without_trusted_proxies_x_forwarded_for_is_ignored(
         assert codes == {200, 429}
 
 
-def test_processes_count_together(clients: list[httpx.Client]) -> None:
+def test_api_processes_share_one_rate_limit_counter(clients: list[httpx.Client]) -> None:
     somebody = person()
     statuses = [call(clients[n % 2], "reads", **somebody).status_code for n in range(6)]
     assert statuses == [200, 200, 200, 429, 429, 429]
 
 
-def test_hard_limits_count_together_too(clients: list[httpx.Client]) -> None:
+def test_api_processes_share_the_counter_of_a_hard_limit(clients: list[httpx.Client]) -> None:
     address = {"x-forwarded-for": "192.0.2.10"}
     exhaust(clients[0], "codes", **address)
     refused = call(clients[1], "codes", **address)
@@ -98,14 +98,16 @@ def test_hard_limits_count_together_too(clients: list[httpx.Client]) -> None:
     assert WINDOW - 60 < int(refused.headers["retry-after"]) <= WINDOW
 
 
-def test_codes_are_counted_by_address_also_with_a_token(client: httpx.Client) -> None:
+def test_requests_for_codes_are_limited_by_ip_address_even_when_signed_in(
+    client: httpx.Client,
+) -> None:
     address = {"x-forwarded-for": "192.0.2.11"}
     for _ in range(3):
         assert call(client, "codes", **address, **person()).status_code == 200
     assert call(client, "codes", **address, **person()).status_code == 429
 
 
-def test_a_key_may_have_a_limit_of_its_own(
+def test_an_api_key_can_have_its_own_rate_limit(
     clients: list[httpx.Client], database: psycopg.Connection
 ) -> None:
     (_, usual), (api_key_id, special) = api_key(database), api_key(database)
@@ -139,7 +141,7 @@ def test_a_call_for_help_is_never_limited(client: httpx.Client) -> None:
         assert "ratelimit" not in response.headers
 
 
-def test_a_class_without_rows_is_not_limited(
+def test_a_class_with_no_row_in_rate_limits_is_not_limited(
     client: httpx.Client, database: psycopg.Connection
 ) -> None:
     removed = "delete from core.rate_limits where class = 'reports' returning *"
@@ -153,7 +155,7 @@ def test_a_class_without_rows_is_not_limited(
             cursor.executemany("insert into core.rate_limits values (%s, %s, %s, %s, %s, %s)", rows)
 
 
-def test_an_operator_changes_a_limit(
+def test_an_operator_can_change_a_limit_while_the_api_runs(
     clients: list[httpx.Client], database: psycopg.Connection
 ) -> None:
     somebody = person()

@@ -57,7 +57,7 @@ def gone(cluster: TestCluster, *, is_killed: bool) -> Iterator[None]:
 
 
 @pytest.mark.parametrize("is_killed", [True, False])
-def test_without_redis_each_process_counts_alone_and_codes_get_503(
+def test_without_redis_limits_are_per_process_and_requests_for_codes_get_503(
     clients: list[httpx.Client], redis_cluster: TestCluster, is_killed: bool
 ) -> None:
     client, other = clients
@@ -77,7 +77,7 @@ def test_without_redis_each_process_counts_alone_and_codes_get_503(
     assert statuses == [200, 200, 200, 429, 429, 429]
 
 
-def test_the_master_of_a_limit_dies_and_its_replica_takes_over(
+def test_a_rate_limit_counter_survives_a_redis_failover(
     clients: list[httpx.Client], redis_cluster: TestCluster
 ) -> None:
     redis_cluster.wait_until_whole()

@@ -30,8 +30,8 @@ def test_both_gateways_deliver_to_every_watcher(town: Town, join: Join, person: 
         assert client.events(2) == [(1, "raised"), (2, "acknowledged")]
 
 
-def test_missed_alerts_arrive_first(town: Town, join: Join, person: str) -> None:
-    for number in range(1, 251):  # 250 entries need more than one page to read.
+def test_missed_alerts_arrive_before_new_ones(town: Town, join: Join, person: str) -> None:
+    for number in range(1, 251):  # The gateway needs several queries to read 250 entries.
         town.notify_silently(person, str(number))
     client = join(person)
     client.next()
@@ -40,7 +40,9 @@ def test_missed_alerts_arrive_first(town: Town, join: Join, person: str) -> None
     assert client.events(248) == [(number, str(number)) for number in range(4, 252)]
 
 
-def test_unpublished_alerts_arrive_by_polling(town: Town, join: Join, person: str) -> None:
+def test_alerts_not_published_to_redis_arrive_by_polling(
+    town: Town, join: Join, person: str
+) -> None:
     client = join(person)
     client.next()
     client.watch(f"user:{person}")
@@ -49,7 +51,9 @@ def test_unpublished_alerts_arrive_by_polling(town: Town, join: Join, person: st
     assert client.events(2) == [(1, "raised"), (2, "escalated")]
 
 
-def test_a_gap_is_filled_at_once(town: Town, join: Join, person: str) -> None:
+def test_a_gap_in_sequence_numbers_is_filled_before_the_next_alert(
+    town: Town, join: Join, person: str
+) -> None:
     client = join(person)
     client.next()
     client.watch(f"user:{person}")

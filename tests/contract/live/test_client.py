@@ -27,7 +27,7 @@ def at(gateway: Api) -> str:
     return f"{gateway.url}/live"
 
 
-async def test_a_walk_is_walked_and_watched(town: Town):
+async def test_the_client_sends_positions_and_a_watcher_receives_them(town: Town):
     walk = town.walk()
     topic = f"journey:{walk.journey_id}"
     await asyncio.to_thread(town.post, walk, recent(minutes=3))

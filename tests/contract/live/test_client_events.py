@@ -21,7 +21,7 @@ def at(api: Api) -> str:
     return f"{api.url}/live/events"
 
 
-async def test_a_walk_is_watched(town: Town):
+async def test_watching_a_walk_yields_a_snapshot_and_then_positions(town: Town):
     walk = town.walk()
     topic = f"journey:{walk.journey_id}"
     async with aclosing(watch_events(at(town.api), topic, token=token(walk.person))) as watched:
@@ -42,7 +42,7 @@ async def test_rejections_raise_an_error(town: Town, person: str):
         assert refused.value.code == code
 
 
-async def test_a_line_ends_only_with_a_line_feed():
+async def test_unicode_line_separators_do_not_split_an_event():
     text = 'data: {"type": "alert", "message": "a\u2028b\u0085c"}\n\n'.encode()
 
     async def chunks():

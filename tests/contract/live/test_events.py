@@ -13,7 +13,9 @@ from tests.support.serving import bearer
 from tests.support.walks import LAT, LON
 
 
-def test_alerts_come_with_their_number_and_resume(town: Town, person: str) -> None:
+def test_alerts_carry_an_event_id_and_last_event_id_resumes_the_stream(
+    town: Town, person: str
+) -> None:
     topic = f"user:{person}"
     with stream(town.api, topic, bearer(sub=person)) as events:
         assert events.data() == {"type": "subscribed", "topic": topic, "seq": 0}
@@ -46,7 +48,7 @@ def test_a_share_link_streams_a_walk_until_it_is_revoked(town: Town) -> None:
         assert json.loads(end["data"])["code"] == 4404
 
 
-def test_once_returns_a_snapshot_instead_of_a_stream(town: Town) -> None:
+def test_the_once_parameter_returns_a_snapshot_instead_of_a_stream(town: Town) -> None:
     walk = town.walk()
     share = town.share(walk)
     headers = {"Authorization": f"Bearer {share['link'].partition('#')[2]}"}
@@ -68,7 +70,7 @@ def test_once_returns_a_snapshot_instead_of_a_stream(town: Town) -> None:
     assert assert_error(ask(), 404, "SR096")["details"] is None
 
 
-def test_once_works_only_for_walks(town: Town, person: str) -> None:
+def test_the_once_parameter_is_refused_for_a_user_topic(town: Town, person: str) -> None:
     query = {"once": "true", "topic": f"user:{person}"}
     url = f"{town.api.url}/live/events"
     assert_error(httpx.get(url, params=query, headers=bearer(sub=person)), 400, "SR018")

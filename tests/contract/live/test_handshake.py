@@ -18,14 +18,16 @@ def token(headers: dict[str, str]) -> str:
     return headers["Authorization"].partition(" ")[2]
 
 
-def test_a_page_sends_its_token_as_a_subprotocol(town: Town, join: Join, person: str) -> None:
+def test_a_browser_can_send_its_token_as_a_websocket_subprotocol(
+    town: Town, join: Join, person: str
+) -> None:
     offered = ["bearer", token(bearer(sub=person))]
     client = join(subprotocols=offered, origin=PAGE)
     assert client.connection.subprotocol == "bearer"
     assert client.next()["user_id"] == person
 
 
-def test_firefox_is_let_in(town: Town, person: str) -> None:
+def test_firefoxs_keep_alive_upgrade_connection_header_is_accepted(town: Town, person: str) -> None:
     headers = {
         **bearer(sub=person),
         "Connection": "keep-alive, Upgrade",
@@ -73,7 +75,7 @@ def test_an_invalid_token_closes_the_connection(
     assert join(headers=headers).code() == code
 
 
-def test_the_eleventh_connection_of_a_person_ends_their_first(join: Join, person: str) -> None:
+def test_a_persons_eleventh_connection_closes_their_oldest(join: Join, person: str) -> None:
     clients = [join(person) for _ in range(11)]
     assert clients[0].code() == 4409
     for client in clients[1:]:

@@ -36,7 +36,7 @@ Join = Callable[..., Client]
 
 @pytest.fixture(scope="module")
 def town(primary: Primary, template, redis_cluster: TestCluster) -> Iterator[Town]:
-    """A town whose processes use the production timeouts for Redis."""
+    """The test platform (`Town`), with the production timeouts for Redis."""
     with settled("outages", primary, template, redis_cluster) as town:
         yield town
 
@@ -85,7 +85,7 @@ def test_no_alert_is_lost_if_a_redis_master_hangs(
     assert client.events(1) == [(6, "after")]
 
 
-def test_positions_go_on_after_a_failover(
+def test_positions_are_delivered_again_after_a_redis_failover(
     town: Town, join: Join, redis_cluster: TestCluster
 ) -> None:
     walk = town.walk()
@@ -183,7 +183,9 @@ def test_a_stopping_gateway_asks_clients_to_reconnect(town: Town, join: Join, pe
     assert gateway.process.wait(10) == 0
 
 
-def test_streams_end_with_the_token_and_with_the_process(town: Town, person: str) -> None:
+def test_an_event_stream_ends_when_its_token_expires_or_the_api_stops(
+    town: Town, person: str
+) -> None:
     topic = f"user:{person}"
     soon = bearer(sub=person, exp=int(time.time()) - 28)
     with stream(town.api, topic, soon) as events:

@@ -153,7 +153,7 @@ def test_a_friend_sees_a_whole_walk_live(name, walker, client, join):
     ) == [(1.39, 8, 71)]
 
 
-def test_simultaneous_messages_reach_their_own_walks(town, client):
+def test_concurrent_messages_from_several_trackers_are_stored_in_the_right_walks(town, client):
     walkers = [Walker(town, client, str(uuid.uuid4())) for _ in range(6)]
     for walker in walkers[:4]:
         walker.start()
@@ -167,7 +167,7 @@ def test_simultaneous_messages_reach_their_own_walks(town, client):
 
 
 @pytest.mark.parametrize("name", ["traccar_query", "traccar_json", "traccar_form"])
-def test_a_repeated_sos_without_a_walk_is_one_alert(name, town, walker, client, join):
+def test_a_repeated_sos_without_a_walk_raises_only_one_alert(name, town, walker, client, join):
     contact = str(uuid.uuid4())
     befriend(town, walker.person, contact)
     friend = join(contact)
@@ -219,7 +219,7 @@ def test_a_revoked_or_unknown_key_is_refused_and_never_logged(name, town, walker
     assert walker.key not in log
 
 
-def test_a_key_opens_nothing_else_and_is_stored_nowhere(town, walker, client):
+def test_a_tracker_key_is_not_a_bearer_token_and_is_not_stored_for_replay(town, walker, client):
     as_token = {"Authorization": f"Bearer {walker.key}"}
     assert client.post("/rpc/my_journeys", headers=as_token).status_code == 401
     arguments = {"tracker_id": str(uuid.uuid4()), "name": "Watch"}
@@ -246,7 +246,9 @@ def test_a_key_opens_nothing_else_and_is_stored_nowhere(town, walker, client):
     ],
     ids=lambda value: str(value[:28]),
 )
-def test_a_message_without_a_position_does_not_block_the_queue(body, result, walker, client):
+def test_a_message_without_a_position_gets_200_so_the_app_does_not_resend_it(
+    body, result, walker, client
+):
     walker.start()
     body %= {b"now": int(datetime.now(UTC).timestamp())}
     answer = client.post("/track", content=body, headers=apps.basic(walker.key))
@@ -254,7 +256,7 @@ def test_a_message_without_a_position_does_not_block_the_queue(body, result, wal
     assert (walker.stored(), walker.last_result()) == ([], result)
 
 
-def test_a_day_offline_adds_only_what_belongs_to_the_walk(walker, client):
+def test_positions_queued_before_the_walk_began_are_not_added_to_it(walker, client):
     walker.start()
     yesterday, walk = fixes(1000, minutes_ago=24 * 60, every_s=60), fixes(30)
     APPS["overland"].send(client, walker.key, *yesterday)
@@ -313,7 +315,7 @@ def test_the_set_up_links_lead_to_working_settings(walker, client):
     assert walker.stored() == walk
 
 
-def test_the_requests_of_the_how_to_work(town, walker):
+def test_the_example_requests_in_the_how_to_guide_work(town, walker):
     script = "\n".join(re.findall(r"```sh\n(.*?)```", HOW_TO.read_text(), re.S))
     done = subprocess.run(
         ["bash", "-euo", "pipefail", "-c", script],

@@ -66,7 +66,9 @@ def test_the_last_position_comes_from_redis_if_the_database_is_behind(
     assert watcher.next() == message
 
 
-def test_states_arrive_in_order_even_if_unpublished(town: Town, join: Join) -> None:
+def test_state_changes_arrive_in_order_even_if_not_published_to_redis(
+    town: Town, join: Join
+) -> None:
     walk = town.walk()
     call = {"journey_id": walk.journey_id, "expected_at": at(hours=-1)}
     url, headers = town.api.rpc("watch_journey"), walk.headers
@@ -83,7 +85,9 @@ def test_states_arrive_in_order_even_if_unpublished(town: Town, join: Join) -> N
     assert [watcher.next()["seq"] for _ in range(3)] == [before + n for n in (1, 2, 3)]
 
 
-def test_nobody_else_watches_a_walk_or_a_person(town: Town, join: Join, person: str) -> None:
+def test_a_stranger_cannot_subscribe_to_a_walk_or_a_user_topic(
+    town: Town, join: Join, person: str
+) -> None:
     walk = town.walk()
     stranger = join(person)
     stranger.next()
@@ -99,7 +103,9 @@ def test_nobody_else_watches_a_walk_or_a_person(town: Town, join: Join, person: 
     assert stranger.next()["type"] == "pong"
 
 
-def test_a_contact_watches_a_walk_as_long_as_its_alert(town: Town, join: Join, person: str) -> None:
+def test_a_contact_can_watch_a_walk_only_while_its_alert_is_open(
+    town: Town, join: Join, person: str
+) -> None:
     walk, alert_id = town.walk(), str(uuid.uuid4())
     town.database.execute(
         "insert into core.contacts (contact_id, user_id, name, from_name, channel, address,"
@@ -127,7 +133,9 @@ def test_a_contact_watches_a_walk_as_long_as_its_alert(town: Town, join: Join, p
     assert contact.next()["type"] == "pong", "their connection goes on, without the walk"
 
 
-def test_a_link_shows_one_walk_as_precisely_as_it_says(town: Town, join: Join) -> None:
+def test_a_share_link_shows_only_its_own_walk_at_the_chosen_precision(
+    town: Town, join: Join
+) -> None:
     walk, other = town.walk(), town.walk()
     exact, coarse = town.share(walk), town.share(walk, precision="area")
     watchers = [join(headers=by_link(share)) for share in (exact, coarse)]

@@ -22,7 +22,10 @@ def _link(town: Town, alert_id: str, number: str) -> str:
 
 
 def _alarm(town: Town, walk: Walk) -> list[str]:
-    """Raise an SOS with the walk's id, and return the alert links of two new contacts."""
+    """Give the walker two new contacts, raise an SOS, and return each contact's alert link.
+
+    The alert's id is the same as the walk's id.
+    """
     invitations = [town.invite(walk) for _ in range(2)]
     for link, _ in invitations:
         _answer(town, "accept_contact", link)
@@ -51,7 +54,8 @@ async def test_a_contact_accepts_and_then_acknowledges_an_alert(town: Town, page
 
     alert_id = str(uuid.uuid4())
     town.call("set_alert_settings", walk, countdown_s=0)
-    pressed = datetime.now(UTC) - timedelta(hours=3, minutes=5)  # The phone was offline.
+    # Simulate an SOS that arrives late because the phone was offline.
+    pressed = datetime.now(UTC) - timedelta(hours=3, minutes=5)
     what = {"lon": -77.03, "lat": 38.9, "message": "<i>Hurry</i>", "raised_at": str(pressed)}
     town.call("raise_sos", walk, alert_id=alert_id, **what)
     await page.goto(_link(town, alert_id, number))
@@ -66,11 +70,14 @@ async def test_a_contact_accepts_and_then_acknowledges_an_alert(town: Town, page
     await expect(state).to_have_text("No one has responded yet.")
     await page.get_by_role("button", name="I’ll help").click()
     await expect(state).to_contain_text("You are responding.")
-    await expect(page.locator("#call")).to_be_hidden()  # This walker has no phone number.
+    # There is no call button, because this walker has no phone number.
+    await expect(page.locator("#call")).to_be_hidden()
     await assert_accessible(page)
 
 
-async def test_a_friend_can_call_and_get_there_without_scrolling(town: Town, page: Page) -> None:
+async def test_the_call_and_directions_links_are_visible_without_scrolling(
+    town: Town, page: Page
+) -> None:
     walk = town.walk()
     town.database.execute("update core.cities set country = 'US'")
     town.database.execute(
@@ -117,7 +124,7 @@ async def test_an_alert_without_a_position_shows_on_an_old_phone(town: Town, pag
     await assert_accessible(page)
 
 
-async def test_a_page_that_stays_open_follows_the_alarm(town: Town, page: Page) -> None:
+async def test_an_open_page_updates_as_the_alert_changes(town: Town, page: Page) -> None:
     walk = town.walk()
     mine, other = _alarm(town, walk)
     state = page.get_by_role("status")
@@ -157,7 +164,9 @@ async def test_two_contacts_can_acknowledge_more_than_once(town: Town, page: Pag
         await expect(page.locator("main > button:visible")).to_have_text("Refresh")
 
 
-async def test_a_contact_who_blocks_our_texts_is_told_so(town: Town, page: Page) -> None:
+async def test_a_contact_who_blocked_our_sms_is_shown_how_to_unblock_it(
+    town: Town, page: Page
+) -> None:
     link, number = town.invite(town.walk())
     query = "update core.contacts set blocked_by = '+15005550006' where address = %s"
     town.database.execute(query, [number])

@@ -9,7 +9,9 @@ from tests.support.served_town import Town, sign_up, somebody_agrees
 from tests.support.walks import Walk
 
 
-async def test_only_a_press_on_the_page_of_a_warning_checks_in(town: Town, page: Page) -> None:
+async def test_opening_a_check_in_link_does_not_check_in_until_the_button_is_pressed(
+    town: Town, page: Page
+) -> None:
     walk = town.walk()
     town.call("watch_journey", walk, journey_id=walk.journey_id, check_in_every="1 hour")
     link = town.one(
@@ -37,7 +39,9 @@ async def test_only_a_press_on_the_page_of_a_warning_checks_in(town: Town, page:
     await expect(page.get_by_role("status")).to_contain_text("you are not checked in")
 
 
-async def test_the_console_shows_an_alarm_of_the_watch_and_ends_it(town: Town, page: Page) -> None:
+async def test_the_console_shows_an_automatically_raised_alert_and_can_end_it(
+    town: Town, page: Page
+) -> None:
     await page.goto(f"{town.api.url}/contacts")
     await page.locator("#enter").click()
     await sign_up(town, page)

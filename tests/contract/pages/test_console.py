@@ -50,7 +50,7 @@ async def test_text_typed_before_the_script_loads_is_searched(town: Town, page: 
     await expect(page.get_by_role("option", name="4th Street").first).to_be_visible()
 
 
-async def test_a_walk_is_planned_watched_and_helped(
+async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     town: Town, page: Page, phone: BrowserContext
 ) -> None:
     await page.goto(f"{town.api.url}/walk")
@@ -102,7 +102,7 @@ async def test_a_walk_is_planned_watched_and_helped(
     await expect(page.get_by_role("heading", name="Where to?")).to_be_focused()
 
 
-async def test_the_walk_fills_the_map_after_the_options_close(
+async def test_the_map_zooms_to_the_route_after_the_options_are_closed(
     town: Town, page: Page, phone: BrowserContext
 ) -> None:
     await page.emulate_media(reduced_motion="reduce")
@@ -133,7 +133,9 @@ async def test_walks_are_listed_without_a_map(town: Town, page: Page) -> None:
     await expect(page.get_by_role("button", name="Back to now")).to_be_visible()
 
 
-async def test_a_walk_says_what_it_avoids_and_what_is_unknown(town: Town, page: Page) -> None:
+async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
+    town: Town, page: Page
+) -> None:
     """The test town is too small to produce detours, so the test adds one to the
     server's response.
     """

@@ -155,7 +155,7 @@ async def test_a_locked_phone_arrives_without_an_alarm(town: Town, phone: Phone)
     assert (of_watch(town, phone, "reason"), alerts(town, phone)) == ("arrived", [])
 
 
-async def test_the_page_does_not_hide_a_silent_tracker(town: Town, phone: Phone) -> None:
+async def test_the_page_warns_while_the_tracker_app_sends_nothing(town: Town, phone: Phone) -> None:
     tracker = town.call("add_tracker", phone.walker, tracker_id=str(uuid.uuid4()), name="Phone")
     await set_out(town, phone, "tracker")
     state = phone.page.locator("#watch-state")
@@ -166,7 +166,9 @@ async def test_the_page_does_not_hide_a_silent_tracker(town: Town, phone: Phone)
     await expect(state).to_contain_text("Your tracker app sent a position just now.")
 
 
-async def test_a_missing_walker_is_warned_and_then_reported(town: Town, phone: Phone) -> None:
+async def test_a_silent_walker_is_warned_and_then_her_contacts_are_alerted(
+    town: Town, phone: Phone
+) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
     await page.get_by_role("link", name="Contacts").click()
@@ -235,7 +237,9 @@ async def test_an_offline_sos_offers_an_sms_and_is_sent_later(town: Town, phone:
     await asyncio.to_thread(eventually, lambda: town.one(query))
 
 
-async def test_the_contacts_page_recovers_and_sends_a_drill(town: Town, phone: Phone) -> None:
+async def test_the_contacts_page_recovers_from_being_offline_and_sends_a_drill(
+    town: Town, phone: Phone
+) -> None:
     page = phone.page
     number = await set_out(town, phone, "time")
     await page.evaluate("navigator.serviceWorker.ready.then(() => null)")
@@ -253,7 +257,9 @@ async def test_the_contacts_page_recovers_and_sends_a_drill(town: Town, phone: P
     await phone.check("drill-1-dialog")
 
 
-async def test_a_stray_tap_alerts_nobody(town: Town, phone: Phone) -> None:
+async def test_an_accidental_sos_tap_can_be_cancelled_before_anybody_is_alerted(
+    town: Town, phone: Phone
+) -> None:
     page, dialog = phone.page, phone.page.get_by_role("dialog")
     await page.goto(f"{phone.url}/walk")
     await phone.tap(SOS)
@@ -284,7 +290,9 @@ async def test_a_stray_tap_alerts_nobody(town: Town, phone: Phone) -> None:
     assert alerts(town, phone) == ["cancelled"]
 
 
-async def test_a_new_route_updates_the_watch(town: Town, phone: Phone) -> None:
+async def test_rerouting_replaces_the_route_that_the_server_monitors(
+    town: Town, phone: Phone
+) -> None:
     await set_out(town, phone, "screen")
     line = of_watch(town, phone, "st_astext(route)")
     far = "select st_distance(%s::geography, st_point(%s, %s)::geography)"
@@ -300,7 +308,9 @@ async def test_a_new_route_updates_the_watch(town: Town, phone: Phone) -> None:
     assert town.one(far, of_watch(town, phone, "st_astext(route)"), lon + 0.0002, lat) < 20
 
 
-async def test_a_friend_sees_the_route_only_if_she_shares_it(town: Town, phone: Phone) -> None:
+async def test_a_friend_sees_the_route_only_if_the_walker_shares_it(
+    town: Town, phone: Phone
+) -> None:
     page = phone.page
     await set_out(town, phone, "time")
     async with await page.context.browser.new_page(viewport=SCREEN) as friend:
@@ -360,7 +370,9 @@ async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> N
     assert of_watch(town, phone, "deviation_m") is None
 
 
-async def test_without_location_she_is_told_and_watched_by_time(town: Town, phone: Phone) -> None:
+async def test_with_location_blocked_the_walker_is_warned_and_silence_raises_no_alarm(
+    town: Town, phone: Phone
+) -> None:
     page = phone.page
     await page.context.grant_permissions([])
     await phone.sign_in()
@@ -375,7 +387,9 @@ async def test_without_location_she_is_told_and_watched_by_time(town: Town, phon
     assert of_watch(town, phone, "state") == "active"
 
 
-async def test_a_warning_is_pushed_and_answered(town: Town, phone: Phone) -> None:
+async def test_a_warning_arrives_as_a_push_notification_whose_button_checks_in(
+    town: Town, phone: Phone
+) -> None:
     page = phone.page
     await set_out(town, phone, "screen")
     await page.context.grant_permissions(["notifications"], origin=phone.url)

@@ -11,7 +11,9 @@ from tests.support.postgres import Primary
 from tests.support.served_town import Town, open_desk
 
 
-async def test_walks_alerts_and_the_age_of_the_data_come_first(town: Town, page: Page) -> None:
+async def test_the_top_of_the_page_shows_walks_alerts_and_the_age_of_the_data(
+    town: Town, page: Page
+) -> None:
     await open_desk(town, page, "authenticated")
     await expect(page.get_by_role("alert")).to_have_text("This token is not an operator's.")
     watched = town.one("select count(*) from core.watches where state not in ('planned', 'ended')")
@@ -55,7 +57,9 @@ async def test_a_dead_replica_is_flagged_on_the_page(
     await expect(replicas).to_contain_text("Fine")
 
 
-async def test_a_browser_gets_the_console_and_a_program_the_api(town: Town, page: Page) -> None:
+async def test_the_root_url_gives_browsers_the_console_and_programs_the_openapi_document(
+    town: Town, page: Page
+) -> None:
     await page.goto(town.api.url, wait_until="commit")
     assert page.url == f"{town.api.url}/walk"
     java = "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2"

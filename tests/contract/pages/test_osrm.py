@@ -45,7 +45,7 @@ def route(town: Town, profile: str, positions: str = ACROSS, query: str = "") ->
     return answer.json()
 
 
-def test_profiles_choose_the_walks_of_safe_routes(town: Town) -> None:
+def test_each_profile_returns_the_matching_walk_of_safe_routes(town: Town) -> None:
     ends = {"from_lon": -77.0338, "from_lat": 38.903, "to_lon": -77.0272, "to_lat": 38.904}
     walks = httpx.get(
         town.api.rpc("safe_routes"), params=ends | {"depart_at": NIGHT, "guidance": "true"}
@@ -59,12 +59,13 @@ def test_profiles_choose_the_walks_of_safe_routes(town: Town) -> None:
     assert [found["label"] for found in routes] == ["safest", "balanced", "shortest"]
 
 
-def test_defaults_are_those_of_osrm(town: Town) -> None:
+def test_omitted_options_have_osrms_defaults(town: Town) -> None:
     answer = route(town, "shortest", f"{WEST_END};-77.0272,38.903.json")
     [found] = answer["routes"]
     assert answer["code"] == "Ok"
     assert [point["name"] for point in answer["waypoints"]] == ["4th Street"] * 2
-    assert found["geometry"] == "wfmlFftduM?gh@"  # Simplified to the line's two ends.
+    # By default, the geometry is simplified to the two ends of this straight route.
+    assert found["geometry"] == "wfmlFftduM?gh@"
     assert found["legs"][0]["steps"] == []
     assert "annotation" not in found["legs"][0]
 
@@ -174,7 +175,7 @@ def markup(town: Town) -> Iterator[str]:
     town.database.execute("update core.road_edges set name = replace(name, %s, '')", [tag])
 
 
-async def test_leaflet_shows_our_words_and_names_as_text(
+async def test_leaflet_shows_our_translated_instructions_and_escapes_street_names(
     town: Town, page: Page, markup: str
 ) -> None:
     await show_in_leaflet(town, page, "hi")

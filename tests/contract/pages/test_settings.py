@@ -25,7 +25,9 @@ async def _open(town: Town, page: Page, path: str) -> Walk:
     return Walk(person=str(town.one(newest)))
 
 
-async def test_countdown_codes_places_and_trackers_can_be_set(town: Town, page: Page) -> None:
+async def test_the_sos_countdown_cancel_codes_places_and_trackers_can_be_set(
+    town: Town, page: Page
+) -> None:
     walker = await _open(town, page, "settings")
     await expect(page.get_by_label("Time to cancel an SOS")).to_have_value("5")
     await page.get_by_label("Time to cancel an SOS").select_option("30")
@@ -112,7 +114,7 @@ async def test_a_user_changes_language_exports_and_deletes_the_account(
     ("country", "typed", "stored"),
     [("US", "(202) 555-0143", "+12025550143"), ("GB", "020 7946 0555", "+442079460555")],
 )
-async def test_sign_up_accepts_a_local_number(
+async def test_sign_up_accepts_a_phone_number_without_a_country_code(
     town: Town, page: Page, request: pytest.FixtureRequest, country: str, typed: str, stored: str
 ) -> None:
     before = town.one("select country from core.cities")

@@ -40,7 +40,9 @@ async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, pag
     await expect(page.get_by_text("Call the person who sent you this link.")).to_be_visible()
 
 
-async def test_a_link_with_a_name_shows_an_alarm_and_the_arrival(town: Town, page: Page) -> None:
+async def test_a_link_with_the_walkers_name_shows_an_sos_and_the_arrival(
+    town: Town, page: Page
+) -> None:
     town.database.execute("update core.cities set country = 'US'")
     walk = town.walk()
     soon = datetime.now(UTC) + timedelta(minutes=30)
@@ -81,7 +83,9 @@ async def test_a_coarse_link_shows_the_destination_but_no_route(town: Town, page
     await expect(page.locator("#destination")).not_to_contain_text(re.compile("Street|Avenue"))
 
 
-async def test_a_link_can_only_name_a_phone_number(town: Town, page: Page) -> None:
+async def test_an_invalid_phone_number_or_name_in_the_link_is_ignored(
+    town: Town, page: Page
+) -> None:
     await page.goto(f"{town.share(town.walk())['link']}&tel=*21*5550100%23&name=Zo%C3")
     await expect(page.get_by_role("status")).to_contain_text("has not sent a position yet.")
     await expect(page.get_by_role("heading", level=1)).to_have_text("A walk shared with you")
@@ -101,7 +105,8 @@ async def test_a_slow_snapshot_does_not_replace_a_newer_position(town: Town, pag
 
     town.moves(walk, ahead_s=25, lat=38.9027)
     await expect(page.locator("#position")).to_have_text("38.90270, -77.03000")
-    # The battery level of 33 % shows when the page has processed this response.
+    # Mark the stale response with a battery level of 33 %, so that the test can see when the page
+    # has processed it.
     await slow.fulfill(json={**old, "battery_pct": 33})
     await expect(page.locator("#battery")).to_contain_text("33 %")
     assert await page.locator("#position").inner_text() == "38.90270, -77.03000"
@@ -142,7 +147,9 @@ async def test_an_sos_shows_without_a_refresh(town: Town, page: Page) -> None:
     await expect(state).to_have_text("The walker has asked for help. Please call now.")
 
 
-async def test_a_silent_phone_is_reported(town: Town, page: Page) -> None:
+async def test_the_page_says_when_the_phone_has_stopped_sending_positions(
+    town: Town, page: Page
+) -> None:
     walk = town.walk()
     begun = "update core.journeys set started_at = now() - interval '1 hour' where journey_id = %s"
     town.database.execute(begun, [walk.journey_id])

@@ -32,14 +32,16 @@ def live(town: Town) -> Iterator[Api]:
         yield served
 
 
-def test_nginx_is_served(client: httpx.Client, api: Api) -> None:
+def test_a_client_with_a_trusted_certificate_is_served(client: httpx.Client, api: Api) -> None:
     for _ in range(3):
         answer = client.post(api.rpc("echo"), json={"words": "hello"})
         assert (answer.status_code, answer.json()) == (200, "hello")
 
 
 @pytest.mark.parametrize("shown", [None, "unable to get local issuer certificate"])
-def test_strangers_are_not_served(town: Town, api: Api, live: Api, shown: str | None) -> None:
+def test_a_client_without_a_trusted_certificate_is_not_served(
+    town: Town, api: Api, live: Api, shown: str | None
+) -> None:
     strange = town.context(town.bad[shown] if shown else None)
     for served in (api, live):
         received = b""
@@ -49,7 +51,8 @@ def test_strangers_are_not_served(town: Town, api: Api, live: Api, shown: str | 
             strange.wrap_socket(plain, server_hostname="127.0.0.1") as client,
         ):
             client.sendall(b"GET /live HTTP/1.1\r\nHost: x\r\n\r\n")
-            received = client.recv(1)  # With TLS 1.3, the refusal shows only on reading.
+            # With TLS 1.3, the client learns that its certificate was refused only when it reads.
+            received = client.recv(1)
         assert received == b""
     assert "Traceback" not in api.log.read_text() + live.log.read_text()
 
@@ -74,7 +77,7 @@ def test_old_tls_is_refused(town: Town, api: Api) -> None:
         old.wrap_socket(plain, server_hostname="127.0.0.1")
 
 
-def test_a_refused_request_gets_its_error(town: Town, api: Api) -> None:
+def test_an_oversized_header_gets_its_431_response_over_tls(town: Town, api: Api) -> None:
     with (
         socket.create_connection(("127.0.0.1", port(api)), timeout=PATIENCE_S) as plain,
         town.context(town.good).wrap_socket(plain, server_hostname="127.0.0.1") as client,
@@ -88,7 +91,7 @@ def test_a_refused_request_gets_its_error(town: Town, api: Api) -> None:
     assert "Traceback" not in api.log.read_text()
 
 
-def test_a_process_that_ends_answers_what_it_has_accepted(town: Town, client: httpx.Client) -> None:
+def test_a_running_request_finishes_after_sigterm(town: Town, client: httpx.Client) -> None:
     with town.serve() as api, ThreadPoolExecutor() as threads:
         call = threads.submit(client.get, api.rpc("wait"), params={"seconds": 1})
         eventually(lambda: town.database.execute(WAITING).fetchone() is not None)

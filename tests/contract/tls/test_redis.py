@@ -68,7 +68,7 @@ def test_rate_limits_and_publishing_work(
 
 
 @pytest.mark.servers
-def test_another_master_is_found_by_tls(
+def test_after_a_failover_the_api_reaches_the_new_master_over_tls(
     town: Town, client: httpx.Client, pair: tuple[Api, Api], nodes: TestCluster
 ) -> None:
     api, _ = pair
@@ -79,7 +79,9 @@ def test_another_master_is_found_by_tls(
         assert client.post(api.rpc("echo"), json={"words": "x"}).status_code == 200
 
 
-async def test_nodes_of_another_authority_are_not_used(town: Town, nodes: TestCluster) -> None:
+async def test_nodes_with_a_certificate_from_an_untrusted_authority_are_not_used(
+    town: Town, nodes: TestCluster
+) -> None:
     strange = town.bad["unable to get local issuer certificate"].folder / "ca.crt"
     found = Redis(
         Settings(

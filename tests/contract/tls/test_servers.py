@@ -104,12 +104,12 @@ def test_workers_and_their_broker_are_encrypted(town: Town, tmp_path: Path) -> N
         assert how(town, "saferoute queues") == {"TLSv1.3"}
 
 
-def test_commands_are_encrypted(town: Town) -> None:
+def test_the_command_line_tool_connects_with_tls(town: Town) -> None:
     told = town.command("alerts", "dead-letters")
     assert (told.returncode, told.stderr) == (0, "")
 
 
-def test_a_process_that_cannot_use_its_files_does_not_start(town: Town) -> None:
+def test_a_process_with_an_expired_certificate_does_not_start(town: Town) -> None:
     expired = town.bad["certificate has expired"]
     identity = {
         "SAFEROUTE_TLS_CERTIFICATE": str(expired.path),
