@@ -28,8 +28,9 @@ class Call:
     """One attempt to send a request. Retries of the same request have the same `kind` and `key`."""
 
     kind: str
-    """One of sos, points, journey (an ordinary write), read (with a token), browse (a read without
-    a token), direct (a write straight to one PostgreSQL server) and watch (in the app).
+    """One of: sos (raise an alert), points (upload positions), journey (an ordinary write), read (a
+    read with a consistency token), browse (a read without one), direct (a write sent straight to
+    one PostgreSQL server) and watch (watch for alerts in the app).
     """
     key: str
     """Identifies the request: the id of the written item for a write, a counter for a read, or the
@@ -45,11 +46,11 @@ class Call:
     server: str | None = None
     """The server that was called, if the client chose it."""
     timeline: int | None = None
-    """The timeline that the primary reported when it accepted the write."""
+    """The PostgreSQL WAL timeline that the primary reported when it accepted the write."""
     sent: str | None = None
     """The consistency token that a read sent."""
     missing: tuple[str, ...] = ()
-    """The journeys that a read with a token should have shown but did not."""
+    """The journeys that a read with a consistency token should have returned but did not."""
 
     @property
     def is_acknowledged(self) -> bool:
@@ -91,9 +92,10 @@ class History:
         return [call for call in self.of(*kinds) if call.is_acknowledged]
 
     def outage(self, kind: str, since: float, until: float) -> float:
-        """Return the longest gap in seconds between acknowledged calls of a kind in a period.
+        """Return the longest gap in seconds between two acknowledged calls of this kind.
 
-        The gap includes the pause that a client makes between two calls.
+        Only gaps that overlap the time from `since` to `until` count. A gap includes the pause that
+        a client makes between two calls.
         """
         times = sorted(call.ended for call in self.acknowledged(kind) if call.ended is not None)
         before = max((at for at in times if at <= since), default=since)

@@ -56,7 +56,7 @@ class Ledger:
     broken_chains: int = 0
 
     def forget(self, alerts: set[str]) -> None:
-        """Leave out these items, which belong to an earlier scenario."""
+        """Remove these alerts, which an earlier scenario raised, from the ledger."""
         self.alerts -= alerts
         self.raised = {key: times for key, times in self.raised.items() if key not in alerts}
 

@@ -31,8 +31,9 @@ where d.channel <> 'live'
 
 @dataclass(frozen=True)
 class Outcome:
-    """The counts that the comparison produces. In a correct run, all except `alerts` and
-    `sent_again` are 0.
+    """The results of comparing the database with what providers and watchers received.
+
+    In a correct run, all counts except `alerts` and `sent_again` are 0.
     """
 
     alerts: int
@@ -64,9 +65,10 @@ def outcome(
     records: Iterable[Mapping[str, Any]],
     shown: Mapping[str, Sequence[int]],
 ) -> Outcome:
-    """Compute the outcome of all alerts in the database.
+    """Compare the deliveries of all alerts in the database with what was actually received.
 
-    `records` come from the stand-ins. `shown` has the sequence numbers that each account saw.
+    `records` are the requests that the provider stand-ins recorded. `shown` maps each account to
+    the sequence numbers of the inbox entries that it was shown.
     """
     keys = Counter(key for record in records if (key := key_of(record)) is not None)
     told = dict(db.execute(_DELIVERIES).fetchall())

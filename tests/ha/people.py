@@ -38,8 +38,10 @@ def token(user_id: str, secret: str = SECRET) -> str:
 
 
 Contact = tuple[str, int | None]
-"""A test contact: its channel, and which of the walker's in-app watcher accounts belongs to it, as
-an index.
+"""A test contact as (channel, account).
+
+`account` is an index into the accounts that watch the walker in the app, or None if the contact has
+no account.
 """
 CONTACTS: Sequence[Contact] = [
     ("sms", 0),

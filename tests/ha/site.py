@@ -46,7 +46,7 @@ class Site:
         return f"http://{self.inventory.public}"
 
     def say(self, **roles: str) -> None:
-        """Set the roles that the stand-ins for Patroni report."""
+        """Set the role that the Patroni stand-ins report for each cluster member."""
         path = self.cluster.state / "roles.json"
         draft = path.with_suffix(".draft")
         draft.write_text(json.dumps(ROLES | roles))

@@ -154,7 +154,8 @@ def stack_on(
 ) -> Iterator[Stack]:
     """Run two API processes, two live gateways, two alarm workers, one default worker and beat.
 
-    `servers` are PostgreSQL's ports, and all its roles have this password.
+    `servers` are the ports of the PostgreSQL servers. Every database role must have `password` as
+    its password.
     """
     stack = Stack(
         {
@@ -170,7 +171,7 @@ def stack_on(
             "SAFEROUTE_DRAIN_S": "0",
             "SAFEROUTE_VAPID_PRIVATE_KEY": VAPID_KEY,
             "SAFEROUTE_VAPID_CONTACT": "mailto:ops@saferoute.example",
-            # The stand-ins cost nothing, so the rate limits can be high.
+            # Messages to the provider stand-ins cost nothing, so the rate limit can be high.
             "SAFEROUTE_TWILIO_PER_SECOND": "1000",
             **redis.settings,
             **settings,

@@ -94,14 +94,17 @@ class Walk:
     journey_id: str = field(default_factory=lambda: str(uuid.uuid4()))
     sent: int = 0
     shown: int = -1
-    """The number of the newest position that the watcher received."""
+    """The index of the newest position that the watcher has received."""
     failed: list[str] = field(default_factory=list)
     has_begun: asyncio.Event = field(default_factory=asyncio.Event)
     is_over: asyncio.Event = field(default_factory=asyncio.Event)
     news: asyncio.Event = field(default_factory=asyncio.Event)
 
     async def walk(self) -> None:
-        """Send positions until the test ends. Every second call is marked as repeatable."""
+        """Send positions until the test ends.
+
+        Every second request has an Idempotency-Key header, which marks it as safe to retry.
+        """
         headers = {"Authorization": f"Bearer {token(self.person)}"}
         async with httpx.AsyncClient(base_url=self.url, headers=headers, timeout=5) as client:
             start = {"journey_id": self.journey_id, "from_lon": LON, "from_lat": LAT}

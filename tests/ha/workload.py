@@ -38,7 +38,10 @@ class Plan:
     accounts: list[str]
     """The accounts that watch in the app."""
     servers: dict[str, str] = field(default_factory=dict)
-    """The superuser's connection string for each PostgreSQL server, for the direct writers."""
+    """The superuser's connection string for each PostgreSQL server.
+
+    The `direct` clients use these to write to each server without going through the API.
+    """
     authority: str | None = None
     """The CA certificate file for the public address, if a private CA signed it."""
     sos: int = 3
@@ -150,6 +153,9 @@ class Workload:
 
 
 def prepare(db: psycopg.Connection) -> None:
-    """Create the direct writers' table. `db` is a superuser's connection to the primary."""
+    """Create the table into which the `direct` clients write, bypassing the API.
+
+    `db` is a superuser's connection to the primary.
+    """
     db.execute("create schema if not exists faults")
     db.execute("create table if not exists faults.direct_writes (id uuid primary key)")

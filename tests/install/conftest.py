@@ -78,7 +78,8 @@ def empty_server(cluster_directory):
     server = Server(cluster_directory / "provider" / "data", free_port())
     password = secrets.token_urlsafe(16)
     hba = "host all all 127.0.0.1/32 scram-sha-256\n"
-    server.create_primary(password, {"fsync": "off"}, hba)  # The rest stays at the defaults.
+    # Apart from fsync, the server keeps PostgreSQL's default settings.
+    server.create_primary(password, {"fsync": "off"}, hba)
     server.start()
     yield Primary(server, password)
     server.stop("immediate")

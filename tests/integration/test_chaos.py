@@ -37,7 +37,7 @@ RESTORE = ("partitions", "restore", "journey_points", PERIOD, "--keep-days", "0"
 
 
 def run_command(environment: dict[str, str], arguments: tuple[str, ...], log: str) -> None:
-    """Run `saferoute` with these arguments, as the target of a child process."""
+    """Run `saferoute` with these arguments. This is the entry point of a child process."""
     os.environ.update(environment)
     settings.cache_clear()
     text = io.StringIO()
@@ -124,7 +124,10 @@ class Walker:
                 self.sent += times
 
     def send(self, session: psycopg.Connection, points: str) -> None:
-        """Retry until accepted, as a phone does. The day may be retired while a batch is stored."""
+        """Upload the points, and retry until they are accepted, as a phone does.
+
+        An attempt fails if the day's partition is retired while the batch is being stored.
+        """
         for _ in range(10):
             with contextlib.suppress(psycopg.errors.CheckViolation):
                 session.execute(
@@ -198,6 +201,6 @@ def state_of_the_day(db: psycopg.Connection) -> str:
 
 
 def first_rows(db: psycopg.Connection, walkers: list[Walker]) -> tuple[int, str]:
-    """Return the day's content without the rows that the walkers added."""
+    """Return a fingerprint of the journey points, excluding those that the walkers uploaded."""
     ours = ",".join(f"'{walker.journey}'" for walker in walkers)
     return fingerprint(db, f"(select * from core.journey_points where journey_id not in ({ours}))")

@@ -166,8 +166,8 @@ class Evenings(RuleBasedStateMachine):
     def go_missing(self, how):
         evening, self.is_over = self.evening, True
         if how == "dies" and not self.has_sent and evening.expected_at:
-            # The phone never sent a position, so the watch reacts only to the expected arrival
-            # time.
+            # The phone never sent a position, so its silence raises no alarm. Only passing the
+            # expected arrival time does, so skip ahead to that time.
             evening.now = max(evening.expected_at, evening.now)
         due = evening.now + REPORTED_WITHIN
         x, y = evening.place()

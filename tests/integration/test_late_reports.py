@@ -1,4 +1,7 @@
-"""A crime that was reported late is added by a later file, and the summary says what was kept."""
+"""Tests that a later file can add crimes that were reported late without deleting earlier ones.
+
+The import's summary says how many crimes were kept although the later file lacks them.
+"""
 
 from pathlib import Path
 

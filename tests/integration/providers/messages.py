@@ -16,7 +16,10 @@ PHONE = "+442079460000"
 MAILBOX = "zoe@example.org"
 ENGLISH = "Zoë calls for help. 22:51 UTC. https://walks.example/alert#"
 PUBLIC = "http://127.0.0.1:1"
-"""Nothing listens at this URL, so the stand-ins record every callback as unanswered."""
+"""The platform's public URL in these tests.
+
+Nothing listens there, so the provider stand-ins record every callback that they send as unanswered.
+"""
 
 
 def settings_of(
