@@ -1,4 +1,4 @@
-"""An operator's mistake with a cluster gets a one-line error, and nothing is started."""
+"""Tests that a mistake in a cluster command gives a one-line error and starts nothing."""
 
 import fcntl
 import http.server
@@ -59,7 +59,9 @@ def test_an_invalid_inventory_is_rejected(
 
 
 @pytest.mark.parametrize("command", ["up", "render"])
-def test_a_mistake_starts_nothing(tmp_path: Path, command: str) -> None:
+def test_an_incomplete_inventory_gives_a_one_line_error_and_creates_no_files(
+    tmp_path: Path, command: str
+) -> None:
     path, out = tmp_path / "cluster.toml", tmp_path / "out"
     path.write_text(WHOLE[:40])
     more = ["--out", out] if command == "render" else []
@@ -160,7 +162,7 @@ def test_unreachable_patroni_is_reported(real: Cluster) -> None:
         clusters.finish(real)
 
 
-def test_a_dead_host_is_named(real: Cluster) -> None:
+def test_the_error_names_a_host_that_patroni_does_not_list(real: Cluster) -> None:
     with (
         patroni(real, members=["a", "b"]),
         pytest.raises(OperatorError, match="b quorum_standby streaming; no word of c"),

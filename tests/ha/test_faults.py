@@ -30,14 +30,21 @@ pytestmark = pytest.mark.servers
 chaos = pytest.mark.chaos
 STALLED_S = 2.0
 SPREAD_S = 90
-"""The timeout for a task that runs once a minute, plus time for it to finish."""
+"""Seconds to wait for each host to have a Redis master again.
+
+The task that spreads the masters over the hosts runs once a minute, and needs some time to finish.
+"""
 
 
 # --- Short scenarios, which `make test-servers` runs too
 
 
 def test_the_primary_is_killed_while_no_standby_gets_its_wal(scene: Scene) -> None:
-    """Earlier acknowledged writes are on a standby, and none is acknowledged during the fault."""
+    """Writes acknowledged before replication stalled must already be on a standby, and no write may
+    be acknowledged while it is stalled.
+
+    Killing the primary then loses no acknowledged write.
+    """
     primary = scene.faults.primary()
     with scene.load("replication stalled, then the primary killed") as load:
         with scene.faults.stopped(scene.faults.replication()):
@@ -65,7 +72,7 @@ def test_the_gateway_and_the_host_of_the_primary_die_at_once(scene: Scene) -> No
         load.goes_on()
 
 
-def test_etcd_is_led_by_another_host_than_the_primarys(scene: Scene) -> None:
+def test_the_etcd_leader_is_moved_off_the_host_of_the_primary(scene: Scene) -> None:
     """The etcd leader must not be on the primary's host.
 
     If that host died, etcd would first have to elect a new leader. The election extends the life of
@@ -89,8 +96,10 @@ def test_a_host_without_a_redis_master_is_given_one(scene: Scene) -> None:
         return scene.faults.all_lead_redis()
 
     def has_two() -> bool:
-        """Request the Redis failover again on every poll, because Redis abandons a failover after 5
-        s and a worker may reverse it.
+        """Request a Redis failover to the host, and return whether the host has two masters.
+
+        The request is repeated on every poll, because Redis abandons a failover after 5 s, and a
+        worker that spreads the masters may reverse it.
         """
         scene.faults.let_lead_redis(host)
         return scene.faults.masters(host) == 2
@@ -218,7 +227,7 @@ def test_the_primary_cannot_reach_the_other_members_of_etcd(scene: Scene) -> Non
         scene.load("primary without etcd") as load,
         scene.faults.cut_off(primary, ports=ETCD),
     ):
-        load.for_s(25)  # longer than Patroni's ttl
+        load.for_s(25)  # This is longer than the primary's leader lease lasts (Patroni's `ttl`).
         load.goes_on()
 
 
@@ -238,7 +247,7 @@ def test_etcd_loses_its_quorum(scene: Scene) -> None:
     primary = scene.faults.primary()
     lost = scene.faults.standbys()
     with scene.load("quorum of etcd lost") as load, scene.faults.without(lost, "etcd"):
-        load.for_s(25)  # longer than Patroni's ttl
+        load.for_s(25)  # This is longer than the primary's leader lease lasts (Patroni's `ttl`).
         load.goes_on()
     assert scene.faults.primary() == primary
 

@@ -32,7 +32,7 @@ def site() -> Iterator[Site]:
         yield running
 
 
-def test_either_host_may_die_and_the_address_moves_once(site: Site) -> None:
+def test_if_either_gateway_host_dies_the_public_address_moves_only_once(site: Site) -> None:
     for _ in range(2):
         first = site.holder()
         assert first is not None
@@ -53,7 +53,9 @@ def times_it_waited(site: Site, host: Host) -> int:
     return log.read_text().count("Entering BACKUP STATE")
 
 
-def test_a_host_whose_nginx_has_died_gives_the_address_away(site: Site) -> None:
+def test_a_host_whose_nginx_has_died_hands_the_public_address_to_the_other_gateway(
+    site: Site,
+) -> None:
     first = site.holder()
     assert first is not None
     site.cluster.supervisor(first).stop_process("nginx")
@@ -67,7 +69,7 @@ def test_sessions_reach_the_primary_and_end_when_it_changes(site: Site) -> None:
     with socket.create_connection((str(site.inventory.public), ports.POSTGRES_PORT), 20) as session:
         assert session.recv(100) == b"a\n"
         site.say(a="replica", b="primary")
-        assert session.recv(100) == b""  # the gateway closed it
+        assert session.recv(100) == b""  # The gateway has closed the connection.
     wait_until(lambda: site.greeted_by(ports.POSTGRES_PORT) == "b")
     site.say(a="nobody", b="nobody")
     wait_until(lambda: site.greeted_by(ports.POSTGRES_PORT) == "")
@@ -84,12 +86,14 @@ def test_readers_reach_standbys_only(site: Site) -> None:
     site.say()
 
 
-def test_analysts_reach_their_standby_or_nobody(site: Site) -> None:
+def test_analysts_reach_only_their_standby_and_are_cut_off_if_it_becomes_primary(
+    site: Site,
+) -> None:
     wait_until(lambda: site.greeted_by(ports.ANALYSTS_PORT) == "analysts")
     with socket.create_connection((str(site.inventory.public), ports.ANALYSTS_PORT), 20) as session:
         assert session.recv(100) == b"analysts\n"
         site.say(analysts="primary")
-        assert session.recv(100) == b""  # the gateway closed it
+        assert session.recv(100) == b""  # The gateway has closed the connection.
     assert site.greeted_by(ports.ANALYSTS_PORT) == ""
     site.say()
     wait_until(lambda: site.greeted_by(ports.ANALYSTS_PORT) == "analysts")

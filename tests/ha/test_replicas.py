@@ -90,7 +90,9 @@ def sign_in(address: str, password: str) -> psycopg.Connection[Any]:
     )
 
 
-def test_a_switchover_is_followed_by_all_and_analysts_reach_no_primary(cluster: Cluster) -> None:
+def test_after_a_switchover_all_members_follow_and_analysts_reach_no_primary(
+    cluster: Cluster,
+) -> None:
     wait_for(lambda: is_well(cluster), "a cluster that is well")
     assert_analysts_reach_standbys_only(cluster)
     before = primary(cluster)
@@ -116,7 +118,7 @@ def test_analysts_reach_no_primary_after_a_failover(cluster: Cluster) -> None:
     assert_analysts_reach_standbys_only(cluster)
 
 
-def test_a_member_is_taken_out_and_taken_back(cluster: Cluster) -> None:
+def test_a_member_can_be_removed_and_added_again(cluster: Cluster) -> None:
     leader = primary(cluster)
     first, second = (name for name in ("a", "b", "c") if name != leader)
     assert "is the primary" in replicas(cluster, "remove", leader, "--yes").stderr

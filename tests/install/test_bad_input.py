@@ -82,14 +82,14 @@ def test_a_missing_extension_is_named(able, monkeypatch):
     assert "pg_future is not available on this server" in refusal(able)
 
 
-def test_the_settings_of_a_local_profile_are_left_alone(able):
+def test_install_refuses_to_overwrite_the_settings_of_a_local_profile(able):
     able.file.write_text("SAFEROUTE_SERVERS='/somewhere'\n")
     answer = able.install()
     assert (answer.returncode, "runs its own servers" in answer.stderr) == (2, True)
     assert able.file.read_text() == "SAFEROUTE_SERVERS='/somewhere'\n"
 
 
-def test_other_lines_of_the_settings_file_stay(tmp_path):
+def test_writing_settings_preserves_the_other_lines_of_the_file(tmp_path):
     file = tmp_path / "saferoute.env"
     file.write_text("# ours\nSAFEROUTE_DATABASE=a\nSAFEROUTE_DATABASE_CA=/a\nOTHER=1")
     configuration.write(file, {"database": "b", "database_ca": "", "admin_user": "c"})
@@ -142,7 +142,9 @@ def with_tls(provider, path):
         eventually(lambda: provider.run("show ssl") == [("off",)])
 
 
-def test_tls_is_chosen_for_each_server(able, cluster_directory, tmp_path):
+def test_install_verifies_the_tls_certificates_of_postgresql_and_redis(
+    able, cluster_directory, tmp_path
+):
     good, other = (certificate(cluster_directory, name) for name in ("good", "other"))
     expired = certificate(cluster_directory, "expired", "faketime", "-f", "-3d")
     verified = "walks?sslmode=verify-full&sslrootcert={}"
@@ -171,7 +173,9 @@ def test_tls_is_chosen_for_each_server(able, cluster_directory, tmp_path):
                 assert advice in line
 
 
-async def test_the_api_verifies_postgresql_as_the_url_says(able, cluster_directory):
+async def test_the_api_connects_to_postgresql_with_the_configured_sslmode_and_ca(
+    able, cluster_directory
+):
     good, other = (certificate(cluster_directory, name) for name in ("served", "foreign"))
     able.run("create role authenticator login password 'a'")
 

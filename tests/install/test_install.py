@@ -23,8 +23,8 @@ def grant_what_providers_grant(provider):
     provider.run("alter role dba createrole createdb")
     provider.run("grant pg_monitor to dba with admin option")
     provider.run("create database walks owner dba")
-    # A provider lets its admin create these extensions. Plain PostgreSQL does not, so the superuser
-    # creates them here.
+    # A managed-database provider lets its admin role create these extensions. On our test server
+    # only a superuser may do that, so the superuser creates them here.
     provider.run("create extension postgis; create extension pgrouting", "walks")
     if provider.run("select current_setting('server_version_num')::integer < 160000") == [(True,)]:
         provider.run(  # pg_partman 4 needs a superuser too
@@ -35,7 +35,7 @@ def grant_what_providers_grant(provider):
         )
 
 
-def test_install_refuses_a_foreign_role_and_then_works(provider):
+def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(provider):
     grant_what_providers_grant(provider)
     provider.run("create role analyst login password 'theirs'")
     provider.run("create database shop owner analyst")
@@ -147,7 +147,8 @@ def test_missing_rights_are_listed_and_a_dba_can_run_the_script(provider):
     done = provider.install()
     assert done.returncode == 0, done.stderr
     assert "positions may reach it" not in done.stdout
-    # A later release changes the privileged files, and the admin migrates without the DBA.
+    # Simulate a later release that changes the SQL files that need elevated rights. The admin role
+    # must be able to migrate without the DBA's help.
     provider.run("update core.installed_files set digest = '' where path like 'schema/0%'", "walks")
     migrated = saferoute_here("--on", provider.file, "migrate")
     assert migrated.returncode == 0, migrated.stderr
@@ -155,7 +156,7 @@ def test_missing_rights_are_listed_and_a_dba_can_run_the_script(provider):
     assert {name for (name,) in roles} == {*needs.read().roles, "dba", "replicator"}
 
 
-def test_migrate_does_not_take_over_a_foreign_role_either(provider):
+def test_migrate_refuses_to_take_over_another_applications_role(provider):
     provider.run("create role analyst login")
     answer = saferoute_here(
         "migrate",
@@ -167,8 +168,12 @@ def test_migrate_does_not_take_over_a_foreign_role_either(provider):
     assert provider.run("select rolconfig from pg_roles where rolname = 'analyst'") == [(None,)]
 
 
-def test_a_failure_halfway_leaves_nothing(provider):
-    """The admin looks like a provider's, so the check passes, but creating PostGIS then fails."""
+def test_an_install_that_fails_halfway_leaves_nothing_behind(provider):
+    """The admin is a member of `rds_superuser`, as on Amazon RDS, so the check of its rights
+    passes.
+
+    Here that role grants nothing, so creating PostGIS then fails.
+    """
     provider.run("create role rds_superuser; grant rds_superuser to dba")
     provider.run("alter role dba createrole createdb; grant pg_monitor to dba with admin option")
     before = provider.outside()

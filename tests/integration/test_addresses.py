@@ -58,7 +58,9 @@ def signed_up(text: str) -> str | None:
     return found and found.text
 
 
-def test_every_way_to_write_a_number_means_that_number(shared_db: psycopg.Connection) -> None:
+def test_every_notation_of_a_phone_number_is_parsed_to_the_same_number(
+    shared_db: psycopg.Connection,
+) -> None:
     chance = random.Random(7)
     numbers = [(number, written(number, trunk, chance)) for number, trunk in examples()]
     assert len(numbers) > 500
@@ -95,7 +97,9 @@ def test_python_and_sql_parse_malformed_numbers_alike(shared_db: psycopg.Connect
             assert phonenumbers.number_type(phonenumbers.parse(found)) not in addresses.TEXTED, text
 
 
-def test_the_numbering_plans_are_those_of_the_library(shared_db: psycopg.Connection) -> None:
+def test_the_numbering_plans_in_sql_match_the_phonenumbers_library(
+    shared_db: psycopg.Connection,
+) -> None:
     kept = numbering.FILE.read_text()
     assert kept == numbering.renewed(kept), "run `python -m ops.numbering`"
     codes = [str(code) for code in phonenumbers.COUNTRY_CODE_TO_REGION_CODE]

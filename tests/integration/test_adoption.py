@@ -91,7 +91,7 @@ def ingest(db: psycopg.Connection, day: int) -> Iterator[list[int]]:
             thread.join()
 
 
-def test_plain_periods_are_adopted_under_ingest_without_copying(
+def test_partman_partitions_get_subpartitions_during_inserts_without_being_rewritten(
     db: psycopg.Connection, owner: psycopg.Connection
 ) -> None:
     owner.execute("insert into core.regions values ('dqcj', 'Washington')")
@@ -129,7 +129,7 @@ def test_plain_periods_are_adopted_under_ingest_without_copying(
     assert owner.execute("select core.premake('core.journey_points')").fetchone() == (0,)
 
 
-def test_periods_created_in_another_time_zone_are_corrected(owner: psycopg.Connection) -> None:
+def test_partitions_created_in_another_time_zone_are_corrected(owner: psycopg.Connection) -> None:
     """If the session's time zone is New York, pg_partman 4.7 creates wrong partition bounds: it
     reads Monday 00:00 UTC as Sunday, and starts months on the 31st.
     """
@@ -171,7 +171,7 @@ def suffix(owner: psycopg.Connection, months: int) -> str:
     ).fetchone()[0]
 
 
-def test_a_period_that_partman_detaches_is_still_tracked(owner: psycopg.Connection) -> None:
+def test_a_partition_that_partman_detaches_is_still_tracked(owner: psycopg.Connection) -> None:
     for day in (-20, -12, -1):
         owner.execute(INSERT, [f"{day} days", 10])
     owner.execute(
@@ -187,7 +187,7 @@ def test_a_period_that_partman_detaches_is_still_tracked(owner: psycopg.Connecti
     assert owner.execute("select core.premake('core.journey_points')").fetchone() == (0,)
 
 
-def test_partman_stops_at_an_unfinished_detach(
+def test_partman_changes_nothing_while_a_detach_is_unfinished(
     db: psycopg.Connection, owner: psycopg.Connection
 ) -> None:
     owner.execute(INSERT, ["-20 days", 10])
@@ -211,7 +211,7 @@ def test_partman_stops_at_an_unfinished_detach(
     assert owner.execute("select core.premake('core.journey_points')").fetchone() == (5,)
 
 
-def test_bookkeeping_never_detaches(owner: psycopg.Connection) -> None:
+def test_partman_bookkeeping_never_detaches_a_partition(owner: psycopg.Connection) -> None:
     """Our wrapper around pg_partman refuses to run while a time partition is due for retirement,
     and does not touch partitions that are on hold.
     """
@@ -233,7 +233,7 @@ def test_bookkeeping_never_detaches(owner: psycopg.Connection) -> None:
     ).fetchone() == ("10 days",)
 
 
-def test_a_table_that_a_superuser_made_is_named(
+def test_a_partition_created_by_a_superuser_gives_an_error_that_says_to_change_its_owner(
     db: psycopg.Connection, owner: psycopg.Connection
 ) -> None:
     fall_behind(owner, 6)

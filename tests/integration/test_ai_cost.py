@@ -15,13 +15,14 @@ from tests.support.postgres import Primary
 
 LITE, FLASH = "gemini-3.5-flash-lite", "gemini-3.8-flash"
 CALLS = [
-    # provider, model, tier, state, cost, input, output, asked at
+    # Columns: provider, model, tier, state, cost, input tokens, output tokens, time of the call.
     ("gemini", LITE, "standard", "settled", 6.0, 8_000_000, 1_440_000, "2026-11-10 12:00+00"),
     ("gemini", LITE, "batch", "settled", 2.0, 4_000_000, 1_120_000, "2026-11-20 02:00+00"),
     ("gemini", FLASH, "standard", "settled", 4.0, 2_000_000, 666_667, "2026-11-30 12:00+00"),
     ("gemini", FLASH, "standard", "reserved", 0.5, 30_000, 100_000, "2026-11-12 12:00+00"),
     ("gemini", FLASH, "standard", "free", 0.0, 0, 0, "2026-11-12 12:00+00"),
-    # In California, the first call is still in October, and this one is still in November.
+    # The next two calls test the month's boundaries in California time, where the first is still in
+    # November and the second is still in October.
     ("gemini", LITE, "standard", "settled", 1.0, 2_000_000, 160_000, "2026-12-01 07:59+00"),
     ("gemini", LITE, "standard", "settled", 50.0, 1, 1, "2026-11-01 06:59+00"),
     (
@@ -174,7 +175,7 @@ def test_cost_shows_spent_and_remaining_amounts(operator: Callable[..., tuple[in
         assert operator("cost", *words)[0] == 2
 
 
-def test_budgets_are_set_by_hand(operator: Callable[..., tuple[int, str]]) -> None:
+def test_an_operator_can_set_and_remove_budgets(operator: Callable[..., tuple[int, str]]) -> None:
     def budgets(*words: str) -> dict[str, float]:
         code, said = operator("budget", *words, "--json")
         assert code == 0
@@ -193,7 +194,7 @@ def test_budgets_are_set_by_hand(operator: Callable[..., tuple[int, str]]) -> No
 
 
 @pytest.mark.parametrize("kind", ["as it comes", "excel", "utf-16", "titled", "workbook"])
-def test_an_invoice_agrees_however_it_was_saved(
+def test_an_invoice_is_reconciled_in_every_file_format(
     kind: str, operator: Callable[..., tuple[int, str]], tmp_path: Path
 ) -> None:
     rows, path = google(), tmp_path / "Cost table.csv"
@@ -221,13 +222,14 @@ def test_an_invoice_agrees_however_it_was_saved(
     ]
 
 
-def test_a_higher_invoice_is_reported(
+def test_an_invoice_higher_than_the_recorded_costs_is_reported(
     operator: Callable[..., tuple[int, str]], tmp_path: Path
 ) -> None:
     path = saved(google(more=0.65), tmp_path / "invoice.csv")
     code, said = operator("reconcile", path)
     assert code == 1
-    # The invoice is 1.0 higher, and one call can explain 0.5 of that.
+    # The invoice is 1.0 US dollar higher than our records. One call that was reserved but never
+    # settled can explain 0.5 of that.
     assert "0.5 US dollars are not explained" in said
 
 

@@ -54,7 +54,9 @@ def entries(caller: psycopg.Connection, seq: int) -> list[int]:
     return [entry["seq"] for entry in answer["alerts"]]
 
 
-def test_a_hanging_commit_holds_back_later_entries(town: psycopg.Connection) -> None:
+def test_an_uncommitted_inbox_entry_blocks_later_entries_in_the_same_inbox(
+    town: psycopg.Connection,
+) -> None:
     """Inbox entries must become visible in order. If one global sequence numbered them, a polling
     client could see the second entry before the first was committed, and would then miss the first.
     """
@@ -118,7 +120,7 @@ def test_simultaneous_sos_calls_of_mutual_contacts_do_not_deadlock(
     assert town.execute("select last_sequence from core.inboxes").fetchall() == [(160,), (160,)]
 
 
-def test_concurrent_repeats_of_one_call_raise_one_alert(town: psycopg.Connection) -> None:
+def test_concurrent_sos_requests_with_the_same_id_raise_one_alert(town: psycopg.Connection) -> None:
     alert_id = uuid4()
     together = Barrier(8)
 
@@ -133,7 +135,7 @@ def test_concurrent_repeats_of_one_call_raise_one_alert(town: psycopg.Connection
     assert town.execute("select count(*) from pgmq.q_alarm").fetchone() == (1,)
 
 
-def test_many_presses_at_once_are_one_alert(town: psycopg.Connection) -> None:
+def test_simultaneous_sos_presses_are_merged_into_one_alert(town: psycopg.Connection) -> None:
     town.execute("update core.site set sos_joins_within = default")
     together = Barrier(8)
 
@@ -173,7 +175,7 @@ def test_concurrent_sweeps_notify_each_tier_once(town: psycopg.Connection) -> No
     assert town.execute("select * from ops.verify_alert_chain()").fetchall() == []
 
 
-def test_a_changed_ledger_is_noticed(town: psycopg.Connection) -> None:
+def test_tampering_with_the_alert_ledger_is_detected(town: psycopg.Connection) -> None:
     with calling(town, ZOE) as caller:
         for _ in range(3):
             raise_sos(caller)
@@ -204,7 +206,9 @@ def test_a_changed_ledger_is_noticed(town: psycopg.Connection) -> None:
     assert problems(f"delete from {events}") == {"events after the last one are missing"}
 
 
-def test_a_call_waits_for_a_standby_whatever_the_session_does(town: psycopg.Connection) -> None:
+def test_an_sos_commits_synchronously_whatever_the_session_has_set(
+    town: psycopg.Connection,
+) -> None:
     with calling(town, ZOE) as caller:
         for setting in ("off", "local", "on"):
             caller.execute(f"set synchronous_commit = {setting}")

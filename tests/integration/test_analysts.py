@@ -115,7 +115,7 @@ def test_maintenance_during_an_analysts_query_delays_no_api_call(
     assert [has_partition(analysts, database, month) for month in MONTHS] == [False] * 3
 
 
-def test_on_the_apis_replica_the_same_transaction_would_freeze_it(
+def test_an_analysts_transaction_on_the_api_replica_would_stall_wal_replay(
     primary: Primary, standby: Primary, database: str
 ) -> None:
     """A long transaction stalls replay on its standby, which is why analysts get their own."""
@@ -138,7 +138,7 @@ def test_on_the_apis_replica_the_same_transaction_would_freeze_it(
     wait_for_replay(primary, standby)
 
 
-def test_an_analyst_holds_back_no_vacuum_of_the_primary(
+def test_an_analysts_query_does_not_hold_back_vacuum_on_the_primary(
     primary: Primary, analysts: Primary, database: str
 ) -> None:
     with psycopg.connect(

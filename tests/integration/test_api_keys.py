@@ -59,7 +59,7 @@ def test_a_new_key_can_be_printed_as_json(run: Run) -> None:
     assert run("revoke", made["api_key"]).returncode == 0, "a whole key tells which it is as well"
 
 
-def test_a_key_has_limits_of_its_own(run: Run, shared_db: psycopg.Connection) -> None:
+def test_a_key_can_have_its_own_rate_limits(run: Run, shared_db: psycopg.Connection) -> None:
     limits = ("--limit", "routes=600/60", "--limit", "reads=5/1")
     assert run("create", *MAPS, "--scope", "reads", *limits).returncode == 0
     (row,) = listed(run)

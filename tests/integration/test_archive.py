@@ -42,7 +42,7 @@ def entries(db: psycopg.Connection) -> list[tuple[int, int | None]]:
     ).fetchall()
 
 
-def test_every_leaf_is_in_the_archive_and_comes_back(
+def test_every_subpartition_is_archived_and_can_be_loaded_again(
     db: psycopg.Connection, owner: psycopg.Connection, folder: Path
 ) -> None:
     period = make_day(db, START, 3000)
@@ -63,7 +63,7 @@ def test_every_leaf_is_in_the_archive_and_comes_back(
     assert [path.name for path in folder.iterdir()] == [written.file_name]
 
 
-def test_plain_pg_restore_reads_it(
+def test_pg_restore_alone_can_restore_an_archive(
     db: psycopg.Connection, owner: psycopg.Connection, folder: Path
 ) -> None:
     """A database administrator can restore an archive without Safe Route, given an empty database
@@ -90,7 +90,7 @@ def test_plain_pg_restore_reads_it(
         db.execute("drop database elsewhere")
 
 
-def test_a_file_that_lacks_rows_is_not_recorded(
+def test_an_archive_file_with_missing_rows_is_not_recorded(
     db: psycopg.Connection,
     owner: psycopg.Connection,
     folder: Path,
@@ -147,7 +147,7 @@ def test_too_little_space_is_reported_before_anything_is_written(folder: Path) -
         archive_files.require_space(10**15)
 
 
-def test_an_archive_of_the_same_table_takes_the_place_of_the_earlier_one(
+def test_a_new_archive_of_the_same_table_supersedes_the_earlier_one(
     db: psycopg.Connection, owner: psycopg.Connection, folder: Path
 ) -> None:
     period = make_day(db, START, 300)
@@ -166,7 +166,7 @@ def test_an_archive_of_the_same_table_takes_the_place_of_the_earlier_one(
     assert first.file_name not in {path.name for path in folder.iterdir()}
 
 
-def test_replace_keeps_the_history_of_an_archive(
+def test_replacing_an_archive_keeps_the_time_at_which_its_partition_was_dropped(
     db: psycopg.Connection, owner: psycopg.Connection, folder: Path
 ) -> None:
     written = archive.write(owner, POINTS, START, END, make_day(db, START, 300))
@@ -185,7 +185,7 @@ def test_replace_keeps_the_history_of_an_archive(
 @pytest.mark.parametrize(
     "moment", ["partitions.archive_files.finish", "partitions.archive._record"]
 )
-def test_the_next_run_cleans_up_after_a_killed_one(
+def test_files_left_by_a_killed_archive_run_are_cleaned_up(
     db: psycopg.Connection, folder: Path, moment: str
 ) -> None:
     make_day(db, START, 300)

@@ -88,8 +88,8 @@ def archived(cluster_directory: Path) -> Iterator[Archived]:
         patch.setenv("SAFEROUTE_ADMIN_PASSWORD", password)
         patch.setenv("SAFEROUTE_DATABASE_HOSTS", f"127.0.0.1:{server.port}")
         patch.setenv("SAFEROUTE_DATABASE", TEMPLATE)
-        # Shrink the archive queue to two WAL segments. A third makes it overflow, and all three are
-        # dropped.
+        # Limit the queue of unarchived WAL to two segments, so that a third makes it overflow. All
+        # three are then dropped without being archived.
         patch.setattr(archiving, "QUEUE", "40MiB")
         settings.cache_clear()
         server.configure({**OPTIONS, **archiving.options(config)})
@@ -142,7 +142,7 @@ def test_a_restore_returns_every_table_to_the_target_time(archived: Archived) ->
     assert "status: ok" in archived.repository.run("verify", "--output=text", "--verbose")
 
 
-def test_positions_cannot_be_read_in_the_repository(archived: Archived) -> None:
+def test_the_backup_repository_is_private_and_encrypted(archived: Archived) -> None:
     repository = archived.repository.config.parent / "repository"
     assert repository.stat().st_mode & 0o077 == 0
     assert archived.repository.config.stat().st_mode & 0o077 == 0

@@ -42,8 +42,10 @@ def command(db):
 
 @pytest.fixture(scope="module")
 def folder(shared_database, tmp_path_factory):
-    """Import the towns Here and There, which share the source `county`. Here also has the source
-    `town`, whose crimes are mostly far from its streets.
+    """Import two towns, named Here and There, and their crimes.
+
+    Both have crimes from the source `county`. Here also has crimes from the source `town`, most of
+    which lie far from its streets.
     """
     folder = tmp_path_factory.mktemp("cities")
     with psycopg.connect(shared_database) as db:
@@ -56,7 +58,9 @@ def folder(shared_database, tmp_path_factory):
             ("Here", "county", crimes(folder / "here.csv", (30, HERE))),
             ("There", "county", crimes(folder / "there.csv", (20, THERE))),
         ]:
-            if city == "There":  # Use another month, or this would replace the other file's crimes.
+            # Move There's crimes to another month. Otherwise they would replace Here's crimes from
+            # the same source.
+            if city == "There":
                 file.write_text(file.read_text().replace("2017-05", "2017-06"))
             run("import", "crime", file, "--city", city, "--source", source, "--map", COLUMNS)
     return folder
@@ -103,7 +107,7 @@ def test_an_import_makes_regions_for_crimes_beyond_the_streets(run, own_db):
     assert misplaced(own_db) == (0, 0)
 
 
-def test_regions_fill_makes_the_regions_that_health_needs(run, own_db):
+def test_regions_fill_creates_the_missing_regions_that_the_health_check_reports(run, own_db):
     own_db.execute("update core.crime_data set cell = 'u0000' where source = 'town'")
     own_db.commit()
     assert "regions fill" in str(own_db.execute("table ops.partition_health").fetchall())
@@ -151,7 +155,7 @@ def test_a_city_is_removed_with_nothing_left_behind(run, own_db):
     assert misplaced(own_db) == (0, 0)
 
 
-def test_a_region_stays_while_it_has_other_rows(run, own_db):
+def test_removing_a_city_keeps_a_region_that_still_has_rows_of_another_source(run, own_db):
     own_db.execute(
         "update core.crime_data set source = 'other' where source_id like 'here-7.4-1@%'"
     )
@@ -180,7 +184,9 @@ def test_a_source_is_removed_and_can_be_imported_again(run, own_db, folder):
     assert column(own_db, risk) == [pytest.approx(before)]
 
 
-def test_a_map_of_another_place_needs_replace(run, own_db, tmp_path):
+def test_importing_a_map_of_another_place_under_the_same_name_needs_the_replace_option(
+    run, own_db, tmp_path
+):
     london = write_map(tmp_path / "london.osm.pbf", GRID[1:], east=-0.1, north=51.5)
     words = ("import", "osm", london, "--city", "Here")
     assert "another place, 1,0" in run(*words, code=2)
@@ -196,7 +202,7 @@ def test_a_map_of_another_place_needs_replace(run, own_db, tmp_path):
     }
 
 
-def test_a_newer_map_says_what_it_replaces(run, tmp_path):
+def test_a_dry_run_with_a_newer_map_reports_the_edges_it_would_replace(run, tmp_path):
     newer = write_map(tmp_path / "newer.osm.pbf", GRID[1:], east=HERE[0], north=HERE[1])
     assert "old edges to replace" in run("import", "osm", newer, "--city", "Here", "--dry-run")
 

@@ -113,7 +113,7 @@ def test_a_month_nobody_published_is_not_covered(city: psycopg.Connection, tmp_p
     )
 
 
-def test_a_force_that_stopped_years_before_its_neighbours_loses_coverage(
+def test_a_police_force_whose_data_ends_years_before_its_neighbours_loses_coverage(
     city: psycopg.Connection, tmp_path: Path
 ) -> None:
     report(city, tmp_path, FORCE, ["2016-05", "2016-06"])

@@ -71,7 +71,7 @@ def write_workbook(path: Path) -> None:
     book.save(path)
 
 
-def test_every_form_of_a_file_yields_the_same_crimes(
+def test_every_file_format_yields_the_same_crimes(
     london: psycopg.Connection, tmp_path: Path
 ) -> None:
     """The first file format is imported, and the same data in each other format is recognised as
@@ -127,7 +127,7 @@ def test_a_police_uk_download_loads_without_its_outcome_files(
     ]
 
 
-def test_the_others_are_loaded_if_one_file_is_broken(
+def test_a_broken_file_does_not_stop_the_other_files_from_loading(
     london: psycopg.Connection, tmp_path: Path
 ) -> None:
     files = [tmp_path / name for name in ("a.csv", "b.csv", "c.csv")]
@@ -160,7 +160,7 @@ def test_the_order_of_day_and_month_can_be_specified(
     assert [row[1] for row in stored(london)] == ["2019-03-05 22:40", "2019-04-06 09:15"]
 
 
-def test_a_wrong_map_is_refused_before_anything_is_read(
+def test_an_incomplete_map_option_is_refused_before_any_file_is_read(
     london: psycopg.Connection, tmp_path: Path
 ) -> None:
     path = tmp_path / "crimes.csv"

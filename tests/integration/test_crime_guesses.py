@@ -135,7 +135,7 @@ def test_an_uncertain_guess_asks_the_operator(owner, tmp_path, header, row, ques
         tried(owner, table(tmp_path, header, row))
 
 
-def test_a_later_download_keeps_its_source(owner, tmp_path):
+def test_a_file_imported_again_without_a_source_is_matched_to_its_earlier_source(owner, tmp_path):
     path = table(tmp_path, "Day,Sort,E,N", lambda n, at, x, y, kind: f"{at},{kind},{x},{y}")
     load(owner, path, Request("Van", source="vpd.example"), refreshes_risk=False)
     assert tried(owner, path).unchanged == ROWS

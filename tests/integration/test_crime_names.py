@@ -18,7 +18,7 @@ NAMES = ["ZX 17", "zx-17 ", "AGG ASLT", JAYWALKING]
 
 @pytest.fixture(scope="module")
 def city(shared_database: str, tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Insert four crimes under each name."""
+    """Build a small city, and import four crimes for each crime name in NAMES."""
     with psycopg.connect(shared_database) as db:
         build(db)
         environment = owners_environment(db)
@@ -80,7 +80,7 @@ def test_unknown_names_are_listed_and_mapped(
 
 
 @pytest.mark.parametrize("name", ["- other -", "", 'it\'s 50% "off" $HOME'])
-def test_the_command_that_is_shown_takes_any_name(
+def test_the_suggested_map_command_works_for_names_with_special_characters(
     own_db: psycopg.Connection, owner: dict[str, str], name: str
 ) -> None:
     own_db.execute(

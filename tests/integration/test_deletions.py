@@ -38,13 +38,13 @@ def test_a_deleted_account_is_erased_with_a_receipt(town: Town) -> None:
     assert town.db.execute("select person_id from core.deleted_accounts").fetchall() == [(None,)]
 
 
-def test_removed_walks_leave_exports_at_once_and_archives_at_maintenance(
+def test_deleted_walks_are_not_exported_and_maintenance_removes_them_from_archives(
     town: Town, tmp_path: Path
 ) -> None:
     town.db.execute(
         "select core.remove_journey(user_id, journey_id) from core.journeys"
         " where user_id = %s and started_at in (%s, %s)",
-        [ANNA, day(ARCHIVED[0]), day(33)],  # The second day is in a detached table.
+        [ANNA, day(ARCHIVED[0]), day(33)],  # The second of these days is in a detached partition.
     )
     assert town.run("export", ANNA, tmp_path / "anna.zip").returncode == 0
     with zipfile.ZipFile(tmp_path / "anna.zip") as export:

@@ -44,7 +44,7 @@ def town(
         yield town
 
 
-def test_nothing_is_left_and_nobody_else_is_touched(
+def test_erasure_removes_all_of_a_persons_data_and_nobody_elses(
     town: Town, primary: Primary, standby: Primary, tmp_path: Path
 ) -> None:
     hosts = f"{standby.host}:{standby.port},{primary.host}:{primary.port}"
@@ -96,7 +96,7 @@ def test_nothing_is_left_and_nobody_else_is_touched(
     assert_refused(town.run("receipt", receipt["erasure_id"]), "was changed in the ledger")
 
 
-def test_an_old_copy_that_is_loaded_by_hand_does_not_bring_the_person_back(
+def test_an_erased_persons_rows_can_be_removed_from_a_manually_loaded_old_archive(
     town: Town, tmp_path: Path
 ) -> None:
     (file,) = town.archives.glob(f"*{day(ARCHIVED[0]):%Y-%m-%d}*")
@@ -122,13 +122,16 @@ def test_an_old_copy_that_is_loaded_by_hand_does_not_bring_the_person_back(
     ("moment", "call"),
     [
         ("partitions.archive.replace", 1),
-        ("partitions.archive.tidy", 3),  # after the new file is recorded
+        # Kill the erasure after it has recorded the rewritten archive file.
+        ("partitions.archive.tidy", 3),
         ("partitions.archive_files.finish", 1),
         ("people.erasure._vacuum", 1),
         ("people.proof.replicas", 1),
     ],
 )
-def test_a_killed_erasure_is_run_again(town: Town, moment: str, call: int) -> None:
+def test_a_killed_erasure_completes_when_it_is_run_again(
+    town: Town, moment: str, call: int
+) -> None:
     before = others(town.db, town.archives)
     saferoute_killed(moment, "users", "erase", ANNA, "--yes", call=call, **town.environment)
     assert [finished for finished, _ in town.receipts()] == [False]
@@ -151,8 +154,10 @@ def test_erasing_again_or_an_unknown_person_removes_nothing(town: Town) -> None:
     assert set(json.loads(done.stdout)["removed"].values()) == {0}
 
 
-def test_uploads_of_the_person_end_cleanly(town: Town) -> None:
-    """No upload that is acknowledged after the erasure began remains when it has ended."""
+def test_erasure_stops_the_persons_concurrent_uploads_and_leaves_no_points(town: Town) -> None:
+    """When the erasure has ended, no points remain, not even from uploads that were acknowledged
+    while it was running.
+    """
     (journey_id,) = town.db.execute(
         "select journey_id from core.journeys where user_id = %s and started_at >= %s",
         [ANNA, day(1)],
@@ -190,7 +195,7 @@ def test_uploads_of_the_person_end_cleanly(town: Town) -> None:
     assert receipt["removed"]["journey_points"] >= EVERYWHERE["journey_points"] + 4 * 4 * 50
 
 
-def test_an_upload_under_way_is_waited_for(town: Town) -> None:
+def test_erasure_waits_for_an_upload_in_progress(town: Town) -> None:
     """The erasure must wait for uploads in progress. Without that wait, an upload that had already
     read its journey could commit after the erasure, and its points would remain.
     """
@@ -217,7 +222,7 @@ def test_an_upload_under_way_is_waited_for(town: Town) -> None:
     assert town.left() == 0
 
 
-def test_sessions_end_and_a_redis_that_is_gone_keeps_the_receipt_open(
+def test_erasure_ends_sessions_and_stays_unfinished_while_redis_is_unreachable(
     town: Town, redis_cluster: TestCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sessions = f"sessions:{{{ANNA}}}"
@@ -281,7 +286,7 @@ def test_leftovers_of_a_killed_split_are_erased(town: Town) -> None:
     assert town.left() == 0
 
 
-def test_a_detached_day_is_erased(town: Town) -> None:
+def test_erasure_also_removes_rows_from_a_detached_partition(town: Town) -> None:
     town.restore(ARCHIVED[0], "--beside")
     assert town.left() == sum(EVERYWHERE.values()) + POINTS_A_DAY
     query = (
@@ -294,7 +299,7 @@ def test_a_detached_day_is_erased(town: Town) -> None:
     assert town.db.execute(query).fetchall() == before, "the new file stands for the same table"
 
 
-def test_a_replica_that_does_not_answer_keeps_the_receipt_open(town: Town) -> None:
+def test_erasure_stays_unfinished_while_a_replica_is_unreachable(town: Town) -> None:
     hosts = town.environment["SAFEROUTE_DATABASE_HOSTS"]
     absent = f"127.0.0.1:{free_port()}"
     done = town.run("erase", ANNA, "--yes", SAFEROUTE_DATABASE_HOSTS=f"{hosts},{absent}")
@@ -328,7 +333,9 @@ def test_a_dry_run_counts_and_changes_nothing(town: Town) -> None:
     assert town.receipts() == []
 
 
-def test_a_receipt_finds_a_person_restored_from_an_old_backup(town: Town, tmp_path: Path) -> None:
+def test_a_saved_receipt_can_erase_a_person_again_after_an_old_backup_is_restored(
+    town: Town, tmp_path: Path
+) -> None:
     copy = tmp_path / "receipt.json"
     town.run("erase", ANNA, "--yes", "--save", copy)
     assert_refused(town.run("erase", copy, "--yes"), "nothing of the person")

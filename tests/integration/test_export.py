@@ -65,8 +65,9 @@ def test_everything_that_would_be_erased_is_in_the_export(town: Town, tmp_path: 
         name: sum(properties(row)["archive"] is None for row in part) for name, part in rows.items()
     }
     assert receipt["removed"] == EVERYWHERE
-    # The export omits core.held_contacts, because its rows would reveal that an alert kept a copy
-    # of the contacts.
+    # The export omits core.held_contacts, an open alert's snapshot of the contacts from before
+    # someone changed them without the cancel code. Exporting those rows would reveal that the
+    # snapshot exists.
     assert in_database == EVERYWHERE | {"held_contacts": 0}
     assert sum(map(len, rows.values())) - sum(in_database.values()) == archived
     assert archived == POINTS_A_DAY * len(ARCHIVED)
@@ -108,7 +109,7 @@ def test_the_export_is_geojson_and_describes_its_content(town: Town, tmp_path: P
         assert all(entry["fields"].values())
 
 
-def test_no_file_is_overwritten_and_none_stays_after_a_failure(
+def test_an_export_overwrites_no_file_and_leaves_none_after_a_failure(
     town: Town, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder = tmp_path / "exports"

@@ -9,7 +9,7 @@ from tests.support.command import owners_environment, saferoute_here
 from tests.support.postgres import Primary, wait_for_replay
 
 
-def test_health_is_readable_and_green_at_first(shared_db: psycopg.Connection) -> None:
+def test_a_new_database_reports_green_partition_health(shared_db: psycopg.Connection) -> None:
     environment = owners_environment(shared_db)
     answer = saferoute_here("partitions", "health", **environment)
     assert answer.returncode == 0, answer.stderr
@@ -34,7 +34,9 @@ def test_health_exits_with_1_if_something_is_red(db: psycopg.Connection) -> None
 
 
 @pytest.mark.parametrize("arguments", [["nothing"], ["nothing", "--json"]])
-def test_an_unknown_set_is_refused(shared_db: psycopg.Connection, arguments: list[str]) -> None:
+def test_an_unknown_partition_set_is_refused(
+    shared_db: psycopg.Connection, arguments: list[str]
+) -> None:
     answer = saferoute_here("partitions", "health", *arguments, **owners_environment(shared_db))
     assert answer.returncode == 2
     assert answer.stderr == (

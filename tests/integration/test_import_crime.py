@@ -127,7 +127,7 @@ def test_the_same_file_again_changes_nothing(washington_db: psycopg.Connection) 
     assert scalar(washington_db, "select count(*) from core.crime_key where xmax <> 0") == 0
 
 
-def test_northern_irelands_file_loads_repeats_and_is_corrected(
+def test_northern_irelands_file_can_be_imported_reimported_and_corrected(
     cities: psycopg.Connection, tmp_path: Path
 ) -> None:
     """Import every third row of the file, then the same again, then a corrected month."""
@@ -190,7 +190,7 @@ def test_a_corrected_file_replaces_its_crimes(cities: psycopg.Connection, tmp_pa
     assert scalar(cities, "select min(occurred_at) < '2016-12-03' from core.crime_data")
 
 
-def test_a_later_file_leaves_what_it_does_not_cover(
+def test_a_later_file_keeps_the_crimes_outside_the_time_that_it_covers(
     cities: psycopg.Connection, tmp_path: Path
 ) -> None:
     first = dc_file(tmp_path / "first.csv", THEFT, ROBBERY)
@@ -252,7 +252,9 @@ def test_a_mapped_file_with_coordinates_in_feet_is_loaded(
     ]
 
 
-def test_rejected_rows_are_kept_whole(cities: psycopg.Connection, tmp_path: Path) -> None:
+def test_rejected_rows_are_stored_with_their_content_and_the_reason(
+    cities: psycopg.Connection, tmp_path: Path
+) -> None:
     row = "1/2/2017 10:00:00 AM,THEFT/OTHER,203,{},{},{},{}"
     path = dc_file(
         tmp_path / "crimes.csv",
@@ -263,7 +265,8 @@ def test_rejected_rows_are_kept_whole(cities: psycopg.Connection, tmp_path: Path
         "1/2/2099 10:00:00 AM,THEFT/OTHER,203,4,394964,140772,1/1/2099 9:00:00 AM",
         "yesterday,THEFT/OTHER,203,5,394964,140772,infinity",
         "short,row",
-        row.format(6, 394964, 140772, "31/31/2017"),  # The report's date is used instead.
+        # The date of the crime is invalid, so the date on which it was reported is used.
+        row.format(6, 394964, 140772, "31/31/2017"),
     )
     summary = load(owners_conninfo(cities), path, Request("Washington"))
     assert summary.rejected == {"fields": 1, "future": 1, "outside": 1, "position": 2, "time": 1}
@@ -281,7 +284,9 @@ def test_rejected_rows_are_kept_whole(cities: psycopg.Connection, tmp_path: Path
     assert scalar(cities, "select count(*) from core.crime_data where time_precision = 'day'") == 1
 
 
-def test_an_explicit_coverage_is_kept(cities: psycopg.Connection, tmp_path: Path) -> None:
+def test_an_explicit_coverage_area_survives_a_later_import(
+    cities: psycopg.Connection, tmp_path: Path
+) -> None:
     path = dc_file(tmp_path / "crimes.csv", THEFT)
     area = tmp_path / "area.geojson"
     area.write_text(
@@ -346,7 +351,7 @@ def test_invalid_requests_are_refused(
         load(owners_conninfo(shared_db), dc_file(tmp_path / "crimes.csv", THEFT), request_)
 
 
-def test_one_stray_row_does_not_stretch_the_coverage(
+def test_one_distant_crime_does_not_enlarge_the_coverage_area(
     cities: psycopg.Connection, tmp_path: Path
 ) -> None:
     out = io.StringIO()
@@ -360,7 +365,9 @@ def test_one_stray_row_does_not_stretch_the_coverage(
     assert 1 < summary.coverage[0]["square_km"] < 4
 
 
-def test_a_dbas_edits_are_kept(db: psycopg.Connection) -> None:
+def test_a_dbas_edits_to_crime_categories_survive_reinstalling_the_defaults(
+    db: psycopg.Connection,
+) -> None:
     db.execute("update core.crime_categories set severity = 9 where category = 'drugs'")
     db.execute("insert into core.crime_category_names values ('larceny', 'theft')")
     db.execute((sources.SQL / "schema" / "122_crime_categories.sql").read_bytes())

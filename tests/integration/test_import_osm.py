@@ -39,7 +39,7 @@ def small(tmp_path: Path) -> Path:
     return write_map(tmp_path / "small.osm.pbf", CROSSROADS)
 
 
-def test_monaco_gets_its_zone_streets_and_regions(monaco_db: psycopg.Connection) -> None:
+def test_monaco_gets_its_time_zone_streets_and_regions(monaco_db: psycopg.Connection) -> None:
     city = "select time_zone, utm_srid, osm_digest is not null from core.cities"
     assert monaco_db.execute(city).fetchall() == [("Europe/Monaco", 32632, True)]
     assert 4_000 < scalar(monaco_db, "select count(*) from core.road_edges") < 4_300
@@ -47,7 +47,7 @@ def test_monaco_gets_its_zone_streets_and_regions(monaco_db: psycopg.Connection)
     assert scalar(monaco_db, "select bool_and(prefix = 'spv2') from core.regions")
 
 
-def test_washington_gets_its_zone_and_streets(washington_db: psycopg.Connection) -> None:
+def test_washington_gets_its_time_zone_and_streets(washington_db: psycopg.Connection) -> None:
     city = "select time_zone, utm_srid from core.cities"
     assert washington_db.execute(city).fetchall() == [("America/New_York", 32618)]
     assert 19_300 < scalar(washington_db, "select count(*) from core.road_edges") < 20_000
@@ -139,7 +139,7 @@ def test_an_island_is_a_separate_component(db: psycopg.Connection, tmp_path: Pat
     assert db.execute(query).fetchall() == expected
 
 
-def test_a_newer_release_reads_the_same_file_again(
+def test_an_unchanged_file_is_imported_again_by_a_newer_importer_version(
     db: psycopg.Connection, small: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     osm.load(conninfo(db), small, "Small")
@@ -160,7 +160,7 @@ def test_a_failure_leaves_the_database_as_it_was(db: psycopg.Connection, tmp_pat
     assert contents(db) == before
 
 
-def test_two_imports_at_once_load_once(db: psycopg.Connection, small: Path) -> None:
+def test_two_concurrent_imports_of_a_file_load_it_once(db: psycopg.Connection, small: Path) -> None:
     with ThreadPoolExecutor(2) as threads:
         loads = list(threads.map(lambda _: osm.load(conninfo(db), small, "Small"), range(2)))
     assert sorted(load.unchanged for load in loads) == [False, True]
@@ -173,7 +173,7 @@ def test_a_dry_run_loads_nothing(db: psycopg.Connection, small: Path) -> None:
     assert contents(db) == {table: [] for table in STREETS}
 
 
-def test_the_streets_of_a_deleted_city_go_with_it(db: psycopg.Connection, small: Path) -> None:
+def test_deleting_a_city_deletes_its_streets(db: psycopg.Connection, small: Path) -> None:
     osm.load(conninfo(db), small, "Small")
     db.execute("delete from core.cities")
     for table in ("road_vertices", "road_edges", "road_links"):

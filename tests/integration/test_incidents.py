@@ -153,7 +153,7 @@ def test_risk_stays_unknown_without_police_data(city: psycopg.Connection) -> Non
     assert not any(value is not None for value in densities(city).values())
 
 
-def test_a_flood_of_reports_is_refused_as_a_group_but_accepted_singly(
+def test_the_group_option_refuses_a_whole_flood_of_reports_but_accepts_only_one(
     city: psycopg.Connection,
 ) -> None:
     flood = [report(city, uuid4(), HERE) for _ in range(6)]

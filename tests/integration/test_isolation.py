@@ -78,7 +78,9 @@ def draw_land(d):
 
 
 def draw_signs(d):
-    """Ways without any residential street near them."""
+    """Draw ways far from any residential street, so that only other signs of life, such as shops,
+    housing or lighting, can show whether they are isolated.
+    """
     d.line((0, 0), (300, 0), highway="secondary", name="Empty Road")
     d.line((0, 400), (300, 400), highway="secondary", name="Shop Road")
     d.line((0, 800), (300, 800), highway="footway", name="Lit Path", lit="yes")
@@ -187,7 +189,7 @@ def streets(answer, n=0):
         ("Knot Path", "woods"),
     ],
 )
-def test_each_way_gets_its_isolation_and_the_reason(town, name, reason):
+def test_each_way_has_the_expected_isolation_and_isolation_reason(town, name, reason):
     share, reasons = town.execute(
         """
         select sum(isolation * length_m) / sum(length_m), array_agg(distinct isolation_reason)
@@ -256,7 +258,7 @@ def test_a_walk_starts_at_ground_level(town, start, street):
     assert streets(ask(town, "levels", start, (0, 100)))[0] == street
 
 
-def test_a_refusal_names_the_ferry(town):
+def test_the_error_names_the_ferry_if_it_is_the_only_connection(town):
     with pytest.raises(psycopg.DatabaseError) as refusal:
         ask(town, "ferry", (0, 0), (1000, 0))
     assert refusal.value.sqlstate == "SR012"

@@ -130,7 +130,9 @@ def test_a_track_may_cross_midnight_and_cells(walker: psycopg.Connection) -> Non
     assert [tuple(position) for position in feature["geometry"]["coordinates"]] == line
 
 
-def test_a_track_is_read_from_its_own_days_and_regions_only(walker: psycopg.Connection) -> None:
+def test_reading_a_track_locks_only_the_partitions_of_its_days_and_regions(
+    walker: psycopg.Connection,
+) -> None:
     journey_id = start(walker, (13.40, 52.50))
     record(walker, journey_id, [point(NOW, (13.40, 52.50))])
     with walker.transaction():

@@ -68,7 +68,9 @@ async def test_a_cancelled_caller_takes_no_other_callers_reply(lines: RedisPipel
 
 
 @pytest.mark.usefixtures("unhurried")
-async def test_an_error_is_retried_through_the_client(lines: RedisPipeline) -> None:
+async def test_a_command_that_gets_an_error_reply_is_retried_through_the_ordinary_client(
+    lines: RedisPipeline,
+) -> None:
     with pytest.raises(ResponseError, match="not an integer"):
         await lines.ask("1", "EXPIRE", "1", "soon")
     assert await answers(lines, range(100)) == list(range(100))
@@ -88,7 +90,7 @@ async def test_a_key_whose_slot_is_moved_is_found(
 
 
 @pytest.mark.servers
-async def test_a_master_that_stops_answering_is_given_up_and_taken_back(
+async def test_calls_to_a_hung_master_fail_and_succeed_again_once_it_recovers(
     lines: RedisPipeline, redis_cluster: TestCluster
 ) -> None:
     master = redis_cluster.master_of("1")

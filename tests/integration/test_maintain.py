@@ -15,7 +15,7 @@ WALKER = "0192f0c1-0000-4000-8000-000000000001"
 JOURNEY = "0192f0c1-0000-7000-8000-000000000002"
 
 
-def test_one_failing_set_stops_no_other(
+def test_a_failure_in_one_partition_set_does_not_stop_maintenance_of_the_others(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     make_day(db, START, 300)
@@ -52,7 +52,7 @@ def test_maintain_previews_its_work_and_then_leaves_nothing_to_do(
     assert json.loads(done.stdout) == [{**wanted, "premade": 0, "retired": 0}]
 
 
-def test_points_that_waited_for_their_day_are_stored(
+def test_maintenance_creates_a_missing_partition_and_stores_its_quarantined_points(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     db.execute(

@@ -97,7 +97,7 @@ def parts(body: str) -> int:
     return 1 if size <= alone else -(-size // joined)
 
 
-def test_the_database_counts_parts_as_the_sender_does(rendered_messages, shared_db) -> None:
+def test_sql_and_python_count_sms_parts_alike(rendered_messages, shared_db) -> None:
     edges = ["a" * 160, "a" * 161, "€" * 80, "€" * 81, "á" * 70, "á" * 71, "👍" * 36, "`" * 71, ""]
     bodies = [body for _, channel, _, _, body in rendered_messages if channel == "sms"] + edges
     counted = shared_db.execute("select core.sms_parts(b) from unnest(%s::text[]) as b", [bodies])
@@ -121,7 +121,7 @@ def test_an_sms_has_few_parts(rendered_messages) -> None:
             assert parts(body) <= (2 if is_gsm else 5), (language, body)
 
 
-def test_a_call_that_came_late_says_so_everywhere_in_few_parts(texts) -> None:
+def test_a_delayed_sos_states_the_delay_on_every_channel_and_its_sms_stays_short(texts) -> None:
     hours = {"sms": "06:10", "email": "06:10", "web_push": "06:10", "voice": "6"}
     for name, channel, language, _, body in set_in(texts, LATE):
         if not name.removeprefix("drill_").startswith(("alert_", "duress", "escalated")):
@@ -141,7 +141,7 @@ def test_an_email_omits_the_line_of_an_empty_note(texts) -> None:
             assert silent[name, channel, language].splitlines() == lines
 
 
-def test_a_call_and_a_notification_stay_short(rendered_messages) -> None:
+def test_voice_calls_and_push_notifications_stay_short(rendered_messages) -> None:
     for name, channel, language, subject, body in rendered_messages:
         if channel == "voice":
             assert len(body) < 500, (name, language)

@@ -52,7 +52,9 @@ def test_a_walk_passes_from_one_map_to_the_next(db: psycopg.Connection, tmp_path
     assert across[2]
 
 
-def test_maps_that_share_no_street_are_named(db: psycopg.Connection, tmp_path: Path) -> None:
+def test_the_error_names_both_cities_if_their_maps_share_no_street(
+    db: psycopg.Connection, tmp_path: Path
+) -> None:
     load(db, tmp_path, "West", 0, 3)
     load(db, tmp_path, "East", 4, 8)
     with pytest.raises(psycopg.errors.DatabaseError) as refused:

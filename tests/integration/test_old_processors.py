@@ -26,7 +26,7 @@ pytestmark = pytest.mark.skipif(
 )
 
 
-def test_the_engine_finds_the_same_walks_on_westmere(monaco_db, primary, tmp_path):
+def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(monaco_db, primary, tmp_path):
     monaco_db.autocommit = True
     [city_id] = reader.versions(monaco_db)
     native = Engine(2**26)

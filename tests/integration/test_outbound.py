@@ -66,12 +66,14 @@ def refusals(primary: Primary, *limits: float | None, times: int = 1) -> Counter
     return Counter(why for each in in_processes(primary, ask) for why in each)
 
 
-def test_no_two_processes_get_the_same_turn_or_slot(primary: Primary) -> None:
+def test_concurrent_sessions_cannot_exceed_the_rate_limit_or_the_concurrency_limit(
+    primary: Primary,
+) -> None:
     assert refusals(primary, 0.001, 20, None, times=10) == {None: 20, "limit": 60}
     assert refusals(primary, None, 1, 5, times=2) == {None: 5, "busy": 11}
 
 
-def test_only_one_process_tries_a_service_that_was_down(
+def test_only_one_process_may_probe_a_service_after_its_circuit_breaker_opened(
     primary: Primary, turns: psycopg.Connection
 ) -> None:
     for _ in range(5):

@@ -7,7 +7,7 @@ import psycopg
 from tests.support.postgres import conninfo
 
 
-def test_concurrent_sessions_create_a_period_only_once(db: psycopg.Connection) -> None:
+def test_concurrent_sessions_create_a_time_partition_only_once(db: psycopg.Connection) -> None:
     def make(_: int) -> str:
         with psycopg.connect(conninfo(db)) as session:
             statement = "select core.make_period('core.crime_data', '1999-03-05', '{gcpv}')::text"
@@ -20,7 +20,9 @@ def test_concurrent_sessions_create_a_period_only_once(db: psycopg.Connection) -
     assert leaves == [("gcpv",), (None,)]
 
 
-def test_rows_arrive_while_their_region_gets_a_leaf(db: psycopg.Connection) -> None:
+def test_no_inserted_row_is_lost_while_its_region_gets_a_subpartition(
+    db: psycopg.Connection,
+) -> None:
     """No row is lost if rows are inserted into the default subpartition while their region's rows
     are being moved out of it, because the two operations are serialized.
     """

@@ -38,7 +38,9 @@ def add_points(db: psycopg.Connection) -> None:
     db.commit()
 
 
-def test_the_same_crime_in_two_months_is_found(db: psycopg.Connection, tool) -> None:
+def test_check_unique_constraint_finds_a_crime_duplicated_across_two_months(
+    db: psycopg.Connection, tool
+) -> None:
     add_crime(db, "7#1", "1950-01-05 00:00+00")
     add_crime(db, "8#1", "1950-02-05 00:00+00")
     add_points(db)
@@ -60,7 +62,9 @@ def test_the_same_crime_in_two_months_is_found(db: psycopg.Connection, tool) -> 
     assert tool("check_unique_constraint", "--set", "journey_points").returncode == 0
 
 
-def test_leaves_of_an_age_are_vacuumed_once(db: psycopg.Connection, tool) -> None:
+def test_vacuum_maintenance_vacuums_each_subpartition_past_the_given_age_once(
+    db: psycopg.Connection, tool
+) -> None:
     add_points(db)
     # Keep only two time partitions to save time, because the script runs once for each.
     for (period,) in db.execute(

@@ -91,14 +91,14 @@ def test_the_files_places_are_found(shared_db: psycopg.Connection, query: str, n
         ("2026-07-10 09:00+03", {"Summer": "open", "Vague": "unknown"}),
     ],
 )
-def test_opening_hours_decide_where_help_is(
+def test_nearby_help_is_filtered_by_opening_hours(
     shared_db: psycopg.Connection, at: str, expected: dict[str, str]
 ) -> None:
     places = ask(shared_db, "api.help_nearby(%s, %s, %s)", LON, LAT, at)["places"]
     assert {place["name"]: place["status"] for place in places} == expected
 
 
-def test_the_base_map_has_every_layer_and_the_sea_is_on_the_right(
+def test_the_base_map_has_every_layer_and_the_sea_is_on_the_correct_side_of_the_coast(
     shared_db: psycopg.Connection,
 ) -> None:
     x = (LON + 0.002 + 180) / 360 * 2**15
@@ -115,14 +115,18 @@ def test_the_base_map_has_every_layer_and_the_sea_is_on_the_right(
     assert ask(shared_db, "tiles.base(15, 0, 0)") == b""
 
 
-def test_streets_only_replaces_the_places(own_db: psycopg.Connection, file: Path) -> None:
+def test_a_streets_only_import_removes_the_places_imported_earlier(
+    own_db: psycopg.Connection, file: Path
+) -> None:
     loaded = osm.load(owners_conninfo(own_db), file, "merela-latest", streets_only=True)
     assert (loaded.places["places"], loaded.places["map features"]) == (0, 0)
     assert ask(own_db, "api.search_places('anchor')") == []
     assert ask(own_db, "api.search_places('rantakatu 9')")[0]["missing_house_number"] == "9"
 
 
-def test_an_operator_s_facts_survive_an_import(own_db: psycopg.Connection, file: Path) -> None:
+def test_city_details_set_by_an_operator_survive_an_import(
+    own_db: psycopg.Connection, file: Path
+) -> None:
     def facts():
         [city] = ask(own_db, "api.cities()")
         own_db.commit()

@@ -72,7 +72,7 @@ async def test_a_server_without_cluster_mode_does_all_that_a_cluster_does(tmp_pa
             assert client.is_standalone
 
 
-async def test_a_url_names_the_user_and_the_database(tmp_path):
+async def test_the_client_uses_the_user_and_the_database_given_in_the_url(tmp_path):
     user = ("--user", "walks", "on", ">se:cret", "~*", "&*", "+@all")
     with plain_redis(tmp_path, *user) as port:
         async with client_with(redis_url=f"redis://walks:se%3Acret@127.0.0.1:{port}/5") as client:

@@ -126,7 +126,7 @@ def test_a_formula_may_contain_only_arithmetic(formula: str) -> None:
         formulas.names(formula)
 
 
-def test_an_old_price_is_named_in_every_answer(
+def test_the_planner_commands_warn_about_a_price_older_than_a_year(
     db: psycopg.Connection, edited: dict[str, str]
 ) -> None:
     db.execute("update core.plan_prices set as_of = '2020-02-02' where item = 'sms_us'")

@@ -30,7 +30,7 @@ def prices(known, now=NOW, **settings):
     return with_listed_prices(known, Settings(**settings), now).prices_of("aws")
 
 
-def test_a_thousand_users_get_one_small_server_unless_they_ask_for_more(where):
+def test_the_plan_for_a_thousand_users_is_one_small_server_by_default(where):
     answer = asked(where, "cost", "--tier", "1k")
     cost = {row["quantity"]: row["p50"] for row in answer["rows"]}
     assert (cost["app_cores"], cost["database_cores"]) == (2, 0)
@@ -57,7 +57,7 @@ def test_a_shape_without_prices_is_refused_and_left_out_of_comparisons(where):
     assert not [lever for lever in levers if "hetzner" in lever or "spot" in lever]
 
 
-def test_a_limit_has_a_range_its_worst_scenario_and_its_stretch(where):
+def test_a_limit_reports_its_range_worst_scenario_and_extrapolation_factor(where):
     limits = rows(where, "limits")
     primary = limits["primary_cores"]
     assert primary["users_p10"] < primary["users"] < primary["users_p90"]
@@ -68,7 +68,7 @@ def test_a_limit_has_a_range_its_worst_scenario_and_its_stretch(where):
     assert usual["users"] > 2 * primary["users"]
 
 
-def test_one_server_has_its_own_limits(where):
+def test_the_one_server_shape_has_its_own_limits(where):
     limits = list(rows(where, "limits", "--shape", "one-server"))
     assert limits[0] == "one_server_cores"
     assert "replay_work" not in limits
@@ -99,7 +99,7 @@ def test_model_prices_follow_the_date_and_the_settings(known):
     assert "genai-prices does not list abacus" in unknown.detail
 
 
-def test_a_model_price_that_an_operator_has_changed_counts(db):
+def test_the_forecast_uses_a_model_price_that_an_operator_has_changed(db):
     where = owners_environment(db)
     before = rows(where, "cost")["ai_cost"]["p50"]
     db.execute("update core.plan_prices set price = 10 * price where item like 'ai\\_light%'")

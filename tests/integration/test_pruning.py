@@ -34,14 +34,18 @@ def months(shared_database: str) -> None:
             connection.execute(statement)
 
 
-def test_crimes_near_opens_twelve_months_of_one_region(shared_db: psycopg.Connection) -> None:
+def test_crimes_near_locks_only_twelve_monthly_partitions_of_one_region(
+    shared_db: psycopg.Connection,
+) -> None:
     shared_db.execute("select api.crimes_near(-77.0141, 38.87)")
     opened = [name for (name,) in shared_db.execute(_OPENED)]
     assert len(opened) == 12, opened
     assert all(name.endswith("_dqcj") and "2016" in name for name in opened), opened
 
 
-def test_crimes_near_opens_the_months_that_were_asked_for(shared_db: psycopg.Connection) -> None:
+def test_crimes_near_locks_only_the_partitions_of_the_requested_months(
+    shared_db: psycopg.Connection,
+) -> None:
     query = "select api.crimes_near(-77.0141, 38.87, since => %s, until => %s)"
     shared_db.execute(query, ["2014-03-31T23:00Z", "2014-04-02T00:00Z"])
     assert len(shared_db.execute(_OPENED).fetchall()) == 2
@@ -55,7 +59,7 @@ def test_crimes_near_opens_the_months_that_were_asked_for(shared_db: psycopg.Con
         ("month between '2014-12-01T00:00:00Z' and '2015-01-31'", {"201412", "201501"}),
     ],
 )
-def test_an_analyst_opens_the_months_that_were_asked_for(
+def test_an_analysts_query_locks_only_the_partitions_of_the_requested_months(
     shared_db: psycopg.Connection, condition: str, months: set[str]
 ) -> None:
     shared_db.execute("set role analyst")

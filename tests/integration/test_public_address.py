@@ -52,7 +52,9 @@ def platform(db: psycopg.Connection, primary: Primary, monkeypatch: pytest.Monke
     return Platform(db, known)
 
 
-def test_migrate_stores_the_setting_or_keeps_the_stored_address(platform: Platform) -> None:
+def test_migrate_stores_the_public_url_if_it_is_set_and_otherwise_keeps_the_stored_one(
+    platform: Platform,
+) -> None:
     assert platform.migrate() == "http://127.0.0.1:18000"
     assert platform.migrate(SAFEROUTE_PUBLIC_URL=PUBLIC) == PUBLIC
     assert platform.migrate() == PUBLIC
@@ -70,13 +72,15 @@ def test_migrate_stores_the_setting_or_keeps_the_stored_address(platform: Platfo
         ("our own issuer", "http://127.0.0.1:18000"),
     ],
 )
-def test_a_new_platform_has_the_address_that_it_was_given(
+def test_a_new_platform_takes_its_public_url_from_the_issuer_if_that_is_a_url(
     platform: Platform, issuer: str, address: str
 ) -> None:
     assert platform.migrate(SAFEROUTE_ISSUER=issuer) == address
 
 
-def test_a_status_warns_if_others_cannot_open_links(platform: Platform) -> None:
+def test_replicas_status_warns_if_links_in_messages_open_only_on_this_machine(
+    platform: Platform,
+) -> None:
     cluster = {"SAFEROUTE_PATRONI_PORT": str(free_port())}
     warning = (
         "Links in messages begin with http://127.0.0.1:18000, which opens on this machine only: "

@@ -101,7 +101,7 @@ def test_every_point_of_every_batch_is_accounted_for(db: psycopg.Connection) -> 
     assert reasons == ["far", "period", "position", "time", "unreadable"]
 
 
-def test_points_wait_if_maintenance_has_not_created_their_periods(db: psycopg.Connection) -> None:
+def test_points_wait_in_quarantine_until_their_partition_is_created(db: psycopg.Connection) -> None:
     """Points for a day without a partition wait in quarantine. Once the partition exists, they are
     stored in the subpartition of their region.
     """
@@ -316,7 +316,7 @@ def test_a_mistake_gives_a_one_line_error_and_changes_nothing(
     assert db.execute(rows).fetchall() == before
 
 
-def test_a_point_is_never_partly_fixed(db: psycopg.Connection) -> None:
+def test_an_invalid_fix_of_quarantined_points_changes_nothing(db: psycopg.Connection) -> None:
     journey_id = start(db)
     record(db, journey_id, [7, 8])
     environment = owners_environment(db)

@@ -19,7 +19,9 @@ def settings_for(primary, *ports, **others):
     return Settings(database_hosts=hosts, admin_password=primary.password, **others)
 
 
-def test_install_takes_replicas_by_their_own_addresses_only(primary, standby, tmp_path):
+def test_install_needs_the_primarys_address_and_refuses_a_load_balanced_one(
+    primary, standby, tmp_path
+):
     def problems(*ports):
         found = addresses.check(settings_for(primary, *ports))
         return " ".join(each.text for each in found if each.level == "problem")
@@ -30,7 +32,7 @@ def test_install_takes_replicas_by_their_own_addresses_only(primary, standby, tm
         assert "leads to several servers" in problems(primary.port, endpoint)
 
 
-async def test_the_api_reads_only_from_the_server_whose_position_it_knows(
+async def test_behind_a_load_balancer_the_api_reads_only_from_the_server_that_it_monitors(
     primary, standby, db, tmp_path, caplog
 ):
     sources.set_passwords(primary.conninfo("postgres"), {"authenticator": primary.password})
@@ -42,10 +44,12 @@ async def test_the_api_reads_only_from_the_server_whose_position_it_knows(
         while server.state == "gone":
             await server.look()
         question = "select pg_is_in_recovery(), pg_sleep(0.05)"
-        calls = [server.run(question, [], 60, False) for _ in range(6)]  # each opens a connection
+        # Each concurrent call opens its own connection, which may lead to either server.
+        calls = [server.run(question, [], 60, False) for _ in range(6)]
         answers = []
         for call in asyncio.as_completed(calls):
-            with contextlib.suppress(ServerGoneError):  # The caller would try another server.
+            # A call that reaches the wrong server fails. The API would retry it elsewhere.
+            with contextlib.suppress(ServerGoneError):
                 answers.append((await call)[0][0])
         assert set(answers) == {server.state == "standby"}
         server.close()

@@ -130,7 +130,7 @@ def test_operators_commands_block_no_reader(
     assert locked == set()
 
 
-def test_a_dry_run_makes_no_month(towns: psycopg.Connection, tmp_path: Path) -> None:
+def test_a_dry_run_creates_no_monthly_partition(towns: psycopg.Connection, tmp_path: Path) -> None:
     months = "select array_agg(period) from core.periods('core.crime_data')"
     before = towns.execute(months).fetchone()
     dry_run(towns, tmp_path)

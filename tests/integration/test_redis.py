@@ -81,7 +81,7 @@ async def test_concurrent_first_calls_of_a_new_client_succeed(redis_cluster: Tes
 
 
 @pytest.mark.usefixtures("unhurried")
-async def test_related_steps_run_as_one_script(client: Redis) -> None:
+async def test_lua_scripts_work_and_client_pipelines_are_refused(client: Redis) -> None:
     script = client.register_script("redis.call('set', KEYS[1], ARGV[1]) return KEYS[2]")
     assert await script(["{walker}:1", "{walker}:2"], ["here"]) == b"{walker}:2"
     assert await client.get("{walker}:1") == b"here"
@@ -189,7 +189,7 @@ async def test_one_address_of_the_cluster_is_enough(redis_cluster: TestCluster) 
 
 @pytest.mark.usefixtures("unhurried")
 @pytest.mark.parametrize("password", ["wrong", None])
-async def test_a_password_that_is_refused_is_named(
+async def test_a_refused_password_is_reported_as_the_cause(
     redis_cluster: TestCluster, caplog: pytest.LogCaptureFixture, password: str | None
 ) -> None:
     async with client_of(redis_cluster, redis_password=password) as client:
@@ -218,7 +218,7 @@ async def test_a_full_redis_rejects_writes_and_evicts_nothing(
 
 
 @pytest.mark.usefixtures("unhurried")
-async def test_a_caller_that_gives_up_leaves_nothing_behind(client: Redis) -> None:
+async def test_cancelled_calls_do_not_disturb_later_calls(client: Redis) -> None:
     for _ in range(50):
         task = asyncio.create_task(client.incr("given-up"))
         await asyncio.sleep(0)

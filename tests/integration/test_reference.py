@@ -18,12 +18,12 @@ def test_generated_pages_are_up_to_date(db: psycopg.Connection) -> None:
     assert not outdated, "run `saferoute reference`"
 
 
-def test_every_setting_is_explained_under_a_subject() -> None:
+def test_every_setting_has_a_description_and_a_section_in_the_reference() -> None:
     assert all(field.description for field in Settings.model_fields.values())
     assert "## More" not in environment.page()
 
 
-def test_every_command_and_option_is_explained_under_a_task() -> None:
+def test_every_option_has_a_help_text_and_every_command_has_a_section_in_the_reference() -> None:
     unexplained = [
         f"{path} {each.name}"
         for path, command in commands.leaves(get_command(app))
@@ -49,6 +49,6 @@ def test_the_page_of_commands_lists_every_option() -> None:
     assert "|`--lock-timeout`|`0.1`|" in sections["saferoute migrate"]
 
 
-def test_every_benchmark_has_a_headline() -> None:
+def test_the_performance_page_lists_every_benchmark_that_has_a_headline() -> None:
     page = performance.page()
     assert not [name for name in performance.HEADLINES if f"|[{name}](" not in page]

@@ -184,7 +184,7 @@ def go_on(environment: dict[str, str], *arguments: str) -> None:
 
 
 @pytest.mark.servers
-def test_splits_under_ingest_lose_nothing(
+def test_splitting_regions_during_inserts_loses_no_rows(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     seed = int(os.environ.get("SEED", random.randrange(10**6)))
@@ -217,10 +217,11 @@ def test_splits_under_ingest_lose_nothing(
     [
         ("partitions.repartition._guard", 1),
         ("partitions.repartition._swap", 1),
-        ("partitions.repartition._drop_checks", 2),  # Only some check constraints are left to drop.
+        # Kill the split when its only remaining work is to drop some check constraints.
+        ("partitions.repartition._drop_checks", 2),
     ],
 )
-def test_a_killed_split_is_run_again(
+def test_a_killed_split_completes_when_it_is_run_again(
     db: psycopg.Connection, environment: dict[str, str], moment: str, call: int
 ) -> None:
     add_regions(db, "ez3f", rows=100)
@@ -266,7 +267,7 @@ def test_a_merge_reverses_a_split(db: psycopg.Connection, environment: dict[str,
     assert db.execute(REMAINS).fetchall() == []
 
 
-def test_rows_leave_the_default_leaf_under_ingest(
+def test_regions_fill_moves_rows_out_of_the_default_subpartition_during_inserts(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     places = ("ez3f", "ez3g", "gcpv")
@@ -346,7 +347,7 @@ def test_invalid_requests_are_refused(
     ]
 
 
-def test_a_second_maintainer_is_refused(
+def test_a_split_is_refused_while_another_maintenance_command_runs(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     add_regions(db, "ez3f", rows=1)
@@ -357,7 +358,7 @@ def test_a_second_maintainer_is_refused(
     assert leaves(db) == ["ez3f"]
 
 
-def test_new_periods_and_reads_follow_a_split(
+def test_new_partitions_and_reads_use_the_new_regions_after_a_split(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     """After a split, new time partitions are created with the new regions' subpartitions.

@@ -138,7 +138,7 @@ def test_a_paused_replay_is_reported_as_red(pair: Pair) -> None:
     until(lambda: pair.health(pair.standby, OTHER_SIDE)["replay_lag_s"] == 0)
 
 
-def test_a_cancelled_read_is_counted_by_its_kind(pair: Pair) -> None:
+def test_a_read_cancelled_by_a_lock_conflict_is_counted_under_that_cause(pair: Pair) -> None:
     pair.run_on(pair.primary, "create table if not exists read (n integer)")
     with pair.connect(pair.standby) as reader:
         until(lambda: reader.execute("select to_regclass('read')").fetchone() != (None,))
@@ -165,7 +165,7 @@ def test_a_missing_standby_and_its_retained_wal_are_reported(pair: Pair) -> None
 
 
 @pytest.mark.servers
-def test_without_its_primary_a_standby_says_so(pair: Pair) -> None:
+def test_a_standby_reports_red_health_if_its_primary_is_down(pair: Pair) -> None:
     pair.primary.stop()
     until(lambda: pair.health(pair.standby, OTHER_SIDE)["link"] == "absent")
     here = pair.health(pair.standby, OTHER_SIDE)

@@ -197,7 +197,7 @@ def test_the_times_of_a_gpx_are_utc_whatever_zone_the_database_has(
     assert f"<time>{BEGAN:%Y-%m-%dT%H:%M:%S}" in xml
 
 
-def test_a_late_call_for_help_is_marked_where_it_was_pressed(
+def test_a_delayed_sos_is_shown_at_the_time_when_it_was_pressed(
     walked: psycopg.Connection,
 ) -> None:
     walked.execute(
@@ -227,7 +227,9 @@ def test_an_alert_cancelled_under_duress_looks_cancelled(walked: psycopg.Connect
     [[(0, 3, 0)], [(0, 3, 0), (0, 3, 10)], [(9_000_000, 3, 0), (9_000_100, 3, 60)]],
     ids=["one position", "without moving", "in no city"],
 )
-def test_the_shortest_of_walks_has_a_report(db: psycopg.Connection, walk: list[Point]) -> None:
+def test_a_walk_without_movement_or_outside_every_city_has_a_report(
+    db: psycopg.Connection, walk: list[Point]
+) -> None:
     db.autocommit = True
     db.execute("select tests.add_streets()")
     record(db, walk)

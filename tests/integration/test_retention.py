@@ -52,7 +52,7 @@ def release(db: psycopg.Connection) -> None:
     db.execute("update core.partition_archives set keep_until = now() where keep_until is not null")
 
 
-def test_due_periods_are_archived_and_dropped(
+def test_partitions_past_their_retention_are_archived_and_dropped(
     db: psycopg.Connection, environment: dict[str, str], tmp_path: Path
 ) -> None:
     make_day(db, START, 300)
@@ -91,7 +91,7 @@ def test_due_periods_are_archived_and_dropped(
 def test_a_wrong_period_gives_a_one_line_error(
     db: psycopg.Connection, environment: dict[str, str], arguments: list[str | int], message: str
 ) -> None:
-    """Run the command. A number among the arguments means the date that many days ago."""
+    """A number in `arguments` stands for the date that many days ago."""
     words = [f"{day(each):%Y-%m-%d}" if isinstance(each, int) else each for each in arguments]
     refused = saferoute_here("partitions", "retire", *words)
     assert refused.returncode == 2
@@ -110,7 +110,7 @@ def test_a_period_that_never_existed_cannot_be_restored(
     )
 
 
-def test_one_set_that_cannot_retire_stops_no_other(
+def test_a_failure_to_retire_one_partition_set_does_not_stop_the_others(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     make_day(db, START, 300)
@@ -124,7 +124,7 @@ def test_one_set_that_cannot_retire_stops_no_other(
     assert [each["period"] for each in json.loads(done.stdout)] == [PERIOD]
 
 
-def test_a_second_maintainer_is_refused(
+def test_a_maintenance_command_is_refused_while_another_one_runs(
     db: psycopg.Connection, owner: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     make_day(db, START, 3)
@@ -138,7 +138,7 @@ def test_a_second_maintainer_is_refused(
     assert state(db, START) == "attached"
 
 
-def test_a_detach_that_was_interrupted_is_finished(
+def test_maintenance_finishes_an_interrupted_detach(
     db: psycopg.Connection, environment: dict[str, str]
 ) -> None:
     make_day(db, START, 300)
@@ -162,7 +162,7 @@ def test_a_detach_that_was_interrupted_is_finished(
 
 
 @pytest.mark.parametrize("moment", ["partitions.detaching.detach", "partitions.retention._drop"])
-def test_a_killed_retirement_is_finished(
+def test_maintenance_finishes_a_retirement_that_was_killed(
     db: psycopg.Connection, environment: dict[str, str], moment: str
 ) -> None:
     make_day(db, START, 300)
@@ -178,7 +178,7 @@ def test_a_killed_retirement_is_finished(
 
 
 @pytest.mark.parametrize("moment", ["partitions.archive.load", "partitions.archive.find"])
-def test_a_killed_restore_is_run_again(
+def test_a_killed_restore_completes_when_it_is_run_again(
     db: psycopg.Connection, environment: dict[str, str], moment: str
 ) -> None:
     """The restore is killed either before it loads the rows, or after loading them but before it
@@ -193,7 +193,7 @@ def test_a_killed_restore_is_run_again(
     assert fingerprint(db, POINTS) == before
 
 
-def test_a_manually_detached_period_is_archived_before_it_is_dropped(
+def test_a_manually_detached_partition_is_archived_before_it_is_dropped(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
 ) -> None:
     period = make_day(db, START, 300)
@@ -237,7 +237,7 @@ def test_rows_that_change_after_the_archive_are_archived_again(
     assert rows == (100 if change.startswith("update") else 0,)
 
 
-def test_only_an_archive_of_these_very_rows_allows_the_drop(
+def test_a_partition_is_not_dropped_if_its_rows_differ_from_the_archive(
     db: psycopg.Connection, owner: psycopg.Connection
 ) -> None:
     period = make_day(db, START, 300)
@@ -269,7 +269,7 @@ def test_a_full_disk_changes_nothing(
     assert fingerprint(db, "core.partition_archives")[0] == 0
 
 
-def test_a_period_is_restored_held_and_retired_again(
+def test_a_restored_partition_is_not_retired_again_until_its_hold_expires(
     db: psycopg.Connection, environment: dict[str, str], tmp_path: Path
 ) -> None:
     make_day(db, START, 300)
@@ -300,7 +300,7 @@ def test_a_period_is_restored_held_and_retired_again(
     assert second != first, "the first archive is superseded, and its file gone"
 
 
-def test_a_restored_period_has_the_regions_of_today(
+def test_a_restored_partition_is_subpartitioned_by_the_current_regions(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
 ) -> None:
     make_day(db, START, 300)
@@ -311,7 +311,7 @@ def test_a_restored_period_has_the_regions_of_today(
     assert leaves == [("dqcj",), (None,)]
 
 
-def test_a_period_is_restored_detached_and_then_attached(
+def test_a_partition_can_be_restored_as_a_detached_table_and_attached_later(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
 ) -> None:
     make_day(db, START, 300)
@@ -329,7 +329,7 @@ def test_a_period_is_restored_detached_and_then_attached(
     assert db.execute("select to_regclass(%s)", [beside.table]).fetchone() == (None,)
 
 
-def test_a_detached_restore_is_dropped_if_its_archive_is_sound(
+def test_a_restored_detached_table_is_dropped_only_if_its_archive_is_intact(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet, tmp_path: Path
 ) -> None:
     make_day(db, START, 300)
@@ -349,7 +349,7 @@ def test_a_detached_restore_is_dropped_if_its_archive_is_sound(
     assert db.execute("select to_regclass(%s)", [beside.table]).fetchone() == (None,)
 
 
-def test_a_restore_merges_into_a_recreated_period(
+def test_a_restore_merges_its_rows_into_a_recreated_partition(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
 ) -> None:
     """A partition whose rows were archived in two separate retirements is restored completely. A
@@ -374,7 +374,7 @@ def test_a_restore_merges_into_a_recreated_period(
     assert kept.row_count == 330
 
 
-def test_a_detached_period_is_put_back(
+def test_a_restore_reattaches_a_detached_partition(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
 ) -> None:
     period = make_day(db, START, 300)
@@ -385,7 +385,7 @@ def test_a_detached_period_is_put_back(
     assert maintenance.maintain_set(owner, points).retired == 0, "it is held"
 
 
-def test_columns_that_were_added_since_have_their_default(
+def test_restored_rows_get_the_default_of_a_column_added_after_archiving(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
 ) -> None:
     make_day(db, START, 300)

@@ -74,7 +74,7 @@ def densities(db: psycopg.Connection) -> np.ndarray:
     return np.array(rows, dtype=float)[:, 0]
 
 
-def test_risk_follows_a_month_that_leaves_and_returns(
+def test_risk_is_updated_when_a_month_is_retired_and_when_it_is_restored(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
     before = densities(db)
@@ -106,7 +106,7 @@ def test_a_month_that_is_detached_by_hand_is_noticed_by_maintenance(
     assert np.count_nonzero(densities(db)) < before
 
 
-def test_crimes_that_were_corrected_or_withdrawn_meanwhile_stay_out(
+def test_a_restore_skips_crimes_that_were_corrected_or_withdrawn_after_archiving(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
     retire(owner, crimes)
@@ -121,7 +121,7 @@ def test_crimes_that_were_corrected_or_withdrawn_meanwhile_stay_out(
     assert bring_back(owner, crimes).superseded == 0
 
 
-def test_a_recreated_month_is_merged_through_the_set(
+def test_a_restore_merges_archived_crimes_into_a_recreated_month(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
     """A newer version of a crime at the same time and place wins, and risk counts each
@@ -140,7 +140,7 @@ def test_a_recreated_month_is_merged_through_the_set(
     np.testing.assert_allclose(densities(db), before)
 
 
-def test_a_detached_restore_has_the_crimes_as_archived(
+def test_a_restore_as_a_detached_table_includes_crimes_withdrawn_after_archiving(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
     retire(owner, crimes)
@@ -151,7 +151,7 @@ def test_a_detached_restore_has_the_crimes_as_archived(
     assert fingerprint(db, CRIMES)[0] == 40
 
 
-def test_a_month_comes_back_without_locking_readers_out(
+def test_restoring_a_month_does_not_block_readers(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
     retire(owner, crimes)
@@ -160,7 +160,7 @@ def test_a_month_comes_back_without_locking_readers_out(
     assert locked == set()
 
 
-def test_a_month_whose_category_is_gone_does_not_come_back(
+def test_a_restore_is_refused_if_a_category_of_its_crimes_was_deleted(
     db: psycopg.Connection, owner: psycopg.Connection, crimes: upkeep.PartitionSet
 ) -> None:
     retire(owner, crimes)

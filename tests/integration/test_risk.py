@@ -106,7 +106,7 @@ def in_numpy(
     return RiskModel(edges, crimes, ZONE)
 
 
-def test_risk_is_the_published_formula(db: psycopg.Connection, city: int) -> None:
+def test_risk_matches_the_documented_formula(db: psycopg.Connection, city: int) -> None:
     commit_crimes(db, some_crimes(600))
     refresh(db)
     model = in_numpy(db)
@@ -126,12 +126,11 @@ def test_risk_follows_the_local_hour(db: psycopg.Connection, city: int) -> None:
     assert terms.fetchone() == (pytest.approx(mean[24 + 17]),)
 
 
-def test_added_corrected_and_deleted_crimes_equal_a_full_recompute(
+def test_a_refresh_after_inserts_corrections_and_deletes_matches_a_full_recompute(
     db: psycopg.Connection, city: int
 ) -> None:
     commit_crimes(db, some_crimes(400))
-    # One crime is so old that it weighs almost nothing, and one so new that it outweighs all
-    # others.
+    # Add a crime so old that it has almost no weight.
     commit_crimes(
         db, [("old", datetime(1916, 5, 1, tzinfo=UTC), "day", "small theft", WEST, SOUTH)]
     )
@@ -213,7 +212,7 @@ def test_edited_category_weights_apply_at_the_next_refresh(
     np.testing.assert_allclose(risk, model.risk(), atol=1e-9)
 
 
-def test_outside_the_coverage_risk_is_unknown_and_costs_the_mean(
+def test_outside_the_coverage_risk_is_unknown_and_the_mean_risk_is_assumed(
     db: psycopg.Connection, city: int
 ) -> None:
     commit_crimes(db, some_crimes(300))
@@ -246,7 +245,9 @@ def test_without_coverage_everything_is_unknown(db: psycopg.Connection, city: in
     assert db.execute("select core.city_data_period(%s)", [city]).fetchone() == (None,)
 
 
-def test_month_only_crimes_make_no_hour_riskier(db: psycopg.Connection, city: int) -> None:
+def test_crimes_dated_only_by_month_give_the_same_risk_at_every_hour(
+    db: psycopg.Connection, city: int
+) -> None:
     commit_crimes(db, [(*row[:2], "month", *row[3:]) for row in some_crimes(200)])
     refresh(db)
     risk, _ = published(db)
@@ -254,7 +255,9 @@ def test_month_only_crimes_make_no_hour_riskier(db: psycopg.Connection, city: in
     assert risk.max() == 1
 
 
-def test_recency_counts_from_the_newest_crime(db: psycopg.Connection, city: int) -> None:
+def test_the_age_of_a_crime_is_measured_from_the_newest_crime(
+    db: psycopg.Connection, city: int
+) -> None:
     rows = [(i, at.replace(day=15), "month", *rest) for i, at, _, *rest in some_crimes(60)]
     commit_crimes(db, rows)  # type: ignore[arg-type]
     refresh(db)
@@ -267,7 +270,7 @@ def test_recency_counts_from_the_newest_crime(db: psycopg.Connection, city: int)
     np.testing.assert_allclose(later, risk, atol=1e-9)
 
 
-def test_a_crime_committed_during_a_refresh_waits_for_the_next(
+def test_a_crime_change_that_commits_after_a_refresh_is_applied_by_the_next_refresh(
     db: psycopg.Connection, city: int
 ) -> None:
     commit_crimes(db, some_crimes(100))
@@ -315,7 +318,7 @@ def test_dropped_months_take_their_crimes_out_of_risk(db: psycopg.Connection, ci
     np.testing.assert_allclose(risk, in_numpy(db).risk(), atol=1e-9)
 
 
-def test_risk_reads_on_a_standby(db: psycopg.Connection, city: int, primary, standby) -> None:
+def test_risk_can_be_read_on_a_standby(db: psycopg.Connection, city: int, primary, standby) -> None:
     commit_crimes(db, some_crimes(100))
     refresh(db)
     wait_for_replay(primary, standby)

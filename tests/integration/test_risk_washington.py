@@ -66,7 +66,7 @@ def test_the_period_of_the_data_is_stated(washington_db: psycopg.Connection) -> 
     assert (row[0].lower.year, row[0].upper.year) == (2012, 2017)
 
 
-def test_corrections_of_real_crimes_equal_a_full_recompute(
+def test_a_refresh_after_correcting_real_crimes_matches_a_full_recompute(
     washington_db: psycopg.Connection,
 ) -> None:
     washington_db.execute("delete from core.crime_data where source_id like '%7#1'")

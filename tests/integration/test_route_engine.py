@@ -93,7 +93,7 @@ def costs(answer: dict[str, Any]) -> list[float]:
     return [walk["length_m"] + walk["best_for"] * walk["exposure"] for walk in walks]
 
 
-def test_costs_are_those_of_the_database(city: psycopg.Connection) -> None:
+def test_the_engine_computes_the_same_link_costs_as_the_database(city: psycopg.Connection) -> None:
     engine = known(city)
     [network] = engine._networks.values()
     for hour, is_dark in ((1, True), (23, True), (23, False), (48, False)):
@@ -174,7 +174,9 @@ def test_walks_pass_the_requested_places(city: psycopg.Connection) -> None:
     assert by_engine(city, engine, wish | {"via": via}) == by_postgresql(city, wish)
 
 
-def test_the_engine_has_no_answer_for_another_version(city: psycopg.Connection) -> None:
+def test_the_engine_does_not_answer_if_its_copy_of_the_city_is_out_of_date(
+    city: psycopg.Connection,
+) -> None:
     engine = known(city)
     trip = trips(city, 5)[0]
     plan = "select routing.plan_walks(%s)::text"
@@ -188,7 +190,7 @@ def test_the_engine_has_no_answer_for_another_version(city: psycopg.Connection) 
     assert told == (None,), "nor is a path of before described as if it were of now"
 
 
-def test_memory_has_a_limit(city: psycopg.Connection) -> None:
+def test_the_engine_stays_within_its_memory_limit(city: psycopg.Connection) -> None:
     engine = known(city)
     trip = trips(city, 7)[0]
     sizes = []

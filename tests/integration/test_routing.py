@@ -59,7 +59,9 @@ def scalar(connection: psycopg.Connection, query: str, *arguments: object) -> ob
 
 
 @pytest.mark.parametrize("aversion", [0, 3, 12])
-def test_no_walk_of_the_whole_city_costs_less(city: psycopg.Connection, aversion: float) -> None:
+def test_a_search_of_the_whole_city_finds_no_cheaper_walk(
+    city: psycopg.Connection, aversion: float
+) -> None:
     city_id = scalar(city, "select city_id from core.cities")
     edges = [row[0] for row in city.execute("select edge_id from core.road_links order by 1")]
     joined = "select edge_id from core.road_links where component = 1 order by 1"
@@ -107,7 +109,9 @@ def test_each_leg_begins_where_the_last_one_ended(city: psycopg.Connection) -> N
                 assert arrived == (following["target"] if following["f"] else following["source"])
 
 
-def test_lines_and_lengths_add_up(city: psycopg.Connection) -> None:
+def test_reported_lengths_and_exposure_agree_with_the_route_geometry(
+    city: psycopg.Connection,
+) -> None:
     corners = city.execute("""
         select st_x(geom), st_y(geom) from core.road_vertices
         where vertex_id in (select source from core.road_edges where component = 1 and level = 0)
@@ -139,7 +143,7 @@ def test_lines_and_lengths_add_up(city: psycopg.Connection) -> None:
         assert exposures == sorted(exposures, reverse=True)
 
 
-def test_a_standby_answers(
+def test_a_standby_returns_the_same_routes_as_the_primary(
     monaco_db: psycopg.Connection, primary: Primary, standby: Primary
 ) -> None:
     start, end = monaco_db.execute("""
@@ -159,7 +163,7 @@ def test_a_standby_answers(
 
 
 @pytest.mark.servers
-def test_an_hours_reachable_area_is_found_within_the_timeout(
+def test_the_area_reachable_in_an_hour_is_found_within_the_statement_timeout(
     washington_db: psycopg.Connection,
 ) -> None:
     washington_db.execute("""

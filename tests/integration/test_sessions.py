@@ -17,9 +17,10 @@ LONG = "a" * 64
 
 
 class Cut(Server):
-    """A server whose sessions are closed at its first notice, and after each call to a standby.
+    """A `Server` that closes a session when PostgreSQL sends a notice on it, and after each call to
+    a standby.
 
-    This imitates what happens to all sessions when a server is silent for too long.
+    This imitates how the API closes all sessions of a server that has not responded for too long.
     """
 
     def _on_warning(self, connection: Any, warning: Any) -> None:
@@ -41,7 +42,7 @@ async def server(db: psycopg.Connection, primary: Primary) -> AsyncIterator[Serv
     server.close()
 
 
-async def test_a_session_that_ends_before_sending_is_not_the_calls_fault(
+async def test_a_session_closed_while_a_statement_is_parsed_raises_server_gone_error(
     server: Server,
 ) -> None:
     await server.run("set client_min_messages = notice", (), 5, False)

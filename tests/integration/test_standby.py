@@ -161,7 +161,7 @@ def pair(
                 yield writer, reader
 
 
-def test_every_function_that_reads_is_tried(
+def test_every_read_only_api_function_has_example_arguments(
     pair: tuple[psycopg.Connection, psycopg.Connection],
 ) -> None:
     rows = pair[0].execute(
@@ -172,7 +172,7 @@ def test_every_function_that_reads_is_tried(
 
 
 @pytest.mark.parametrize("name", CALLS)
-def test_answers_as_the_primary_does(
+def test_a_standby_returns_the_same_result_as_the_primary(
     pair: tuple[psycopg.Connection, psycopg.Connection], name: str
 ) -> None:
     writer, reader = pair

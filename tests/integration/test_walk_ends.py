@@ -71,7 +71,7 @@ def beside(dice: random.Random, line: list[Position]) -> Position:
     return x1 + share * (x2 - x1) + east, y1 + share * (y2 - y1) + metres[1] / 111_000
 
 
-def test_walks_are_drawn_where_they_were_asked_for(db: psycopg.Connection) -> None:
+def test_a_walk_starts_and_ends_at_the_nearest_points_of_the_street(db: psycopg.Connection) -> None:
     dice = random.Random(48)
     for number in range(STREETS):
         line = bent_street(dice)

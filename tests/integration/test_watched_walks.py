@@ -126,7 +126,7 @@ def moved(fixes: list[Fix], metres: float) -> list[Fix]:
 
 
 @pytest.mark.parametrize("name", WALKS)
-def test_a_walk_as_planned_raises_nothing(worker: psycopg.Connection, name: str) -> None:
+def test_a_walk_that_goes_as_planned_raises_no_alert(worker: psycopg.Connection, name: str) -> None:
     walk = start(worker, name)
     walk.watch(route=walk.line(), silence_after=10 * MINUTE, expected_at=walk.end + 10 * MINUTE)
     states = walk.play(walk.fixes, walk.end + 9 * MINUTE)

@@ -7,7 +7,7 @@ from tests.support.waiting import eventually
 
 
 @pytest.mark.parametrize(("behaviour", "who"), [("machine", "machine_start"), ("twice", "human")])
-def test_a_call_reports_who_answered_while_the_text_is_read(
+def test_a_voice_call_reports_whether_a_person_or_voicemail_answered(
     stand_ins, channels, behaviour: str, who: str
 ) -> None:
     stand_ins.recorder.behave(behaviour, service="voice", times=1)

@@ -26,7 +26,7 @@ def test_an_email_arrives_as_it_was_written(stand_ins, channels) -> None:
     assert (headers["Content-Language"], headers["Auto-Submitted"]) == ("pt", "auto-generated")
 
 
-def test_a_second_attempt_is_the_same_email(stand_ins, channels) -> None:
+def test_a_retried_email_has_the_same_headers_as_the_first_attempt(stand_ins, channels) -> None:
     message = a_message("email", MAILBOX)
     stand_ins.recorder.behave("drop", times=1)
     with pytest.raises(TryAgainError):
@@ -59,7 +59,9 @@ def test_a_server_that_takes_half_a_minute_gets_the_email_once(stand_ins, channe
 
 
 @pytest.mark.parametrize("server", ["old", "new"])
-def test_an_international_domain_works_with_every_server(stand_ins, channels, server) -> None:
+def test_an_international_domain_is_sent_as_punycode_to_old_and_new_servers(
+    stand_ins, channels, server
+) -> None:
     if server == "old":
         stand_ins.recorder.behave("old", service="email_server")
     channels.send(a_message("email", "zoe@münchen.example"))

@@ -127,7 +127,7 @@ def test_an_oversized_push_is_retried_without_the_event(stand_ins, channels) -> 
     }
 
 
-def test_an_event_without_a_note_to_shorten_is_left_out(stand_ins, channels) -> None:
+def test_a_push_omits_an_oversized_event_that_has_no_note_to_shorten(stand_ins, channels) -> None:
     message = a_message("web_push", **on_android(stand_ins), event={"route": "x" * 4000})
     channels.send(message)
     [record] = stand_ins.recorder.records("web_push")
@@ -164,7 +164,7 @@ def test_invalid_browser_keys_are_refused(stand_ins, channels) -> None:
         ),
     ],
 )
-def test_the_status_decides_whether_to_retry(
+def test_the_http_status_decides_whether_to_retry(
     stand_ins, channels, channel, behaviour, error, reason, after
 ) -> None:
     message = to(stand_ins, channel)
@@ -176,7 +176,7 @@ def test_the_status_decides_whether_to_retry(
 
 
 @pytest.mark.parametrize(("channel", "posts"), [("webhook", 1), ("web_push", 2)])
-def test_a_message_too_large_for_its_endpoint_is_given_up(
+def test_a_message_too_large_for_its_endpoint_fails_permanently(
     stand_ins, channels, channel, posts
 ) -> None:
     message = to(stand_ins, channel)

@@ -37,7 +37,7 @@ def received(stand_ins):
     return stand_ins.recorder.records("fcm")[-1]["message"]
 
 
-def test_an_alert_wakes_both_kinds_of_phone(stand_ins, fcm_of, message):
+def test_an_alert_is_pushed_with_high_priority_to_android_and_ios(stand_ins, fcm_of, message):
     assert fcm_of().send(message).provider_id == "projects/night-walks/messages/1"
     sent = received(stand_ins)
     assert sent["notification"] == {"title": message.subject, "body": message.text}
@@ -61,7 +61,9 @@ def test_a_warning_has_a_short_time_to_live(stand_ins, fcm_of, message):
 
 
 @pytest.mark.parametrize("letter", ["😀", '"'])
-def test_the_longest_note_fits(letter, stand_ins, fcm_of, message):
+def test_an_alert_with_the_longest_allowed_note_fits_into_a_push(
+    letter, stand_ins, fcm_of, message
+):
     event = EVENT | {"message": letter * 1000}
     fcm_of().send(a_message("fcm", message.address, text="ह" * 900, event=event))
     assert received(stand_ins)["data"]["link"] == EVENT["link"]
@@ -85,7 +87,7 @@ def test_a_failure_of_the_token_endpoint_is_tried_again(stand_ins, fcm_of, messa
 
 
 @pytest.mark.parametrize("token", ["uninstalled:APA91b", "malformed"])
-def test_a_dead_token_is_reported_as_gone(token, fcm_of):
+def test_a_dead_device_token_is_reported_as_gone(token, fcm_of):
     with pytest.raises(RefusedError, match="endpoint gone"):
         fcm_of().send(a_message("fcm", token))
 
@@ -93,7 +95,9 @@ def test_a_dead_token_is_reported_as_gone(token, fcm_of):
 @pytest.mark.parametrize(
     "code", ["SENDER_ID_MISMATCH", "THIRD_PARTY_AUTH_ERROR", "INVALID_ARGUMENT"]
 )
-def test_our_own_mistake_does_not_mark_the_token_as_gone(code, stand_ins, fcm_of, message):
+def test_an_error_in_our_request_does_not_mark_the_device_token_as_gone(
+    code, stand_ins, fcm_of, message
+):
     stand_ins.recorder.behave("refuse", service="fcm", text=code)
     with pytest.raises(RefusedError, match=code):
         fcm_of().send(message)
@@ -107,7 +111,9 @@ def test_a_wrong_project_does_not_mark_the_token_as_gone(fcm_of, message):
 @pytest.mark.parametrize(
     ("code", "asked", "wait_s"), [("UNAVAILABLE", 7, 7), ("QUOTA_EXCEEDED", None, 60)]
 )
-def test_overload_is_tried_again_when_google_asks(code, asked, wait_s, stand_ins, fcm_of, message):
+def test_an_overload_error_is_retried_after_the_delay_that_google_asks_for(
+    code, asked, wait_s, stand_ins, fcm_of, message
+):
     stand_ins.recorder.behave("refuse", service="fcm", text=code, retry_after=asked)
     with pytest.raises(TryAgainError, match=code) as raised:
         fcm_of().send(message)

@@ -40,7 +40,9 @@ def test_twilio_gets_the_number_text_key_and_callback_url(
     assert message.text in record["text"]
 
 
-def test_a_call_speaks_the_language_and_asks_for_a_key(stand_ins, channels) -> None:
+def test_a_voice_call_uses_the_messages_language_and_asks_for_a_key_press(
+    stand_ins, channels
+) -> None:
     message = a_message("voice", PHONE, language="hi", text="मदद <&> चाहिए")
     channels.send(message)
     [record] = stand_ins.recorder.records("voice")
@@ -61,7 +63,7 @@ def test_without_a_public_url_no_callback_is_requested(stand_ins) -> None:
     assert "<Gather" not in voice["text"]
 
 
-def test_a_code_requests_no_status_callback(stand_ins, channels) -> None:
+def test_an_sms_with_a_verification_code_requests_no_status_callback(stand_ins, channels) -> None:
     channels.send(a_message("sms", PHONE, is_alarm=False))
     [record] = stand_ins.recorder.records("sms")
     assert record["callback"] == ""
@@ -86,7 +88,7 @@ def test_a_code_requests_no_status_callback(stand_ins, channels) -> None:
     ],
     ids=["one for all", "codes apart", "short code", "messaging service"],
 )
-def test_alerts_codes_and_calls_have_senders_of_their_own(
+def test_alerts_verification_codes_and_voice_calls_use_separate_senders(
     stand_ins, settings, alert, code, call
 ) -> None:
     channels = channels_of(settings_of(stand_ins, **settings))
@@ -123,7 +125,7 @@ def test_alerts_and_codes_have_a_validity_period(stand_ins, channels) -> None:
     assert invitation == ""
 
 
-def test_codes_cannot_fill_the_queue_that_alerts_wait_in(stand_ins) -> None:
+def test_a_burst_of_verification_codes_cannot_delay_alerts(stand_ins) -> None:
     """Verification codes are throttled if they are sent from the same ordinary phone number as
     alerts.
 
@@ -171,7 +173,9 @@ def test_temporary_failures_are_retryable(
 
 
 @pytest.mark.parametrize("code", [21211, 21610])
-def test_a_wrong_number_is_refused_without_naming_it(stand_ins, channels, code) -> None:
+def test_the_error_for_a_refused_phone_number_does_not_contain_the_number(
+    stand_ins, channels, code
+) -> None:
     stand_ins.recorder.behave("refuse", status=400, code=code)
     with pytest.raises(RefusedError, match=f"^twilio: error {code}$"):
         channels.send(a_message("sms", PHONE))
@@ -216,7 +220,7 @@ def test_a_duplicate_response_is_not_matched_to_the_next_message(stand_ins, chan
     assert len(set(known)) == 3
 
 
-def test_a_text_that_twilio_accepted_is_found(stand_ins, channels) -> None:
+def test_a_lookup_finds_an_sms_that_twilio_accepted(stand_ins, channels) -> None:
     """If the worker died or the connection broke after Twilio accepted an SMS, the retry must find
     that SMS at Twilio instead of sending it again.
     """
@@ -237,7 +241,7 @@ def test_a_text_that_twilio_accepted_is_found(stand_ins, channels) -> None:
     assert channels.find(again) == Sent("twilio", record["provider_id"])
 
 
-def test_a_text_that_could_not_be_delivered_is_not_found(stand_ins, channels) -> None:
+def test_a_lookup_ignores_an_sms_that_could_not_be_delivered(stand_ins, channels) -> None:
     """A failed SMS stays in Twilio's list. Treating it as sent would lose the alert."""
     message = a_message("sms", PHONE)
     stand_ins.recorder.behave("fail", times=1)
@@ -255,7 +259,7 @@ def test_a_text_that_could_not_be_delivered_is_not_found(stand_ins, channels) ->
         *((state, False) for state in ("undelivered", "failed", "canceled")),
     ],
 )
-def test_the_state_of_a_text_decides_if_it_is_sent_again(
+def test_the_status_of_an_sms_at_twilio_decides_whether_it_is_sent_again(
     stand_ins, channels, state, is_on_its_way
 ) -> None:
     message = a_message("sms", PHONE)
@@ -270,13 +274,13 @@ def test_the_state_of_a_text_decides_if_it_is_sent_again(
     assert channels.find(message) == (Sent("twilio", "SM1") if is_on_its_way else None)
 
 
-def test_a_malformed_list_is_not_treated_as_empty(stand_ins, channels) -> None:
+def test_a_malformed_list_of_sent_messages_is_not_treated_as_empty(stand_ins, channels) -> None:
     stand_ins.recorder.behave("nonsense", service="sms_list", status=200, text='{"messages": null}')
     with pytest.raises(TryAgainError):
         channels.find(a_message("sms", PHONE))
 
 
-def test_a_text_that_is_known_to_have_failed_is_not_found(channels) -> None:
+def test_a_lookup_ignores_an_sms_that_is_known_to_have_failed(channels) -> None:
     """A callback has reported the failure, but Twilio's list does not show it yet."""
     message = a_message("sms", PHONE)
     sent = channels.send(message)
@@ -312,7 +316,7 @@ def test_a_failed_lookup_is_retryable(stand_ins, channels) -> None:
         channels.find(message)
 
 
-def test_a_call_is_made_again_rather_than_lost(stand_ins, channels) -> None:
+def test_a_lookup_never_finds_a_voice_call_so_that_a_retry_calls_again(stand_ins, channels) -> None:
     message = a_message("voice", PHONE)
     channels.send(message)
     assert channels.find(message) is None

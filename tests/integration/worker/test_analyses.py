@@ -121,7 +121,8 @@ def test_an_analysis_shows_the_text_that_the_model_generated(
 ) -> None:
     asked = analyze(db)
     assert asked["state"] == "writing"
-    assert "Reported on this stretch" in first(asked)["text"]  # This is the fallback text.
+    # Until the model has written a text, the analysis shows this fallback text.
+    assert "Reported on this stretch" in first(asked)["text"]
     write(db)
     told = analyze(db)
     assert told["state"] == "ready"
@@ -161,7 +162,9 @@ def test_a_failed_call_is_retried(
     assert analyze(db)["state"] == "ready"
 
 
-def test_false_findings_are_dropped(db: psycopg.Connection, stand_in: httpx.Client) -> None:
+def test_findings_that_the_crime_figures_do_not_support_are_dropped(
+    db: psycopg.Connection, stand_in: httpx.Client
+) -> None:
     analyze(db)
     stand_in.post("/faults", json={"kind": "lies"})
     write(db)
@@ -230,7 +233,7 @@ def test_no_model_is_called_once_the_budget_is_spent(
     assert stand_in.get("/stats").json()["calls"] == 0
 
 
-def test_the_busiest_streets_are_written_about_overnight(
+def test_texts_for_the_busiest_streets_are_generated_in_an_overnight_batch(
     db: psycopg.Connection, stand_in: httpx.Client
 ) -> None:
     analyze(db)
@@ -271,7 +274,9 @@ STATES = "select distinct state from core.segment_texts where not is_review"
 
 
 @pytest.mark.parametrize("passed", ["40 hours", "5 days"])
-def test_a_late_batch_is_kept_and_paid_once(db, stand_in, passed) -> None:
+def test_a_batch_that_finishes_days_late_is_still_used_and_is_paid_for_once(
+    db, stand_in, passed
+) -> None:
     stand_in.post("/latency", json={"batch_seconds": 3600})
     submit_overnight_batch(db)
     let_time_pass(db, passed)
@@ -373,7 +378,7 @@ def test_a_real_model_writes_texts(db, workers) -> None:
     assert ("ready",) in db.execute(STATES).fetchall()
 
 
-def test_a_running_worker_offers_models_and_writes_texts(
+def test_a_running_worker_registers_its_models_and_generates_texts(
     db: psycopg.Connection, workers: Workers, stand_in: httpx.Client
 ) -> None:
     db.execute("truncate core.ai_models")

@@ -96,7 +96,7 @@ def test_a_dead_letter_of_an_ended_alert_is_replayed_only_by_id(
     assert run("replay").returncode == 2
 
 
-def test_a_ledger_that_somebody_changed_is_noticed(
+def test_alerts_verify_detects_a_tampered_ledger(
     run: Run, letter: str, db: psycopg.Connection
 ) -> None:
     db.execute("update core.alert_events set event = 'delivered' where event = 'failed'")
@@ -132,7 +132,7 @@ def test_a_text_that_was_not_delivered_is_sent_again(
     assert known == again["provider_id"] != lost["provider_id"]
 
 
-def test_a_text_whose_answer_was_lost_is_not_sent_again(
+def test_a_replay_does_not_resend_an_sms_if_only_the_providers_response_was_lost(
     run: Run, workers: Workers, recorder: Recorder
 ) -> None:
     db = workers.db

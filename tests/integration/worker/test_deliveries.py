@@ -127,7 +127,7 @@ def test_a_wrong_number_and_a_busy_provider_affect_nobody_else(
 
 
 @pytest.mark.servers
-def test_webhooks_that_hang_keep_no_text_waiting(workers: Workers, recorder: Recorder) -> None:
+def test_hanging_webhooks_do_not_delay_an_sms(workers: Workers, recorder: Recorder) -> None:
     url = workers.environment["SAFEROUTE_TWILIO_URL"]
     calls.add_contact(workers.db, calls.MUM)
     workers.db.execute("update core.contacts set contact_user_id = gen_random_uuid()")
@@ -181,7 +181,9 @@ def test_a_provider_that_was_down_gets_each_text_once_it_is_back(
     assert workers.db.execute("select count(*) from ops.dead_letters").fetchone() == (0,)
 
 
-def test_a_code_is_erased_after_it_is_sent(workers: Workers, recorder: Recorder) -> None:
+def test_a_verification_code_is_erased_after_it_is_sent(
+    workers: Workers, recorder: Recorder
+) -> None:
     workers.db.execute(
         "select core.enqueue_message(null, 'sms', %s, 'verify', 'en', %s)",
         [calls.MUM, '{"code": "384756"}'],

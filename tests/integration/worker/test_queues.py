@@ -45,7 +45,7 @@ def test_an_alarm_overtakes_bulk_tasks(workers: Workers) -> None:
     assert len(workers.probes()) < 100
 
 
-def test_expired_sweeps_do_not_delay_an_alarm(workers: Workers) -> None:
+def test_a_backlog_of_expired_periodic_tasks_does_not_delay_an_alarm(workers: Workers) -> None:
     workers.enqueue("alarm", "sweep")
     workers.db.execute(
         "insert into pgmq.q_alarm (vt, message) select q.vt, jsonb_set(q.message,"

@@ -65,7 +65,9 @@ def look(workers: Workers) -> None:
     wait_until(lambda: workers.db.execute("select from pgmq.q_default").rowcount == 0)
 
 
-def test_a_missed_ok_counts_once_and_is_confirmed(workers: Workers, stand_ins: StandIns) -> None:
+def test_an_ok_reply_found_by_polling_acknowledges_the_alert_once_and_is_answered(
+    workers: Workers, stand_ins: StandIns
+) -> None:
     calls.add_contact(workers.db, calls.MUM)
     alert_id = sent_alert(workers)
     text(stand_ins, "OK")
@@ -156,7 +158,7 @@ def test_invalid_unicode_in_one_reply_does_not_block_the_others(
 
 
 @pytest.mark.servers
-def test_an_ok_in_an_outage_has_acknowledged_the_alert_a_minute_later(
+def test_an_ok_reply_during_an_outage_acknowledges_the_alert_within_a_minute_of_recovery(
     cluster_directory: Path, tmp_path: Path
 ) -> None:
     port = free_port()

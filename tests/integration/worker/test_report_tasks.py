@@ -99,7 +99,7 @@ def test_a_worker_makes_every_kind_of_report(town: Workers) -> None:
         assert "content" not in json.loads(bundle.read("reports.json"))[0]
 
 
-def test_an_evening_of_routes_gets_the_same_walks_with_the_engine_and_without(
+def test_a_route_safety_report_has_the_same_walks_with_and_without_the_route_engine(
     town: Workers, primary: Primary
 ) -> None:
     db = town.db

@@ -134,7 +134,7 @@ def test_no_call_costs_more_than_was_reserved(provider: str) -> None:
                 assert most is None or (cost is not None and cost <= most), (name, usage)
 
 
-def test_before_a_price_changes_the_dearer_one_is_reserved() -> None:
+def test_shortly_before_a_price_change_the_higher_price_is_reserved() -> None:
     usage = Usage(1_000_000, 0, 0)
     prices = [
         spending._highest_price("gemini", "gemini-3.8-flash", usage, datetime.fromisoformat(at))
@@ -143,7 +143,7 @@ def test_before_a_price_changes_the_dearer_one_is_reserved() -> None:
     assert prices == [Decimal("0.75"), Decimal("1.5")]
 
 
-def test_a_budget_holds_if_many_spend_it_and_some_die(
+def test_a_budget_is_not_exceeded_by_concurrent_processes_even_if_some_are_killed(
     budget: psycopg.Connection, primary: Primary
 ) -> None:
     found = raced(
