@@ -22,7 +22,8 @@ class _WithoutDocstrings(ast.NodeTransformer):
         return None if is_text else node
 
     def visit_Pass(self, node):
-        return None  # `pass` replaces a docstring that was the whole body.
+        # Ignore `pass`, because it replaces a removed docstring that was the whole body.
+        return None
 
 
 def python_tree(source):

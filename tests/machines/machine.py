@@ -17,7 +17,8 @@ _INSIDE = {
     "HOME": "/root",
     "LANG": "C.UTF-8",
     "PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-    # Let pip trust the same authorities as the host, in case it is behind a proxy.
+    # Let pip trust the same certificate authorities as the host, in case the host is behind a
+    # proxy.
     "PIP_CERT": "/etc/ssl/certs/ca-certificates.crt",
 }
 

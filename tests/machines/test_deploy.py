@@ -44,7 +44,7 @@ class Site:
     folder: Path
     """The output folder of `saferoute ha render`. The inventory is beside it."""
     base: Path
-    """A disk on which step 1 has been done."""
+    """The base disk image, on which step 1 of the guide (preparing a host) has been done."""
     machines: dict[str, Machine]
 
     @property
@@ -74,7 +74,9 @@ class Site:
         assert done.returncode == 0, done.stderr
 
     def render(self, hosts: dict[str, str]) -> None:
-        """Do steps 2 to 4 for these hosts and the gateways."""
+        """Do steps 2 to 4 of the guide (files, firewall, watchdog) for these hosts and the
+        gateways.
+        """
         self.name(hosts)
         self.run("render")
         for name in (*hosts, *GATEWAYS):
@@ -89,7 +91,7 @@ class Site:
             "systemd-tmpfiles --create saferoute.conf\n"
             "systemctl daemon-reload\n"
             "nft -f /etc/saferoute/firewall.nft\n"
-            # Containers have no watchdog.
+            # Turn off Patroni's watchdog, because containers have no watchdog device.
             "sed -i 's/^  mode: required/  mode: off/' /etc/saferoute/*.yaml || true"
         )
 
@@ -122,7 +124,7 @@ def on_hosts(step: str) -> list[str]:
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[Site]:
-    """Seven stopped machines on which step 1 has been done."""
+    """Seven stopped machines on which step 1 of the guide (preparing a host) has been done."""
     if os.geteuid() != 0:
         pytest.skip("containers, which only root can make")
     with ExitStack() as stack:
@@ -149,8 +151,9 @@ def site() -> Iterator[Site]:
 
 
 def prepare(root: Path) -> None:
-    """Do step 1 on a machine that shares the host's network."""
-    (root / "usr/sbin/policy-rc.d").unlink()  # Left by Chroot.add; it keeps services from starting.
+    """Do step 1 of the guide on a machine that shares the host's network."""
+    # Remove the file that Chroot.add left behind, because it keeps services from starting.
+    (root / "usr/sbin/policy-rc.d").unlink()
     trusted = Path("etc/ssl/certs/ca-certificates.crt")
     shutil.copy("/" / trusted, root / trusted)
     (root / "etc/gitconfig").write_text(

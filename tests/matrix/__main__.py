@@ -206,7 +206,7 @@ def _versions(conninfo: str) -> list[str]:
 
 
 def _record(outcomes: Sequence[Outcome]) -> None:
-    """Replace the matching rows in versions.md."""
+    """Replace each outcome's row in versions.md, which is found by suite and major version."""
     lines = PAGE.read_text().splitlines()
     for outcome in outcomes:
         start = lines.index(SUITES[outcome.suite])

@@ -99,7 +99,7 @@ class Checkout:
 
     @contextmanager
     def locked(self, table: str) -> Iterator[None]:
-        """Hold a writer's lock on the table in another session."""
+        """Lock the table in another session, in the mode that a write takes (ROW EXCLUSIVE)."""
         with psycopg.connect(self.primary.conninfo(self.database)) as connection:
             connection.execute(f"lock table {table} in row exclusive mode")
             yield

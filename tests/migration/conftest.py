@@ -67,7 +67,7 @@ def from_sources(cluster_directory: Path) -> Iterator[psycopg.Connection]:
             admin.execute(f"alter database {TEMPLATE} is_template false")
             admin.execute(f"alter database {TEMPLATE} rename to {DATABASE}")
         with psycopg.connect(primary.conninfo(DATABASE), autocommit=True) as connection:
-            # Remove what only the tests install.
+            # Drop the schema and the extensions that only the tests install.
             connection.execute("drop schema tests cascade")
             connection.execute("drop extension pgtap, plpgsql_check")
             yield connection

@@ -30,8 +30,8 @@ from tests.support.postgres import OPTIONS, RUN_FOLDER, Primary
 from tests.support.shared import shared
 
 RELEASES = {
-    # Maps each release's commit to the Python imports of its installer and its street importer. The
-    # oldest release comes first.
+    # Maps each release's commit to the Python import statements that load its schema installer and
+    # its street importer. The oldest release comes first.
     "266efe9": "from ops.schema import install; from ops.osm import load",
     "6ff6b81": "from ops.schema.sources import install; from ops.streets.command import load",
 }
@@ -41,7 +41,7 @@ DATABASE = "saferoute"
 
 WALKER = "00000000-0000-4000-8000-0000000000aa"
 ALERT = "00000000-0000-4000-8000-0000000000a1"
-"""The open alert of WALKER in a database that was built from the history."""
+"""The id of WALKER's open alert in databases built from the git history, not from a dump."""
 START = {"lon": named_town.WEST, "lat": named_town.SOUTH}
 
 
@@ -67,7 +67,8 @@ def environment() -> dict[str, str]:
     """Return an environment in which a release reads none of the developer's settings."""
     return {
         "PATH": os.environ["PATH"],
-        RUN_FOLDER: os.environ[RUN_FOLDER],  # Lets the next run find and kill leftovers.
+        # Lets the next test run find and kill any processes that this one leaves behind.
+        RUN_FOLDER: os.environ[RUN_FOLDER],
         "SAFEROUTE_ENV_FILE": "/nonexistent",
     }
 

@@ -10,8 +10,10 @@ FEW_ROWS = {"core.message_templates"}
 
 
 def test_no_migration_changes_rows_after_locking_a_table() -> None:
-    """Slow changes to rows belong in the phase `data`. All `pre` migrations share one transaction,
-    so a slow one would keep readers waiting for the locks that the others took.
+    """Slow changes to rows belong in the phase `data`.
+
+    All `pre` migrations share one transaction, so a slow one would keep readers waiting for the
+    locks that earlier migrations in that transaction took.
     """
     groups = [[each] for each in known() if each.phase != "pre"]
     groups.append([each for each in known() if each.phase == "pre"])

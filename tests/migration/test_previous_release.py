@@ -216,14 +216,14 @@ def be_watched_live(platform: Platform, walker: Walker) -> None:
 
 
 def miss_the_deadline(platform: Platform, walker: Walker) -> None:
-    """The walker is warned and checks in."""
+    """Let the walk become overdue. The walker gets a warning and checks in."""
     platform.database.execute("select tasks.sweep_journeys(now() + interval '6 minutes')")
     assert "Are you OK?" in platform.take_message(walker.phone)
     platform.call(walker.user, "check_in", journey_id=walker.walk)
 
 
 def call_for_help(platform: Platform, walker: Walker) -> None:
-    """Both contacts get the alarm, one answers it, and both get the all-clear."""
+    """Raise an SOS. Both contacts get it, one acknowledges it, and both get the all-clear."""
     alert = str(uuid4())
     platform.call(walker.user, "raise_sos", alert_id=alert, journey_id=walker.walk, **START)
     texts = [platform.take_message(address) for address in walker.contacts]

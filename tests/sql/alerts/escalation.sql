@@ -1,8 +1,8 @@
--- Contacts are notified again, tier by tier, until one of them acknowledges the alert.
+-- An alert escalates in tiers (timed rounds of messages and calls) until a contact acknowledges it.
 begin;
 select plan(27);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker. joined.sql tests
--- joining.
+-- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 create function pg_temp.alert(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-00000000000' || n)::uuid$$;
 
@@ -38,7 +38,7 @@ select is(
     ), 4::bigint, 'there are four tiers'
 );
 
--- A late sweep sends every tier that is due, in order.
+-- A sweep is one run of the escalation task. If it runs late, it sends every tier that is due, in order.
 select tests.zoe();
 select api.raise_sos(pg_temp.alert(2));
 select tests.pass('4 minutes');

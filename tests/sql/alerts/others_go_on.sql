@@ -1,8 +1,8 @@
 -- A problem with one contact or one alert does not keep the others from being notified.
 begin;
 select plan(9);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker. joined.sql tests
--- joining.
+-- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 create function pg_temp.alert(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-0000000002' || lpad(n::text, 2, '0'))::uuid$$;
 create function pg_temp.erase(p_user_id uuid) returns void language plpgsql as $$
@@ -16,7 +16,7 @@ $$;
 
 select tests.name_contacts();
 
--- The real cancel code follows the duress code before anybody was notified of the duress.
+-- The walker enters the duress code and then the real cancel code, before any contact has been notified of the duress.
 select tests.zoe();
 select api.set_alert_settings(cancel_code => '1234', duress_code => '9999');
 select api.raise_sos(pg_temp.alert(1));
