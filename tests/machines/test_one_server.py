@@ -29,8 +29,10 @@ from tests.support.waiting import wait_for
 pytestmark = pytest.mark.machines
 URL = "https://walks.example"
 CLONE = "/root/safe-route"
-"""The clone is under /root on purpose: the service's user cannot enter it, which is the harder
-case.
+"""The repository clone.
+
+It is under /root on purpose: this tests the harder case, in which the service's user cannot enter
+the folder.
 """
 STATE = "/var/lib/saferoute/server"
 ACME = "--acme-url https://localhost:14000/dir --acme-ca /etc/pebble/fullchain.pem"
@@ -136,14 +138,14 @@ def findings(machine: Machine) -> set[tuple[str, str]]:
     return {(each["subject"], each["level"]) for each in json.loads(printed)}
 
 
-def test_a_domain_that_points_elsewhere_leaves_nothing_behind(server: Machine) -> None:
+def test_up_refuses_a_domain_that_points_elsewhere_and_installs_nothing(server: Machine) -> None:
     said = refusal(server, f"--public https://elsewhere.example {ACME}")
     assert "elsewhere.example points to 192.0.2.1" in said
     assert "no address in the DNS" in refusal(server, f"--public https://nowhere.example {ACME}")
     server.run(f"test ! -e {STATE} -a ! -e /etc/systemd/system/saferoute.service; ! id saferoute")
 
 
-def test_one_command_leads_to_a_signed_up_user(server: Machine) -> None:
+def test_one_up_command_installs_a_server_on_which_a_user_can_sign_up(server: Machine) -> None:
     said = up(server, ACME)
     print(said)
     assert "there is no city" in said
@@ -190,7 +192,9 @@ def test_the_certificate_is_renewed_when_it_is_due(server: Machine) -> None:
     wait_for(lambda: served_certificate(server) != before, "a new certificate", 20)
 
 
-def test_the_server_idles_in_a_gigabyte_with_washington(server: Machine) -> None:
+def test_the_idle_server_uses_at_most_a_gigabyte_of_memory_with_washington_imported(
+    server: Machine,
+) -> None:
     for name in (STREETS, CRIMES):
         shared(name)  # Skips the test, or fails it in CI, if the file is missing.
     said = server.run(f"saferoute stack up --osm /mnt/{STREETS} --crime /mnt/{CRIMES} 2>&1", 400)
@@ -244,6 +248,6 @@ def test_a_supplied_certificate_is_reloaded_daily(server: Machine) -> None:
     wait_for(lambda: served_certificate(server) == new, "the new certificate", 20)
 
 
-def test_status_fails_when_it_is_down(server: Machine) -> None:
+def test_status_fails_when_the_server_is_down(server: Machine) -> None:
     server.run("saferoute stack down", 200)
     assert "Down: primary" in server.run("saferoute stack status && exit 2 || test $? = 1")

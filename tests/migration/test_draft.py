@@ -1,4 +1,6 @@
-"""`make migration` drafts the simple table changes and lists the others."""
+"""`make migration` writes the SQL for simple table changes, and lists the other changes as still to
+do.
+"""
 
 import os
 import subprocess
@@ -61,7 +63,9 @@ def clone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Sources:
     return clone
 
 
-def test_only_the_changed_table_needs_a_migration(clone: Sources) -> None:
+def test_the_draft_covers_a_changed_table_but_not_new_tables_or_changed_functions(
+    clone: Sources,
+) -> None:
     changed = PAINT.replace(
         "(litres > 0),\n", "(litres > 0),\n    is_matt boolean default (1, 2) is null,\n"
     )
@@ -93,7 +97,9 @@ def test_only_the_changed_table_needs_a_migration(clone: Sources) -> None:
         ),
     ],
 )
-def test_other_changes_are_shown(clone: Sources, before: str, after: str, shown: str) -> None:
+def test_a_change_that_cannot_be_drafted_is_listed_as_a_comment(
+    clone: Sources, before: str, after: str, shown: str
+) -> None:
     assert before in PAINT
     clone.write("sql/schema/100_paint.sql", PAINT.replace(before, after))
     written = clone.draft("paint")

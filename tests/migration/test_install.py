@@ -15,7 +15,9 @@ def test_installing_again_changes_nothing(new: psycopg.Connection) -> None:
     assert (schema_text(new), rows(new)) == before
 
 
-def test_queues_are_brought_up_to_date(new: psycopg.Connection) -> None:
+def test_an_outdated_pgmq_schema_is_upgraded_and_a_current_one_keeps_its_messages(
+    new: psycopg.Connection,
+) -> None:
     new.autocommit = True
     version = new.execute("select obj_description('pgmq'::regnamespace)").fetchone()
     new.execute("comment on schema pgmq is 'pgmq 0.1'; drop function pgmq.send(text, jsonb)")

@@ -39,7 +39,7 @@ def test_a_changed_function_needs_no_migration(checkout: Checkout) -> None:
     ("before", "after", "answer"),
     [("integer", "text", "2"), ("p_name text", "p_name text, p_more text default ''", 2)],
 )
-def test_dependent_objects_survive_a_new_signature(
+def test_dependent_objects_survive_a_change_of_a_function_signature(
     checkout: Checkout, before: str, after: str, answer: object
 ) -> None:
     text = RATE.format(type="integer").replace(before, after)
@@ -55,7 +55,7 @@ def test_dependent_objects_survive_a_new_signature(
     assert checkout.migrate() == []
 
 
-def test_a_view_loses_a_column(checkout: Checkout) -> None:
+def test_a_column_can_be_removed_from_a_view_that_another_view_uses(checkout: Checkout) -> None:
     checkout.write("schema/930_rates.sql", RATES.format(more=", name"))
     checkout.write("schema/931_names.sql", "create or replace view core.n as table core.rates;\n")
     checkout.migrate()
@@ -65,7 +65,9 @@ def test_a_view_loses_a_column(checkout: Checkout) -> None:
     assert checkout.query(columns) == [("rate",)]
 
 
-def test_foreign_objects_are_never_dropped(checkout: Checkout) -> None:
+def test_a_dependent_view_that_saferoute_did_not_create_is_never_dropped(
+    checkout: Checkout,
+) -> None:
     checkout.query("create view public.mine as select core.rate('ab')")
     checkout.write("functions/rate.sql", RATE.format(type="smallint"))
     said = checkout.refused()
@@ -75,7 +77,7 @@ def test_foreign_objects_are_never_dropped(checkout: Checkout) -> None:
     assert checkout.migrate() == ["sql/functions/rate.sql"]
 
 
-def test_removed_objects_stay_until_phase_post(checkout: Checkout) -> None:
+def test_objects_removed_from_sql_are_dropped_only_in_the_post_phase(checkout: Checkout) -> None:
     for name in ("functions/rate.sql", "schema/930_rates.sql"):
         (checkout.folder / "sql" / name).unlink()
     checkout.write(
@@ -90,7 +92,7 @@ def test_removed_objects_stay_until_phase_post(checkout: Checkout) -> None:
     assert checkout.migrate() == []
 
 
-def test_a_file_that_fails_changes_nothing(checkout: Checkout) -> None:
+def test_an_error_in_one_sql_file_rolls_back_the_other_changes(checkout: Checkout) -> None:
     checkout.add("colour", "alter table core.cities add colour text;")
     checkout.write(
         "functions/rate.sql", RATE.format(type="integer").replace("length", "7 * length")
@@ -102,7 +104,9 @@ def test_a_file_that_fails_changes_nothing(checkout: Checkout) -> None:
     assert ("colour",) not in checkout.query(columns)
 
 
-def test_a_column_without_a_migration_is_named(checkout: Checkout) -> None:
+def test_a_new_column_without_a_migration_is_refused_and_named_in_the_error(
+    checkout: Checkout,
+) -> None:
     table = "create table if not exists core.paint (\n    colour text{}\n);\n"
     checkout.write("schema/100_paint.sql", table.format(""))
     checkout.migrate()
@@ -112,7 +116,9 @@ def test_a_column_without_a_migration_is_named(checkout: Checkout) -> None:
     assert checkout.migrate() == ["0003_litres", "sql/schema/100_paint.sql"]
 
 
-def test_existing_tables_are_not_locked(checkout: Checkout) -> None:
+def test_reapplying_a_schema_file_does_not_wait_for_locks_on_its_existing_tables(
+    checkout: Checkout,
+) -> None:
     text = "create table if not exists core.paint (colour text);\n" + (
         "create index if not exists paint_colour on core.paint (colour);\n"
     )

@@ -41,7 +41,7 @@ def test_a_dry_run_lists_the_steps_of_the_real_run(new_checkout: Checkout) -> No
     assert new_checkout.migrate() == []
 
 
-def test_a_foreign_schema_is_left_alone(new_checkout: Checkout) -> None:
+def test_a_core_schema_that_saferoute_did_not_create_is_refused(new_checkout: Checkout) -> None:
     new_checkout.query("drop table core.migrations")
     assert "a schema core that saferoute did not make" in new_checkout.refused()
 
@@ -63,7 +63,7 @@ def test_eight_concurrent_runs_apply_everything_once(state: str, request) -> Non
     assert checkout.query("select count(*) from core.migrations") == [(4,)]
 
 
-def test_a_failing_migration_leaves_nothing_and_can_be_corrected(new_checkout: Checkout) -> None:
+def test_a_failing_migration_is_rolled_back_and_can_be_corrected(new_checkout: Checkout) -> None:
     good = new_checkout.add("paint", "create table core.paint (colour text);")
     text = "create table core.brush (width int);\n\ninsert into core.paint\nvalues ('red', {});"
     bad = new_checkout.add("brush", text.format("wide"))
@@ -81,7 +81,9 @@ def test_a_failing_migration_leaves_nothing_and_can_be_corrected(new_checkout: C
     assert new_checkout.query(kept) == [("core.paint", "core.brush")]
 
 
-def test_an_error_without_a_position_names_the_statement(new_checkout: Checkout) -> None:
+def test_an_error_without_a_position_is_reported_with_the_line_of_its_statement(
+    new_checkout: Checkout,
+) -> None:
     bad = new_checkout.add("halves", "-- ; '\nselect 1;\n/* ; */ select\n1 / 0;")
     assert f"migrations/{bad.name} line 4: division by zero;" in new_checkout.refused()
 
@@ -95,7 +97,7 @@ def test_an_error_without_a_position_names_the_statement(new_checkout: Checkout)
         ("pre", "start  transaction;", "line 2"),
     ],
 )
-def test_a_file_that_cannot_be_a_migration_is_refused(
+def test_a_migration_with_an_invalid_header_or_transaction_control_is_refused(
     new_checkout: Checkout, flags: str, text: str, said: str
 ) -> None:
     new_checkout.add("odd", text, flags)
@@ -110,7 +112,9 @@ def test_migration_numbers_must_be_consecutive(new_checkout: Checkout) -> None:
     assert "is not named like" in new_checkout.refused()
 
 
-def test_an_applied_migration_that_changed_is_named(new_checkout: Checkout) -> None:
+def test_a_migration_edited_after_it_was_applied_is_refused_and_named_in_the_error(
+    new_checkout: Checkout,
+) -> None:
     path = new_checkout.add("paint", "select 1;")
     new_checkout.migrate()
     path.write_text(path.read_text() + "select 2;\n")
@@ -124,7 +128,7 @@ def test_a_database_that_is_newer_than_the_code_is_refused(new_checkout: Checkou
     assert f"migration {path.stem}, which this code does not know" in new_checkout.refused()
 
 
-def test_a_missing_number_is_refused(new_checkout: Checkout) -> None:
+def test_a_gap_in_the_table_of_applied_migrations_is_refused(new_checkout: Checkout) -> None:
     new_checkout.add("paint", "select 1;")
     new_checkout.migrate()
     new_checkout.query("delete from core.migrations where number = 1 returning 1")
@@ -263,7 +267,9 @@ def test_an_invalid_index_fails_the_migration(
     assert new_checkout.migrate() == [path.stem]
 
 
-def test_the_api_is_notified(new_checkout: Checkout, session: psycopg.Connection) -> None:
+def test_migrating_notifies_the_api_on_the_catalogue_channel(
+    new_checkout: Checkout, session: psycopg.Connection
+) -> None:
     session.execute("listen saferoute_catalogue")
     session.commit()
     new_checkout.add("paint", "select 1;")

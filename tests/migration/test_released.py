@@ -25,7 +25,8 @@ pytestmark = pytest.mark.xdist_group("releases")
 ROBIN = "01a29226-f64b-7725-8a30-c6d4f5c85cc1"
 ZOE = "6d80c10b-11d2-4afc-9a8c-43479b1b2afd"
 WATCHED = "b3686be3-c3b9-4006-b67d-035efea0a512"
-"""A watched walk in the first release's dump whose walker has gone silent."""
+"""The id of a watched walk in the first release's dump. Its walker has stopped sending positions.
+"""
 CALLS_FOR_HELP = "7763a880-94f3-476c-9f87-e83feb17dd17"
 RENEWED = {
     # Reference data that each release replaces. Customized rows are tested separately.
@@ -44,17 +45,19 @@ RENEWED = {
 CHANGED = {
     # Columns that a migration changes on purpose.
     "core.crime_coverage": {"covered_period", "area"},
-    # Risk at the edge of the crime data becomes unknown, which changes the risk scale.
+    # Risk at the edge of the crime data's area becomes unknown, which changes the scale of all risk
+    # values.
     "core.city_risk": {"categories", "coverage_digest", "reference_density", "refreshed_at"},
     "core.edge_risk": {"is_covered"},
     "core.plan_limits": {"meaning", "remedy"},
     "core.risk_factors": {"all_factors", "street_factors", "mean_risk"},
     "core.road_links": {"all_density", "street_density"},
-    # Sensitive crimes are counted at their grid point. Another test checks the total.
+    # Sensitive crimes move from their exact position to a grid point. Another test checks that the
+    # total is right.
     "core.recent_crimes": {"band", "x_m", "y_m", "crimes"},
     # A sidewalk gets the lighting of its street.
     "core.road_edges": {"is_lit"},
-    # A number that was read wrongly becomes the right one.
+    # A phone number that was stored with an extra zero after the country code is corrected.
     "core.contacts": {"address"},
     "core.contact_consents": {"address_digest"},
 }
@@ -68,10 +71,12 @@ where c.relkind in ('r', 'p') and not c.relispartition
 order by 1
 """
 NUMBERS = {
-    # (walker, number as the first release stored it): number after the migration
+    # Maps (walker, phone number as the first release stored it) to the number expected after the
+    # migration.
     (1, "+4402079460018"): "+442079460018",
     (1, "+390612345678"): "+390612345678",
-    (2, "+4402079460018"): "+4402079460018",  # This walker already has the correct number.
+    # Not corrected, because this walker already has a contact with the correct number.
+    (2, "+4402079460018"): "+4402079460018",
     (2, "+442079460018"): "+442079460018",
 }
 CUSTOM_TEXTS = [
@@ -79,7 +84,10 @@ CUSTOM_TEXTS = [
     ("alert_sos", "email", "fr", "Night Walks", "{from_name} : {link}"),
 ]
 CUSTOMIZED = ("266efe9", "6ff6b81.dump")
-"""The databases that get CUSTOM_TEXTS. The others must end up with all the standard texts."""
+"""The databases into which CUSTOM_TEXTS are inserted before the migration.
+
+All other databases must end up with the standard message templates.
+"""
 CORNER = """
 select a.name, b.name, st_x(st_endpoint(a.geom)), st_y(st_endpoint(a.geom))
 from core.road_edges as a inner join core.road_edges as b on b.source = a.target
@@ -88,8 +96,10 @@ order by a.edge_id, b.edge_id
 limit 1
 """
 NOT_DUMPED = ("core.known_periods", "core.search_words", "core.message_templates")
-"""Tables that are left out of the dump comparison, because imports add rows to the first two. The
-last two are compared by separate queries.
+"""Tables that are left out of the dump comparison.
+
+Imports add rows to core.known_periods and core.search_words. Separate queries compare
+core.search_words and core.message_templates.
 """
 WORDS = "select * from core.search_words order by word"
 SYNONYMS = """
@@ -194,14 +204,15 @@ def installed(from_sources: psycopg.Connection) -> dict[str, str]:
     return {"schema": schema_text(from_sources, "--create"), "roles": roles(from_sources), **tables}
 
 
-def test_a_release_becomes_what_sql_installs(
+def test_a_migrated_release_equals_a_new_installation(
     installed: dict[str, str], from_sources: psycopg.Connection, upgrade: Upgrade
 ) -> None:
     """A migrated database must not drift from a new installation in schema, roles or reference
     rows.
     """
     with psycopg.connect(upgrade.primary.conninfo(DATABASE), autocommit=True) as connection:
-        connection.execute("drop extension if exists pg_stat_statements")  # `stack up` adds it.
+        # Drop pg_stat_statements before comparing, because `stack up` adds it and sql/ does not.
+        connection.execute("drop extension if exists pg_stat_statements")
         tables = [f"--table={name}" for name in installed.keys() - {"schema", "roles"}]
         found = reference_rows(connection, *tables)
         found |= {"schema": schema_text(connection, "--create"), "roles": roles(connection)}
@@ -263,7 +274,9 @@ def test_numbers_with_an_extra_zero_are_corrected(migrated: psycopg.Connection) 
     assert sorted(found.fetchall()) == expected
 
 
-def test_stored_streets_and_crossings_are_found(migrated: psycopg.Connection) -> None:
+def test_place_search_finds_streets_and_crossings_imported_before_the_migration(
+    migrated: psycopg.Connection,
+) -> None:
     one, other, lon, lat = migrated.execute(CORNER).fetchone()
     street, crossing, place = migrated.execute(
         "select api.search_places(%s) -> 0, api.search_places(%s) -> 0, api.place_at(%s, %s)",
@@ -276,7 +289,9 @@ def test_stored_streets_and_crossings_are_found(migrated: psycopg.Connection) ->
 
 
 @only("6ff6b81.dump")
-def test_a_stored_map_keeps_night_walks_out_of_the_woods(migrated: psycopg.Connection) -> None:
+def test_night_routes_avoid_woodland_trails_on_a_map_imported_before_the_migration(
+    migrated: psycopg.Connection,
+) -> None:
     night = "2026-12-25T23:30-05:00"
     query = "select api.safe_routes(-77.07173, 38.9247, -77.0523, 38.93414, %s)"
     safest = migrated.execute(query, [night]).fetchone()[0]["features"][-1]["properties"]
@@ -287,7 +302,7 @@ def test_a_stored_map_keeps_night_walks_out_of_the_woods(migrated: psycopg.Conne
     assert migrated.execute(sidewalks).fetchone()[0] > 10
 
 
-def test_risky_stretches_name_their_crimes_at_once(migrated: psycopg.Connection) -> None:
+def test_recent_crimes_are_counted_right_after_the_migration(migrated: psycopg.Connection) -> None:
     """The migration fills core.recent_crimes, so no refresh of the risk is needed."""
     counted, stored = migrated.execute(
         """
@@ -319,7 +334,9 @@ def test_an_open_alert_can_be_ended(migrated: psycopg.Connection, walker: str, a
 
 
 @only("266efe9.dump")
-def test_watches_and_alerts_continue(migrated: psycopg.Connection) -> None:
+def test_watched_walks_and_open_alerts_keep_working_after_the_migration(
+    migrated: psycopg.Connection,
+) -> None:
     alerts = "select cause from core.alerts where journey_id = %s"
     before = migrated.execute(alerts, [WATCHED]).fetchall()
     for minutes in range(0, 90, 15):  # The walker is warned before the alarm.

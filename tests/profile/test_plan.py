@@ -15,7 +15,8 @@ from tests.support.command import saferoute_here
 from tests.support.stack import Stack
 
 pytestmark = [
-    pytest.mark.servers,  # `make test` leaves these out, because they measure time.
+    # `make test` skips tests with this marker. These tests have it because they measure time.
+    pytest.mark.servers,
     pytest.mark.skipif(not shutil.which("k6"), reason="needs k6 on PATH; conda-forge has it"),
 ]
 
@@ -28,7 +29,7 @@ def asked(stack: Stack, *words: str) -> dict[str, Any]:
 
 
 def left(stack: Stack) -> int:
-    """Count the rows that remain of the load test's users."""
+    """Count the walks, positions and contacts that the load test's users have left behind."""
     with stack.connect("owner", "primary") as owner:
         query = """
             select (select count(*) from core.journeys where user_id::text like %(whose)s)
@@ -39,7 +40,9 @@ def left(stack: Stack) -> int:
         return int(rows)
 
 
-def test_validate_compares_a_forecast_with_a_run_and_cleans_up(stack: Stack) -> None:
+def test_validate_compares_a_forecast_with_a_load_test_and_deletes_the_test_data(
+    stack: Stack,
+) -> None:
     words = ("validate", "--users", "20000", "--seconds", "5", "--beside-others")
     rows = {row["quantity"]: row for row in asked(stack, *words)["rows"]}
     assert rows["ingest_calls"]["measured"] == pytest.approx(
@@ -51,7 +54,8 @@ def test_validate_compares_a_forecast_with_a_run_and_cleans_up(stack: Stack) -> 
 
 
 def test_forecasts_use_the_calibrated_costs(stack: Stack, monkeypatch: pytest.MonkeyPatch) -> None:
-    # Combine all call classes in one load, because each load takes six seconds to start.
+    # Combine all classes of API call in one load test, because each load test takes six seconds to
+    # start.
     everything = Load(dict.fromkeys(CLASSES, 2), watchers=4, walks=2)
     monkeypatch.setattr(calibration, "LOADS", {"nobody": Load({}), "everything": everything})
     found = asked(stack, "calibrate", "--rounds", "1", "--seconds", "2", "--beside-others")

@@ -56,7 +56,9 @@ def test_a_standby_whose_slot_is_gone_is_rebuilt(stack: Stack) -> None:
     assert list(stack.processes()) == EVERYTHING
 
 
-def test_a_running_profile_of_an_earlier_version_is_brought_up_to_date(stack: Stack) -> None:
+def test_up_updates_the_access_rules_and_ports_of_a_running_older_installation(
+    stack: Stack,
+) -> None:
     servers = Path(stack.setting("SAFEROUTE_SERVERS"))
     with stack.connect("admin", "primary") as admin:
         (servers / "primary" / "pg_hba.conf").write_text("host all all 127.0.0.1/32 scram-sha-256")
@@ -77,7 +79,9 @@ def test_up_recovers_after_every_process_was_killed(stack: Stack) -> None:
     assert list(stack.processes()) == EVERYTHING
 
 
-def test_up_that_was_killed_while_copying_the_primary_is_repaired(stack: Stack) -> None:
+def test_up_recovers_after_it_was_killed_while_copying_the_primary_to_a_replica(
+    stack: Stack,
+) -> None:
     stack.run("down")
     assert stack.listening() == [False] * 4
     replica = Path(stack.setting("SAFEROUTE_SERVERS")) / "replica"
@@ -97,7 +101,7 @@ def test_up_that_was_killed_while_copying_the_primary_is_repaired(stack: Stack) 
     assert stack.listening() == [True] * 4
 
 
-def test_a_redis_node_that_was_killed_is_taken_back_with_its_data(stack: Stack) -> None:
+def test_a_killed_redis_node_rejoins_the_cluster_with_its_data(stack: Stack) -> None:
     assert sorted(stack.redis_roles()) == ["master"] * 3 + ["replica"] * 3
     number = stack.redis_roles().index("master") + 1
     with stack.redis(number) as node:
@@ -113,7 +117,7 @@ def test_a_redis_node_that_was_killed_is_taken_back_with_its_data(stack: Stack) 
         assert node.get(key) == b"session"
 
 
-def test_redis_keeps_its_data_while_the_profile_is_down(stack: Stack) -> None:
+def test_redis_keeps_its_data_while_the_installation_is_down(stack: Stack) -> None:
     before = [_keys(stack, number) for number in range(1, 7)]
     assert any(before)
     stack.run("down")
@@ -128,7 +132,7 @@ def test_a_half_created_redis_cluster_is_recreated(stack: Stack) -> None:
     assert [_keys(stack, number) for number in range(1, 7)] == [[]] * 6
 
 
-def test_a_restore_that_was_killed_is_run_again_and_brings_back_nobody_who_was_erased(
+def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     stack: Stack,
 ) -> None:
     servers = Path(stack.setting("SAFEROUTE_SERVERS"))
@@ -164,7 +168,8 @@ def test_a_restore_that_was_killed_is_run_again_and_brings_back_nobody_who_was_e
         assert admin.execute("select to_regclass('core.of_later')").fetchone() == (None,)
         came_back = "select count(*) from core.users where user_id = %s"
         assert admin.execute(came_back, [person]).fetchone() == (0,)
-        # One receipt is from the original erasure, and one from repeating it after the restore.
+        # core.erasures has two rows: one from the original erasure, and one from repeating it after
+        # the restore.
         receipts = "select count(*) from core.erasures where finished_at > %s"
         assert admin.execute(receipts, [moment]).fetchone() == (2,)
     assert saferoute("restore", "--discard-old", "--yes", **stack.environment).returncode == 0

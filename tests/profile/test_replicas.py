@@ -99,7 +99,9 @@ def test_the_api_uses_an_added_replica(stack: Stack) -> None:
     assert {name: pid for name, pid in stack.processes().items() if "-" not in name} == servers
 
 
-def test_a_switchover_loses_nothing_and_everybody_follows(stack: Stack) -> None:
+def test_a_switchover_loses_no_committed_write_and_clients_follow_the_new_primary(
+    stack: Stack,
+) -> None:
     acknowledged: list[int] = []
     is_over = threading.Event()
 
@@ -123,7 +125,8 @@ def test_a_switchover_loses_nothing_and_everybody_follows(stack: Stack) -> None:
     writer.start()
     try:
         until(lambda: len(acknowledged) > 100)
-        assert replicas(stack, "switchover", "--to", "replica").returncode == 1  # It needs --yes.
+        # Without --yes the switchover is refused.
+        assert replicas(stack, "switchover", "--to", "replica").returncode == 1
         answer = replicas(stack, "switchover", "--to", "replica", "--yes")
         assert answer.returncode == 0, answer.stderr
         assert "replica is the primary" in answer.stdout

@@ -19,7 +19,7 @@ from tests.support.waiting import ask_until
 _wait_until = partial(ask_until, seconds=60, pause_s=0.002)
 
 
-def test_up_ends_with_a_walk_and_everything_running(stack: Stack) -> None:
+def test_up_starts_every_process_and_keeps_the_secrets_private(stack: Stack) -> None:
     assert list(stack.processes()) == EVERYTHING
     assert stack.listening() == [True] * 4
     secrets = stack.folder / "saferoute.env"
@@ -70,7 +70,9 @@ def test_statement_statistics_show_functions_but_no_password(stack: Stack) -> No
     assert calls > 0
 
 
-def test_up_loads_crimes_once_and_walks_know_of_them(stack: Stack, tmp_path: Path) -> None:
+def test_up_loads_a_crime_file_once_and_reports_the_period_of_its_crimes(
+    stack: Stack, tmp_path: Path
+) -> None:
     header = "Crime ID,Month,Reported by,Falls within,Longitude,Latitude,Crime type"
     row = ",2025-06,Gridshire Police,Gridshire Police,{:.4f},{:.4f},Robbery"
     rows = [row.format(7.4 + step / 1000, 43.7 + step / 1000) for step in range(8)]
@@ -202,7 +204,7 @@ def test_harmful_replica_commands_are_refused(
     assert said in answer.stderr.splitlines()[-1]
 
 
-def test_a_port_in_use_is_named_and_nothing_is_started(tmp_path) -> None:
+def test_up_reports_a_port_that_is_in_use_and_starts_nothing(tmp_path) -> None:
     stack = Stack(tmp_path / "state", four_ports())
     with socket.create_server(("127.0.0.1", stack.ports[1])):
         result = stack.run("up")
@@ -239,7 +241,7 @@ def test_an_unusable_analyst_address_is_refused(tmp_path, address: str) -> None:
     assert not stack.folder.exists()
 
 
-def test_check_names_what_a_trial_lacks_to_go_live(stack: Stack) -> None:
+def test_check_lists_what_a_trial_installation_lacks_for_production(stack: Stack) -> None:
     done = saferoute("check", "--json", **stack.environment)
     assert done.returncode == 1, done.stderr
     found = json.loads(done.stdout)
@@ -251,8 +253,9 @@ def test_check_names_what_a_trial_lacks_to_go_live(stack: Stack) -> None:
 
 
 def test_up_succeeds_if_no_sample_walk_can_be_found(stack: Stack, tmp_path: Path) -> None:
-    """The map has two equal, unconnected street networks 1.5 km apart, so `up` finds no route
-    between any two corners at that distance.
+    """The map has two identical, unconnected street networks 1.5 km apart.
+
+    `up` looks for a sample walk between corners about that far apart, and finds no route.
     """
     parts = []
     for first, west in ((1, -101.0), (101, -100.982)):
@@ -273,7 +276,7 @@ def test_status_fails_while_a_program_is_down(stack: Stack) -> None:
     assert (shown.returncode, "Down: worker-default." in shown.stdout) == (1, True)
 
 
-def test_clean_asks_first_and_then_leaves_nothing(stack: Stack) -> None:
+def test_clean_needs_confirmation_and_then_removes_the_whole_installation(stack: Stack) -> None:
     servers = Path(stack.setting("SAFEROUTE_SERVERS"))
     assert stack.run("clean").returncode != 0
     assert servers.exists()

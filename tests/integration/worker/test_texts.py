@@ -1,4 +1,4 @@
-"""Tests SMS from the database to Twilio, and how Twilio's rejections are recorded."""
+"""Tests how a worker sends SMS from the database to Twilio, and records Twilio's rejections."""
 
 from collections.abc import Iterator
 
@@ -19,7 +19,7 @@ def recorder(workers: Workers) -> Iterator[Recorder]:
         yield stand_ins.recorder
 
 
-def test_a_code_has_its_own_sender_and_a_validity_period(
+def test_a_verification_code_is_sent_from_its_own_number_with_a_validity_period(
     workers: Workers, recorder: Recorder
 ) -> None:
     workers.db.execute("select core.request_code('sign_up', 'sms', %s, 'en', null)", [calls.MUM])
@@ -29,7 +29,7 @@ def test_a_code_has_its_own_sender_and_a_validity_period(
     assert 0 < int(code["valid_s"]) <= 600
 
 
-def test_a_contact_who_has_blocked_our_number_is_shown_to_the_walker(
+def test_the_walker_sees_that_a_contact_has_blocked_our_number(
     workers: Workers, recorder: Recorder
 ) -> None:
     recorder.behave("refuse", service="sms", status=400, code=21610)
@@ -43,7 +43,7 @@ def test_a_contact_who_has_blocked_our_number_is_shown_to_the_walker(
 @pytest.mark.parametrize(
     ("status", "code", "remedy"), [(400, 21408, "Geo"), (401, 20003, "credit")]
 )
-def test_a_text_waits_for_the_account_while_other_channels_go_on(
+def test_an_sms_stays_queued_during_a_twilio_account_error_while_other_channels_deliver(
     workers: Workers, recorder: Recorder, status: int, code: int, remedy: str
 ) -> None:
     db = workers.db

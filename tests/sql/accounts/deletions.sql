@@ -11,7 +11,8 @@ select api.request_report(gen_random_uuid(), 'gpx', jsonb_build_object('journey_
 select api.raise_sos(p_journey_id, p_journey_id, -77.03, 38.9, raised_at => now() - interval '5 minutes');
 select api.record_points(p_journey_id, json_build_array(json_build_object('recorded_at', now(), 'lon', -77.03, 'lat', 38.901)));
 $$;
--- Returns the tables from which the user's export has rows of this walk, apart from alerts and inboxes.
+-- Returns the tables that contribute rows about this walk to the user's data export. Alert and inbox tables are
+-- ignored.
 create function tests.exported(p_journey_id uuid) returns text[] language sql security definer as $$
 select array_agg(distinct t.relation::text)
 from core.user_tables() as t, core.export_user_data(t.leaf, t.user_column, '00000000-0000-4000-8000-000000000001') as e (line)
@@ -30,7 +31,8 @@ select tests.name_contacts();
 select tests.zoe();
 select api.set_alert_settings(0, '1111', '2222');
 
--- The alert of walk a1 is really cancelled. The alert of walk a2 is cancelled under duress.
+-- The alert of walk a1 is cancelled with the real code. The alert of walk a2 is cancelled with the duress code, so it
+-- becomes a hidden alert: the walker sees it as cancelled, but it stays active for the contacts.
 select tests.walk('00000000-0000-7000-8000-0000000000a1');
 select throws_ok($$select api.remove_journey('00000000-0000-7000-8000-0000000000a1')$$, 'SR231', null, 'a walk with an open alert cannot be removed');
 reset role;
@@ -46,13 +48,13 @@ select throws_ok($$select api.remove_journey('00000000-0000-7000-8000-0000000000
 select tests.zoe();
 select api.remove_journey('00000000-0000-7000-8000-0000000000a1');
 select api.remove_journey('00000000-0000-7000-8000-0000000000a2');
-select is(api.my_journeys()::text || api.my_reports()::text, '[][]', 'both walks and their reports are gone for the walker');
+select is(api.my_journeys()::text || api.my_reports()::text, '[][]', 'the walker no longer sees the two removed walks or their reports');
 select
     unnest(array[
         lives_ok(format('select api.remove_journey(%L)', w.id), 'removing a walk again changes nothing'),
         throws_ok(format('select api.journey_track(%L)', w.id), 'SR002', null, 'a removed walk has no track'),
         throws_ok(format('select api.start_journey(%L, -77.03, 38.9)', w.id), 'SR003', null, 'a late retry does not restart a removed walk'),
-        is(tests.exported(w.id), '{core.removed_journeys}', 'an export only says that the walk was removed')
+        is(tests.exported(w.id), '{core.removed_journeys}', 'a data export has nothing about a removed walk except the record of its removal')
     ])
 from unnest('{00000000-0000-7000-8000-0000000000a1, 00000000-0000-7000-8000-0000000000a2}'::uuid[]) as w (id);
 select is(tests.points('00000000-0000-7000-8000-0000000000a1'), 0::bigint, 'the positions of the really cancelled walk are deleted');
@@ -65,7 +67,7 @@ where c.contact_id = l.contact_id and c.name <> 'Him';
 select auth.delete_account('00000000-0000-4000-8000-000000000001');
 select auth.empty_account('00000000-0000-4000-8000-000000000001');
 select tasks.tidy(100);
-select is_empty($$select from core.users$$, 'the account is gone at once, so its number is free');
+select is_empty($$select from core.users$$, 'the account row is deleted at once, so its phone number can be used again');
 select set_eq(
     $$select c.name from core.contact_links inner join core.contacts as c using (contact_id)$$, array['Mum', 'Ben', 'Joe'],
     'a contact link created during the alert is deleted, so it cannot reveal the hidden alert'
@@ -99,7 +101,7 @@ select lives_ok($$select api.resolve_alert('00000000-0000-7000-8000-0000000000a2
 reset role;
 select tasks.tidy(100);
 select is(tests.points('00000000-0000-7000-8000-0000000000a2'), 0::bigint, 'the walk is deleted once the alert has ended');
-select cmp_ok(tests.rows_of_zoe(), '>', 0::numeric, 'the contacts stay until they have had the all-clear');
+select cmp_ok(tests.rows_of_zoe(), '>', 0::numeric, 'the deleted user''s contacts are kept until the all-clear has been sent to them');
 select tests.escalate();
 select tests.pass('1 minute');
 select tests.send_due();

@@ -35,7 +35,7 @@ cross join (
 grant select on core.users to saferoute_api;
 set local role saferoute_api;
 select set_config('request.jwt.claims', '{"sub":"00000000-0000-4000-8000-000000000001"}', true);
-select is_empty($$select * from core.users$$, 'API functions see no account');
+select is_empty($$select * from core.users$$, 'row-level security hides every account from saferoute_api');
 
 select * from finish();
 rollback;

@@ -21,7 +21,7 @@ select api.cancel_sos('00000000-0000-7000-8000-0000000000a1', '2222');
 select api.raise_drill('00000000-0000-7000-8000-0000000000a2');
 select results_eq(
     $$select a ->> 'state', a ->> 'drill' from json_array_elements(api.my_alerts()) as a$$,
-    $$values ('active', 'true'), ('cancelled', 'false')$$, 'alerts are listed newest first, and a hidden one looks cancelled'
+    $$values ('active', 'true'), ('cancelled', 'false')$$, 'alerts are listed newest first, and one that was cancelled under duress looks cancelled'
 );
 select is(
     api.my_alerts((api.my_alerts(null, 1) -> 0 ->> 'received_at')::timestamptz) -> 0 ->> 'alert_id',
@@ -37,10 +37,10 @@ select results_eq(
     $$select w ->> 'from_name', w ->> 'state' from json_array_elements(api.my_walkers()) as w$$,
     $$values ('Zoë', 'accepted')$$, 'my_walkers lists the walkers who named the user as a contact'
 );
-select throws_ok($$select api.remove_contact('00000000-0000-7000-8000-000000000011')$$, 'SR050', null, 'a contact cannot remove the walker''s entry');
+select throws_ok($$select api.remove_contact('00000000-0000-7000-8000-000000000011')$$, 'SR050', null, 'a contact cannot call remove_contact on their entry in the walker''s list');
 select api.leave_walker('00000000-0000-7000-8000-000000000011');
 select api.leave_walker('00000000-0000-7000-8000-000000000011');
-select is(api.my_walkers()::text, '[]', 'a contact can leave a walker');
+select is(api.my_walkers()::text, '[]', 'after leave_walker, the walker is no longer listed for the contact');
 
 select tests.zoe();
 select is(api.my_contacts() -> 0 ->> 'state', 'withdrawn', 'the walker sees that the contact has withdrawn');

@@ -1,4 +1,4 @@
--- Only the holder of the code can create an account.
+-- Signing up, resetting a password and adding an address all need the verification code that was sent to the address.
 begin;
 select plan(40);
 
@@ -67,7 +67,7 @@ select is((select user_id from core.users), (select user_id from auth.find_sign_
 select is_empty($$select * from auth.find_sign_in('+351912345679')$$, 'another phone number finds no account');
 
 -- Somebody else tries to sign up with the same number.
-select lives_ok($$select auth.request_code('sign_up', 'sms', '+351912345678', 'en', null)$$, 'a taken number gets a code too');
+select lives_ok($$select auth.request_code('sign_up', 'sms', '+351912345678', 'en', null)$$, 'a sign-up code is also sent to a number that already has an account');
 select is(
     (
         select language from core.outbound_messages
@@ -141,7 +141,7 @@ select is(
         where address = 'a@d.example'
         order by message_id desc limit 1
     ),
-    'address_changed', 'the previous address is notified'
+    'address_changed', 'the previous address is notified when it is replaced'
 );
 insert into core.users (user_id, email, email_verified_at, password_hash, language)
 values ('00000000-0000-4000-8000-000000000009', 'taken@f.example', now(), '$argon2id$1', 'en');
@@ -153,7 +153,7 @@ where phone is not null;
 select auth.request_code('verify', 'email', 'a@g.example', 'en', '00000000-0000-4000-8000-00000000000a');
 select is(
     auth.verify_address('00000000-0000-4000-8000-00000000000a', 'email', 'a@g.example', pg_temp.last_code('a@g.example')),
-    'SR048', 'a user of another issuer has no account to add an address to'
+    'SR048', 'a user who signed in with an external identity provider has no account here, and cannot add an address'
 );
 
 select * from finish();

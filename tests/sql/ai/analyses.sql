@@ -1,4 +1,4 @@
--- Tests the analysis of a walk, from the app's request to the model's text.
+-- Tests the risk analysis of a walk, from the app's request to the text that a language model contributes.
 begin;
 select plan(63);
 
@@ -67,7 +67,7 @@ begin
     return v_answer;
 end
 $$;
--- Makes the queued texts due, and claims them.
+-- Makes the queued texts due at once, and claims them as a worker would.
 create function pg_temp.claim(p_tier text default 'standard') returns jsonb
 language sql volatile
 as $$
@@ -92,7 +92,7 @@ select is(
     a #>> '{stretches,0,text}',
     'Reported on this stretch between 01/2019 and 12/2019: robbery and pickpocketing (2), theft and damage (1). '
     'Hour known: 2, of which 1 on weekdays between 23:00 and 6:00.',
-    'the figures are described in words'
+    'without a model, the crime figures are described in a fixed sentence'
 ) from answers;
 select is(a #> '{stretches,0,written_by}', 'null', 'the fallback text names no model') from answers;
 select is(a ->> 'data_from', '2019-01-01T00:00:00+00:00', 'the figures cover the last year of data') from answers;
@@ -113,12 +113,12 @@ select is(
     c -> 'segments',
     '[{"segment": 1, "hours": "on weekdays between 23:00 and 6:00",
        "crimes": {"robbery": {"crimes": 2, "timed": 2, "then": 1}, "property": {"crimes": 1, "timed": 0, "then": 0}}}]',
-    'only hours and counts are sent, never the names of crimes'
+    'the model is sent only hours and counts, never the names of crimes'
 ) from claims;
 select is(pg_temp.claim(), null, 'a claimed text cannot be claimed again');
 select is(
     pg_temp.write(c, 'violence'),
-    '{"written": 1, "dropped": 1, "missing": 0, "reviews": 0}', 'supported findings are stored, and the others are dropped and counted'
+    '{"written": 1, "dropped": 1, "missing": 0, "reviews": 0}', 'findings that the figures support are stored, and unsupported ones are dropped and counted'
 ) from claims;
 select is(pg_temp.look(2) #>> '{stretches,0,text}', 'Reports of robbery and pickpocketing on this stretch: 2, with 1 at these hours.', 'the analysis shows the text built from the model''s findings');
 select is(
@@ -130,19 +130,19 @@ select is(pg_temp.look(2) ->> 'state', 'ready', 'the analysis is ready once its 
 select is(pg_temp.analyze(4) ->> 'state', 'ready', 'a later request is ready at once');
 select is(pg_temp.claim(), null, 'a later request needs no model call');
 select is(
-    (select row(r.texts, r.findings, r.dropped, r.dropped_share)::text from ops.ai_reviews as r), '(1,1,1,0.500)', 'operators see how many findings are dropped'
+    (select row(r.texts, r.findings, r.dropped, r.dropped_share)::text from ops.ai_reviews as r), '(1,1,1,0.500)', 'operators see how many of the model''s findings were dropped'
 );
 
 -- Ownership
 select throws_ok('select pg_temp.look(2, 2)', 'SR120', null, 'another user cannot read an analysis');
 select set_config('role', 'none', true);
-select throws_ok('select pg_temp.analyze(2, p_user => 2)', 'SR121', null, 'another user cannot reuse its id');
+select throws_ok('select pg_temp.analyze(2, p_user => 2)', 'SR121', null, 'another user cannot reuse the id of an analysis');
 select set_config('role', 'none', true);
 select throws_ok('select pg_temp.analyze(2, p_to => 600)', 'SR121', null, 'an id cannot be reused for another walk');
 select set_config('role', 'none', true);
 select throws_ok('select pg_temp.analyze(2, p_language => ''de'')', 'SR121', null, 'an id cannot be reused for another language');
 select set_config('role', 'none', true);
-select is(pg_temp.analyze(2, null) ->> 'hours', 'on weekdays between 23:00 and 6:00', 'a retry without a time keeps the first time');
+select is(pg_temp.analyze(2, null) ->> 'hours', 'on weekdays between 23:00 and 6:00', 'a retry that omits the time of the walk keeps the time of the first request');
 select is(pg_temp.analyze(5, '2020-06-07 23:59+01') ->> 'hours', 'at weekends between 23:00 and 6:00', 'Sunday 23:59 counts as the weekend');
 select is(pg_temp.analyze(6, '2020-06-08 00:01+01') ->> 'hours', 'on weekdays between 23:00 and 6:00', 'Monday 00:01 counts as a weekday');
 
@@ -168,7 +168,7 @@ update core.segment_texts as t set findings = n.findings from new_texts as n
 where t.version = n.version and t.state = 'ready' and n.findings is not null;
 
 -- Failures
-select is(pg_temp.analyze(8, '2020-06-03 12:00+01') ->> 'state', 'writing', 'another time of day needs another text');
+select is(pg_temp.analyze(8, '2020-06-03 12:00+01') ->> 'state', 'writing', 'the same street at another time of day needs a new text');
 select is(
     tasks.put_back_segment_texts((pg_temp.claim() ->> 'claim_id')::uuid, 'down', '0', false), 1, 'a text is requeued if the provider did not accept the call'
 );
@@ -188,31 +188,31 @@ select is(pg_temp.look(8) ->> 'state', 'figures', 'the figures are shown instead
 select is(tasks.note_ai_trouble('light', 'the key is not accepted', '1 minute'), true, 'note_ai_trouble returns true for a new error, so that it is logged');
 select is(tasks.note_ai_trouble('light', 'the key is not accepted', '1 minute'), false, 'note_ai_trouble returns false for a repeated error');
 select is((select m.state from ops.ai_models as m), 'closed', 'operators see that the model is paused');
-select matches(pg_temp.analyze(9, '2020-06-03 19:00+01') ->> 'notice', 'cannot be written', 'users do not wait for a paused model');
+select matches(pg_temp.analyze(9, '2020-06-03 19:00+01') ->> 'notice', 'cannot be written', 'while the model is paused, users get a notice instead of waiting for a text');
 update core.ai_models set closed_until = null;
 insert into core.ai_spending (feature, period, begins_at, amount) values ('*', 'day', date_trunc('day', clock_timestamp(), 'UTC'), 99)
 on conflict (feature, period, begins_at) do update set amount = excluded.amount;
 select matches(pg_temp.analyze(10, '2020-06-03 19:00+01') ->> 'notice', 'budget', 'the notice says that the budget is spent');
 select is(pg_temp.claim(), null, 'no text is queued once the budget is spent');
-select is(pg_temp.analyze(11) ->> 'state', 'ready', 'existing texts are still shown');
+select is(pg_temp.analyze(11) ->> 'state', 'ready', 'existing texts are still shown once the budget is spent');
 delete from core.ai_spending;
 
--- Overnight
-select ok(tasks.prepare_segment_texts(100) > 5, 'the busiest streets are prepared for all parts of the week');
+-- Texts that are written in advance, in the overnight batch
+select ok(tasks.prepare_segment_texts(100) > 5, 'texts for the most requested streets are queued for the overnight batch');
 select is(tasks.prepare_segment_texts(100), 0, 'overnight texts are not queued twice');
-select is(tasks.claim_segment_texts()::text, null, 'overnight texts are not claimed in the standard tier');
+select is(tasks.claim_segment_texts()::text, null, 'overnight texts are not claimed for standard (non-batch) model calls');
 create temporary table overnight as select pg_temp.claim('batch') as c;
 select is(pg_temp.analyze(12, '2020-06-03 19:00+01') ->> 'state', 'writing', 'a request for an overnight text does not wait for the batch');
-select is(jsonb_array_length(pg_temp.claim() -> 'segments'), 1, 'the requested text moves to the standard tier');
+select is(jsonb_array_length(pg_temp.claim() -> 'segments'), 1, 'an overnight text that a user requests can be claimed for a standard call');
 
 -- Invalid walks, and walks without crime data
 select throws_ok('select pg_temp.analyze(13, p_to => 0)', 'SR016', null, 'a walk without a length is refused');
 select set_config('role', 'none', true);
 select throws_ok('select pg_temp.analyze(13, p_to => 500000)', 'SR018', null, 'a walk of 500 km is refused');
 select set_config('role', 'none', true);
-select is(pg_temp.analyze(14, p_to => -300) #>> '{stretches,0,figures}', null, 'a stretch without coverage has no figures');
+select is(pg_temp.analyze(14, p_to => -300) #>> '{stretches,0,figures}', null, 'a stretch outside the area of the crime data has no figures');
 select is(
-    pg_temp.look(14) #>> '{stretches,0,text}', 'Nobody publishes the crimes of this stretch, so its risk is unknown.', 'the text says that the risk is unknown'
+    pg_temp.look(14) #>> '{stretches,0,text}', 'Nobody publishes the crimes of this stretch, so its risk is unknown.', 'the text for a stretch without crime data says that the risk is unknown'
 );
 
 -- Isolation and light
@@ -224,10 +224,10 @@ select matches(
 select is(pg_temp.look(15) -> 'is_dark', 'true', 'the response says that it is dark');
 select matches(pg_temp.analyze(16, '2020-06-03 12:00+01') #>> '{stretches,0,text}', 'are isolated[^.]*\.$', 'by day darkness is not mentioned');
 
--- A month whose crime data has been retired
+-- A month whose partition of crime data has been retired (removed)
 update core.city_risk set absent_periods = '{2019-10-01 UTC}';
 select is(
-    core.figures_period(c.city_id), tstzrange('2019-11-01 UTC', '2020-01-01 UTC'), 'figures begin after a month that was retired'
+    core.figures_period(c.city_id), tstzrange('2019-11-01 UTC', '2020-01-01 UTC'), 'the period of the figures begins after the retired month'
 ) from core.cities as c;
 
 -- Retention

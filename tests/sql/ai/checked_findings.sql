@@ -1,4 +1,5 @@
--- A model chooses findings; every word and number that people read is ours.
+-- The language model only chooses which findings to show. Every word and number that users read comes from our own
+-- phrases and figures.
 begin;
 select plan(26);
 
@@ -23,7 +24,7 @@ select is(
     pg_temp.said('{count property,pocket_phone robbery,count robbery}'),
     'Reports of theft and damage on this stretch: 3, none at these hours. '
     'Reports of robbery and pickpocketing on this stretch: 12, with at least 4 at these hours. Keep your phone and valuables out of sight.',
-    'each count stands beside its own class, in the model''s order, and the model''s own words are ignored'
+    'each count is shown with its crime class, in the model''s order, and any text that the model wrote is ignored'
 );
 select matches(pg_temp.said('{count robbery,count vehicle}'), 'vehicles on this stretch: 7, with 5 at these hours\.$', 'the count is exact if every crime has a known hour');
 select is(
@@ -36,11 +37,11 @@ from (
     ('count violence', 'a class that was not reported'), ('count robbery', 'a repetition'), ('crimes robbery', 'an unknown kind'),
     ('keep_distance robbery', 'advice that does not fit its class'), ('pocket_phone property', 'advice about a class without a count')
 ) as f (f, why);
-select is(pg_temp.said('{count vehicle,count property}'), null, 'a text that hides the robberies is not shown');
-select is(pg_temp.said('{pocket_phone robbery}'), null, 'advice without a count is not shown');
+select is(pg_temp.said('{count vehicle,count property}'), null, 'a text is not shown if it counts lesser crimes but omits the robberies');
+select is(pg_temp.said('{pocket_phone robbery}'), null, 'advice is not shown unless the text also has a crime count');
 select is(
     pg_temp.said('{count robbery,count vehicle,count property,stay_alert robbery,find_company robbery}'),
-    pg_temp.said('{count robbery,count vehicle,stay_alert robbery}'), 'people read two counts and one piece of advice at most'
+    pg_temp.said('{count robbery,count vehicle,stay_alert robbery}'), 'a text has at most two counts and one piece of advice'
 );
 select is(core.checked_findings(f.f::jsonb, '{"other": {"crimes": 1, "timed": 1, "then": 1}}', core.analysis_words('en')), '[]', 'malformed findings are dropped: ' || f.f)
 from unnest(array[
@@ -64,12 +65,12 @@ from (
     values
     (
         78, 'unlit', true,
-        'About 80 m of this stretch are isolated (no street lighting). It will be dark: if you can, take a lit, busier street.', 'after dark isolation comes with advice'
+        'About 80 m of this stretch are isolated (no street lighting). It will be dark: if you can, take a lit, busier street.', 'after dark, the sentence about an isolated stretch is followed by advice'
     ),
     (100, 'far from houses', false, 'About 100 m of this stretch are isolated (far from houses).', 'by day isolation comes without advice'),
     (100, 'unlit', false, null, 'lighting does not matter by day'),
     (10, 'woods', true, null, 'a few metres are not mentioned'),
-    (null, null, null, null, 'an analysis of an earlier release knows no isolation')
+    (null, null, null, null, 'an analysis stored by an earlier release has no isolation data, and gets no sentence about it')
 ) as c (metres, reason, is_dark, words, why);
 
 select * from finish();

@@ -1,4 +1,5 @@
--- Tests which texts share a model call, and which the strong model reviews.
+-- Tests which queued analysis texts are grouped into one model call, and which texts of the light (cheaper) model the
+-- strong model reviews.
 begin;
 select plan(17);
 
@@ -6,7 +7,7 @@ select
     tasks.offer_ai_model(false, 'gemini', 'light', 1, false),
     tasks.offer_ai_model(true, 'gemini', 'strong', 1, false);
 
--- Queues texts that were requested p_ago.
+-- Queues the texts numbered p_from to p_to, as if they had been requested the interval p_ago before now.
 create function pg_temp.ask(p_from integer, p_to integer, p_ago interval default '0', p_language text default 'en') returns void
 language sql volatile
 as $$
@@ -75,7 +76,7 @@ select pg_temp.ask(1, 1, '2 s');
 select is(pg_temp.note(c, 'high') ->> 'reviews', '3', 'the strong model reviews one text in eight') from claims
 where n = 5;
 select results_eq(
-    'select cell collate "default" from core.segment_texts where is_review order by cell', '{cell092,cell093,cell094}'::text[], 'the riskiest cells are reviewed'
+    'select cell collate "default" from core.segment_texts where is_review order by cell', '{cell092,cell093,cell094}'::text[], 'the texts of the riskiest cells are chosen for review'
 );
 insert into claims select
     6,

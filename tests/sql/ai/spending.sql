@@ -36,8 +36,8 @@ select is(pg_temp.spent(), 0.1, 'the actual cost replaces the reservation');
 select is((select pg_temp.settle(c.call, 900, 100, 50, 0.1) from calls as c), null, 'a call is settled only once');
 select is(pg_temp.spent('month'), 0.1, 'the cost also counts for the month');
 select is(pg_temp.settle(pg_temp.ask(0.3), null, null, null, null), 0::numeric, 'a call that the provider refuses is free');
-select isnt(pg_temp.ask(0.3) ->> 'call_id', null, 'a model call can be reserved without being settled');
-select is(pg_temp.spent(), 0.4, 'an unsettled call stays counted');
+select isnt(pg_temp.ask(0.3) ->> 'call_id', null, 'a budget reservation succeeds for a call that will never be settled');
+select is(pg_temp.spent(), 0.4, 'the reserved cost of an unsettled call still counts as spent');
 select is(
     (select row(s.calls, s.refused, s.unknown_ends, s.spent, s.reserved)::text from ops.ai_spend as s), '(3,1,0,0.1,0.3)',
     'a call that may still be running is not shown as unknown'
@@ -81,17 +81,17 @@ where b.feature = 'analysis';
 select is(pg_temp.ask(0.01) ->> 'refused', null, 'a deleted budget no longer applies');
 delete from core.ai_budgets;
 select is(pg_temp.ask(0.01) ->> 'refused', 'budget', 'without any budget every call is refused');
-select ok(core.is_ai_budget_spent('analysis'), 'without any budget the budget counts as spent');
+select ok(core.is_ai_budget_spent('analysis'), 'if no budget is configured, is_ai_budget_spent returns true');
 insert into core.ai_budgets values ('*', 'day', 99), ('summary', 'day', 0);
 select ok(core.is_ai_budget_spent('summary') and not core.is_ai_budget_spent('analysis'), 'a budget of 0 disables only its own feature');
 select is(pg_temp.ask(0, 'summary') - 'retry_after_s', '{"refused": "budget", "nearly_spent": []}', 'a budget of 0 also refuses free models');
 delete from core.ai_budgets;
 
--- A rejected review or batch does not block the calls that users wait for.
+-- If the budget refuses a review or an overnight batch, the model calls that users are waiting for can still be made.
 insert into core.ai_budgets values ('*', 'day', 3);
 insert into core.ai_models values (true, 'gemini', 'strong', 1, false);
-select is(pg_temp.ask(2, 'analysis', 'standard', 'strong') ->> 'refused', 'budget', 'a review that does not fit is refused');
-select is(pg_temp.ask(9, 'analysis', 'batch') ->> 'refused', 'budget', 'a batch that does not fit is refused');
+select is(pg_temp.ask(2, 'analysis', 'standard', 'strong') ->> 'refused', 'budget', 'a review that would exceed the budget is refused');
+select is(pg_temp.ask(9, 'analysis', 'batch') ->> 'refused', 'budget', 'a batch that would exceed the budget is refused');
 select ok(not core.is_ai_budget_spent('analysis'), 'users still get texts after a refused review or batch');
 
 -- Prices

@@ -1,8 +1,8 @@
 -- Acknowledging an alert without an account: by the link in a message, an SMS reply, or a key press in a voice call.
 begin;
 select plan(31);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker. joined.sql tests
--- joining.
+-- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 create function pg_temp.alert(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-00000000020' || n)::uuid$$;
 -- Create a link like the one in a message.
@@ -34,8 +34,8 @@ select pg_temp.link(pg_temp.alert(1), 'Joe', 'joe');
 
 -- Acknowledging by link.
 select tests.call_anonymously();
-select throws_ok($$select api.alert_by_link('guessed')$$, 'SR054', null, 'a link that was not sent opens nothing');
-select throws_ok($$select api.alert_by_link(null)$$, 'SR054', null, 'a null token opens nothing');
+select throws_ok($$select api.alert_by_link('guessed')$$, 'SR054', null, 'a guessed link token is rejected');
+select throws_ok($$select api.alert_by_link(null)$$, 'SR054', null, 'a null link token is rejected');
 select is(
     api.alert_by_link('ben')::jsonb - '{raised_at,received_at,position_at}'::text[],
     '{"alert_id": "00000000-0000-7000-8000-000000000201", "from_name": "Zoë", "from_phone": null, "language": "en", "cause": "sos", "state": "active",
@@ -55,10 +55,10 @@ reset role;
 set local role saferoute_api;
 select is(
     (select array_agg(alert_id) from core.alerts), array[pg_temp.alert(1)],
-    'row-level security limits a link to its own alert'
+    'row-level security lets the holder of a link read only that link''s alert'
 );
-select is_empty($$select * from core.contacts$$, 'row-level security shows a link no contacts');
-select is_empty($$select * from core.inbox_entries$$, 'row-level security shows a link no inbox entries');
+select is_empty($$select * from core.contacts$$, 'row-level security hides all contacts from the holder of a link');
+select is_empty($$select * from core.inbox_entries$$, 'row-level security hides all inbox entries from the holder of a link');
 reset role;
 update core.alert_links set made_at = made_at - interval '31 days'
 where digest = sha256('joe');
@@ -68,7 +68,7 @@ select throws_ok($$select api.alert_by_link('joe')$$, 'SR054', null, 'a link exp
 -- Acknowledging by SMS reply.
 set local role authenticator;
 select is(
-    tasks.note_reply('twilio', '+442079460125', 'Who is this?') ->> 'result', 'not_understood', 'a question is not an acknowledgement'
+    tasks.note_reply('twilio', '+442079460125', 'Who is this?') ->> 'result', 'not_understood', 'an SMS reply that asks a question does not acknowledge the alert'
 );
 select is(
     tasks.note_reply('twilio', '+442079460125', E' Ok! \n')::jsonb,
@@ -93,7 +93,7 @@ select tests.escalate();
 select tests.send_due();
 set local role authenticator;
 select is(
-    tasks.note_keypress(pg_temp.delivery(pg_temp.alert(3), 'Joe', 'voice'), '5') ->> 'result', 'not_understood', 'key 5 does not acknowledge'
+    tasks.note_keypress(pg_temp.delivery(pg_temp.alert(3), 'Joe', 'voice'), '5') ->> 'result', 'not_understood', 'pressing key 5 does not acknowledge the alert'
 );
 select is(
     tasks.note_keypress(pg_temp.delivery(pg_temp.alert(3), 'Joe', 'voice'), '1') ->> 'result', 'acknowledged', 'key 1 acknowledges'
@@ -112,7 +112,7 @@ select tests.call_anonymously();
 select throws_ok($$select api.acknowledge_by_link('ben')$$, 'SR092', null, 'an ended alert cannot be acknowledged');
 select is(api.alert_by_link('ben') ->> 'state', 'resolved', 'the link shows that the alert is resolved');
 set local role authenticator;
-select is(tasks.note_reply('twilio', '+442079460125', 'ok') ->> 'result', 'ended', 'an SMS reply learns that the alert has ended');
+select is(tasks.note_reply('twilio', '+442079460125', 'ok') ->> 'result', 'ended', 'an SMS reply to an ended alert gets the result "ended"');
 reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
 

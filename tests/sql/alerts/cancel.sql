@@ -1,8 +1,8 @@
 -- Cancelling an SOS: the countdown, the cancel code, and the duress code, which only appears to cancel.
 begin;
 select plan(47);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker. joined.sql tests
--- joining.
+-- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 create function pg_temp.alert(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-0000000001' || lpad(n::text, 2, '0'))::uuid$$;
 -- Strips the ids and times from a response, so that two alerts can be compared.
@@ -95,12 +95,12 @@ select is(api.alert_status(pg_temp.alert(4)) ->> 'state', 'active', 'the alert i
 select api.set_alert_settings(countdown_s => 0, cancel_code => '2580', duress_code => '1470');
 select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": true}', 'the settings do not reveal whether there is a duress code');
 select is(
-    api.set_alert_settings(cancel_code => '', current_code => '1111') ->> 'code', 'SR093', 'a wrong code cannot change the code'
+    api.set_alert_settings(cancel_code => '', current_code => '1111') ->> 'code', 'SR093', 'the cancel code cannot be changed if the current code is given wrongly'
 );
 select is(
-    api.set_alert_settings(cancel_code => '9999', current_code => '1470') ->> 'has_code', 'true', 'changing the code with the duress code appears to succeed'
+    api.set_alert_settings(cancel_code => '9999', current_code => '1470') ->> 'has_code', 'true', 'a change of the cancel code that is authorised with the duress code appears to succeed'
 );
-select is(api.set_alert_settings(countdown_s => 5, current_code => '9999') ->> 'code', 'SR093', 'changing the code with the duress code changes nothing');
+select is(api.set_alert_settings(countdown_s => 5, current_code => '9999') ->> 'code', 'SR093', 'a new cancel code that was set with the duress code does not work');
 reset role;
 select unalike((select s::text from core.alert_settings as s), '%2580%', 'the cancel code is not stored in plain text');
 
@@ -162,7 +162,7 @@ select tests.zoe();
 select is(api.cancel_sos(pg_temp.alert(6), '2580') ->> 'state', 'cancelled', 'the cancel code really ends an alert that was cancelled under duress');
 select tests.escalate();
 select is(
-    tests.told('00000000-0000-4000-8000-000000000002', 6), '{raised,cancelled,duress,cancelled}', 'contacts are notified of the real cancellation after the duress'
+    tests.told('00000000-0000-4000-8000-000000000002', 6), '{raised,cancelled,duress,cancelled}', 'contacts are notified when a real cancellation follows a cancellation under duress'
 );
 
 -- Guessing codes.
@@ -172,16 +172,16 @@ select api.cancel_sos(pg_temp.alert(7), '000' || n) from generate_series(1, 5) a
 select is(api.cancel_sos(pg_temp.alert(7), '2580') ->> 'code', 'SR093', 'after five wrong codes the right code is rejected too');
 select is(
     api.set_alert_settings(cancel_code => '', current_code => '2580') ->> 'code', 'SR093',
-    'the code cannot be removed while the locked alert is open'
+    'the cancel code cannot be removed while an alert that is locked by wrong codes is open'
 );
 reset role;
 update core.alerts set wrong_codes = 0;
 select tests.zoe();
 select is(
     array(select api.set_alert_settings(countdown_s => 5, current_code => '000' || n) ->> 'code' from generate_series(1, 5) as n),
-    array_fill('SR093'::text, '{5}'), 'wrong codes sent to the settings are refused'
+    array_fill('SR093'::text, '{5}'), 'set_alert_settings refuses wrong codes'
 );
-select is(api.cancel_sos(pg_temp.alert(7), '2580') ->> 'code', 'SR093', 'wrong codes sent to the settings count towards the open alert''s limit');
+select is(api.cancel_sos(pg_temp.alert(7), '2580') ->> 'code', 'SR093', 'wrong codes given to set_alert_settings count towards the open alert''s limit of five');
 reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
 

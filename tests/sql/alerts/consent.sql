@@ -1,4 +1,5 @@
--- Access to an alert follows consent, and an attacker who holds the walker's phone cannot silence the alert.
+-- Only contacts who still consent can access an alert, and an attacker who holds the walker's phone cannot silence the
+-- alert.
 begin;
 select plan(40);
 create function pg_temp.id(n integer) returns uuid language sql as $$
@@ -64,7 +65,7 @@ select tests.call_anonymously();
 select api.accept_contact(pg_temp.invitation('kim@mail.example'));
 select throws_ok(
     $$select api.alert_by_link(pg_temp.link('ben@mail.example'))$$, 'SR054', null,
-    'the link to an old address stays closed when the new address accepts'
+    'the link sent to a contact''s old address stays invalid after the new address accepts'
 );
 select tests.pass('61 seconds');
 select is(pg_temp.work(), '{25 alert_sos}', 'only the remaining contact is called');
@@ -95,7 +96,7 @@ select tests.zoe();
 select api.resolve_alert(pg_temp.id(2));
 select tests.escalate();
 select pg_temp.reply('+442079460125', 'STOP');
-select is(pg_temp.work(), '{ben@mail.example resolved}', 'a message that waits for a worker is dropped at a withdrawal');
+select is(pg_temp.work(), '{ben@mail.example resolved}', 'a queued message is dropped if its recipient withdraws before a worker sends it');
 select api.accept_contact(pg_temp.invitation('+442079460125'));
 
 -- The all-clear.
@@ -105,14 +106,14 @@ select pg_temp.work();
 select tests.mum();
 select is(
     api.resolve_alert(pg_temp.id(3))::jsonb @> '{"ended_by": "contact", "ended_by_name": null}', true,
-    'a contact who ends the alarm does not learn what the walker calls them'
+    'a contact who resolves the alert is not shown the name under which the walker saved them'
 );
 select is(pg_temp.work(), '{25 resolved_by_name,ben@mail.example resolved_by_name}', 'the other contacts get an all-clear when one contact resolves the alert');
 select is(pg_temp.last('+442079460125') #>> '{parameters,ended_by}', 'Mum', 'the all-clear names the contact who ended the alert');
 select tests.call_anonymously();
 select is(api.alert_by_link(pg_temp.link('+442079460125')) ->> 'ended_by_name', 'Mum', 'the alert link names the contact who ended the alert');
 
--- Somebody else holds the phone.
+-- An attacker holds the phone, and changes the contacts during an alert without knowing the cancel code.
 select tests.zoe();
 select api.raise_sos(pg_temp.id(4));
 select pg_temp.work();
@@ -124,7 +125,7 @@ select is(
     array(select c ->> 'address' from json_array_elements(api.my_contacts()) as c),
     '{ben@mail.example,+442079460166,+442079460167}', 'the contact list shows changes made without the cancel code'
 );
-select throws_ok($$select api.remove_contact(pg_temp.id(11))$$, 'SR050', null, 'the removed contact seems to be gone');
+select throws_ok($$select api.remove_contact(pg_temp.id(11))$$, 'SR050', null, 'removing the same contact again fails as if the contact were really gone');
 select tests.pass('61 seconds');
 select is(pg_temp.work(), '{23 alert_sos,25 alert_sos}', 'the open alert still calls the old contacts, and none of the new ones');
 select ok(pg_temp.mum_watches(), 'a contact removed without the cancel code can still follow the walk');
@@ -138,39 +139,39 @@ select is(
 );
 select tests.call_anonymously();
 select is(api.withdraw_contact(pg_temp.invitation('+442079460125')) ->> 'state', 'withdrawn', 'a contact changed without the cancel code can still withdraw');
-select throws_ok($$select api.alert_by_link(pg_temp.link('+442079460125'))$$, 'SR054', null, 'a withdrawal closes the contact''s link at once');
+select throws_ok($$select api.alert_by_link(pg_temp.link('+442079460125'))$$, 'SR054', null, 'a withdrawal invalidates the contact''s link at once');
 select tests.zoe();
 select api.remove_contact(pg_temp.id(12), '2580');
-select throws_ok($$select api.alert_by_link(pg_temp.link('ben@mail.example'))$$, 'SR054', null, 'a removal with the cancel code closes the contact''s link at once');
+select throws_ok($$select api.alert_by_link(pg_temp.link('ben@mail.example'))$$, 'SR054', null, 'a removal with the cancel code invalidates the contact''s link at once');
 reset role;
 select is_empty(
     $$select core.export_user_data('core.held_contacts', 'user_id', '00000000-0000-4000-8000-000000000001')$$,
-    'an export does not reveal the contacts that an open alert holds on to'
+    'an export does not reveal that an open alert has kept the original contacts'
 );
 select tests.zoe();
 select api.cancel_sos(pg_temp.id(4), '2580');
 select is(pg_temp.work(), '{23 cancelled}', 'a contact removed without the cancel code gets the all-clear');
 select tests.mum();
-select throws_ok($$select api.alert_status(pg_temp.id(4))$$, 'SR090', null, 'a delayed removal takes effect once the alert has ended');
+select throws_ok($$select api.alert_status(pg_temp.id(4))$$, 'SR090', null, 'a contact removed without the cancel code loses access once the alert has ended');
 select tests.zoe();
 select api.raise_sos(pg_temp.id(5));
-select is(pg_temp.work(), '{66 alert_sos,67 alert_sos}', 'the next alert has the new contacts');
+select is(pg_temp.work(), '{66 alert_sos,67 alert_sos}', 'the next alert is sent to the new contacts');
 select api.remove_contact(pg_temp.id(14));
 select api.remove_contact(pg_temp.id(14), '2580');
 select throws_ok(
-    $$select api.alert_by_link(pg_temp.link('+442079460167'))$$, 'SR054', null, 'the code completes a removal that was held back'
+    $$select api.alert_by_link(pg_temp.link('+442079460167'))$$, 'SR054', null, 'repeating a removal with the cancel code invalidates the contact''s link at once'
 );
 select api.cancel_sos(pg_temp.id(5), '1470');
 select is(api.who_can_see_me() ->> 'alerts', '[]', '"who can see me" does not reveal an alert that was cancelled under duress');
 reset role;
 update core.alerts set ended_at = ended_at - interval '2 hours';
 select tasks.tidy(100);
-select results_eq('select distinct alert_id from core.held_contacts', array[pg_temp.id(5)], 'the held contacts of ended alerts are deleted');
+select results_eq('select distinct alert_id from core.held_contacts', array[pg_temp.id(5)], 'the cleanup deletes the rows of ended alerts from core.held_contacts');
 
 select tests.zoe();
 select is(
     api.add_contact(pg_temp.id(15), e'\u202eKim', 'email', 'kim@mail.example', e'Zo\u202eë\u2066')::jsonb
-    @> '{"name": "Kim", "from_name": "Zoë"}', true, 'direction controls are removed from names'
+    @> '{"name": "Kim", "from_name": "Zoë"}', true, 'Unicode text direction control characters are removed from names'
 );
 select throws_ok(
     $$select api.reorder_contacts(array_fill(pg_temp.id(15), '{11}'))$$, 'SR018', null, 'reorder_contacts rejects more than ten ids'

@@ -1,4 +1,5 @@
--- Erasing a person from alerts, as a walker and as a contact. The events remain and can still be verified.
+-- Erasing a person from alerts, as a walker and as a contact. The alerts' events remain, and their hash chains can
+-- still be verified.
 begin;
 select plan(16);
 
@@ -67,7 +68,7 @@ reset role;
 -- Erasing the walker.
 select lives_ok(
     $$select core.append_alert_event('00000000-0000-7000-8000-000000000001', 'delivered', null, '{"by": "a provider"}')$$,
-    'the alert can still get new events'
+    'an event can be appended to the alert after a contact was erased'
 );
 select pg_temp.erase('00000000-0000-4000-8000-000000000001');
 select is(pg_temp.found('00000000-0000-4000-8000-000000000001'), 0::bigint, 'nothing of the walker is left');

@@ -27,17 +27,17 @@ select tests.zoe();
 select api.start_journey(pg_temp.id(99), -77.03, 38.9);
 select is(
     api.raise_sos(pg_temp.id(1), lon => -77.03, lat => 38.901, message => 'first') ->> 'journey_id', pg_temp.id(99)::text,
-    'an SOS without journey_id belongs to the walk under way'
+    'an SOS without journey_id is attached to the walker''s current walk'
 );
 select is(pg_temp.work(), '{sms alert_sos 38.901}', 'the first press is sent to the contacts at once');
 select api.raise_sos(pg_temp.id(n), lon => -77.03, lat => 38.9 + n / 1000.0, message => 'press ' || n) from generate_series(2, 12) as n;
-select is(pg_temp.alerts(), 1::bigint, 'twelve presses are one alert');
+select is(pg_temp.alerts(), 1::bigint, 'twelve presses of SOS create only one alert');
 select is(pg_temp.work(), '{}', 'further presses send nothing in the first minute');
 select results_eq(
     $$select s ->> 'alert_id', s ->> 'joined_alert_id', s ->> 'lat', s ->> 'message', s ->> 'told'
     from api.alert_status(pg_temp.id(5)) as s$$,
     $$values (pg_temp.id(5)::text, pg_temp.id(1)::text, '38.912', 'press 12', '3')$$,
-    'every id shows the alert, with the newest position and message'
+    'the id of any joined SOS returns the alert, with the newest position and message'
 );
 select is(api.raise_sos(pg_temp.id(5), lon => 1, lat => 1) ->> 'lat', '38.912', 'a retried SOS changes nothing');
 select is(
@@ -48,11 +48,11 @@ select is(api.raise_sos() ->> 'alert_id', pg_temp.id(1)::text, 'an SOS without a
 select tests.pass('61 seconds');
 select is(
     pg_temp.work(), '{sms called_again 38.912,voice alert_sos 38.912}',
-    'a minute later there is one more message, and the next tier is on time'
+    'a minute later the contact gets one SMS about the further presses, and the second tier''s call is on time'
 );
 select is(tests.told('00000000-0000-4000-8000-000000000002'), '{raised,updated}', 'the contact''s inbox gets one update for all further presses');
 select tests.mum();
-select is(api.alerts_since() #>> '{alerts,0,journey_id}', pg_temp.id(99)::text, 'a contact is told which walk to follow');
+select is(api.alerts_since() #>> '{alerts,0,journey_id}', pg_temp.id(99)::text, 'a contact''s inbox entry has the id of the walk to follow');
 select is(api.alert_status(pg_temp.id(7)) ->> 'journey_id', pg_temp.id(99)::text, 'alert_status gives a contact the walk to follow');
 select is(api.acknowledge_alert(pg_temp.id(7)) ->> 'state', 'acknowledged', 'the id of any joined SOS acknowledges the alert');
 select is(pg_temp.work(), '{sms acknowledged 38.912}', 'the acknowledgement applies to the whole alert');
@@ -75,7 +75,7 @@ select is(api.raise_sos(pg_temp.id(9)) ->> 'state', 'cancelled', 'a late retry o
 
 select is(
     api.raise_sos(pg_temp.id(1), raised_at => clock_timestamp()) ->> 'state', 'active',
-    'an app that reuses its id for a new press raises a new alert'
+    'a new press that reuses the id of a cancelled SOS raises a new alert'
 );
 select is(api.resolve_alert(pg_temp.id(1)) ->> 'state', 'resolved', 'the reused id resolves the new alert');
 
@@ -106,9 +106,9 @@ select pg_temp.work();
 select tests.zoe();
 select is(
     api.raise_sos(pg_temp.id(41), lon => -77.03, lat => 38.93)::jsonb @> jsonb_build_object('cause', 'sos', 'joined_alert_id', pg_temp.id(40)),
-    true, 'an SOS joins an open alert that the watch raised'
+    true, 'an SOS joins an open alert that was raised automatically for a watched walk'
 );
-select is(pg_temp.work(), '{sms called_again 38.93}', 'contacts are notified at once when an SOS joins an alert of the watch');
+select is(pg_temp.work(), '{sms called_again 38.93}', 'contacts are notified at once when an SOS joins an automatically raised alert');
 reset role;
 update core.alerts set raised_at = raised_at - interval '13 hours', last_called_at = last_called_at - interval '13 hours';
 select tests.zoe();
@@ -118,7 +118,7 @@ select is(
     api.raise_sos(lon => 0, lat => 0)::jsonb @> '{"lat": 38.9, "left_out": ["lon", "lat"]}', true, 'the position 0,0 is replaced by the last position of the walk'
 );
 select is(api.raise_sos(lon => 2, lat => 2, accuracy_m => -1) ->> 'left_out', '["position"]', 'a position with a negative accuracy is left out');
-select is(api.raise_sos(lon => -77, lat => 38, accuracy_m => 2000) ->> 'accuracy_m', '2000', 'a poor position keeps its accuracy');
+select is(api.raise_sos(lon => -77, lat => 38, accuracy_m => 2000) ->> 'accuracy_m', '2000', 'an inaccurate position is stored with its accuracy_m');
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000003');
 select throws_ok($$select api.alert_status(pg_temp.id(41))$$, 'SR090', null, 'a stranger cannot read an alert by the id of a joined SOS');

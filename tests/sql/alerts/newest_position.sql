@@ -45,7 +45,7 @@ select is(
 select tests.zoe();
 select api.resolve_alert(pg_temp.alert());
 select tests.call_anonymously();
-select is(pg_temp.place('ben'), '-77.03 38.9', 'after the alert, the link shows the position of the SOS');
+select is(pg_temp.place('ben'), '-77.03 38.9', 'after the alert has ended, the link shows only the position at which the SOS was raised');
 reset role;
 set local role saferoute_api;
 select is_empty('select * from core.journeys', 'the link cannot read the walk after the alert has ended');

@@ -1,8 +1,8 @@
 -- A delayed SOS records when the button was pressed, when the server received it, and how old the position is.
 begin;
 select plan(23);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker. joined.sql tests
--- joining.
+-- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 create function pg_temp.alert(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-0000000003' || lpad(n::text, 2, '0'))::uuid$$;
 create function pg_temp.ago(p_answer json, p_member text) returns integer language sql as $$
@@ -96,16 +96,16 @@ select is(
     (
         select concat(a ->> 'raised_at' = a ->> 'received_at', ' ', a ->> 'left_out')
         from api.raise_sos(pg_temp.alert(4), raised_at => clock_timestamp() + interval '1 hour') as a
-    ), 't ["raised_at"]', 'a time in the future is left out, and named'
+    ), 't ["raised_at"]', 'a time in the future is ignored and listed in left_out'
 );
 select is(
     (
         select concat(a ->> 'raised_at' = a ->> 'received_at', ' ', a ->> 'left_out')
         from api.raise_sos(pg_temp.alert(5), raised_at => '2000-01-01 00:00:07Z') as a
-    ), 't ["raised_at"]', 'an implausibly old time is left out, and named'
+    ), 't ["raised_at"]', 'an implausibly old time is ignored and listed in left_out'
 );
 select is(
-    api.raise_sos(pg_temp.alert(6), raised_at => '-infinity') ->> 'left_out', '["raised_at"]', 'an infinite time is left out'
+    api.raise_sos(pg_temp.alert(6), raised_at => '-infinity') ->> 'left_out', '["raised_at"]', 'an infinite time is ignored'
 );
 
 -- Arguments that the API could not parse.
@@ -115,7 +115,7 @@ select is(
 );
 select is(
     api.raise_sos(pg_temp.alert(8), left_out => array_fill('x'::text, '{1000}')) -> 'left_out' ->> 20, null,
-    'the list of omitted arguments is limited'
+    'left_out lists at most 20 arguments'
 );
 select matches(api.raise_sos() ->> 'alert_id', '^[0-9a-f-]{36}$', 'an SOS without arguments is raised');
 select matches(
@@ -124,7 +124,7 @@ select matches(
 );
 select api.raise_drill(null);
 select api.raise_drill();
-select throws_ok($$select api.raise_drill()$$, 'SR046', null, 'drills without an id count towards the limit');
+select throws_ok($$select api.raise_drill()$$, 'SR046', null, 'drills without an id count towards the rate limit for drills');
 
 -- A position taken from the walk has its own time.
 select api.start_journey('00000000-0000-7000-8000-000000000321', -77.03, 38.9, started_at => now() - interval '2 hours');

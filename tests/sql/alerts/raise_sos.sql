@@ -1,8 +1,8 @@
 -- Raising an SOS: who is notified, what is stored, and that no invalid argument prevents it.
 begin;
 select plan(37);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker. joined.sql tests
--- joining.
+-- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 
 create function pg_temp.zoe() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000001')$$;
@@ -33,16 +33,16 @@ select api.add_contact('00000000-0000-7000-8000-000000000013', 'Joe', 'sms', '+4
 select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
 select set_config('tests.ben', split_part(tests.sent('ben@mail.example') ->> 'link', '#', 2), true);
 select throws_ok(
-    $$select api.connect_contact(current_setting('tests.mum'))$$, 'SR018', null, 'a walker cannot connect their own account as a contact'
+    $$select api.connect_contact(current_setting('tests.mum'))$$, 'SR018', null, 'a walker cannot connect their own account to an invitation that they sent'
 );
 select tests.call_anonymously();
 select api.accept_contact(current_setting('tests.mum'));
 select api.accept_contact(current_setting('tests.ben'));
 select throws_ok(
-    $$select api.connect_contact(current_setting('tests.mum'))$$, '42501', null, 'an anonymous caller cannot connect an account'
+    $$select api.connect_contact(current_setting('tests.mum'))$$, '42501', null, 'an anonymous caller cannot connect an account to an invitation'
 );
 select pg_temp.mum();
-select lives_ok($$select api.connect_contact(current_setting('tests.mum'))$$, 'a contact who has an account connects it');
+select lives_ok($$select api.connect_contact(current_setting('tests.mum'))$$, 'a contact can connect their account to their invitation');
 select lives_ok($$select api.connect_contact(current_setting('tests.mum'))$$, 'connecting twice is harmless');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000003');
 select throws_ok(
@@ -74,7 +74,7 @@ select is(
         where name = 'first'
     ),
     api.raise_sos('00000000-0000-7000-8000-000000000002', lon => 1, lat => 1, message => 'another')::text,
-    'the same id again returns the first result'
+    'repeating an SOS with the same id returns the first response'
 );
 select is(pg_temp.tasks(), 2::bigint, 'a retried SOS queues no new tasks');
 
@@ -90,7 +90,7 @@ select is(
     "message": "by the river"}'::jsonb,
     'the contact''s inbox entry has the walker''s name and position'
 );
-select is(api.alerts_since(1) ->> 'alerts', '[]', 'an inbox entry is not returned again after its sequence number');
+select is(api.alerts_since(1) ->> 'alerts', '[]', 'alerts_since returns no inbox entry up to the given sequence number');
 select is(api.alert_status('00000000-0000-7000-8000-000000000002') ->> 'message', 'by the river', 'a contact can read the alert');
 select is(api.alert_status('00000000-0000-7000-8000-000000000002') ->> 'recipients', null, 'a contact does not see the other recipients');
 select throws_ok(
@@ -123,11 +123,11 @@ select is(
     '{"alert_id": "00000000-0000-7000-8000-000000000003", "cause": "sos", "journey_id": null, "state": "active", "told": 2,
     "acknowledged_at": null, "ended_at": null, "lon": null, "lat": null, "position_at": null, "time_zone": null, "position_from": null, "message": null,
     "joined_alert_id": null, "accuracy_m": null, "silent": false, "drill": false, "left_out": ["journey_id", "position"]}'::jsonb,
-    'invalid coordinates and an unknown walk are left out, and named'
+    'invalid coordinates and an unknown walk are ignored and listed in left_out'
 );
 select is(
     api.raise_sos('00000000-0000-7000-8000-000000000004', lon => 'NaN', lat => 38.9, message => repeat('x', 2000)) ->> 'left_out',
-    '["position", "end of message"]', 'an invalid position and an overlong message are left out and named'
+    '["position", "end of message"]', 'an invalid position and the end of an overlong message are listed in left_out'
 );
 select is(length(api.alert_status('00000000-0000-7000-8000-000000000004') ->> 'message'), 1000, 'an overlong message is cut to 1,000 characters');
 select api.start_journey('00000000-0000-7000-8000-000000000021', -77.03, 38.9);
@@ -143,7 +143,7 @@ select is(
     '-77.05 38.91 journey 00000000-0000-7000-8000-000000000021', 'an SOS without a position uses the last position of the walk'
 );
 select is(
-    api.raise_sos('00000000-0000-7000-8000-000000000006') ->> 'position_from', 'journey', 'the current walk is used even if it was not named'
+    api.raise_sos('00000000-0000-7000-8000-000000000006') ->> 'position_from', 'journey', 'an SOS without journey_id takes its position from the current walk'
 );
 select isnt(api.raise_sos(null) ->> 'alert_id', null, 'an SOS with a null id is raised');
 select is(

@@ -1,7 +1,8 @@
 -- SMS replies whose callback was lost, and which a worker finds by polling the provider.
 begin;
 select plan(17);
--- Disable the joining of SOS calls, because this file needs several open alerts of one walker.
+-- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
+-- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 create function pg_temp.alert(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-00000000030' || n)::uuid$$;
 create function pg_temp.state(n integer) returns text language sql security definer set search_path = core, public as $$
@@ -27,10 +28,10 @@ select is(
     (select l.seen_until - interval '2 minutes' from core.reply_looks as l), 'polls are frequent after an alert'
 );
 set local role worker;
-select lives_ok($$select tasks.note_reply_look('twilio', now() + interval '1 hour')$$, 'the polled period is recorded');
-select lives_ok($$select tasks.note_reply_look('twilio', now() - interval '1 hour')$$, 'a slow worker may record an older period');
+select lives_ok($$select tasks.note_reply_look('twilio', now() + interval '1 hour')$$, 'a worker can record the time up to which it has processed replies');
+select lives_ok($$select tasks.note_reply_look('twilio', now() - interval '1 hour')$$, 'a slow worker can report an earlier time without an error');
 reset role;
-select is((select l.seen_until from core.reply_looks as l), now() + interval '1 hour', 'the recorded time never goes back');
+select is((select l.seen_until from core.reply_looks as l), now() + interval '1 hour', 'the recorded time up to which replies are processed never moves backwards');
 
 -- Replies that a poll finds.
 select tests.pass('5 minutes');
@@ -41,7 +42,7 @@ reset role;
 set local role worker;
 select is(
     tasks.note_reply('twilio', '+442079460125', 'ok', '+15005550006', 'SM1', now() - interval '1 minute') ->> 'result',
-    'acknowledged', 'an OK counts, however late it is found'
+    'acknowledged', 'an OK that a poll finds late still acknowledges the alert'
 );
 select is(pg_temp.state(1), 'acknowledged', 'a polled reply acknowledges the alert that was sent before it');
 select is(pg_temp.state(2), 'active', 'a polled reply does not acknowledge a later alert');

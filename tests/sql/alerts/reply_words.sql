@@ -1,4 +1,4 @@
--- Replies as people write them. The examples are model-written.
+-- Tests how freely worded SMS replies are interpreted. The examples are model-written.
 begin;
 select plan(6);
 
@@ -9,7 +9,7 @@ select is_empty(
         'Sí, voy para allá', 'SÍ', 'Vale, ya voy', '¡Estoy en camino!', 'Oui j’arrive', 'D''accord', 'J''arrive tout de suite',
         'Ja, bin unterwegs', 'Ich komme', 'Alles klar', 'Sim, estou indo', 'Já vou', 'Estou a caminho', 'Tá bom',
         'हाँ', 'हां, मैं आ रहा हूँ।', 'ठीक है', 'मैं आ रही हूँ', 'haan aa raha hu', 'ＯＫ'
-    ]) as t where not core.reply_agrees(t, false)$$, 'a yes acknowledges, in every language'
+    ]) as t where not core.reply_agrees(t, false)$$, 'an affirmative reply acknowledges the alert, in every supported language'
 );
 select is_empty(
     $$select t from unnest(array[

@@ -45,27 +45,27 @@ select ok(
         select people in (20, 30) from analytics.alert_response_times
         where people is not null
     ),
-    'the number of people is a lower bound'
+    'the number of people shown is never above the true number'
 );
 select results_eq(
     $$select distinct why_empty from analytics.alert_response_times where month = pg_temp.month(2)::date$$,
-    $$values ('fewer than 19 people with an alert, or nobody')$$, 'a month with too few people has a reason instead of figures'
+    $$values ('fewer than 19 people with an alert, or nobody')$$, 'a month with too few people has no figures, and why_empty gives the reason'
 );
 select results_eq(
     $$select distinct why_empty from analytics.alert_response_times where month = pg_temp.month(1)::date$$,
-    $$values ('fewer than 19 people with an alert, or nobody')$$, 'a month without alerts has the same reason as one with too few people'
+    $$values ('fewer than 19 people with an alert, or nobody')$$, 'a month without alerts has the same why_empty as one with too few people'
 );
 select is_empty(
     $$select 1 from analytics.alert_response_times where month = pg_temp.month(0)::date$$, 'the current month is not shown'
 );
 select is_empty(
-    $$select 1 from analytics.alerts_of_month(pg_temp.month(0)::date) where people is not null$$, 'the function does not reveal the current month either'
+    $$select 1 from analytics.alerts_of_month(pg_temp.month(0)::date) where people is not null$$, 'the function alerts_of_month has no figures for the current month'
 );
 reset role;
 select is(
     tests.rows_read('analyst', $$select * from analytics.alert_response_times where month = pg_temp.month(2)::date$$),
     tests.rows_read('analyst', $$select * from analytics.alert_response_times where month = pg_temp.month(1)::date$$),
-    'the number of rows read does not distinguish a small month from an empty one'
+    'a query reads as many rows for a month with few alerts as for a month with none'
 );
 
 -- Alerts of last month are resolved after the month was first counted.
@@ -76,7 +76,7 @@ where raised_at >= pg_temp.month(1) and raised_at < pg_temp.month(0);
 select core.count_alerts();
 select results_eq(
     $$select month, ended_within_s from analytics.alert_response_times where ended_within_s is not null$$,
-    $$select pg_temp.month(1)::date, 86400$$, 'the newest month is counted again'
+    $$select pg_temp.month(1)::date, 86400$$, 'the newest month is counted again, so its figures include the alerts resolved since'
 );
 
 -- An erased person is removed from the figures.
@@ -89,7 +89,7 @@ select core.erase_alerts(md5('1')::uuid, 100);
 select is((select max(people) from core.alert_groups), 29, 'an erased person is no longer counted');
 select is_empty(
     $$select 1 from before as b inner join core.alert_groups as g on g.draw = b.draw$$,
-    'every month gets new random rounding, so the erased person''s month is not revealed'
+    'an erasure redraws the random rounding of every month, so it does not reveal when the person had an alert'
 );
 select results_eq(
     $$select core.shown_seconds(s) from unnest('{0.2,5,5.1,700,90000,infinity}'::float8[]) as s$$,

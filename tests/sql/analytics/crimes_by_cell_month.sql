@@ -16,7 +16,7 @@ select
     '{[2015-01-01 00:00+00, 2017-01-01 00:00+00)}'
 from core.cities
 where name in ('Belfast', 'Washington');
--- May 2016 gets a partition only because a Belfast crime of June 2016 falls into it in UTC.
+-- May 2016 needs a partition only because the first midnight of June in Belfast is still 31 May in UTC.
 select core.make_period('core.crime_data', m, '{dqcj,gcey}')
 from unnest('{2016-01-01 00:00+00,2016-02-01 00:00+00,2016-05-01 00:00+00}'::timestamptz[]) as m;
 
@@ -55,7 +55,8 @@ end
 $$;
 
 set local role analyst;
-set local search_path = analytics, public; -- the role's own setting applies only at login
+-- Set the search path by hand, because the role's own setting applies only at login, not on SET ROLE.
+set local search_path = analytics, public;
 select results_eq(
     $$select month, city, cell, category, crimes from crimes_by_cell_month order by month, cell, category$$,
     $$values ('2016-01-01'::date, 'Washington', 'dqcjp', 'test', 7::bigint),
@@ -63,14 +64,14 @@ select results_eq(
              ('2016-05-01', null, 'srywf', 'test', 8),
              ('2016-06-01', 'Belfast', 'gcey9', 'homicide', 1),
              ('2016-06-01', 'Belfast', 'gcey9', 'test', 7)$$,
-    'the view has all public crimes, and hidden ones in groups of at least five, by local month'
+    'the view counts all public crimes by local month, and hidden crimes only in groups of at least five'
 );
 select results_eq(
     $$select year, city, length(cell), category, crimes from crimes_by_cell_year order by city, category$$,
     $$values (2016, 'Belfast', 6, 'homicide', 1::bigint), (2016, 'Belfast', 6, 'test', 7), (2016, null, 6, 'test', 8)$$,
     'the yearly view has smaller cells, and no hidden crimes'
 );
-select is_empty($$select * from crimes_by_cell_year where year = 2015$$, 'a year has only its own crimes');
+select is_empty($$select * from crimes_by_cell_year where year = 2015$$, 'the yearly view has no rows for a year without crimes');
 select results_eq(
     $$select distinct month from crimes_by_cell_month where month between '2016-01-01' and '2016-02-28' order by 1$$,
     $$values ('2016-01-01'::date), ('2016-02-01')$$,
@@ -95,7 +96,8 @@ select is(
     (select sum(crimes) from crimes_of_month('2016-01-31')), 7::numeric, 'crimes_of_month accepts any day of the month'
 );
 
--- For a query on a table, EXPLAIN ANALYZE would reveal how many rows each step read.
+-- If the view read the table directly, EXPLAIN ANALYZE would show the row count of each plan step, and so reveal the
+-- size of suppressed groups.
 select is_empty(
     $$select line from pg_temp.explained() as line where line ~ 'crime_data|Aggregate'$$,
     'EXPLAIN ANALYZE does not reveal the size of a suppressed group'

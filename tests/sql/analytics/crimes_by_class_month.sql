@@ -1,4 +1,5 @@
--- A city's crimes by class. Public ones are exact, and hidden ones that other views omit are rounded down to tens.
+-- A city's crimes by offence class. Crimes that may be shown publicly are counted exactly. Hidden crimes that the other
+-- views omit are added too, but their number is rounded down to a multiple of ten.
 begin;
 select plan(6);
 
@@ -40,12 +41,12 @@ select results_eq(
 );
 select results_eq(
     $$select sum(crimes) from analytics.crimes_by_cell_month where month = '2016-01-01' and category <> 'arson'$$,
-    $$values (12::numeric)$$, 'the view by cell shows 12, so subtracting it reveals only the rounded 10'
+    $$values (12::numeric)$$, 'the view by cell shows 12 crimes, so subtracting it from the class total reveals only the rounded 10'
 );
 select results_eq(
     $$select crimes from analytics.crimes_by_class_month
       where month = '2016-01-01' and offence_class in ('property', 'robbery', 'vehicle') order by offence_class$$,
-    $$values (1::bigint), (0), (0)$$, 'one public crime is shown, and a few hidden ones look like none'
+    $$values (1::bigint), (0), (0)$$, 'a single public crime is counted, but a few hidden crimes are shown as 0'
 );
 select results_eq(
     $$select min(month), max(month) from analytics.crimes_by_class_month$$,
@@ -53,7 +54,7 @@ select results_eq(
 );
 select results_eq(
     $$select distinct why_empty from analytics.crimes_by_class_month where month = '2016-02-01' and city = 'Washington'$$,
-    $$values ('no police force has published this month here')$$, 'a month without published data has a reason instead of figures'
+    $$values ('no police force has published this month here')$$, 'a month without published data has no figures, and why_empty gives the reason'
 );
 select is(
     (select count(*) from analytics.crimes_by_class_month),

@@ -32,10 +32,10 @@ select pg_temp.walk(1, 9, 'dqcjpw', '2026-04-01 02:00+00');
 select pg_temp.walk(1, 25, 'dqcjpx', '2026-04-07 14:00+00');
 select pg_temp.walk(1, 9, 'dqcjpx', '2026-04-07 15:00+00');
 select pg_temp.walk(41, 70, 'zzzzzz', '2026-04-07 14:00+00');
-select is(pg_temp.count_all(), 40 + 9 + 40 + 25 + 25 + 9 + 30::bigint, 'each person counts once in a cell, month and part of the week, and once in an hour');
-select is(pg_temp.count_all(), 0::bigint, 'a leaf without new rows is not counted again');
--- The leaf is looked up because pg_partman 4 and 5 name partitions differently.
-select is(core.count_people(p.tableoid::regclass, 0), 0::bigint, 'counting a leaf twice adds nobody')
+select is(pg_temp.count_all(), 40 + 9 + 40 + 25 + 25 + 9 + 30::bigint, 'each person is counted once per cell, month and part of the week, and once per hour');
+select is(pg_temp.count_all(), 0::bigint, 'a leaf partition without new rows is not counted again');
+-- The leaf partition is looked up instead of named, because pg_partman 4 and 5 name partitions differently.
+select is(core.count_people(p.tableoid::regclass, 0), 0::bigint, 'counting a leaf partition a second time adds no people')
 from core.journey_points as p
 where p.recorded_at >= '2026-04-07 00:00+00' and p.recorded_at < '2026-04-08 00:00+00' and p.cell like 'dqcj%'
 order by p.recorded_at
@@ -44,7 +44,7 @@ select is(pg_temp.exactly('dqcjpx'), 65, 'the groups of a cell add up to the peo
 
 select is_empty($$select * from analytics.walks_by_cell$$, 'no month is shown before it is over and counted');
 update core.analytics_settings set counted_until = '2026-04-02 00:00+00';
-select set_eq($$select distinct month from analytics.walks_by_cell$$, $$values ('2026-03-01'::date)$$, 'a month is shown once counting has passed its end by a day');
+select set_eq($$select distinct month from analytics.walks_by_cell$$, $$values ('2026-03-01'::date)$$, 'a month is shown once counted_until is a day past the month''s end');
 update core.analytics_settings set counted_until = '2026-05-02 00:00+00';
 
 set local role analyst;
@@ -93,7 +93,7 @@ set local enable_seqscan = off;
 select is(
     tests.rows_read('analyst', $$select analytics.walks_of_month(9001, '2026-03-01')$$),
     tests.rows_read('analyst', $$select analytics.walks_of_month(9001, '2026-02-01')$$),
-    'a month with few walkers reads as many rows as a month with none'
+    'a query reads as many rows for a month with few walkers as for a month with none'
 );
 select is(
     tests.rows_read('analyst', $$select analytics.walks_of_month(9001, '2026-03-01')$$),

@@ -48,7 +48,7 @@ select throws_ok(
 
 select lives_ok(
     $$select ops.limit_api_key(m.api_key_id, 'routes', n, 60) from made as m, generate_series(500, 600, 100) as n$$,
-    'a key gets a limit of its own'
+    'an operator can set a rate limit for a single key'
 );
 select
     is(

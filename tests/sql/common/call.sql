@@ -23,7 +23,7 @@ select is(
 reset role;
 select is(
     pg_temp.request('web_anon', $$select (a.n + 1)::text from json_to_record($1) as a (n integer)$$), '5',
-    'arguments travel as one JSON value'
+    'the statement receives its arguments as one JSON value'
 );
 reset role;
 select throws_ok(
@@ -63,13 +63,13 @@ select is(
     'core.refuse returns an error body with its HTTP status'
 );
 reset role;
-select is(current_setting('role'), 'none', 'a refused call leaves no role behind');
+select is(current_setting('role'), 'none', 'the role is reset after a refused call');
 
 select results_eq(
     $$select c.publications, c.row_count, c.total_count from core.call(
         'web_anon', false, '{}', 'POST', '/rpc/x', '{}', 'test 2',
         'select set_config(''response.publications'', ''{"topic":"a"}'', true), 2, 7', '{}') as c$$,
-    $$values ('[{"topic":"a"}]', 2::bigint, 7::bigint)$$, 'published messages and counts are returned in their own columns'
+    $$values ('[{"topic":"a"}]', 2::bigint, 7::bigint)$$, 'publications, row_count and total_count are returned as separate columns'
 );
 reset role;
 select set_config('response.publications', '', true);

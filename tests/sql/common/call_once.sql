@@ -13,11 +13,11 @@ select
 from generate_series(1, 5) as n;
 
 set local role authenticator;
-select is_empty('select * from core.idempotency_keys', 'without a caller no row is visible');
+select is_empty('select * from core.idempotency_keys', 'no stored response is visible if the caller is not identified');
 select set_config('request.jwt.claims', '{"sub":"00000000-0000-4000-8000-000000000001"}', true);
 select results_eq('select body from core.idempotency_keys', $$values ('1')$$, 'a user sees only their own stored responses');
 select throws_ok(
-    $$insert into core.idempotency_keys values ('00000000-0000-4000-8000-000000000002', 'mine', 'x', '')$$, '42501', null, 'a caller cannot insert a row for another'
+    $$insert into core.idempotency_keys values ('00000000-0000-4000-8000-000000000002', 'mine', 'x', '')$$, '42501', null, 'a caller cannot store a response for another caller'
 );
 select set_config('request.jwt.claims', '{"api_key_id":"00000000-0000-4000-8000-000000000002"}', true);
 select results_eq('select body from core.idempotency_keys', $$values ('2')$$, 'an API key sees only its own stored responses');

@@ -9,7 +9,7 @@ select is_empty(
     inner join pg_proc as p on p.proname = e.endpoint and p.pronamespace = 'api'::regnamespace
     where e.class = 'sos' and p.provolatile = 'v' and not e.is_repeatable
     $$,
-    'every writing SOS endpoint is repeatable, because the gateway retries it'
+    'every SOS endpoint that writes is marked as repeatable (idempotent), because the gateway retries it'
 );
 select is_empty(
     $$

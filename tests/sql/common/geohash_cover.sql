@@ -22,12 +22,12 @@ select is_empty(
     cross join lateral st_dumppoints(case when st_dimension(b.geom) = 2 then st_collect(b.geom, st_generatepoints(b.geom, 50, b.n)) else st_segmentize(b.geom, 0.001) end) as p
     where st_geohash(p.geom, 5) <> all(b.cover)
     $$,
-    'every point of a shape lies in a cell of its cover, at the date line and the poles too'
+    'every point of a shape lies in one of the cells that geohash_cover returns, even at the date line and the poles'
 );
 select is_empty(
     $$select b.n, u.cell from blobs as b, unnest(core.geohash_cover(b.geom)) as u (cell)
       where not st_intersects(b.geom, core.geohash_box(u.cell))$$,
-    'every cell of a cover touches the shape'
+    'every cell that geohash_cover returns touches the shape'
 );
 select is_empty(
     $$select n from blobs where core.geohash_cover(geom)

@@ -18,7 +18,7 @@ select ok(st_isempty(core.decode_polyline('')), 'an empty string is an empty lin
 select throws_ok($$select core.decode_polyline('_p~iF~ps|U_')$$, 'SR016', null, 'a truncated polyline is rejected');
 select throws_ok($$select core.decode_polyline('_p~iF')$$, 'SR016', null, 'a latitude without its longitude is rejected');
 select throws_ok($$select core.decode_polyline('no polyline')$$, 'SR016', null, 'a text with invalid characters is rejected');
-select throws_ok($$select core.decode_polyline('_izlhA~rlgdF_{geC~ywl@_kwzCn`{nI', 5)$$, 'SR010', null, 'six decimals decoded as five are rejected as out of range');
+select throws_ok($$select core.decode_polyline('_izlhA~rlgdF_{geC~ywl@_kwzCn`{nI', 5)$$, 'SR010', null, 'a polyline with six decimals that is decoded with five is rejected as out of range');
 select throws_ok($$select core.encode_polyline('srid=4326;point(0 0)')$$, 'SR016', null, 'a point cannot be encoded as a polyline');
 
 select * from finish();

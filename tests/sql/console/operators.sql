@@ -10,7 +10,7 @@ $$;
 select results_eq(
     -- Skip "replicas", because it depends on whether the test server has a standby.
     $$select c.concern from ops.concerns() as c where c.state = 'green' and c.concern <> 'replicas' order by 1$$,
-    array['incidents', 'partitions', 'services', 'spending', 'undelivered_alerts', 'workers'], 'all concerns are green at first'
+    array['incidents', 'partitions', 'services', 'spending', 'undelivered_alerts', 'workers'], 'all of the console''s health checks (concerns) are green at first'
 );
 
 select tests.zoe();
@@ -39,14 +39,14 @@ select is(
         'red', 'Messages about alerts have been waiting for more than a minute: 2, the first for 5 minutes.',
         'how-to/look-after-dead-letters'
     ],
-    'delayed alert messages are the top concern'
+    'delayed alert messages are listed as the most urgent concern'
 );
 update core.alert_deliveries set is_dead = true, state = 'failed', error = 'the number is blocked'
 where channel = 'sms';
 select is(
     pg_temp.worst(),
     array['red', 'Messages about alerts that go on were given up: 2.', 'how-to/look-after-dead-letters'],
-    'dead letters of open alerts are the top concern, with a link to the manual'
+    'undeliverable messages (dead letters) of open alerts are the most urgent concern, with a link to the manual'
 );
 select is(json_array_length(ops.work() -> 'dead_letters'), 2, 'dead letters are listed');
 select is_empty(

@@ -1,4 +1,5 @@
--- A link shows the route and the destination only if the walker asks for that, and a coarse link stays coarse.
+-- A link to a shared walk shows the route and the destination only if the walker asks for that. A link with reduced
+-- precision never reveals the exact route or destination.
 begin;
 select plan(12);
 
@@ -24,7 +25,7 @@ $$;
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.start_journey(pg_temp.walk(), -77.03, 38.9, -77.02, 38.91);
-select is(pg_temp.shown('exact', true), '[null, [-77.02, 38.91]]', 'an unwatched walk has only a destination');
+select is(pg_temp.shown('exact', true), '[null, [-77.02, 38.91]]', 'a link to an unwatched walk shows the destination but no route');
 
 select api.watch_journey(pg_temp.walk(), route => pg_temp.line('[-77.02, 38.91]'));
 select is(api.share_journey(pg_temp.walk()) ->> 'show_route', 'false', 'show_route is off by default');
@@ -33,11 +34,11 @@ select is(pg_temp.shown('exact', null), '[null, null]', 'a null show_route count
 select is(
     pg_temp.shown('exact', true), '[[[-77.03, 38.9], [-77.03, 38.91], [-77.02, 38.91]], [-77.02, 38.91]]', 'with show_route an exact link shows the route and the destination'
 );
-select is(pg_temp.shown('street', true), '[null, [-77.020228, 38.910349]]', 'a street link shows no route, and the destination on its grid');
-select is(pg_temp.shown('area', true), '[null, [-77.019973, 38.905857]]', 'an area link shows no route, and the destination on its grid');
+select is(pg_temp.shown('street', true), '[null, [-77.020228, 38.910349]]', 'a link with the precision "street" shows no route, and snaps the destination to its grid');
+select is(pg_temp.shown('area', true), '[null, [-77.019973, 38.905857]]', 'a link with the precision "area" shows no route, and snaps the destination to its grid');
 
 select api.replace_route(pg_temp.walk(), pg_temp.line('[-77.04, 38.91]'));
-select is(pg_temp.shown('exact', true) -> 1, '[-77.04, 38.91]', 'a route to another place changes the destination');
+select is(pg_temp.shown('exact', true) -> 1, '[-77.04, 38.91]', 'replacing the route with one that ends elsewhere changes the destination');
 
 -- With deviation_m null, the watchers see the route, but deviations from it are not checked.
 reset role;
@@ -47,12 +48,12 @@ select is(
     api.watch_journey(
         pg_temp.walk(), now() + interval '1 hour', silence_after => null, route => pg_temp.line('[-77.04, 38.91]'), deviation_m => null
     ) ->> 'is_off_route',
-    'false', 'turning the route check off ends a deviation'
+    'false', 'setting deviation_m to null clears is_off_route'
 );
 select ok(
     api.replace_route(pg_temp.walk(), pg_temp.line('[-77.02, 38.91]')) ->> 'deviation_m' is null, 'a new route leaves the route check turned off'
 );
-select is(pg_temp.shown('exact', true) -> 0 -> -1, '[-77.02, 38.91]', 'links show an unchecked route too');
+select is(pg_temp.shown('exact', true) -> 0 -> -1, '[-77.02, 38.91]', 'a link shows the route even if deviations are not checked');
 reset role;
 select core.record_points('00000000-0000-4000-8000-000000000001', pg_temp.walk(), (
     select json_agg(json_build_object('recorded_at', now() + n * interval '20 seconds', 'lon', -77.06, 'lat', 38.9))
@@ -61,7 +62,7 @@ select core.record_points('00000000-0000-4000-8000-000000000001', pg_temp.walk()
 select core.sweep_journeys(now() + interval '30 minutes', 10);
 select results_eq(
     'select w.state, st_x(w.last_position) from core.watches as w', $$values ('active', -77.06::float8)$$,
-    'leaving an unchecked route raises no concern'
+    'leaving the route triggers no warning if deviations are not checked'
 );
 
 select * from finish();

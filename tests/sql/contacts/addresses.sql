@@ -2,7 +2,7 @@
 begin;
 select plan(83);
 
--- Clear the history, because repeated invitations would be rejected.
+-- Clear the consent ledger, because otherwise repeated invitations to one address would be rejected.
 create function pg_temp.forget() returns void language sql security definer set search_path = core, public as $$
 delete from core.contact_consents
 $$;
@@ -77,7 +77,7 @@ end
 $$;
 select is(
     pg_temp.detail('020 7946 0018'), 'Write a phone number with + and its country, as +44 20 7946 0018.',
-    'a number without a country code gets a hint'
+    'a number without a country code is rejected with a hint on how to write it'
 );
 
 select is(pg_temp.added('email', a.written) ->> 'address', a.right_one, format('%L is %s', a.written, a.right_one))

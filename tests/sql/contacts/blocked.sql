@@ -34,19 +34,19 @@ select set_config('tests.token', split_part(tests.sent('+442079460123') ->> 'lin
 select tests.call_anonymously();
 select api.accept_contact(current_setting('tests.token'));
 
-select is(pg_temp.text_start_to(), null, 'a contact who blocked nothing need not text START');
+select is(pg_temp.text_start_to(), null, 'a contact who has not blocked our number is not asked to text START');
 select is(pg_temp.after('On my way'), 'accepted', 'an ordinary reply blocks nothing, and gets a reply');
 select is(pg_temp.after('Cancel'), 'accepted blocked silent', 'CANCEL blocks texts but does not withdraw the consent');
-select is(pg_temp.text_start_to(), '+15005550006', 'the page of the contact says where to text START');
+select is(pg_temp.text_start_to(), '+15005550006', 'the contact''s page shows the number to which they must text START');
 select is(pg_temp.after('OK'), 'accepted blocked', 'an ordinary text does not lift the block');
 select is(pg_temp.after('START', '+15005550007'), 'accepted blocked silent', 'START to another of our numbers does not lift the block');
 select is(pg_temp.after(' start '), 'accepted silent', 'START lifts the block');
 select is(pg_temp.text_start_to(), null, 'the contact''s page stops asking for START once the block is lifted');
 select is(pg_temp.after('END'), 'accepted blocked silent', 'END blocks texts');
-select is(pg_temp.after('Yes'), 'accepted', 'YES lifts the block and gets a reply, because it may be meant for an alert');
-select is(pg_temp.after('END', '+18005550006'), 'accepted blocked silent', 'END blocks a toll-free number');
-select is(pg_temp.after('YES', '+18005550006'), 'accepted blocked', 'YES does not unblock a toll-free number');
-select is(pg_temp.after('UNSTOP', '+18005550006'), 'accepted silent', 'UNSTOP unblocks a toll-free number');
+select is(pg_temp.after('Yes'), 'accepted', 'YES lifts the block and also gets a reply, because it may be meant to acknowledge an alert');
+select is(pg_temp.after('END', '+18005550006'), 'accepted blocked silent', 'END sent to a toll-free number blocks texts');
+select is(pg_temp.after('YES', '+18005550006'), 'accepted blocked', 'YES sent to a toll-free number does not lift the block');
+select is(pg_temp.after('UNSTOP', '+18005550006'), 'accepted silent', 'UNSTOP sent to a toll-free number lifts the block');
 select is(pg_temp.after('CANCEL', '12345'), 'accepted', 'CANCEL to a short code blocks nothing, as at Twilio');
 
 select is(pg_temp.after('STOP'), 'withdrawn blocked silent', 'STOP withdraws and blocks');

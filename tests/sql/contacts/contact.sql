@@ -27,7 +27,7 @@ select is(
 );
 select is(
     (select array_agg(k order by k) from json_object_keys(api.contact_invitation(current_setting('tests.token'))) as k),
-    '{from_name,language,state,statement,text_start_to,wording_version}', 'the invitation reveals neither the address nor the walker''s name for the contact'
+    '{from_name,language,state,statement,text_start_to,wording_version}', 'the invitation reveals neither the contact''s address nor the name under which the walker saved the contact'
 );
 select matches(
     api.contact_invitation(current_setting('tests.token')) ->> 'statement', '^Zoë souhaite vous ajouter.*Zoë appelle à l’aide',
@@ -42,14 +42,14 @@ select is(pg_temp.state(), 'accepted', 'the walker sees that the contact has acc
 select tests.call_anonymously();
 select is(
     api.withdraw_contact(current_setting('tests.token')) ->> 'state', 'withdrawn',
-    'the same link withdraws, also after acceptance'
+    'a contact who has accepted can withdraw with the same link'
 );
 select is(api.decline_contact(current_setting('tests.token')) ->> 'state', 'withdrawn', 'declining after a withdrawal changes nothing');
 select pg_temp.walker();
 select is(pg_temp.state(), 'withdrawn', 'the walker still sees a withdrawn contact');
 select is(
     api.verify_contact('00000000-0000-7000-8000-000000000001', current_setting('tests.code')) ->> 'code', 'SR042',
-    'an earlier code does not override a withdrawal'
+    'the code from the invitation cannot restore a consent that was withdrawn'
 );
 select throws_ok(
     $$select api.resend_contact_invitation('00000000-0000-7000-8000-000000000001')$$, 'SR046', null, 'a withdrawn contact cannot be invited again at once'
@@ -57,11 +57,11 @@ select throws_ok(
 select lives_ok($$select api.remove_contact('00000000-0000-7000-8000-000000000001')$$, 'the walker can remove a withdrawn contact');
 select throws_ok(
     $$select api.add_contact('00000000-0000-7000-8000-000000000003', 'Mum', 'sms', '+442079460123', 'Zoë')$$,
-    'SR046', null, 'adding the contact again does not bypass the limit'
+    'SR046', null, 'removing and adding the contact again does not bypass the limit on invitations'
 );
 select tests.call_anonymously();
 select throws_ok(
-    $$select api.withdraw_contact(current_setting('tests.token'))$$, 'SR054', null, 'a removed contact has nothing to withdraw'
+    $$select api.withdraw_contact(current_setting('tests.token'))$$, 'SR054', null, 'the link of a removed contact is invalid, even for withdrawing'
 );
 select is(
     pg_temp.ledger()::jsonb, '["invited fr", "given link fr", "withdrawn link fr", "removed fr"]',
@@ -94,7 +94,7 @@ update core.contact_consents set recorded_at = recorded_at - interval '31 days';
 select pg_temp.walker();
 select is(
     api.resend_contact_invitation('00000000-0000-7000-8000-000000000003') ->> 'state', 'invited',
-    'a contact who had accepted in between can be invited again'
+    'a contact who accepted after two refusals and then withdrew can be invited again a month later'
 );
 
 -- Ben was invited once above and has not answered.

@@ -48,10 +48,10 @@ select throws_ok(
 select is(api.accept_contact(current_setting('tests.token')) ->> 'state', 'accepted', 'the contact accepts');
 select throws_ok('select api.my_contacts()', '42501', null, 'a contact with a link cannot list contacts');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000003');
-select is(api.contact_invitation(current_setting('tests.token')) ->> 'state', 'accepted', 'a contact may be signed in');
+select is(api.contact_invitation(current_setting('tests.token')) ->> 'state', 'accepted', 'the invitation link also works for a signed-in contact');
 select is(api.my_contacts()::jsonb, '[]', 'a signed-in contact does not see the walker''s contacts');
 select throws_ok(
-    $$select api.remove_contact('00000000-0000-7000-8000-000000000001')$$, 'SR050', null, 'a signed-in contact cannot remove the walker''s entry'
+    $$select api.remove_contact('00000000-0000-7000-8000-000000000001')$$, 'SR050', null, 'a signed-in contact cannot remove their entry from the walker''s list'
 );
 
 -- Row-level security protects the rows even if a function forgets to check.
@@ -65,13 +65,13 @@ select is_empty('select from core.contact_consents', 'without a caller no consen
 select set_config('request.contact_link', encode(sha256(convert_to(current_setting('tests.token'), 'UTF8')), 'hex'), true);
 select results_eq(
     'select contact_id from core.contacts', $$values ('00000000-0000-7000-8000-000000000001'::uuid)$$,
-    'a link opens the one contact it was sent to'
+    'the holder of a link can read only the contact to whom it was sent'
 );
-select is_empty('select from core.contact_consents', 'a link cannot read the consent ledger');
+select is_empty('select from core.contact_consents', 'the holder of a link cannot read the consent ledger');
 select throws_ok(
     $$insert into core.contact_consents (consent_id, user_id, contact_id, event, wording_version, language, address_digest)
       values (gen_random_uuid(), gen_random_uuid(), '00000000-0000-7000-8000-000000000002', 'invited', 1, 'en', '')$$,
-    '42501', null, 'a link cannot record a consent for another contact'
+    '42501', null, 'the holder of a link cannot record a consent for another contact'
 );
 select throws_ok('delete from core.contact_consents', '42501', null, 'the API cannot delete from the consent ledger');
 select throws_ok('update core.contact_consents set event = ''given''', '42501', null, 'the API cannot update the consent ledger');

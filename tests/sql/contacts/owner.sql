@@ -30,7 +30,7 @@ select is(core.forget_consents(), 2::bigint, 'consents of contacts removed over 
 select is(
     (select json_agg(concat_ws(' ', right(c.contact_id::text, 1), c.event) order by c.contact_id, c.event) from core.contact_consents as c)::jsonb,
     '["1 given", "2 given", "2 removed", "3 given"]',
-    'newer and active consents are kept'
+    'consents of current contacts and of more recently removed contacts are kept'
 );
 select is(core.forget_consents(), 0::bigint, 'a second cleanup deletes nothing');
 

@@ -1,4 +1,4 @@
--- Emergency contacts as the walker who names them sees them.
+-- Managing emergency contacts, from the walker's side.
 begin;
 select plan(46);
 
@@ -33,7 +33,7 @@ select is(
 select is(tests.count_sent(), 1::bigint, 'repeating add_contact sends no second invitation');
 select throws_ok(
     $$select api.add_contact(pg_temp.id(1), 'Mum', 'sms', '+442079460124', 'Zoë', language => 'es')$$,
-    'SR051', null, 'another contact under the same id is refused'
+    'SR051', null, 'a different contact cannot be added under an existing id'
 );
 select throws_ok(
     $$select api.add_contact(pg_temp.id(2), 'Mother', 'sms', '+44 2079 460123', 'Zoë')$$,
@@ -80,7 +80,8 @@ select throws_ok(
     $$select api.reorder_contacts(array[pg_temp.id(1), pg_temp.id(2), pg_temp.id(3)])$$, 'SR050', null, 'a new order cannot list an unknown contact'
 );
 
--- A wrong code is returned as a response instead of raised, so that its attempt stays counted.
+-- The error for a wrong code is returned as a response and not raised, because an exception would roll back the count
+-- of failed attempts.
 create function pg_temp.wrong_code() returns text language sql as $$
 select lpad((((tests.sent('+442079460123') ->> 'code')::integer + 1) % 1000000)::text, 6, '0')
 $$;
@@ -126,9 +127,9 @@ insert into core.message_limits (channel, scope, subject, period, amount) values
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select throws_ok(
     $$select api.add_contact(pg_temp.id(1), 'Rui', 'sms', '+351912345678', 'Zoë')$$, 'SR046', null,
-    'adding fails if no message can be sent'
+    'add_contact fails if a message limit prevents the invitation'
 );
-select is(json_array_length(api.my_contacts()), 1, 'the failed contact is not stored');
+select is(json_array_length(api.my_contacts()), 1, 'the contact is not stored if the invitation cannot be sent');
 select lives_ok(
     $$select api.add_contact(pg_temp.id(20 + n), 'X', 'email', n || '@mail.example', 'Zoë') from generate_series(1, 9) as n$$,
     'there can be ten contacts'

@@ -1,7 +1,8 @@
 begin;
 select plan(32);
 
--- Each text with its value as degrees and as metres. The value is null if the text is invalid or ambiguous.
+-- Each row has a coordinate as text, and the expected value when it is parsed as degrees and as metres. The value is
+-- null if the text is invalid or ambiguous.
 create temporary table numbers (written text, degrees float8, metres float8);
 insert into numbers values
 ('394964.33', 394964.33, 394964.33),
@@ -66,7 +67,7 @@ insert into places values
 select results_eq(
     $$select written, st_x(p.geom), st_y(p.geom)
       from places, core.place_in(written, 4326, true, st_makeenvelope(-0.2, 51.4, 0, 51.6, 4326)) as p (geom)$$,
-    'select written, lon, lat from places', 'a text with both coordinates is read in its stated order, or else in the order that is near the city'
+    'select written, lon, lat from places', 'a text with both coordinates is read in the order that it states, or else in the order that puts the point near the city'
 );
 select is(
     st_astext(core.place_in('(140772.69, 394964.33)', 26985, false, st_makeenvelope(-77.1, 38.8, -77, 39, 4326)), 4), 'POINT(-77.0581 38.9348)',

@@ -32,19 +32,19 @@ select pg_temp.cover('2017-12', -77.04);
 select is((select how from covered), 'hull 2017-10-01 00:00:00 2018-01-01 00:00:00', 'a later month extends the covered period');
 select is(
     (select core.missing_months(covered_period, 'America/New_York') from core.crime_coverage), '{2017-11}',
-    'an unpublished month between two covered ones is missing'
+    'a month without data between two covered months is listed as missing'
 );
 select cmp_ok((select size from covered), '>', (select 1.9 * size from sizes), 'crimes in another place extend the covered area');
 
 select pg_temp.cover('2017-11', -77.08, st_multi(st_makeenvelope(-77.1, 38.8, -77.0, 38.9, 4326)));
-select is((select how || ' ' || round(size::numeric, 2) from covered), 'given 2017-10-01 00:00:00 2018-01-01 00:00:00 0.01', 'a given area replaces a hull');
-select is((select core.missing_months(covered_period, 'America/New_York') from core.crime_coverage), '{}', 'a later file fills the gap');
+select is((select how || ' ' || round(size::numeric, 2) from covered), 'given 2017-10-01 00:00:00 2018-01-01 00:00:00 0.01', 'an area that the operator gives replaces the hull computed from the crimes');
+select is((select core.missing_months(covered_period, 'America/New_York') from core.crime_coverage), '{}', 'a later file with the missing month fills the gap');
 truncate sizes;
 insert into sizes select * from covered;
 select pg_temp.cover('2017-11', -77.2);
-select is((select version from covered), (select version from sizes), 'a hull does not replace a given area');
+select is((select version from covered), (select version from sizes), 'a computed hull does not replace an area that the operator gave');
 select pg_temp.cover('2017-11', -77.2, st_multi(st_makeenvelope(-77.1, 38.8, -77.05, 38.9, 4326)));
-select is((select round(size::numeric, 3) from covered), 0.005, 'a new given area replaces the earlier one');
+select is((select round(size::numeric, 3) from covered), 0.005, 'a new area from the operator replaces the one that they gave earlier');
 
 create function pg_temp.joined(p_periods tstzmultirange) returns bigint
 language sql stable
@@ -52,7 +52,7 @@ as $$
 select count(*) from unnest(core.join_periods(p_periods, 'UTC'))
 $$;
 select is(
-    pg_temp.joined('{[2017-10-01 UTC, 2017-10-30 UTC), [2017-11-02 UTC, 2017-12-01 UTC)}'), 1::bigint, 'days without a crime make no gap'
+    pg_temp.joined('{[2017-10-01 UTC, 2017-10-30 UTC), [2017-11-02 UTC, 2017-12-01 UTC)}'), 1::bigint, 'a few days without crimes do not count as a gap in the coverage'
 );
 select is(pg_temp.joined('{[2017-10-01 UTC, 2017-11-01 UTC), [2017-12-01 UTC, 2018-01-01 UTC)}'), 2::bigint, 'a whole month without crimes is a gap');
 select is(

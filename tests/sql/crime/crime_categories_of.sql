@@ -92,14 +92,14 @@ select is_empty(
       ) as n (name, category)
       cross join lateral core.crime_categories_of(array[n.name]) as c
       where c.category is distinct from n.category$$,
-    'a single word does not turn a harmless name into a crime, or a lesser crime into a grave one'
+    'a misleading word in a name does not turn a harmless incident into a crime, or a minor crime into a serious one'
 );
 
 insert into core.crime_category_names (published_name, category) values
 ('loitering - with intent', 'public order'), ('agg. assault', 'assault'), ('murder!', 'drugs');
 select is(pg_temp.category('With Intent: LOITERING'), 'public order', 'a name that a DBA has added matches all its spellings');
-select is(pg_temp.category('Agg. Assault'), 'assault', 'an added name takes precedence over the word rules');
-select is(pg_temp.category('Murder'), 'drugs', 'an added name takes precedence even if it is wrong');
+select is(pg_temp.category('Agg. Assault'), 'assault', 'a name that a DBA has added takes precedence over the keyword rules');
+select is(pg_temp.category('Murder'), 'drugs', 'a name that a DBA has added takes precedence even if its category is wrong');
 insert into core.crime_category_words (words, category) values ('grape', 'theft');
 select is(pg_temp.category('Grapes (red)'), 'theft', 'a word that a DBA has added matches its plural in a longer name');
 delete from core.crime_categories

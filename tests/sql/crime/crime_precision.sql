@@ -1,4 +1,5 @@
--- One rule says how exactly a crime is shown, and no filter reveals more.
+-- The table core.crime_precision decides how precisely a crime's place and time are shown. No search filter may reveal
+-- more than that.
 begin;
 select plan(17);
 
@@ -56,7 +57,7 @@ select is(
             'occurred_at', '2016-06-14T04:00:00+00:00', 'time_precision', 'day'
         ) from before
     ),
-    'a sexual offence is shown on the grid, and on its day in the city'
+    'a sexual offence is shown at a grid point, with only its local date'
 );
 select is(pg_temp.shown('sexual offence', 5), null, 'a small circle around its true position does not find a sexual offence');
 select isnt(pg_temp.shown('sexual offence', 1, p_at => (select crossing from before)), null, 'a small circle around its shown position finds a sexual offence');
@@ -66,21 +67,21 @@ select results_eq('select * from pg_temp.squares()', 'values (1::bigint), (1)', 
 
 update core.crime_data set time_precision = 'day'
 where category = 'theft';
-select is(pg_temp.shown('theft') ->> 'occurred_at', '2016-06-14T04:00:00+00:00', 'an estimated hour is not shown');
+select is(pg_temp.shown('theft') ->> 'occurred_at', '2016-06-14T04:00:00+00:00', 'a crime whose hour is only estimated is shown with just its date');
 
 insert into core.crime_precision values ('police', '*', 'area');
-select is(pg_temp.shown('theft') ->> 'occurred_at', '2016-06-01T04:00:00+00:00', 'a rule for a publisher covers its forces');
-select is(pg_temp.shown('sexual offence') ->> 'time_precision', 'month', 'the coarser of two rules wins');
+select is(pg_temp.shown('theft') ->> 'occurred_at', '2016-06-01T04:00:00+00:00', 'a rule for a publisher applies to all the police forces that it publishes for');
+select is(pg_temp.shown('sexual offence') ->> 'time_precision', 'month', 'if two rules match, the coarser one applies');
 select isnt(
     pg_temp.shown(
         'theft', 1, '2016-06-01 04:00+00', '2016-06-01 04:01+00', core.coarse_position(st_point(-77.0503456, 38.8507891, 4326), 'area')
     ),
-    null, 'a crime is found where and when it is shown, however far that is from where it is stored'
+    null, 'a search finds a crime at its shown place and time, however far they are from the stored ones'
 );
-select isnt(core.tile_version(), (select tile_version from before), 'cached tiles are not used after a change');
+select isnt(core.tile_version(), (select tile_version from before), 'changing a precision rule invalidates cached tiles');
 
 insert into core.crime_precision values ('police/north', 'sexual offence', 'exact');
-select is(pg_temp.shown('sexual offence') ->> 'distance_m', '0.0', 'a rule for both source and category wins');
+select is(pg_temp.shown('sexual offence') ->> 'distance_m', '0.0', 'a rule that names both the source and the category takes precedence');
 
 update core.crime_precision set level = 'hidden'
 where source like 'police%';

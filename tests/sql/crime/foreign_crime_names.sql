@@ -37,7 +37,7 @@ select is_empty(
     $$select * from core.crime_categories_of(
           '{VIOLACION DE CORRESPONDENCIA, Violação de domicílio, Violación a la intimidad, VIOL OF COURT ORDER, Selbstmord, आत्महत्या, Schraube}')
       where category is not null$$,
-    'a word that only looks like a grave crime does not make one'
+    'a name that only resembles that of a serious crime gets no category'
 );
 
 select * from finish();

@@ -40,7 +40,7 @@ select is(
         select array_agg(l.lower_cell order by l.lower_cell) from core.periods('core.crime_data') as p, core.leaves(p.period) as l
         where p.lower_bound = '1916-03-01'
     ),
-    '{dqcj,NULL}', 'a new month gets a leaf for the region of its crimes'
+    '{dqcj,NULL}', 'a new month gets a leaf partition for the region of its crimes'
 );
 truncate core.crime_changes;
 insert into versions select
@@ -49,7 +49,7 @@ insert into versions select
 from core.crime_data;
 select is(
     pg_temp.figures(pg_temp.import('{"1,1916-03-04,-77.05,38.85,robbery","2,2016-03-04,-77.06,38.86,robbery","3,2016-04-04,-77.02,38.82,robbery"}')),
-    '0 0 3 0', 'the same rows again are unchanged'
+    '0 0 3 0', 'rows that are imported a second time are counted as unchanged'
 );
 select results_eq(
     'select xmin::text || ctid::text, source_id from core.crime_data order by source_id',
@@ -82,7 +82,7 @@ select is(
     '0 1 1 0', 'a category name that a DBA has added since is applied on the next import'
 );
 
--- Add a second city, so far away that it rejects the first city's crimes.
+-- Add a second city. It is so far away that an import for it rejects the first city's crimes.
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Far', 'UTC', 32630, st_makeenvelope(-6.05, 54.55, -5.82, 54.65, 4326));
 select is(

@@ -18,7 +18,7 @@ select is(pg_temp.order_of('{05. 04. 2024,13. 04. 2024}'), true, 'dates may be s
 select is(pg_temp.order_of('{05-04-24,04-13-24}'), false, 'dates may be separated by hyphens');
 select is(pg_temp.order_of(array[E'\u00a013/04/2024, 22:15']), true, 'non-breaking spaces and commas are ignored');
 select is(pg_temp.order_of('{2024-04-05,2024-04-13T10:00}'), null, 'ISO dates do not decide the order');
-select is(pg_temp.order_of('{05/12/2025,06/12/2025}'), null, 'two past dates stay ambiguous');
+select is(pg_temp.order_of('{05/12/2025,06/12/2025}'), null, 'the order stays unknown if both readings of every date are in the past');
 select is(core.is_day_first(1, '2025-06-20'), false, 'an order that would put a crime in the future is ruled out');
 select throws_ok(
     $$select pg_temp.order_of('{3/2/2017,25/2/2017,2/25/2017}')$$, '22023',

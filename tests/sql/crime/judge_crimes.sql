@@ -51,14 +51,14 @@ update file set hour = (array['NULL', 'S/D', '99', '-1'])[n]
 where n between 1 and 4;
 select results_eq(
     $$select s -> 'hours' -> 23, s -> 'without_hour', s -> 'rejected', s -> 'notes' from pg_temp.import('odd hours') as s$$,
-    $$values ('10'::jsonb, '4'::jsonb, '{}'::jsonb, '[]'::jsonb)$$, 'placeholders in an hour column do not make it be read as HHMM'
+    $$values ('10'::jsonb, '4'::jsonb, '{}'::jsonb, '[]'::jsonb)$$, 'placeholders such as 99 in an hour column do not cause it to be read as HHMM'
 );
-select is(pg_temp.notice(), null, 'a second source with violence makes up for the first');
+select is(pg_temp.notice(), null, 'there is no notice about missing violent crimes if a second source has some');
 
 update file set hour = 'soir';
 select results_eq(
     $$select h.nth::integer - 1 from jsonb_array_elements(pg_temp.import('shifts') -> 'hours') with ordinality as h (n, nth) where h.n::integer > 0$$,
-    'select generate_series(16, 23)', 'crimes are spread over the hours of their shift'
+    'select generate_series(16, 23)', 'crimes that give only a police shift are spread over the hours of that shift'
 );
 select is((
     select min(time_precision) || max(time_precision) from core.crime_data
@@ -71,7 +71,7 @@ update file set day = case when n % 2 = 0 then '2024-03-04 23:00' else '2024-04-
 select is(pg_temp.import('no zone', '{}') -> 'without_hour', '240', 'local midnight written in UTC without a zone counts as a date without an hour');
 select results_eq(
     $$select distinct (occurred_at at time zone 'Europe/Berlin')::text from core.crime_data where source = 'no zone' order by 1$$,
-    $$values ('2024-03-05 00:00:00'), ('2024-04-05 00:00:00')$$, 'the date is the city''s local date'
+    $$values ('2024-03-05 00:00:00'), ('2024-04-05 00:00:00')$$, 'a local midnight written in UTC is stored under the city''s local date'
 );
 update file set day = case when n = 0 then '2024-03-04T13:37:00Z' when n % 2 = 0 then '2024-03-04T08:00:00Z' else '2024-04-04T07:00:00Z' end;
 select is(pg_temp.import('far zone', '{}') -> 'without_hour', '239', 'midnight in another zone counts as a date, even if one row has a real time');
@@ -86,7 +86,7 @@ select pg_temp.fresh();
 update file set kind = 'rape', x = '13.35', y = case when n % 2 = 0 then '52.4444' else '52.4555' end
 where n < 41;
 select matches(
-    pg_temp.import('masked') -> 'notes' ->> 0, '^41 crimes of the category sexual offence lie on 2 points, most of them on 52.44440, 13.35000', 'the notes name the points, such as police stations, at which sexual offences pile up'
+    pg_temp.import('masked') -> 'notes' ->> 0, '^41 crimes of the category sexual offence lie on 2 points, most of them on 52.44440, 13.35000', 'the notes name the points, such as police stations, at which implausibly many sexual offences are placed (piles)'
 );
 select is((
     select count(*) from core.crime_data
@@ -95,8 +95,8 @@ select is((
 select is(core.replay_crimes(array(
     select reject_id from core.crime_rejects
     where reason = 'pile'
-)), 0::bigint, 'replaying the quarantine does not load piled crimes');
-select is(pg_temp.import('masked', p_keeps_piles => true) -> 'loaded', '41', 'piled crimes are loaded if the operator asks to keep piles');
+)), 0::bigint, 'replaying quarantined rows does not load the crimes of a pile');
+select is(pg_temp.import('masked', p_keeps_piles => true) -> 'loaded', '41', 'the crimes of a pile are loaded if the operator asks to keep piles');
 
 select pg_temp.fresh();
 update file set x = '13.35', y = '52.4444'
@@ -104,7 +104,7 @@ where n < 60;
 select is(pg_temp.import('default point') -> 'rejected', '{"pile": 60}', 'crimes on a default point for unknown addresses are rejected');
 update file set kind = 'shoplifting'
 where n < 55;
-select is(pg_temp.import('shop') -> 'rejected', '{}', 'a pile of shoplifting is loaded, because it is a real shop');
+select is(pg_temp.import('shop') -> 'rejected', '{}', 'many shoplifting cases at one point are loaded, because the point may be a real shop');
 select matches(pg_temp.import('shop') -> 'notes' ->> 0, '^60 crimes lie on one point.*they count there', 'the notes name a pile that was loaded');
 select pg_temp.fresh();
 update file set x = 13.31 + n % 3 * 0.01, y = '52.45';

@@ -1,4 +1,5 @@
--- A later file of the same source removes withdrawn crimes, but none outside the file's own scope.
+-- When a later file of the same source omits a stored crime, the crime is deleted as withdrawn. Crimes outside the
+-- period, categories and districts that the file covers are kept.
 begin;
 select plan(22);
 
@@ -62,8 +63,8 @@ select written from files where name = p_name
 $$;
 
 -- Files that only add crimes.
-select is(pg_temp.gone(pg_temp.file('few')::text, pg_temp.file('late')::text), null, 'a late report deletes nothing');
-select is(pg_temp.gone(pg_temp.file('march')::text, pg_temp.file('late')::text), null, 'a late report deletes nothing from a full month');
+select is(pg_temp.gone(pg_temp.file('few')::text, pg_temp.file('late')::text), null, 'a file with a crime that was reported late deletes no stored crimes');
+select is(pg_temp.gone(pg_temp.file('march')::text, pg_temp.file('late')::text), null, 'a crime that was reported late deletes nothing from a fully stored month');
 select is(
     pg_temp.gone(pg_temp.file('few')::text, pg_temp.file('late')::text, pg_temp.file('late')::text), null, 'importing a file of late reports twice deletes nothing'
 );
@@ -81,12 +82,12 @@ select is(
 );
 
 -- Files that correct earlier ones.
-select is(pg_temp.gone(pg_temp.file('few')::text, pg_temp.without(pg_temp.file('few'), '2')::text), '2', 'a corrected month deletes a withdrawn crime');
-select is(pg_temp.gone(pg_temp.file('march')::text, pg_temp.without(pg_temp.file('march'), 't65.1 t70.1 t71.1')::text), 't65.1 t70.1 t71.1', 'a corrected month can withdraw several crimes');
-select is(pg_temp.gone(pg_temp.file('year')::text, pg_temp.without(pg_temp.file('year'), 't40.1 t300.1')::text), 't300.1 t40.1', 'a corrected year deletes the withdrawn crimes');
+select is(pg_temp.gone(pg_temp.file('few')::text, pg_temp.without(pg_temp.file('few'), '2')::text), '2', 'a corrected file for a month deletes a withdrawn crime');
+select is(pg_temp.gone(pg_temp.file('march')::text, pg_temp.without(pg_temp.file('march'), 't65.1 t70.1 t71.1')::text), 't65.1 t70.1 t71.1', 'a corrected file for a month can delete several withdrawn crimes');
+select is(pg_temp.gone(pg_temp.file('year')::text, pg_temp.without(pg_temp.file('year'), 't40.1 t300.1')::text), 't300.1 t40.1', 'a corrected file for a year deletes the withdrawn crimes');
 select is(
     pg_temp.gone(pg_temp.file('march')::text, pg_temp.without(pg_temp.file('year'), 't65.1')::text), 't65.1',
-    'a corrected year applies if only one month was stored'
+    'a file for a whole year deletes a withdrawn crime even if only one month was stored'
 );
 select is(
     pg_temp.gone(pg_temp.days('2024-03-01', '2024-03-14')::text, pg_temp.without(pg_temp.days('2024-03-08', '2024-03-21'), 't70.1')::text),
@@ -99,7 +100,7 @@ select is(
 select is(
     pg_temp.gone(pg_temp.file('march')::text, replace(pg_temp.file('march')::text, '.1,', '.x,')),
     (select string_agg('t' || n || '.1', ' ' order by n) from generate_series(61, 91) as n),
-    'crimes with new ids are not doubled'
+    'if the publisher changes the ids of crimes, the rows with the old ids are deleted'
 );
 select is(
     pg_temp.gone('{"1,2024-03,-77.05,38.85,theft","2,2024-03,-77.06,38.85,robbery","3,2024-03,-77.07,38.85,arson"}', '{"1,2024-03,-77.05,38.85,theft","3,2024-03,-77.07,38.85,arson"}'),
@@ -114,11 +115,11 @@ select is(
 );
 select is(
     pg_temp.gone((pg_temp.days('2024-03-01', '2024-03-31', p_daily => 9) || pg_temp.days('2024-03-10', '2024-03-14', 'homicide'))::text, pg_temp.without(pg_temp.days('2024-03-01', '2024-03-31', p_daily => 9), 't65.2')::text),
-    't65.2', 'a file without a category does not remove that category'
+    't65.2', 'a file that lacks a whole category does not delete that category''s crimes'
 );
 select is(
     pg_temp.gone((pg_temp.days('2024-03-01', '2024-03-31', p_daily => 9) || replace(pg_temp.days('2024-03-10', '2024-03-14', 'robbery', 1, '-77.01,38.81')::text, '.1,', '.9,')::text[])::text, (pg_temp.without(pg_temp.days('2024-03-01', '2024-03-31', p_daily => 9), 't65.2') || pg_temp.days('2024-03-01', '2024-03-31', 'robbery', 2))::text),
-    't65.2', 'a file without a district does not remove that district''s crimes'
+    't65.2', 'a file that lacks a whole district does not delete that district''s crimes'
 );
 select is(
     pg_temp.gone(pg_temp.days('2024-03-01', '2024-03-31', p_daily => 3)::text, pg_temp.days('2024-03-01', '2024-03-31', 'robbery', 3)::text),

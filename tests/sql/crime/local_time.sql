@@ -2,7 +2,8 @@
 begin;
 select plan(122);
 
--- Each text with its meaning in New York, given in UTC, and its precision. Both are null if the text is not a time.
+-- Each row has a text, the UTC time that it means in New York, and its precision. The time and the precision are null
+-- if the text is not a valid time.
 create temporary table meanings (written text, utc timestamp, time_precision text);
 insert into meanings values
 -- Formats of city portals and police forces
@@ -94,7 +95,7 @@ insert into meanings values
 ('2019-03-05 24:01', null, null),
 ('2019-03-05 22:75', null, null),
 ('2017-01-01 10:00:00+99', null, null),
-('2019-07-05 22:40 CST', null, null), -- Chicago and Shanghai
+('2019-07-05 22:40 CST', null, null), -- CST is ambiguous: it is used in both Chicago and Shanghai.
 ('2019-07-05 22:40 IST', null, null),
 ('2019-03-05 22:40 Foo/Bar', null, null),
 ('2019-03-05 22:40 FOO+3', null, null),
@@ -112,7 +113,7 @@ select is_empty(
 set local datestyle = 'ISO, DMY';
 select is(core.local_time(core.usual_time('05/03/19 22:40'), 'Europe/London'), '2019-03-05 22:40+00', 'the datestyle setting decides the order of day and month');
 
--- Every format round-trips random times.
+-- Random times are written in every format and must parse back to the same time.
 select setseed(0.18);
 create temporary table moments as
 select
@@ -139,19 +140,19 @@ select is_empty(
 select is_empty(
     $$select moment from moments
       where core.local_time(core.usual_time(extract(epoch from moment)::bigint::text), 'Europe/London') is distinct from moment and moment > '2001-09-10'$$,
-    'every moment written as seconds since 1970 is read as itself'
+    'every time written as seconds since 1970 parses back to the same time'
 );
 select is_empty(
     $$select moment from moments where core.local_time(core.usual_time(
           round(extract(epoch from here - timestamp '1899-12-30') / 86400, 6)::text
       ), 'Europe/London') is distinct from moment$$,
-    'every moment written as a spreadsheet''s days since 1899 is read as itself'
+    'every time written as a spreadsheet''s days since 1899 parses back to the same time'
 );
 select is_empty(
     $$select moment from moments, (values ('Europe/London'), ('America/New_York'), ('Asia/Kolkata')) as z (zone)
       where core.local_time(core.usual_time(to_char(moment at time zone zone, 'YYYY-MM-DD HH24:MI ') || zone), 'Europe/Paris') is distinct from moment
           and (moment at time zone zone) at time zone zone = moment$$,
-    'every moment written with a zone name is read as itself'
+    'every time written with a zone name parses back to the same time'
 );
 
 select * from finish();

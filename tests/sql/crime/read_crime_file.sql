@@ -1,4 +1,4 @@
--- Only the whole file shows whether its times of day are real or placeholders.
+-- Whether times of day are real or placeholders is decided from the whole file, because a single row cannot show it.
 begin;
 select plan(26);
 
@@ -39,12 +39,12 @@ $$;
 select is(pg_temp.read('{2019-03-05 00:00:00,2019-04-16 00:00:00}'), '03-05 00:00 day, 04-16 00:00 day', 'midnight on every row means that only the date is known');
 select is(pg_temp.read('{2019-03-05T00:00:00.000,2019-04-16T00:00:00.000}'), '03-05 00:00 day, 04-16 00:00 day', 'midnight in ISO format with milliseconds means only the date');
 select is(pg_temp.read('{03/15/2019 12:00:00 AM,04/16/2019 12:00:00 AM}'), '03-15 00:00 day, 04-16 00:00 day', '12:00:00 AM on every row means only the date');
-select is(pg_temp.read('{2019-03-05 00:00,2019-04-16 09:15}'), '03-05 00:00 exact, 04-16 09:15 exact', 'midnight is a real time if as many other rows have an hour');
+select is(pg_temp.read('{2019-03-05 00:00,2019-04-16 09:15}'), '03-05 00:00 exact, 04-16 09:15 exact', 'midnight is taken as a real time if only half of the rows have it');
 select is(
     pg_temp.read('{2019-03-05 00:00,2019-03-06 00:00,2019-03-07 00:00,2019-04-16 09:15}'),
     '03-05 00:00 day, 03-06 00:00 day, 03-07 00:00 day, 04-16 09:15 exact', 'midnight means only the date if most rows have it'
 );
-select is(pg_temp.read('{2019-03-05T00:00:00Z,2019-07-16T00:00:00Z}'), '03-05 00:00 day, 07-16 00:00 day', 'midnight in UTC on every row means the written date');
+select is(pg_temp.read('{2019-03-05T00:00:00Z,2019-07-16T00:00:00Z}'), '03-05 00:00 day, 07-16 00:00 day', 'midnight in UTC on every row is read as the date that is written, with no time zone conversion');
 select is(
     pg_temp.read('{2019/03/05 05:00:00+00,2019/07/16 04:00:00+00}'), '03-05 00:00 day, 07-16 00:00 day', 'the city''s midnight, written in UTC, means the local date'
 );
@@ -77,7 +77,7 @@ select is(
 );
 select is(
     pg_temp.import('{2019-04-16 09:15,2019-W10-2}', '{"reported": 3}', '{2019-04-17,2019-04-18}') -> 'notes',
-    $$["Date could not be read in 1 of the rows, such as line 3 ('2019-W10-2'): the day of the report stands in"]$$, 'the summary says if the report''s date replaces the start'
+    $$["Date could not be read in 1 of the rows, such as line 3 ('2019-W10-2'): the day of the report stands in"]$$, 'the summary notes when the report date is used in place of an unreadable start time'
 );
 select is(pg_temp.import('{2020-04-16 09:15}') -> 'notes', '[]', 'the summary has no notes for an unambiguous file');
 select is(
@@ -87,16 +87,17 @@ select is(
 );
 select is(
     pg_temp.import('{2019-04-16,2019-04-17}', '{"time_of_day": 3}', '{2230,2575}') -> 'examples' -> 'time' ->> 'value',
-    $$Date is '2019-04-17', Hour is '2575'$$, 'the example shows all date and time columns'
+    $$Date is '2019-04-17', Hour is '2575'$$, 'the example of a rejected time shows all date and time columns'
 );
 select is(
     pg_temp.import('{2019-04-16}', '{"lon": 7, "lat": 7}') ->> 'rejected', '{}', 'both coordinates may stand in one column'
 );
 select is(
-    pg_temp.import('{2019-04-16}', '{"lon": 6, "lat": 6}') -> 'examples' -> 'position' ->> 'value', $$what is 'robbery'$$, 'the example names a column with both coordinates once'
+    pg_temp.import('{2019-04-16}', '{"lon": 6, "lat": 6}') -> 'examples' -> 'position' ->> 'value', $$what is 'robbery'$$, 'the example of a rejected position names a column that holds both coordinates only once'
 );
 
--- A replayed row is parsed with the decisions that were made for its whole file.
+-- A rejected row that is fixed and replayed (imported again) is parsed with the decisions that were made for its whole
+-- file.
 delete from core.crime_data;
 delete from core.crime_key;
 delete from core.crime_loads;

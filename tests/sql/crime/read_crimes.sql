@@ -1,4 +1,4 @@
--- Each row becomes a candidate, or is rejected with a reason.
+-- Each staged row is either parsed into core.crime_candidates or rejected with a reason.
 begin;
 select plan(14);
 
@@ -51,14 +51,14 @@ select results_eq(
 );
 select results_eq(
     'select source_id, source from found where line_number = 4', $$values ('7@2015-06#1', 'test/metropolitan')$$,
-    'the source id has the month of the report'
+    'source_id includes the month in which the crime was reported'
 );
 select matches(
     (
         select source_id from found
         where line_number = 5
     ), '^[0-9a-f]{32}@2015-05#1$',
-    'a row without an id is known by its content'
+    'a row without an id is identified by a hash of its content'
 );
 select results_eq(
     'select source from found where line_number in (5, 6)',
@@ -66,19 +66,19 @@ select results_eq(
 );
 select results_eq(
     'select occurred, time_precision from found where line_number = 2',
-    $$values ('2015-05-14 13:24'::timestamp, 'exact')$$, 'a report time of midnight is only a date, so a later start on that day is used'
+    $$values ('2015-05-14 13:24'::timestamp, 'exact')$$, 'a report time of midnight counts as a date only, so a crime that starts later that day keeps its start time'
 );
 select results_eq(
     'select occurred, time_precision from found where line_number = 6',
-    $$values ('2015-05-13 00:00'::timestamp, 'day')$$, 'the day of the report is used if the start is after the report'
+    $$values ('2015-05-13 00:00'::timestamp, 'day')$$, 'the report date is used if the crime''s start time is after the report'
 );
 select results_eq(
     'select occurred, time_precision from found where line_number = 7',
-    $$values ('2015-05-13 00:00'::timestamp, 'day')$$, 'the day of the report is used if there is no start'
+    $$values ('2015-05-13 00:00'::timestamp, 'day')$$, 'the report date is used if the crime has no start time'
 );
 select results_eq(
     'select occurred, time_precision from found where line_number = 8',
-    $$values ('2015-05-14 13:24'::timestamp, 'exact')$$, 'without a report date, the start is used'
+    $$values ('2015-05-14 13:24'::timestamp, 'exact')$$, 'the crime''s start time is used if there is no report date'
 );
 select results_eq(
     'select category from found where line_number between 5 and 8',

@@ -19,18 +19,18 @@ select results_eq(
 select results_eq(
     'select line_number, reason, content from core.crime_rejects order by 1',
     $$values (2::bigint, 'position', '{"id": "1", "place": "here"}'::jsonb), (3, 'fields', '{"fields": ["2"]}')$$,
-    'rejected rows are kept whole'
+    'rejected rows are stored with all their fields'
 );
 select pg_temp.record('another name', 'digest');
 select is((select count(*) from core.crime_loads), 2::bigint, 'the same file under another name is not recorded again');
 select is((select count(*) from core.crime_rejects), 2::bigint);
 select pg_temp.record('a file', 'another digest');
 select is((select count(*) from core.crime_loads), 4::bigint, 'a file with another digest is recorded as a new load');
-select is((select count(*) from core.crime_rejects), 2::bigint, 'a row that another file repeats is quarantined once');
+select is((select count(*) from core.crime_rejects), 2::bigint, 'a rejected row that appears again in another file is quarantined only once');
 update core.crime_staging set fields = '{1,here}'
 where line_number = 3;
 select pg_temp.record('a file', 'a third digest');
-select is((select count(*) from core.crime_rejects), 3::bigint, 'an extra copy of that row is quarantined too');
+select is((select count(*) from core.crime_rejects), 3::bigint, 'a file with two copies of a quarantined row adds the second copy to the quarantine');
 
 select * from finish();
 rollback;

@@ -1,4 +1,5 @@
--- Rejected rows become crimes once they are fixed, and later files neither remove nor double them.
+-- Rejected rows are quarantined, and become crimes once an operator fixes and replays them. Later files neither remove
+-- nor duplicate these crimes.
 begin;
 select plan(28);
 
@@ -50,7 +51,7 @@ select is((core.explain_reject(pg_temp.reject(5))).changes, '{"lon": "-77.06", "
 select is((core.explain_reject(pg_temp.reject(6))).sentence, $$lon is '', lat is '': no position of EPSG:4326 that can be read.$$, 'the explanation of a row without a position names its columns');
 select is((select count(*) from core.crime_staging) + (select count(*) from core.crime_candidates), 0::bigint, 'explaining leaves nothing behind');
 
-select is(core.replay_crimes(pg_temp.waiting()), 0::bigint, 'unfixed rejects cannot be replayed');
+select is(core.replay_crimes(pg_temp.waiting()), 0::bigint, 'replaying rejected rows that have not been fixed loads nothing');
 select is((select count(*) from standing), 3::bigint, 'a failed replay leaves the stored crimes alone');
 select is(core.swap_rejects('outside'), 1::bigint, 'swap_rejects fixes the row with swapped coordinates');
 select is(core.swap_rejects('position'), 0::bigint, 'swap_rejects does not fix rows without a position');
@@ -70,7 +71,7 @@ select is(core.replay_crimes(pg_temp.waiting()), 3::bigint, 'the other three fix
 select results_eq(
     'select day, lon from standing order by day, lon',
     $$values ('2016-03-01', -77.05), ('2016-03-04', -77.07), ('2016-03-05', -77.06), ('2016-03-06', -77.02), ('2016-03-06', -77.02), ('2016-03-25', -77.05), ('2016-03-26', -77.05)$$,
-    'replayed rows are stored with their file''s date order, and identical rows count twice'
+    'replayed rows are read with their file''s order of day and month, and two identical rows give two crimes'
 );
 select is((select count(*) from core.crime_changes), 4::bigint, 'each replayed crime is captured for the risk refresh');
 select is(core.replay_crimes((select array_agg(reject_id) from core.crime_rejects)), 0::bigint, 'replaying the same rejects again loads nothing');
@@ -90,12 +91,12 @@ select is((select count(*) from standing), 8::bigint, 'the longer file adds only
 -- The publisher has corrected every invalid row except one of the two with id 4.
 select is(
     pg_temp.import('{"6,1/3/2016,-77.05,38.85,theft","1,25/3/2016,-77.05,38.85,theft","2,4/3/2016,-77.07,38.87,robbery","3,5/3/2016,-77.06,38.86,theft","4,6/3/2016,-77.03,38.83,theft","4,6/3/2016,,,theft","7,26/3/2016,-77.05,38.85,theft"}'),
-    '3 0 3 4 {"position": 1}', 'a corrected row takes the place of the fixed one'
+    '3 0 3 4 {"position": 1}', 'a row that the publisher has corrected replaces the row that the operator fixed'
 );
 select results_eq(
     'select day, lon from standing order by day, lon',
     $$values ('2016-03-01', -77.05), ('2016-03-04', -77.07), ('2016-03-05', -77.06), ('2016-03-06', -77.03), ('2016-03-06', -77.02), ('2016-03-25', -77.05), ('2016-03-26', -77.05)$$,
-    'corrected rows are not doubled, and the row that is still invalid keeps its fix'
+    'corrected rows are not duplicated, and the row that is still invalid keeps the operator''s fix'
 );
 
 -- An old file undoes the corrections. Its invalid rows return to the quarantine and are not lost.
@@ -112,7 +113,7 @@ select core.replay_crimes(pg_temp.waiting());
 select is((
     select count(*) from standing
     where day = '2016-03-04'
-), 1::bigint, 'an identical stored row counts as the fixed one');
+), 1::bigint, 'replaying a fixed row adds no duplicate if an identical crime is already stored');
 select pg_temp.import(written) from files;
 select is((
     select count(*) from core.crime_rejects
