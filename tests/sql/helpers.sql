@@ -1,4 +1,4 @@
--- Helpers for the pgTAP tests, starting with those that set the caller.
+-- Helpers for the pgTAP tests. The first two set the role and JWT claims of the caller.
 create schema tests;
 
 create function tests.authenticate_as(p_user_id uuid) returns void
@@ -15,7 +15,7 @@ as $$
 select set_config('request.jwt.claims', '{"role":"web_anon"}', true), set_config('role', 'web_anon', true)
 $$;
 
--- Return the last message that was sent to an address.
+-- Return the parameters, template and language of the last message that was queued for an address.
 create function tests.sent(p_address text) returns jsonb
 language sql volatile security definer
 set search_path = core, public
@@ -79,7 +79,7 @@ select 'attributes' from pg_roles as r
 where r.rolname = p_role and (r.rolsuper or r.rolcreaterole or r.rolcreatedb or r.rolbypassrls or r.rolreplication)
 $$;
 
--- Run one request as the API does: connected as the API's login, and switching to the role.
+-- Run one request as the API does, switching to p_role. The session must be authorised as the API's login role.
 create function tests.request(p_role text, p_statement text, p_read_only boolean default false, p_user_id uuid default null)
 returns text
 language sql volatile
@@ -93,7 +93,8 @@ $$;
 
 grant usage on schema tests to public;
 
--- Zoë is the walker. Her contacts are Mum (phone and account), Ben (e-mail) and Joe (phone).
+-- The people in the tests. Zoë is the walker. Her contacts are Mum (reached by phone, and with an account of her own),
+-- Ben (by e-mail) and Joe (by phone).
 create function tests.zoe() returns void language sql as $$
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001')
 $$;
@@ -127,7 +128,7 @@ create function tests.pass(p_time interval) returns void language sql security d
 update core.alerts set raised_at = raised_at - p_time, due_at = due_at - p_time, next_tier_at = next_tier_at - p_time;
 update core.alert_deliveries set due_at = due_at - p_time, next_attempt_at = next_attempt_at - p_time;
 $$;
--- List the deliveries of an alert, such as "Mum sms 1 alert queued".
+-- List the deliveries of an alert as "contact channel tier kind state", such as "Mum sms 1 alert queued".
 create function tests.deliveries(p_alert_id uuid) returns setof text language sql security definer
 set search_path = core, public as $$
 select concat_ws(' ', c.name, d.channel, d.tier, d.kind, d.state)
@@ -173,7 +174,8 @@ begin
 end
 $$;
 
--- Add a street from corner (x1, y1) to corner (x2, y2). Its density equals its risk, and null means unknown.
+-- Add a street from corner (x1, y1) to corner (x2, y2). p_density is its crime density, which in Gridton equals its
+-- risk. Null means that the risk is unknown.
 create function tests.add_street(
     p_n integer, p_name text, p_x1 integer, p_y1 integer, p_x2 integer, p_y2 integer,
     p_density float8 default 0, p_direction integer default 0
@@ -207,8 +209,9 @@ begin
 end
 $$;
 
--- High Street is risky in its middle, and Park Road leads around that. One Way is a short cut from the east end going
--- west. No source covers West Road, and Exit Lane can only be walked towards High Street.
+-- Create Gridton with its standard streets. High Street runs from west to east, and its middle third is risky. Park
+-- Road bypasses that third. The street named One Way is a short cut from the east end of High Street to Park Road, in
+-- that direction only. West Road has no crime data. Exit Lane can only be walked towards High Street.
 create function tests.add_streets() returns void
 language sql volatile
 as $$
@@ -236,7 +239,8 @@ select api.safe_routes(
     '2020-06-01 22:30+01', p_aversions)
 $$;
 
--- Count the rows that a query reads from our tables. The server's statistics reveal this number to every role.
+-- Count the rows that a query reads from the tables in schema core. Every role can see this number in the server's
+-- statistics, so it can leak information.
 create function tests.rows_read(p_role text, p_question text) returns numeric
 language plpgsql volatile
 as $$

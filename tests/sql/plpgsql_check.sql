@@ -1,5 +1,6 @@
--- The SQL linter does not look inside $$, but plpgsql_check does. Trigger functions are checked against their table.
--- Version 2.8 must be loaded before the session's first PL/pgSQL function runs.
+-- Check all PL/pgSQL function bodies with plpgsql_check, because the SQL linter does not look inside $$ quotes. Trigger
+-- functions are checked against their table. plpgsql_check 2.8 must be loaded before the session runs its first
+-- PL/pgSQL function.
 load 'plpgsql_check';
 begin;
 select plan(1);

@@ -1,4 +1,7 @@
-"""Run every pgTAP file of this folder: one database, each file in a transaction it rolls back."""
+"""Run every pgTAP file in this folder.
+
+The files share one database, and each runs in a transaction that it rolls back.
+"""
 
 import re
 from collections.abc import Iterator

@@ -1,4 +1,5 @@
--- Erasing an account deletes the messages to its addresses, including those sent before it existed.
+-- Erasing an account deletes the messages and verification codes for its phone number and e-mail address, including
+-- those sent before the account was created.
 begin;
 select plan(2);
 

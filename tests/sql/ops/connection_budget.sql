@@ -1,4 +1,4 @@
--- The connection limits of each role.
+-- Tests the view ops.connection_budget, which shows how many connections each role may use and is using.
 begin;
 select plan(6);
 

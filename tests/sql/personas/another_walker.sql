@@ -5,7 +5,7 @@ select plan(14);
 create function pg_temp.first() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
 create function pg_temp.second() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000002'::uuid$$;
 
--- Count the first user's rows in each table, as p_role with the second user's claims.
+-- Count the first user's rows that p_role can see in each table, under the JWT claims that the test has set.
 create function pg_temp.rows_of_the_first(p_role text) returns table (relation text, number bigint)
 language plpgsql as $$
 declare

@@ -1,4 +1,5 @@
--- New crimes reach the map within a minute: workers detect them, and the refresh changes the version in the tile URLs.
+-- New crimes appear on the map within a minute. Workers detect them and refresh the risk, which changes the version
+-- number in the tile URLs.
 begin;
 select plan(10);
 
