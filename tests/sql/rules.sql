@@ -56,28 +56,28 @@ select is_empty(
 );
 select is_empty(
     $$select signature from ours where nspname in ('live', 'tasks') and not (prosecdef and owner = 'saferoute_' || nspname)$$,
-    'live and tasks functions are SECURITY DEFINER and owned by a role of their own'
+    'functions in the schemas live and tasks are SECURITY DEFINER, and owned by saferoute_live and saferoute_tasks respectively'
 );
 select is_empty(
     $$select o.signature from ours as o, aclexplode(o.proacl) as a inner join pg_roles as r on r.oid = a.grantee
       where o.nspname in ('live', 'tasks') and r.rolname not in ('authenticator', 'worker', o.owner)$$,
-    'only the API, the gateway and the workers may call live and tasks functions'
+    'only the API''s login role and the workers may call functions in the schemas live and tasks'
 );
 select is_empty(
     $$select o.signature from ours as o, aclexplode(o.proacl) as a inner join pg_roles as r on r.oid = a.grantee
       where o.nspname = 'routing' and (o.owner <> 'saferoute_api' or r.rolname not in ('authenticator', o.owner))
           and not (r.rolname = 'saferoute_tasks' and o.proname in ('plan_walks', 'tell_walks'))$$,
-    'only the API and the engine may call the engine''s functions, and workers may plan walks for reports'
+    'only the API''s login role may call functions in schema routing, except that saferoute_tasks may call plan_walks and tell_walks'
 );
 select is_empty(
     $$select signature from ours where prosecdef and nspname not in ('api', 'auth', 'live', 'tasks', 'routing', 'tiles', 'ops', 'analytics')
       and owner <> 'saferoute_ingest'$$,
-    'only functions for apps, the API, operators and analysts are SECURITY DEFINER'
+    'no function in schema core is SECURITY DEFINER, unless saferoute_ingest owns it'
 );
 select is_empty(
     $$select o.signature from ours as o, aclexplode(o.proacl) as a inner join pg_roles as r on r.oid = a.grantee
       where o.owner = 'saferoute_ingest' and r.rolname not in ('authenticator', 'saferoute_ingest')$$,
-    'only the API''s login may call the group commit function'
+    'only the API''s login role may call the function owned by saferoute_ingest, which stores positions in a group commit'
 );
 select is_empty(
     $$select signature from ours where prosecdef and not exists (

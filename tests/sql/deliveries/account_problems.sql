@@ -1,4 +1,5 @@
--- A problem with our account at the provider uses up no attempts. The message waits, with a backoff, for up to a day.
+-- If the provider rejects a message because of a problem with our account, such as no credit, the rejection does not
+-- count against the message's limit of attempts. The message is retried with a backoff for up to a day.
 begin;
 select plan(10);
 
@@ -35,23 +36,23 @@ select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat 
 reset role;
 
 select is(max(pg_temp.reject_after('0')), 1, 'a new message is retried after a minute') from generate_series(1, 20);
-select is(((pg_temp.sms()).state, (pg_temp.sms()).attempts)::text, '(queued,0)', '20 rejections use up no attempt');
+select is(((pg_temp.sms()).state, (pg_temp.sms()).attempts)::text, '(queued,0)', 'after 20 rejections for an account problem the delivery is still queued, with no attempt counted');
 select is(count(*), 1::bigint, 'the ledger records the problem once') from core.alert_events
 where event = 'failed';
 select is(pg_temp.reject_after('30 minutes'), 3, 'the backoff grows with the age of the message');
 select is(pg_temp.reject_after('23 hours'), 5, 'the backoff is capped at longest_retry_after');
 
 select count(pg_temp.reject_by_callback('SM' || n)) from generate_series(1, 20) as n;
-select is(((pg_temp.sms()).state, (pg_temp.sms()).attempts)::text, '(queued,0)', 'rejections by callback use up no attempt');
+select is(((pg_temp.sms()).state, (pg_temp.sms()).attempts)::text, '(queued,0)', 'account problems that the provider reports by callback do not count as attempts');
 
 select pg_temp.reject_after('25 hours');
-select is((select error from ops.dead_letters), 'no credit', 'after a day the message is a dead letter');
+select is((select error from ops.dead_letters), 'no credit', 'after a day of account problems the delivery is given up and listed in ops.dead_letters');
 
 select count(pg_temp.reject_invitation()) from generate_series(1, 20);
-select is((select (status, attempts)::text from core.outbound_messages), '(queued,0)', 'an invitation loses no attempt either');
+select is((select (status, attempts)::text from core.outbound_messages), '(queued,0)', 'account problems do not count as attempts for a contact invitation');
 update core.outbound_messages set not_after = clock_timestamp() + interval '30 seconds';
-select ok(pg_temp.reject_invitation(), 'an invitation that is about to expire is tried once more');
-select is((select (status, error)::text from core.outbound_messages), '(failed,"no credit")', 'an expired invitation fails and keeps the provider''s error');
+select ok(pg_temp.reject_invitation(), 'a rejection is recorded for an invitation that expires in 30 seconds');
+select is((select (status, error)::text from core.outbound_messages), '(failed,"no credit")', 'an invitation that would expire before its retry is marked as failed, with the provider''s error');
 
 select * from finish();
 rollback;

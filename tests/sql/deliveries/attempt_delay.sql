@@ -10,7 +10,7 @@ from core.delivery_policies as p, generate_series(1, 12) as n, generate_series(1
 where p.channel = 'sms';
 
 select is_empty('select * from waits where seconds < 0 or seconds > 2 and attempts = 1', 'the first delay is at most first_wait');
-select is_empty('select * from waits where seconds > 2 * power(2, attempts - 1)', 'the bound doubles with each attempt');
+select is_empty('select * from waits where seconds > 2 * power(2, attempts - 1)', 'the upper bound of the delay doubles with each attempt');
 select is_empty('select * from waits where seconds > 120', 'no delay exceeds longest_wait');
 select ok(
     (
@@ -23,7 +23,7 @@ select results_eq(
     $$select a.after, extract(epoch from core.attempt_delay(p, 1, a.after))::integer
       from core.delivery_policies as p, (values (30), (86400)) as a (after) where p.channel = 'sms' order by 1$$,
     'values (30, 30), (86400, 300)',
-    'the delay is at least the provider''s, up to a limit'
+    'a retry delay that the provider asks for is respected, up to 300 seconds'
 );
 
 select * from finish();

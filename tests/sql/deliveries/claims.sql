@@ -1,4 +1,6 @@
--- Tests how workers claim a delivery and record its outcome, and that nothing happens twice.
+-- Tests how a worker claims a delivery (one alert message to one contact) and records its outcome, and that no step
+-- takes effect twice. A claim is a lease that reserves the delivery for that worker. A periodic sweep finds the
+-- deliveries that are due and unclaimed.
 begin;
 select plan(52);
 
@@ -35,7 +37,7 @@ reset role;
 create temporary table claims (name text, claim json);
 grant all on claims to public;
 
--- The contents of a claim.
+-- What claim_delivery returns to the worker.
 set local role worker;
 insert into claims values ('sms', tasks.claim_delivery((pg_temp.delivery('sms')).delivery_id));
 select is(claim ->> 'address', '+442079460123', 'a claim has the address') from claims
@@ -69,7 +71,7 @@ select is(
         select count(*) from core.alert_links as l
         where l.delivery_id = (pg_temp.delivery('sms')).delivery_id
     ), 1::bigint,
-    'only the link''s digest is stored'
+    'claiming a delivery stores one row for its link in core.alert_links'
 );
 
 -- The worker dies, and another takes over.
@@ -83,7 +85,7 @@ select is(
         select (claim ->> 'claim_id')::uuid from claims
         where name = 'sms'
     ), 'twilio', 'SM1'), false,
-    'the first worker learns that it has lost the lease'
+    'note_sent returns false to the first worker, which has lost the lease'
 );
 select is((pg_temp.delivery('sms')).state, 'queued', 'a report from the worker that lost the lease changes nothing');
 select is(
@@ -91,31 +93,31 @@ select is(
         select (claim ->> 'claim_id')::uuid from claims
         where name = 'sms again'
     ), 'twilio', 'SM1'), true,
-    'the second worker records it as sent'
+    'the second worker can record the delivery as sent'
 );
 select is(
     tasks.note_sent((
         select (claim ->> 'claim_id')::uuid from claims
         where name = 'sms again'
     ), 'twilio', 'SM1'), true,
-    'recording it as sent is idempotent'
+    'recording the delivery as sent a second time also succeeds'
 );
 select is((pg_temp.delivery('sms')).state, 'sent', 'the state is "sent" after note_sent');
-select is(pg_temp.events(), '{sent}', 'the ledger has one sent event');
+select is(pg_temp.events(), '{sent}', 'the alert''s event ledger has the event "sent" only once');
 select is(tasks.claim_delivery((pg_temp.delivery('sms')).delivery_id)::text, null, 'a sent delivery cannot be claimed');
 
--- The provider's status reports.
+-- The provider reports the status of the message by callback.
 reset role;
 set local role authenticator;
-select is(tasks.note_provider_status('twilio', 'SM2', 'delivered'), false, 'a report about an unknown message returns false');
-select is(tasks.note_provider_status('twilio', 'SM1', 'read'), true, 'a read report is accepted');
-select is(tasks.note_provider_status('twilio', 'SM1', 'delivered'), true, 'a late delivered report is accepted');
+select is(tasks.note_provider_status('twilio', 'SM2', 'delivered'), false, 'note_provider_status returns false for an unknown message');
+select is(tasks.note_provider_status('twilio', 'SM1', 'read'), true, 'a report of the status "read" is accepted');
+select is(tasks.note_provider_status('twilio', 'SM1', 'delivered'), true, 'a report of "delivered" that arrives after "read" is accepted');
 select is(tasks.note_provider_status('twilio', 'SM1', 'read'), true, 'a duplicate report is accepted');
-select is(tasks.note_provider_status('twilio', 'SM1', 'failed'), true, 'a failed report after read is accepted');
+select is(tasks.note_provider_status('twilio', 'SM1', 'failed'), true, 'a report of "failed" that arrives after "read" is accepted');
 select is((pg_temp.delivery('sms')).state, 'read', 'late and duplicate provider reports leave the state at "read"');
 select isnt((pg_temp.delivery('sms')).delivered_at, null, 'a read message also counts as delivered');
-select is(pg_temp.events(), '{sent,read}', 'each step is in the ledger once');
-select throws_ok($$select tasks.claim_delivery(gen_random_uuid())$$, '42501', null, 'the API role cannot claim deliveries');
+select is(pg_temp.events(), '{sent,read}', 'the ledger has the events "sent" and "read" once each');
+select throws_ok($$select tasks.claim_delivery(gen_random_uuid())$$, '42501', null, 'the API''s login role cannot claim deliveries');
 
 -- An attempt fails and is retried.
 reset role;
@@ -131,7 +133,7 @@ select is(
 );
 select is((pg_temp.delivery('email')).state, 'queued', 'a failed delivery is queued again');
 select cmp_ok(
-    (pg_temp.delivery('email')).next_attempt_at, '>', clock_timestamp() + interval '29 s', 'the retry respects the provider''s delay'
+    (pg_temp.delivery('email')).next_attempt_at, '>', clock_timestamp() + interval '29 s', 'the retry waits for the delay that the provider asked for'
 );
 select is(pg_temp.queued('alarm'), current_setting('tests.queued')::bigint + 1, 'a task is queued for the retry');
 select is(
@@ -139,7 +141,7 @@ select is(
         select (claim ->> 'claim_id')::uuid from claims
         where name = 'email'
     ), 'again', null, false), false,
-    'a claim ends when its failure is recorded'
+    'a second failure cannot be recorded under the same claim'
 );
 select is(tasks.claim_delivery((pg_temp.delivery('email')).delivery_id)::text, null, 'the retry cannot be claimed early');
 reset role;
@@ -157,7 +159,7 @@ select ok(
 reset role;
 select results_eq(
     'select channel, error, attempts from ops.dead_letters', $$values ('email', 'HTTP 500', 8::smallint)$$,
-    'operators see the dead letter'
+    'a delivery whose last attempt failed is listed in ops.dead_letters'
 );
 select is(pg_temp.events(), '{sent,read,failed,failed}', 'the ledger has each failed attempt');
 select is_empty('select * from ops.verify_alert_chain()', 'the ledger''s hash chain is intact');
@@ -186,25 +188,26 @@ select is(
         select (claim ->> 'claim_id')::uuid from claims
         where name = 'faster'
     ), 'mail', 'M1'), true,
-    'the worker''s late report is accepted'
+    'note_sent still succeeds when it comes after the callback'
 );
 select is(
-    pg_temp.events(), '{sent,read,failed,failed,replayed,sent,delivered}', 'the worker''s late report adds no second event to the ledger'
+    pg_temp.events(), '{sent,read,failed,failed,replayed,sent,delivered}', 'note_sent after the callback adds no second "sent" event to the ledger'
 );
 reset role;
 
--- The contact removes a browser while a delivery to it is queued.
+-- The contact unsubscribes a browser from push notifications while a delivery to that browser is queued.
 update core.alert_deliveries set
     state = 'queued', claimed_until = null, next_attempt_at = clock_timestamp(), endpoint_id = gen_random_uuid()
 where channel = 'email';
 set local role worker;
 select is(
-    tasks.claim_delivery((pg_temp.delivery('email')).delivery_id)::text, null, 'nothing goes to a browser that was removed'
+    tasks.claim_delivery((pg_temp.delivery('email')).delivery_id)::text, null, 'a delivery to a browser that was removed cannot be claimed'
 );
 reset role;
 select is((pg_temp.delivery('email')).error, 'the browser or webhook was removed', 'the error says that the browser was removed');
 
--- A browser is unregistered if its push service reports it gone. A webhook stays, since it may only be misconfigured.
+-- A browser is unregistered if its push service reports that the subscription is gone. A webhook that fails in the same
+-- way stays registered, because it may only be misconfigured.
 insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth, secret) values
 (gen_random_uuid(), '00000000-0000-4000-8000-000000000009', 'web_push', 'https://x.example/push', 'key', 'key', null),
 (gen_random_uuid(), '00000000-0000-4000-8000-000000000009', 'webhook', 'https://x.example/hook', null, null, 'secret');
@@ -234,12 +237,12 @@ select set_config('tests.claims', (
     where d.endpoint_id in (select e.endpoint_id from core.notification_endpoints as e)
 ), true);
 set local role worker;
-select ok(bool_and(tasks.note_failed(c.claim_id::uuid, 'endpoint gone', null, true)), 'the browser''s and the webhook''s deliveries are given up')
+select ok(bool_and(tasks.note_failed(c.claim_id::uuid, 'endpoint gone', null, true)), 'a final failure is recorded for the delivery to the browser and for the delivery to the webhook')
 from unnest(string_to_array(current_setting('tests.claims'), ' ')) as c (claim_id);
 reset role;
-select is((select array_agg(e.channel) from core.notification_endpoints as e), '{webhook}', 'only the browser is unregistered');
+select is((select array_agg(e.channel) from core.notification_endpoints as e), '{webhook}', 'the browser is unregistered, and the webhook stays registered');
 
--- Retention.
+-- Old inbox entries and alert links are deleted.
 update core.alert_links set made_at = now() - interval '31 days';
 insert into core.inbox_entries (user_id, sequence, alert_id, event, message, told_at)
 select

@@ -1,4 +1,5 @@
--- Tests a failover from a primary whose clock was five minutes fast. The due times that it wrote must not delay alerts.
+-- Tests a failover from a primary whose clock was five minutes fast. The due times that it wrote lie in the future for
+-- the new primary, which must correct them so that alerts are not delayed.
 begin;
 select plan(8);
 
@@ -21,17 +22,17 @@ update core.alerts set
 update core.alert_deliveries set
     queued_at = queued_at + interval '300 s', due_at = due_at + interval '300 s',
     next_attempt_at = next_attempt_at + interval '300 s';
-select is_empty('select pg_temp.due()', 'before the correction no delivery is due');
+select is_empty('select pg_temp.due()', 'before the times are corrected, no delivery is due');
 create temporary table before as
 select a.next_tier_at - a.raised_at as wait from core.alerts as a;
 
 set local role worker;
-select isnt(tasks.nudge(10), 0, 'the next sweep queues the alert''s delivery');
+select isnt(tasks.nudge(10), 0, 'the next sweep for due deliveries (tasks.nudge) queues the alert''s delivery');
 reset role;
-select isnt_empty('select pg_temp.due()', 'the delivery is due after the correction');
+select isnt_empty('select pg_temp.due()', 'the delivery is due once the sweep has corrected the times');
 select is(
     (select a.next_tier_at - a.raised_at from core.alerts as a), (select b.wait from before as b),
-    'the next tier keeps its delay'
+    'the correction does not change the time between the alert and its next escalation tier'
 );
 select ok(a.next_tier_at > clock_timestamp() + interval '10 s', 'the next tier is not early') from core.alerts as a;
 
@@ -50,7 +51,7 @@ select results_eq(
     'the second sweep changes nothing'
 );
 
--- A claimed delivery keeps the length of its lease.
+-- If a worker has claimed a delivery, correcting its times does not change the length of the lease.
 update core.alert_deliveries set
     queued_at = clock_timestamp() + interval '300 s', next_attempt_at = clock_timestamp() + interval '300 s',
     claimed_until = clock_timestamp() + interval '310 s'

@@ -1,4 +1,5 @@
--- Tests the renewal of leases during slow attempts, such as with a mail server that scans each e-mail.
+-- Tests that a worker can renew its lease on a delivery or message while sending is slow, for example because the mail
+-- server scans each e-mail.
 begin;
 select plan(8);
 
@@ -36,14 +37,14 @@ select ok(tasks.note_sent((current_setting('tests.claims')::uuid[])[1], 'smtp', 
 select pg_temp.lapse();
 select isnt(tasks.claim_message((pg_temp.message()).message_id)::text, null, 'another worker claims the message once renewals stop');
 select tasks.keep_claims(current_setting('tests.claims')::uuid[], '1 day');
-select is((pg_temp.delivery()).state, 'sent', 'a renewal leaves a sent delivery sent');
-select cmp_ok((pg_temp.delivery()).claimed_until, '<', clock_timestamp(), 'a renewal does not claim a sent delivery again');
+select is((pg_temp.delivery()).state, 'sent', 'renewing the lease of a delivery that is already sent does not change its state');
+select cmp_ok((pg_temp.delivery()).claimed_until, '<', clock_timestamp(), 'the lease of a delivery that is already sent is not extended');
 select cmp_ok(
     (pg_temp.message()).claimed_until, '<', clock_timestamp() + interval '1 minute', 'a renewal does not change another worker''s lease'
 );
 reset role;
 set local role authenticator;
-select throws_ok($$select tasks.keep_claims('{}')$$, '42501', null, 'the API role cannot renew leases');
+select throws_ok($$select tasks.keep_claims('{}')$$, '42501', null, 'the API''s login role cannot renew leases');
 reset role;
 
 select * from finish();

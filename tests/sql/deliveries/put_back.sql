@@ -1,4 +1,5 @@
--- Requeuing a message without calling its provider uses up no attempt, however often that happens.
+-- A worker can requeue a claimed delivery or message without calling the provider, for example while the provider is
+-- down. This never counts against the limit of attempts, however often it happens.
 begin;
 select plan(11);
 
@@ -32,7 +33,7 @@ set local role worker;
 create temporary table claims as select tasks.claim_delivery((pg_temp.delivery()).delivery_id) as claim;
 select ok(tasks.put_back((claim ->> 'claim_id')::uuid, 'smtp is down', 2), 'a delivery is requeued') from claims;
 select is(tasks.put_back((claim ->> 'claim_id')::uuid, 'smtp is down', 2), false, 'a claim is requeued only once') from claims;
-select is((pg_temp.delivery()).error, 'smtp is down', 'the delivery records the reason');
+select is((pg_temp.delivery()).error, 'smtp is down', 'the reason for requeuing is stored as the delivery''s error');
 select is(pg_temp.queued('alarm'), current_setting('tests.queued')::bigint + 1, 'a new task is queued for a requeued delivery');
 select is(tasks.claim_delivery((pg_temp.delivery()).delivery_id)::text, null, 'a requeued delivery cannot be claimed early');
 select pg_temp.pass();
@@ -40,13 +41,13 @@ select ok(bool_and(tasks.put_back((tasks.claim_delivery((pg_temp.delivery()).del
 from generate_series(1, 30);
 select is(tasks.claim_delivery((pg_temp.delivery()).delivery_id) ->> 'attempts', '1', 'after 30 requeues the next attempt is still the first');
 
-select ok(bool_and(tasks.put_back((tasks.claim_message((pg_temp.message()).message_id) ->> 'claim_id')::uuid, 'smtp is down', 0)), 'codes and links can be requeued too')
+select ok(bool_and(tasks.put_back((tasks.claim_message((pg_temp.message()).message_id) ->> 'claim_id')::uuid, 'smtp is down', 0)), 'a message that is not an alert, here an invitation, can be requeued 30 times')
 from generate_series(1, 30);
-select is(tasks.claim_message((pg_temp.message()).message_id) ->> 'attempts', '1', 'a requeued message loses no attempt');
-select is(tasks.put_back(gen_random_uuid(), 'x', 0), false, 'an unknown claim returns false');
+select is(tasks.claim_message((pg_temp.message()).message_id) ->> 'attempts', '1', 'after 30 requeues the message''s next attempt is still the first');
+select is(tasks.put_back(gen_random_uuid(), 'x', 0), false, 'put_back returns false for an unknown claim');
 reset role;
 set local role authenticator;
-select throws_ok($$select tasks.put_back(gen_random_uuid(), 'x', 0)$$, '42501', null, 'the API role cannot requeue');
+select throws_ok($$select tasks.put_back(gen_random_uuid(), 'x', 0)$$, '42501', null, 'the API''s login role cannot requeue a delivery or message');
 reset role;
 
 select * from finish();

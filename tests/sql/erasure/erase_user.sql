@@ -1,4 +1,5 @@
--- A person is erased in batches, and other people's rows are kept.
+-- A person's data is erased in batches, and other people's rows are kept. Each erasure has a receipt, which records how
+-- many rows were deleted from each table.
 begin;
 select plan(29);
 
@@ -24,7 +25,7 @@ from core.user_tables() as t
 where t.relation in ('core.journeys'::regclass, 'core.journey_points'::regclass, 'core.point_quarantine'::regclass)
 group by t.relation;
 
--- Pick the counts of these tables from a receipt.
+-- Reduce a receipt's counts of deleted rows to the three tables that this test checks.
 create function tests.removed(p_removed jsonb) returns jsonb
 language sql immutable
 as $$
@@ -35,7 +36,8 @@ $$;
 select tests.walk('00000000-0000-4000-8000-000000000001', '00000000-0000-7000-8000-000000000001');
 select tests.walk('00000000-0000-4000-8000-000000000002', '00000000-0000-7000-8000-000000000002');
 
--- Positions may also be in tables that are detached from the partition set.
+-- Copy some positions into a standalone table that simulates a detached partition, because the erasure must cover such
+-- tables too.
 create table core.beside (like core.journey_points);
 insert into core.beside select * from core.journey_points
 where recorded_at < now() - interval '36 hours';
@@ -48,7 +50,7 @@ select throws_ok($$select * from core.erase_user('00000000-0000-4000-8000-000000
 
 create temporary table steps (n serial, relation regclass, leaf regclass, removed bigint);
 insert into steps (relation, leaf, removed) select * from core.erase_user('00000000-0000-4000-8000-000000000001', 3);
-select is((select sum(removed) from steps), 3::numeric, 'a step respects its limit');
+select is((select sum(removed) from steps), 3::numeric, 'one call of erase_user deletes as many rows as its batch size');
 select is((
     select own from tests.counts
     where name = 'core.journey_points'
@@ -87,7 +89,7 @@ select results_eq(
 );
 select is_empty(
     $$select leaf from steps where relation = 'core.journey_points'::regclass and leaf = relation$$,
-    'positions are deleted from each leaf directly, so the parent table is not locked'
+    'positions are deleted directly from each leaf partition, so the parent table is not locked'
 );
 
 -- The receipt.
@@ -95,7 +97,7 @@ select results_eq(
     $$select tests.removed(removed), finished_at is null, user_digest from core.erasures$$,
     $$values ('{"journey_points": 9, "point_quarantine": 1, "journeys": 1}'::jsonb, true,
       encode(sha256('00000000-0000-4000-8000-000000000001'), 'hex'))$$,
-    'one open receipt counts all steps'
+    'all batches are added up in a single receipt, which is not finished yet'
 );
 select unalike(
     (select to_jsonb(e)::text from core.erasures as e), '%00000000-0000-4000-8000-000000000001%', 'the receipt does not contain the user id'
@@ -130,14 +132,14 @@ insert into core.restored select * from core.journey_points;
 select is(core.remove_erased('core.restored'), 8::bigint, 'an erased person''s rows are removed from a restored table');
 select results_eq(
     $$select user_id, count(*) from core.restored group by 1$$,
-    $$values ('00000000-0000-4000-8000-000000000002'::uuid, 8::bigint)$$, 'other people''s rows are kept'
+    $$values ('00000000-0000-4000-8000-000000000002'::uuid, 8::bigint)$$, 'other people''s rows stay in the restored table'
 );
-select is(core.remove_erased('core.crime_data'), 0::bigint, 'crimes belong to no user and are kept');
+select is(core.remove_erased('core.crime_data'), 0::bigint, 'remove_erased deletes nothing from crime_data, which has no user column');
 select tests.walk('00000000-0000-4000-8000-000000000001', '00000000-0000-7000-8000-000000000003');
 insert into core.restored
 select * from core.journey_points
 where journey_id = '00000000-0000-7000-8000-000000000003';
-select is(core.remove_erased('core.restored'), 0::bigint, 'a person who returns keeps their new walk');
+select is(core.remove_erased('core.restored'), 0::bigint, 'remove_erased keeps a walk that the person recorded after their erasure');
 
 -- Orphaned rows, whose journey no longer exists.
 delete from core.beside;
@@ -160,13 +162,14 @@ select is(
     '5', 'orphaned positions are counted in the receipt'
 );
 
--- Archive files must be rewritten before the journeys are erased.
+-- Archive files that may hold a person's positions must be rewritten without them before the person's journeys are
+-- erased.
 select tests.walk('00000000-0000-4000-8000-000000000004', '00000000-0000-7000-8000-000000000004');
 insert into core.partition_archives (parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows)
 values ('core.journey_points', date_trunc('day', now()), date_trunc('day', now()) + interval '1 day', 'day.dump', '', 0, 0, '{}');
 select throws_ok(
     $$select * from core.erase_user('00000000-0000-4000-8000-000000000004')$$,
-    '55000', null, 'journeys are not erased while an archive of their days still has to be rewritten'
+    '55000', null, 'journeys are not erased while an archive file for one of their days has not been rewritten'
 );
 
 select * from finish();

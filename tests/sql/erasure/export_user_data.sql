@@ -47,7 +47,7 @@ select is(
         select line::jsonb -> 'properties' -> 'destination' from exported
         where name = 'journeys'
     ),
-    '{"type": "Point", "coordinates": [-77.04, 38.91]}', 'a second geometry is a property'
+    '{"type": "Point", "coordinates": [-77.04, 38.91]}', 'a row''s second geometry, here a journey''s destination, is exported as a GeoJSON property'
 );
 select ok(
     (
@@ -66,7 +66,7 @@ select results_eq(
     $$select name, has_geometry from core.describe_user_data()
       where name in ('journeys', 'point_quarantine', 'journey_points')$$,
     $$values ('journeys', true), ('point_quarantine', false), ('journey_points', true)$$,
-    'walks come first, and tables with geometry are marked'
+    'describe_user_data lists journeys first, and says which tables have a geometry'
 );
 
 select * from finish();

@@ -1,4 +1,5 @@
--- Only the owner role erases, exports or reads receipts. Operators see erasures without the person.
+-- Only the database's owner role can erase or export a person's data, or read erasure receipts. Operators can see that
+-- an erasure took place, but not whose data it concerned.
 begin;
 select plan(45);
 
@@ -31,7 +32,7 @@ from unnest('{web_anon,authenticated,integrator,authenticator,saferoute_api,work
 
 insert into core.erasures (user_digest, removed) values (core.user_digest('00000000-0000-4000-8000-000000000001'), '{}');
 set local role operator;
-select isnt_empty($$select * from ops.erasures where finished_at is null$$, 'an operator sees that an erasure is open');
+select isnt_empty($$select * from ops.erasures where finished_at is null$$, 'an operator can see an unfinished erasure');
 select hasnt_column('ops', 'erasures', 'user_digest', 'an operator does not see whose erasure it is');
 reset role;
 
@@ -49,7 +50,7 @@ reset role;
 set local role operator;
 select throws_ok($$select * from core.erase_user('00000000-0000-4000-8000-000000000002')$$, '42501', null, 'an operator cannot call core.erase_user');
 select throws_ok(
-    $$select core.export_user_data('core.journeys', 'user_id', '00000000-0000-4000-8000-000000000002')$$, '42501', null, 'an operator cannot export a person'
+    $$select core.export_user_data('core.journeys', 'user_id', '00000000-0000-4000-8000-000000000002')$$, '42501', null, 'an operator cannot export a person''s data'
 );
 select throws_ok($$select * from core.erasures$$, '42501', null, 'an operator cannot read receipts');
 reset role;

@@ -30,7 +30,7 @@ select set_eq(
     $$select relation::text from kept_of_people
       where not exists (select from core.user_data as d where d.relation = kept_of_people.relation)$$,
     array['core.forgotten', 'core.forgotten_too'],
-    'an unlisted table is detected'
+    'the check detects tables with personal data that are missing from core.user_data'
 );
 
 select is_empty(

@@ -1,11 +1,13 @@
--- Tests which bends and junctions become maneuvers. Each case builds its own small map and walks across it.
+-- Tests which bends and junctions of a walk become maneuvers (turn instructions). Each case builds a small map and
+-- walks across it. A "jog" is a short sideways step, after which the walk goes on in the same direction.
 begin;
 select plan(25);
 
 select tests.add_town();
 create temporary sequence street_numbers;
 
--- Adds a way through these corners, given as x, y, x, y, ... in metres. A way without a name is a footpath.
+-- Adds a street through the corners in p_xy, which are given as x, y, x, y, ... in metres. If p_name is null, it adds a
+-- footpath.
 create function pg_temp.way(p_name text, variadic p_xy integer[]) returns void
 language sql volatile
 as $$
@@ -42,49 +44,49 @@ select is(pg_temp.walk(0, 0, -50, -300), 'Head south on A | Bear left onto B | T
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way('B', 200, 0, 400, 10);
-select is(pg_temp.walk(0, 0, 400, 10), 'Head east on A | Continue onto B', 'a change of street name is a "continue"');
+select is(pg_temp.walk(0, 0, 400, 10), 'Head east on A | Continue onto B', 'going straight on into a street with another name gives the instruction "Continue"');
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way('X', 200, -50, 200, 0, 200, 12, 200, 50);
 select pg_temp.way('A', 200, 12, 400, 12);
-select is(pg_temp.walk(0, 0, 400, 12), 'Head east on A', 'a jog at a staggered junction is no turn');
+select is(pg_temp.walk(0, 0, 400, 12), 'Head east on A', 'a jog of 12 m at a staggered junction gets no instruction');
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way('X', 200, -50, 200, 0, 200, 12, 200, 50);
 select pg_temp.way('B', 200, 12, 400, 12);
-select is(pg_temp.walk(0, 0, 400, 12), 'Head east on A | Continue onto B', 'a jog into another street is a "continue", not a turn');
+select is(pg_temp.walk(0, 0, 400, 12), 'Head east on A | Continue onto B', 'a jog of 12 m into another street gives the instruction "Continue", not a turn');
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way('X', 200, -50, 200, 0, 200, 60, 200, 99);
 select pg_temp.way('A', 200, 60, 400, 60);
-select is(pg_temp.walk(0, 0, 400, 60), 'Head east on A | Turn left onto X | Turn right onto A', 'an offset of 60 m is two turns');
+select is(pg_temp.walk(0, 0, 400, 60), 'Head east on A | Turn left onto X | Turn right onto A', 'a sideways step of 60 m gives two turns');
 
 select pg_temp.way('A', 0, 0, 200, 0, 300, 0);
 select pg_temp.way(null, 200, 0, 200, 16, 200, 32);
 select pg_temp.way('A', 100, 32, 200, 32, 400, 32);
-select is(pg_temp.walk(0, 0, 400, 32), 'Head east on A', 'crossing to the other sidewalk of an avenue is no turn');
+select is(pg_temp.walk(0, 0, 400, 32), 'Head east on A', 'crossing to the other sidewalk of an avenue gets no instruction');
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way(null, 200, -50, 200, 0, 200, 6, 209, 6, 218, 6, 218, 0, 218, -50);
 select pg_temp.way('A', 218, 0, 400, 0);
-select is(pg_temp.walk(0, 0, 400, 0), 'Head east on A', 'a crossing that is set back into a side street is no turn');
+select is(pg_temp.walk(0, 0, 400, 0), 'Head east on A', 'a short detour to a crossing that lies 6 m inside a side street gets no instruction');
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way(null, 200, -9, 200, 0, 200, 12, 212, 12);
 select pg_temp.way('B', 212, 0, 212, 12, 212, 200);
-select is(pg_temp.walk(0, 0, 212, 200), 'Head east on A | Turn left onto B', 'two crossings at a corner are one turn');
+select is(pg_temp.walk(0, 0, 212, 200), 'Head east on A | Turn left onto B', 'using two crossings in a row at a corner gives a single turn');
 
 select pg_temp.way(null, 0, 0, 200, 0, 300, 0);
 select pg_temp.way(null, 200, 0, 200, 10, 200, 50);
 select pg_temp.way(null, 200, 10, 400, 10);
-select is(pg_temp.walk(0, 0, 400, 10), 'Head east on the footpath', 'a jog of 10 m between footpaths is no turn');
+select is(pg_temp.walk(0, 0, 400, 10), 'Head east on the footpath', 'a jog of 10 m between footpaths gets no instruction');
 
 select pg_temp.way(null, 0, 0, 200, 0, 300, 0);
 select pg_temp.way(null, 200, 0, 200, 19, 200, 50);
 select pg_temp.way(null, 200, 19, 400, 19);
 select is(
     pg_temp.walk(0, 0, 400, 19), 'Head east on the footpath | Turn left onto the footpath | Turn right onto the footpath',
-    'a jog of 19 m between footpaths is two turns'
+    'a jog of 19 m between footpaths gives two turns'
 );
 
 select pg_temp.way('A', 0, 0, 200, 0, 200, 200);
@@ -116,7 +118,7 @@ select is(pg_temp.walk(0, 0, 0, 18), 'Head east on A | Turn left onto B | Turn l
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way('Square', 200, 0, 215, 0);
 select pg_temp.way('A', 215, 0, 400, 0);
-select is(pg_temp.walk(0, 0, 400, 0), 'Head east on A', 'a few metres with another name get no instruction');
+select is(pg_temp.walk(0, 0, 400, 0), 'Head east on A', 'a 15 m stretch with a different street name gets no instruction');
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way(null, 200, 0, 220, 0);
@@ -128,7 +130,7 @@ select pg_temp.way('B', 200, 0, 200, 200);
 select is(pg_temp.walk(194, 0, 200, 200), 'Head north on B', 'a corner just after the start is merged into the departure');
 select pg_temp.way('A', 0, 0, 200, 0);
 select pg_temp.way('B', 200, 0, 200, 200);
-select is(pg_temp.walk(0, 0, 200, 4), 'Head east on A', 'a corner just before the destination is no turn');
+select is(pg_temp.walk(0, 0, 200, 4), 'Head east on A', 'a corner 4 m before the destination gets no instruction');
 
 select pg_temp.way('A', 0, 0, 200, 0);
 select is(pg_temp.walk(0, 0, 100, 12), 'Head east on A | You have arrived at your destination, on the left', 'the arrival says that the destination is on the left');

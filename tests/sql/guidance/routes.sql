@@ -1,11 +1,12 @@
--- Tests the OSRM Route objects in the response of safe_routes: options, legs, annotations and instructions.
+-- Tests the turn-by-turn guidance in the response of safe_routes, which has the format of a Route object of the OSRM
+-- routing engine. Covers its options, legs, annotations and instructions.
 begin;
 select plan(44);
 
 select tests.add_streets();
 
--- Requests routes from one end of High Street to the other. The direct one is 580 m, a third of it risky, and the one
--- by Park Road is 780 m.
+-- Requests routes from one end of High Street to the other. The direct route is 580 m long, and a third of it is risky.
+-- The route via Park Road is 780 m long.
 create function pg_temp.ask(
     p_guidance json,
     p_via json default null,
@@ -44,7 +45,7 @@ select results_eq(
     $$select (p #>> '{guidance,distance}')::numeric, (select sum(d::numeric) from jsonb_path_query(p, '$.guidance.legs.steps.distance') as d)
       from jsonb_path_query(pg_temp.ask('true'), '$.features.properties') as p$$,
     $$select (p ->> 'length_m')::numeric, (p ->> 'length_m')::numeric from jsonb_path_query(pg_temp.ask('true'), '$.features.properties') as p$$,
-    'each walk has its own route, whose steps add up to its length'
+    'each walk has its own guidance, whose steps add up to the walk''s length'
 );
 select is(
     jsonb_path_query_array(pg_temp.ask('{"profile": "safest"}'), '$.features.properties.label'),
@@ -52,7 +53,7 @@ select is(
 );
 select is(
     jsonb_path_query_array(pg_temp.ask('{"profile": "shortest", "alternatives": false}'), '$.features.properties.label'),
-    '["shortest"]', 'without alternatives only the walk of the profile is returned'
+    '["shortest"]', 'with alternatives set to false, only the walk of the requested profile is returned'
 );
 
 select is(pg_temp.safest('{}', '.legs.steps.maneuver.type'), 'depart | turn | turn | turn | turn | arrive', 'each step has its maneuver type');
@@ -61,20 +62,20 @@ select is(pg_temp.safest('{}', '.legs.steps.maneuver.bearing_before'), '0 | 90 |
 select is(pg_temp.safest('{}', '.legs.steps.maneuver.bearing_after'), '90 | 0 | 90 | 180 | 90 | 0', 'each maneuver has its bearing_after');
 select is(
     pg_temp.safest('{}', '.legs.steps[1].intersections[0]')::jsonb - 'location',
-    '{"bearings": [0, 90, 270], "entry": [true, true, true], "in": 2, "out": 0}', 'an intersection lists the ways that meet there'
+    '{"bearings": [0, 90, 270], "entry": [true, true, true], "in": 2, "out": 0}', 'an intersection lists the bearings of the streets that meet there'
 );
 select is(
     pg_temp.safest('{}', '.legs.steps.bannerInstructions.primary.text'),
     'Hill Lane | Park Road | Mill Lane | High Street | Your destination | You have arrived at your destination',
-    'a banner shows what comes next'
+    'each step''s banner names the next street or the destination'
 );
 select is(
     pg_temp.safest('{}', '.legs.steps[0, 2].voiceInstructions.announcement'),
     'Head east on High Street. In 190 metres, turn left onto Hill Lane. | Turn left onto Hill Lane. | '
     'In 200 metres, turn right onto Mill Lane. | In 60 metres, turn right onto Mill Lane. | Turn right onto Mill Lane.',
-    'a turn is announced ahead and at the corner, and on a long step in between'
+    'a turn is announced at the start of the step and at the corner, and once more in between if the step is long'
 );
-select is(pg_temp.safest('{}', '.legs.steps[2].voiceInstructions.distanceAlongGeometry'), '200.1 | 60 | 15', 'the announcements of a long step come at its start, 60 m and 15 m before the turn');
+select is(pg_temp.safest('{}', '.legs.steps[2].voiceInstructions.distanceAlongGeometry'), '200.1 | 60 | 15', 'a long step has announcements at its start, 60 m before the turn and 15 m before the turn');
 select is(
     pg_temp.safest('{"voice_units": "imperial"}', '.legs.steps[1].voiceInstructions[0].announcement'),
     'In 350 feet, turn right onto Park Road.', 'short imperial distances are spoken in feet'
@@ -85,7 +86,7 @@ select is(
 );
 select is(
     pg_temp.picked(pg_temp.ask('{"profile": "safest"}', p_to_x => 420), '.legs.steps[3].voiceInstructions[last].announcement'),
-    'Turn left onto High Street, then you will arrive at your destination.', 'maneuvers that follow at once are announced together'
+    'Turn left onto High Street, then you will arrive at your destination.', 'two maneuvers in quick succession are announced together'
 );
 
 select is(
@@ -103,7 +104,7 @@ select results_eq(
     ],
     'announcements are translated, whatever the spelling of the language tag'
 );
-select is(pg_temp.safest('{"language": "fi"}', '.voiceLocale'), 'en', 'voiceLocale shows a fallback to English');
+select is(pg_temp.safest('{"language": "fi"}', '.voiceLocale'), 'en', 'for an unsupported language, voiceLocale shows that English is used');
 select is_empty(
     $$select w.language, p.phrase from core.consent_wordings as w, core.guidance_phrases as p
       except select language, phrase from core.guidance_phrases$$,
@@ -122,19 +123,19 @@ select is(
 );
 select is(
     st_astext(core.decode_polyline(pg_temp.safest('{"geometries": "polyline6"}', '.geometry'), 6), 6),
-    st_astext(st_geomfromgeojson(pg_temp.ask(null) #> '{features,1,geometry}'), 6), 'the polyline is the line of the walk'
+    st_astext(st_geomfromgeojson(pg_temp.ask(null) #> '{features,1,geometry}'), 6), 'the encoded polyline has the same coordinates as the walk''s GeoJSON line'
 );
 
 select is(
     pg_temp.picked(pg_temp.ask('true', pg_temp.via(0, 0)), '.legs.steps.maneuver.instruction'),
     'Head west on High Street | You have reached your stop | Head east on High Street | You have arrived at your destination',
-    'a stop at a corner ends a leg'
+    'a via point at a corner ends one leg and starts the next'
 );
-select is(pg_temp.picked(pg_temp.ask('true', pg_temp.via(200, 40)), '.legs.distance'), '230.1 | 430.2', 'a stop in the middle of a street ends a leg');
-select is(pg_temp.picked(pg_temp.ask('true', pg_temp.via(10, 0)), '.legs.distance'), '0.0 | 580.2', 'a stop at the start is a leg of no length');
+select is(pg_temp.picked(pg_temp.ask('true', pg_temp.via(200, 40)), '.legs.distance'), '230.1 | 430.2', 'a via point in the middle of a street ends one leg and starts the next');
+select is(pg_temp.picked(pg_temp.ask('true', pg_temp.via(10, 0)), '.legs.distance'), '0.0 | 580.2', 'a via point at the start gives a first leg of zero length');
 select is(
     pg_temp.picked(pg_temp.ask('{"waypoints": "0;2"}', pg_temp.via(-100, 0)), '.legs.steps[1].maneuver.instruction'),
-    'Turn around and follow West Road', 'a via point that is not a waypoint is passed without a stop, here by turning around'
+    'Turn around and follow West Road', 'a via point that is not listed in "waypoints" ends no leg: here the walker is just told to turn around'
 );
 select is(
     pg_temp.picked(pg_temp.ask('true', p_to_x => 10), '.legs.steps.maneuver.type'), 'depart | arrive', 'a walk of zero length has a departure and an arrival'
@@ -150,11 +151,11 @@ select is(
 );
 select ok(pg_temp.picked(pg_temp.ask('true', p_at => '2020-06-01 12:00+01'), '') !~ 'is isolated', 'an isolated stretch is not announced by day');
 
--- No source reports on these streets, and the short way leads through the woods.
+-- Remove the crime data from all streets, and give the direct route a night penalty because it leads through the woods.
 update core.road_links set all_density = null, street_density = null, night_penalty = (edge_id % 1000 = 2)::integer * 5;
 select is(
     pg_temp.picked(pg_temp.ask('{"profile": "balanced"}'), '.legs.summary'), 'High Street, Park Road',
-    'without crime data, balanced is the cautious walk'
+    'without crime data, the balanced profile returns the cautious walk, which avoids the woods'
 );
 update core.road_links set all_density = (edge_id % 1000 = 2)::integer, street_density = 0;
 

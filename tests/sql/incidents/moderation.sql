@@ -16,8 +16,8 @@ from generate_series(1, 6) as n;
 create function pg_temp.report(p_n integer) returns uuid language sql immutable as $$
 select ('00000000-0000-7000-8000-0000000003' || lpad(p_n::text, 2, '0'))::uuid
 $$;
--- Sends report p_n as person p_person, p_x metres east of the town's centre. Reports 1,000 m apart count as different
--- places.
+-- Sends report number p_n as person number p_person, for a position p_x metres east of the town's centre. Reports that
+-- are 1,000 m apart count as being about different places.
 create function pg_temp.send(p_n integer, p_person integer, p_x float8, p_note text default null) returns void language sql as $$
 select tests.authenticate_as(('00000000-0000-4000-8000-00000000000' || p_person)::uuid);
 select api.report_incident(
@@ -47,13 +47,13 @@ select results_eq(
     $$select pg_temp.report(a), pg_temp.report(b) from (values (1, 1), (3, 1), (4, 1), (2, 2)) as t (a, b)$$,
     'reports are listed oldest first, grouped with those nearby'
 );
-select is(pg_temp.doubts(1), '{}', 'an ordinary report raises no doubt');
+select is(pg_temp.doubts(1), '{}', 'an ordinary report has no doubts (signs of abuse)');
 select throws_ok($$select user_id from ops.incident_reports$$, '42703', null, 'operators cannot see who reported an incident');
 select throws_ok($$select * from core.incident_reports$$, '42501', null, 'operators cannot read the underlying table');
-select is(ops.crimes_around_incident(pg_temp.report(1))::text, null, 'the crime counts are null where no source reports');
+select is(ops.crimes_around_incident(pg_temp.report(1))::text, null, 'crimes_around_incident returns null where there is no police data');
 reset session authorization;
 
--- Signs of abuse are shown to moderators as doubts.
+-- Signs of abuse are shown to moderators in a report's column "doubts".
 select pg_temp.send(5, 7, 1500);
 select is(pg_temp.doubts(5), array['the person has been here for less than a week'], 'a report from a new account raises a doubt');
 select pg_temp.send(6, 4, 2000, 'he came out of the park -- and followed me HOME');
@@ -71,7 +71,7 @@ set local session authorization operator;
 select throws_ok($$select pg_temp.decide('{1}', 'refused')$$, '22023', null, 'a refusal needs a reason');
 select throws_ok($$select pg_temp.decide('{1}', 'refused', E' \n')$$, '22023', null, 'a blank reason is rejected');
 select throws_ok($$select pg_temp.decide('{1}', 'withdrawn')$$, '22023', null, 'a moderator cannot withdraw a report');
-select throws_ok($$select pg_temp.decide('{1,99}', 'accepted')$$, 'SR163', null, 'one unknown id fails the whole decision');
+select throws_ok($$select pg_temp.decide('{1,99}', 'accepted')$$, 'SR163', null, 'a decision on several reports fails as a whole if one id is unknown');
 select is(pg_temp.decide('{1,3}', 'accepted'), 2::bigint, 'two reports can be accepted at once');
 select is(pg_temp.decide('{1,3}', 'accepted'), 0::bigint, 'accepting the same reports again changes nothing');
 select is(pg_temp.decide('{1}', 'refused', 'This street is not in the city.'), 1::bigint, 'an accepted report can be refused later');
@@ -97,10 +97,10 @@ select results_eq(
     $$select now() + interval '30 days'$$, 'a refused report is kept for 30 days'
 );
 select is(pg_temp.decide('{1}', 'waiting'), 1::bigint, 'a decision can be undone');
-select is(pg_temp.mine(1) ->> 'state', 'waiting', 'the reporter sees an undone decision as waiting');
+select is(pg_temp.mine(1) ->> 'state', 'waiting', 'after a decision is undone, the reporter sees the report as waiting again');
 reset role;
 
--- The reporter is exported and erased.
+-- The reporter's data is exported and then erased.
 set local role saferoute_owner;
 select results_eq(
     $$select e::jsonb #>> '{properties,kind}', e::jsonb -> 'properties' ? 'decisions'

@@ -27,7 +27,7 @@ select is(
     pg_temp.send(1, p_note => '<b>He</b> wore a hat')::text, api.my_incident_reports() ->> 0, 'a retry returns the stored report'
 );
 select is(json_array_length(api.my_incident_reports()), 1, 'a retry creates no second report');
-select throws_ok($$select pg_temp.send(1, 'robbed')$$, 'SR151', null, 'the same id with other content is rejected');
+select throws_ok($$select pg_temp.send(1, 'robbed')$$, 'SR151', null, 'reusing a report''s id with different content is rejected');
 select throws_like($$select pg_temp.send(2, 'bored')$$, '%does not exist%', 'an unknown kind is rejected');
 select throws_ok($$select pg_temp.send(2, null)$$, 'SR150', null, 'a null kind is rejected');
 select throws_ok($$select pg_temp.send(2, p_at => now() + interval '1 day')$$, 'SR152', null, 'a time in the future is rejected');
@@ -38,7 +38,7 @@ select lives_ok($$select pg_temp.send(2, p_at => now() + interval '5 minutes')$$
 select throws_ok($$select pg_temp.send(3, p_note => repeat('x', 501))$$, 'SR018', null, 'a note longer than 500 characters is rejected');
 select is(
     pg_temp.send(3, p_note => E'\u001b[2Jred\u202Eder\r\n\u0007') ->> 'note', '[2Jred der',
-    'control characters and direction overrides are removed'
+    'control characters and Unicode text direction overrides are removed from a note'
 );
 select is(pg_temp.send(4, p_note => E' \n ') ->> 'note', null, 'a blank note is stored as null');
 select throws_ok(
@@ -48,7 +48,7 @@ select throws_ok(
 select throws_ok($$select api.report_incident(pg_temp.report(5), 'robbed', 'NaN', 41, now())$$, 'SR010', null, 'NaN coordinates are rejected');
 select throws_ok($$select api.report_incident(null, 'robbed', -8.6, 41.1, now())$$, 'SR018', null, 'an id is needed');
 
--- Somebody else.
+-- Another user tries to access the first user's reports.
 select tests.authenticate_as('00000000-0000-4000-8000-000000000002');
 select is(api.my_incident_reports()::text, '[]', 'nobody sees the reports of others');
 select throws_ok($$select pg_temp.send(1)$$, 'SR151', null, 'another user cannot reuse a report''s id');
@@ -59,7 +59,7 @@ select is(
     api.withdraw_incident_report(pg_temp.report(1))::jsonb - '{occurred_at,reported_at,decided_at}'::text[],
     '{"report_id": "00000000-0000-7000-8000-000000000201", "kind": "followed", "state": "withdrawn", "reason": null,
       "note": null, "lon": null, "lat": null}',
-    'a report is withdrawn, and its place and note are gone'
+    'withdrawing a report deletes its position and note'
 );
 select is(api.withdraw_incident_report(pg_temp.report(1)) ->> 'state', 'withdrawn', 'withdrawing twice is harmless');
 select is(pg_temp.send(1) ->> 'state', 'withdrawn', 'a late retry does not revive a withdrawn report');
@@ -75,7 +75,7 @@ select is_empty(
     $$select c.meaning from core.incident_kinds as c inner join core.crime_categories as k using (category)
       inner join core.crime_categories_of(array[c.category]) as o on o.published_category = c.category
       where o.category <> c.category or k.severity > 3$$,
-    'crimes that people report weigh little, and keep their category'
+    'each kind of incident has a crime category with a severity of at most 3, which crime_categories_of maps to itself'
 );
 update core.incident_reports set expires_at = now() - interval '1 second'
 where report_id = pg_temp.report(1);

@@ -1,4 +1,5 @@
--- Tests how a quarantined point is explained to an operator, and how it is fixed.
+-- Tests how a quarantined point (a position that was rejected and set aside) is explained to an operator, and how it is
+-- fixed.
 begin;
 select plan(37);
 
@@ -39,7 +40,7 @@ select matches(
     pg_temp.said(pg_temp.at('"2026-11-23T11:00:00Z"', '38.9', '-77.03')),
     '^far \| It is 14,\d{3} km from where its journey began; about 300 km are accepted\. Its longitude and latitude look swapped\. \| \{"lon" : -77\.03, "lat" : 38\.9\}$'
 );
-select unalike(pg_temp.said(pg_temp.at('"2026-11-23T11:00:00Z"', '38.9', '0')), '%swapped%', 'no swap is suggested if the point would be far away either way');
+select unalike(pg_temp.said(pg_temp.at('"2026-11-23T11:00:00Z"', '38.9', '0')), '%swapped%', 'no swap of longitude and latitude is suggested if the swapped point would still be too far away');
 select is(pg_temp.said(pg_temp.quarantine('7')), 'unreadable | It is no object of recorded_at, lon and lat, but of type number.');
 select is(pg_temp.said(pg_temp.at('"2026-13-45T00:00:00Z"', '"west"')), 'unreadable | recorded_at is "2026-13-45T00:00:00Z", lon is "west": that cannot be read.');
 select is(pg_temp.said(pg_temp.at('"2026-11-23T11:00:00Z"', '1e999')), 'unreadable | lon is 1e999: that cannot be read.');
@@ -48,8 +49,8 @@ select is(pg_temp.said(pg_temp.at('"2026-11-23T11:00:00Z"')), 'It can be stored 
 update core.journeys set ended_at = null;
 select throws_like('select core.explain_point(0)', 'point:0 is not in the quarantine');
 
--- A point from three days ago is explained while its partition exists, after the partition is dropped, and once it is
--- past the retention.
+-- Check the explanation for a point from three days ago in three situations: its partition exists, its partition has
+-- been dropped, and its day is older than the retention period.
 create temporary table odd as select pg_temp.at('"2026-11-22T11:00:00Z"') as id;
 update core.point_quarantine set point = json_build_object('recorded_at', now() - interval '3 days', 'lon', -77.03, 'lat', 38.9), received_at = now()
 where quarantine_id = (select id from odd);
@@ -75,11 +76,11 @@ select is(
     '{ "recorded_at" : "2026-11-23T11:00:00Z", "lon" : "38.9", "lat" : "-77.03", "speed_mps" : "1.5" }', 'successive fixes of a point are merged'
 );
 select core.fix_point(id, '{"speed_mps": null}') from fixed;
-select unalike((select q.fixed::text from core.point_quarantine as q inner join fixed as f on q.quarantine_id = f.id), '%speed%', 'a fix with null removes a field');
+select unalike((select q.fixed::text from core.point_quarantine as q inner join fixed as f on q.quarantine_id = f.id), '%speed%', 'a fix that sets a field to null removes that field');
 select is((select q.point::text from core.point_quarantine as q inner join fixed as f on q.quarantine_id = f.id), '7', 'the original point is kept');
 select matches((select pg_temp.said(id) from fixed), 'swapped', 'explain_point describes the fixed point, not the original');
-select is(core.swap_points('time'), 2::bigint, 'points are swapped if that makes them plausible');
-select is((select pg_temp.said(id) from fixed), 'It can be stored now.', 'a swapped point can be stored');
+select is(core.swap_points('time'), 2::bigint, 'swap_points swaps longitude and latitude of the points that this makes plausible');
+select is((select pg_temp.said(id) from fixed), 'It can be stored now.', 'a point can be stored once its longitude and latitude have been swapped');
 select is(core.swap_points('time'), 0::bigint, 'a second swap changes nothing');
 
 -- Extract the allowed reasons from the check constraint, which has the form reason = any (array['far', ...]).
@@ -89,7 +90,7 @@ select set_eq(
     $$select reason from core.quarantine_reasons() where kind = 'point'$$, 'quarantine_reasons lists every reason that the constraint allows'
 );
 
--- Operators must not learn whose points these are.
+-- Operators must not learn whom the quarantined points belong to.
 set local role operator;
 select results_eq(
     $$select kind, reason, waiting > 10, fixed from ops.quarantine$$, $$values ('point', 'time', true, 2::bigint)$$, 'an operator sees how many points are quarantined'

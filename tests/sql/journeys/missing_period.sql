@@ -8,7 +8,7 @@ $$;
 create function pg_temp.point(p_days integer, p_lon text default '-77.03') returns text language sql as $$
 select format('{"recorded_at":%s,"lon":%s,"lat":38.9}', to_json(now() - make_interval(days => p_days)), p_lon)
 $$;
--- Drop the partition of p_days ago, as the owner.
+-- Drop the partition for the day that was p_days days ago. This must run as the table's owner.
 create function pg_temp.remove_period(p_days integer) returns void language plpgsql as $$
 begin
     execute format('drop table %s', (
@@ -36,7 +36,7 @@ select is(
         pg_temp.point(5), pg_temp.point(3), pg_temp.point(6, '38.9'), pg_temp.point(40)
     )),
     '{"accepted": 1, "duplicates": 0, "quarantined": [{"index": 0, "reason": "period"}, {"index": 1, "reason": "unreadable"}, {"index": 2, "reason": "unreadable"}, {"index": 4, "reason": "far"}, {"index": 5, "reason": "time"}]}',
-    'a missing partition is reported alongside other invalid points'
+    'one response reports both a point without a partition and points that are invalid for other reasons'
 );
 select is(
     pg_temp.record(format('[%s,%s]', pg_temp.point(5), pg_temp.point(6))),
@@ -52,10 +52,10 @@ select is(
 select results_eq(
     'select reason, count(*), count(recorded_at) from core.point_quarantine group by 1 order by 1',
     $$values ('far', 1::bigint, 1::bigint), ('period', 2, 2), ('time', 1, 1), ('unreadable', 2, 0)$$,
-    'every other point is quarantined once, with its time if that is readable'
+    'each rejected point is quarantined once, with its time if the time is readable'
 );
 
--- A DBA sets a retention shorter than the 29 days for which points are accepted.
+-- Simulate a retention period shorter than the 29 days for which points are accepted, by dropping the older partitions.
 select pg_temp.remove_period(d) from generate_series(8, 31) as d
 where exists (
     select from core.periods('core.journey_points') as p
@@ -80,7 +80,8 @@ select is(
 );
 reset role;
 
--- Any other check violation still fails the batch, because it indicates a bug.
+-- PostgreSQL reports a missing partition as a check violation. Any other check violation must still fail the whole
+-- batch, because it indicates a bug.
 select core.make_period('core.journey_points', now());
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select is(pg_temp.record(format('[%s]', pg_temp.point(0))) ->> 'accepted', '1', 'the point is stored once its partition exists');

@@ -1,4 +1,4 @@
--- One person cannot fill the disk through the quarantine or through reports.
+-- One person cannot fill the disk with quarantined points or with the parameters of report requests.
 begin;
 select plan(7);
 
@@ -9,7 +9,7 @@ select is(
         json_build_object('recorded_at', now(), 'lon', repeat('🙂', 200000), 'lat', 51.21),
         json_build_object('recorded_at', now(), 'lon', 51.21, 'lat', -1.99, 'photo', repeat('x', 200000))
     ))::jsonb -> 'quarantined',
-    '[{"index": 0, "reason": "unreadable"}, {"index": 1, "reason": "far"}]', 'large points are reported as usual'
+    '[{"index": 0, "reason": "unreadable"}, {"index": 1, "reason": "far"}]', 'oversized invalid points are listed as quarantined in the response, like any others'
 );
 select throws_ok(
     $$select api.request_report(gen_random_uuid(), 'export', '{"padding": "x"}')$$, 'SR018', null,
@@ -33,7 +33,7 @@ where q.reason = 'far';
 select tests.zoe();
 select is(
     json_array_length(api.record_points('0192f0c1-0000-7000-8000-000000000001', '[{"lon": 1}, {"lon": 2}]') -> 'quarantined'),
-    2, 'points beyond the limit are still reported'
+    2, 'invalid points are still listed in the response once the person''s quarantine is full'
 );
 reset role;
 select is(count(*), 20000::bigint, 'at most 20,000 points of one person are kept in the quarantine') from core.point_quarantine;

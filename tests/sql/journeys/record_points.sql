@@ -31,7 +31,7 @@ select is(pg_temp.reason(pg_temp.point('1700000000')), 'time', 'a number in plac
 select is(pg_temp.reason(pg_temp.point(pg_temp.ago('0'), '"NaN"')), 'position', 'a longitude of NaN is quarantined');
 select is(pg_temp.reason(pg_temp.point(pg_temp.ago('0'), '500')), 'position', 'a longitude of 500 is quarantined');
 select is(pg_temp.reason(pg_temp.point(pg_temp.ago('0'), 'null')), 'position', 'a point without a longitude is quarantined');
-select is(pg_temp.reason(pg_temp.point(pg_temp.ago('0'), '38.9', '-77.03')), 'far', 'a point with longitude and latitude swapped is quarantined as far');
+select is(pg_temp.reason(pg_temp.point(pg_temp.ago('0'), '38.9', '-77.03')), 'far', 'a point with longitude and latitude swapped is quarantined with the reason "far"');
 select is(
     (
         select array_agg(distinct pg_temp.reason(p.point))
@@ -43,14 +43,14 @@ select is(
     '{unreadable}', 'non-objects, impossible dates, bad numbers and null bytes are quarantined as unreadable'
 );
 
--- A batch mixes invalid points with valid ones, whose times have two different formats.
+-- A batch mixes invalid points with two valid ones. The two valid points give their times in different formats.
 select is(
     pg_temp.record(format(
         '[%s,7,%s,%s,%s]', pg_temp.point(pg_temp.ago('1 min')), pg_temp.point(pg_temp.ago('2 min'), '"NaN"'),
         pg_temp.point(to_json(now() - interval '3 min')::text), pg_temp.point('"x"')
     )),
     '{"accepted": 2, "duplicates": 0, "quarantined": [{"index": 1, "reason": "unreadable"}, {"index": 2, "reason": "position"}, {"index": 4, "reason": "time"}]}',
-    'the rest of the batch is kept'
+    'the valid points of a mixed batch are stored, and the invalid ones are quarantined'
 );
 select is(
     pg_temp.record(format('[%s,7]', pg_temp.point(pg_temp.ago('1 min')))),
@@ -71,12 +71,12 @@ select pg_temp.record(format('[%s]', pg_temp.point(pg_temp.ago('4 min'), p_more 
 reset role;
 select results_eq(
     $$select speed_mps, accuracy_m, battery_pct from core.journey_points where recorded_at < now() - interval '210 seconds'$$,
-    $$values (1.5::real, -1::real, null::real)$$, 'an impossible battery level is dropped, but a negative accuracy is kept to mark an invalid fix'
+    $$values (1.5::real, -1::real, null::real)$$, 'an impossible battery level is stored as null, but a negative accuracy is kept because it marks an invalid GPS fix'
 );
-select is(current_setting('synchronous_commit'), 'local', 'positions do not wait for a standby');
+select is(current_setting('synchronous_commit'), 'local', 'the commit of positions does not wait for a standby');
 
 
--- Phones that report whole seconds can send several positions with the same time.
+-- Phones that give times in whole seconds can send several positions with the same time.
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select is(
     pg_temp.record(format('[%s,%s]', pg_temp.point(pg_temp.ago('7 min')), pg_temp.point(pg_temp.ago('7 min'), '-77.0301')))

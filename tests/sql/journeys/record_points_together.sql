@@ -1,5 +1,6 @@
--- Tests the group commit of many people's small record_points requests, called "calls" here. A null response means that
--- the call is left to the ordinary path, which stores it separately.
+-- Tests record_points_together, which stores many people's small record_points requests ("calls") in one transaction.
+-- It returns one response per call. A null response means that the call was not handled, and is left to the ordinary
+-- path: a separate call of api.record_points.
 begin;
 select plan(41);
 
@@ -34,7 +35,8 @@ select
     case when n = 4 then now() - interval '90 minutes' end,
     case when n = 5 then now() end
 from generate_series(1, 6) as n;
--- Person 1 has the journeys 1 and 2, person 2 the third, person 3 the fourth (ended), person 4 the fifth (being erased).
+-- Person 1 has journeys 1 and 2. Person 2 has journey 3. Person 3 has journey 4, which has ended. Person 4 has journey
+-- 5, which is being erased.
 
 select is(
     pg_temp.together(format('[{"by":1,"to":1,"points":[%s]},{"by":2,"to":3,"points":[%s]}]', pg_temp.at(''), pg_temp.at(',"speed_mps":2000'))),
@@ -44,14 +46,14 @@ select results_eq(
     $$select journey_id, user_id, cell = 'dqcjr', round(st_x(geom)::numeric, 2), speed_mps from core.journey_points order by 1$$,
     $$values ('00000000-0000-7000-8000-000000000001'::uuid, '00000000-0000-4000-8000-000000000001'::uuid, true, -77.03, null::real),
       ('00000000-0000-7000-8000-000000000003', '00000000-0000-4000-8000-000000000002', true, -77.03, null)$$,
-    'each point is stored under its own person'
+    'each point is stored with the user id of the person who sent it'
 );
 select results_eq(
     $$select journey_id, cells, points_from <= now() - interval '1 hour', points_until > now() - interval '1 hour',
         points_until - points_from from core.journeys where points_from is not null order by 1$$,
     $$values ('00000000-0000-7000-8000-000000000001'::uuid, array['dqcjr'], true, true, interval '1 day'),
       ('00000000-0000-7000-8000-000000000003', array['dqcjr'], true, true, interval '1 day')$$,
-    'the journeys record the cells and the time range of their points'
+    'each journey records the geohash cells and the time range of its points'
 );
 select is(
     pg_temp.together(format(
@@ -59,7 +61,7 @@ select is(
         pg_temp.at(''),
         replace(pg_temp.at(format(',"recorded_at":%s', to_json(now() - interval '40 minutes'))), '38.9', '38.99')
     )),
-    array[null, pg_temp.plain(1, 1)], 'a stored point is a duplicate, and a call with only such points is left to the ordinary path'
+    array[null, pg_temp.plain(1, 1)], 'a resent point counts as a duplicate, and a call with only duplicates is left to the ordinary path'
 );
 select is(
     (
@@ -70,10 +72,10 @@ select is(
 );
 select is(
     pg_temp.together(format('[{"by":1,"to":2,"points":[%1$s,%1$s]},{"by":1,"to":2,"points":[%1$s]},{"by":1,"to":2,"points":[%1$s]}]', pg_temp.at(''))),
-    array[null, pg_temp.plain(1), null], 'two points with the same time are left to the ordinary path, in one call or in two'
+    array[null, pg_temp.plain(1), null], 'a call is left to the ordinary path if it repeats a point''s time, within the call or from an earlier call in the group'
 );
 
--- A call with any problem stores nothing, and all other calls are stored.
+-- If a call has any problem, none of its points are stored. The other calls in the group are still stored.
 prepare among_others (text) as
 select pg_temp.together(format(
     '[{"by":1,"to":1,"points":[%1$s]},%2$s,{"by":2,"to":3,"points":[%1$s]}]',
@@ -122,7 +124,7 @@ grant execute on function api.record_points(uuid, json) to authenticated;
 -- Privileges.
 select set_eq(
     $$select r.rolname::text from pg_roles as r where not r.rolsuper and has_function_privilege(r.oid, 'core.record_points_together(uuid[], json)', 'execute')$$,
-    $$values ('authenticator'), ('saferoute_ingest'), ('saferoute_owner')$$, 'only the API''s login and the owner roles can call record_points_together'
+    $$values ('authenticator'), ('saferoute_ingest'), ('saferoute_owner')$$, 'only the API''s login role, saferoute_ingest and saferoute_owner can call record_points_together'
 );
 select
     throws_ok(

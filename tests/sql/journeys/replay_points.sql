@@ -1,4 +1,5 @@
--- Quarantined points are replayed into their journey once they can be stored.
+-- Replaying moves quarantined points into their journey once they can be stored, for example after a missing partition
+-- has been created.
 begin;
 select plan(15);
 
@@ -28,7 +29,7 @@ select is(core.replay_points('period'), 0::bigint, 'nothing is replayed while th
 select is((select count(*) from core.point_quarantine), 4::bigint, 'a failed replay keeps all points in the quarantine');
 select core.make_period('core.journey_points', now() - make_interval(days => d)) from unnest(array[5, 6]) as d;
 select is(core.replay_points('period', 1), 1::bigint, 'a replay respects its limit and skips points that cannot be stored');
-select is(core.replay_points('period'), 1::bigint, 'the next replay takes the rest');
+select is(core.replay_points('period'), 1::bigint, 'the next replay stores the remaining point that has a partition');
 select is(core.replay_points('period'), 0::bigint, 'points without a partition are not replayed');
 select results_eq(
     'select reason, count(*) from core.point_quarantine group by 1 order by 1',
@@ -57,14 +58,15 @@ select core.make_period('core.journey_points', now() - interval '5 days');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select is(pg_temp.record(format('[%s]', pg_temp.point('5 days', '-77.5'))) ->> 'accepted', '1', 'a resent point is stored while its copy is still quarantined');
 reset role;
-select is(core.replay_points('period'), 1::bigint, 'replaying an already stored point counts as done');
+select is(core.replay_points('period'), 1::bigint, 'a quarantined copy of a point that is already stored is counted as replayed');
 select is((
     select count(*) from core.journey_points
     where recorded_at = now() - interval '5 days'
 ), 1::bigint, 'replaying an already stored point adds no duplicate');
 
--- A replay stores the fixed version of a point. It compares the point's time with its arrival, because a future time
--- must not become valid by waiting. recorded_at is null here, as in rows from earlier releases.
+-- A replay stores the fixed version of a point. It checks the point's time against the time when the point arrived, not
+-- against the present, so a point dated in the future does not become valid by waiting. The column recorded_at is set
+-- to null here, as it is in rows written by earlier releases.
 update core.point_quarantine set fixed = json_build_object('recorded_at', recorded_at, 'lon', -77.03, 'lat', 38.9), recorded_at = null
 where reason = 'far';
 select is(core.replay_points('far'), 1::bigint, 'a point that was fixed is stored');
@@ -80,7 +82,7 @@ update core.point_quarantine set
     received_at = now() - interval '2 hours', recorded_at = now() - interval '1 hour',
     point = pg_temp.point('1 hour')::json
 where reason = 'time';
-select is(core.replay_points('time'), 0::bigint, 'a point from the future stays in the quarantine after its time has passed');
+select is(core.replay_points('time'), 0::bigint, 'a point that was dated in the future when it arrived stays in the quarantine after that time has passed');
 
 select * from finish();
 rollback;

@@ -1,4 +1,4 @@
--- A walk as its walker sees it.
+-- Tests how a walker starts, records, reads, ends and lists their own journeys.
 begin;
 select plan(22);
 
@@ -53,7 +53,7 @@ select is(
         '00000000-0000-7000-8000-000000000001',
         json_build_array(pg_temp.point('5 min', -77.04, 38.91), pg_temp.point('5 min', -77.04, 38.91))
     )::jsonb,
-    '{"accepted": 1, "duplicates": 1, "quarantined": []}', 'a point twice in one batch is stored once'
+    '{"accepted": 1, "duplicates": 1, "quarantined": []}', 'a point that occurs twice in one batch is stored once'
 );
 select is(
     api.journey_track('00000000-0000-7000-8000-000000000001') #> '{geometry}' #>> '{}',
@@ -87,13 +87,13 @@ select is(
         '00000000-0000-7000-8000-000000000001',
         json_build_array(pg_temp.point('4 min', -77.04, 38.911), pg_temp.point('3 min', -77.04, 38.912))
     )::jsonb,
-    '{"accepted": 1, "duplicates": 0, "quarantined": [{"index": 1, "reason": "ended"}]}', 'a late point from before the end is stored, and one from after it is quarantined'
+    '{"accepted": 1, "duplicates": 0, "quarantined": [{"index": 1, "reason": "ended"}]}', 'after a journey has ended, a point recorded before the end is stored, and one recorded after it is quarantined'
 );
 
 select api.start_journey('00000000-0000-7000-8000-000000000002', 0, 0, started_at => now() - interval '1 day');
 select api.start_journey('00000000-0000-7000-8000-000000000003', 0, 0, started_at => now() - interval '1 day');
 select throws_ok(
-    $$select api.end_journey('00000000-0000-7000-8000-000000000002', now() - interval '2 days')$$, 'SR018', null, 'no journey ends before it starts'
+    $$select api.end_journey('00000000-0000-7000-8000-000000000002', now() - interval '2 days')$$, 'SR018', null, 'an end time before the journey''s start is rejected'
 );
 select is(
     (
@@ -103,7 +103,7 @@ select is(
     '{00000000-0000-7000-8000-000000000001}', 'the newest journey comes first'
 );
 select is(
-    json_array_length(api.my_journeys(now() - interval '1 hour', 1)), 2, 'a page exceeds its limit rather than split journeys with the same start'
+    json_array_length(api.my_journeys(now() - interval '1 hour', 1)), 2, 'journeys with the same start time stay on one page, even if that exceeds the page''s limit'
 );
 select is(api.my_journeys(now() - interval '1 day')::text, '[]', 'the page after the last journey is empty');
 select throws_ok($$select api.my_journeys("limit" => 0)$$, 'SR018', null, 'a limit of 0 is rejected');

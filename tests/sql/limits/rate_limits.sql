@@ -1,4 +1,5 @@
--- The constraints on rate limits, and who may change them.
+-- Tests the constraints on rate limits, and who may change them. A limit applies to a class of endpoints, and counts
+-- the requests per subject, such as a user or an IP address.
 begin;
 select plan(16);
 
@@ -13,10 +14,10 @@ select throws_ok(
 select throws_ok($$update core.rate_limits set class = 'sos'$$, '23514', null, 'an existing limit cannot be moved to the sos class');
 select set_eq(
     $$select class from core.rate_limits where is_hard$$, '{sign_in,sign_up,codes}'::text[],
-    'signing in and up, and codes, have hard limits'
+    'only the classes sign_in, sign_up and codes have hard (exactly counted) limits'
 );
 select throws_ok(
-    $$insert into core.rate_limits values ('reads', 'ip', null, 5, 60)$$, '23505', null, 'a class has one limit for each subject'
+    $$insert into core.rate_limits values ('reads', 'ip', null, 5, 60)$$, '23505', null, 'a second limit for the same class and subject is rejected'
 );
 select throws_ok(
     $$insert into core.rate_limits values ('reads', 'host', null, 5, 60)$$, '23514', null, 'an unknown subject is rejected'
@@ -28,14 +29,14 @@ select throws_ok($$update core.rate_limits set amount = 0 where class = 'reads'$
 select throws_ok($$update core.rate_limits set window_s = 0 where class = 'reads'$$, '23514', null, 'a window of 0 is rejected');
 select throws_ok(
     $$update core.rate_limits set is_hard = true, amount = 1001 where class = 'reads'$$,
-    '23514', null, 'a hard limit is at most 1,000, because it stores the time of each request'
+    '23514', null, 'a hard limit above 1,000 is rejected, because a hard limit stores the time of each request'
 );
 select throws_ok(
-    $$insert into core.rate_limits values ('reads', 'address', null, 5, 60)$$, '23514', null, 'the reads class cannot be limited by address'
+    $$insert into core.rate_limits values ('reads', 'address', null, 5, 60)$$, '23514', null, 'the class "reads" cannot be limited per phone number or e-mail address'
 );
 select throws_ok(
     $$insert into core.rate_limits values ('reads', 'user', gen_random_uuid(), 5, 60)$$,
-    '23514', null, 'only API keys have limits of their own'
+    '23514', null, 'a limit for one particular user is rejected, because only API keys can have individual limits'
 );
 select throws_ok(
     $$insert into core.rate_limits values ('reads', 'api_key', gen_random_uuid(), 5, 60)$$,

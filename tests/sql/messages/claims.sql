@@ -1,4 +1,5 @@
--- Workers claim and send messages with a code or link, and the secret is deleted afterwards.
+-- Tests how workers claim and send messages that contain a secret code or link. The secret is deleted once the message
+-- is sent or has expired.
 begin;
 select plan(14);
 
@@ -11,7 +12,7 @@ select core.enqueue_message(null, 'sms', '+442079460123', 'verify', 'en', '{"cod
 $$;
 
 select pg_temp.request();
-select is((select count(*) from pgmq.q_default), 1::bigint, 'a message comes with the task that sends it');
+select is((select count(*) from pgmq.q_default), 1::bigint, 'queueing a message also queues the task that sends it');
 create temporary table claims (claim json);
 grant all on claims to public;
 set local role worker;
@@ -42,7 +43,7 @@ set local role worker;
 select is(tasks.claim_message((pg_temp.message()).message_id)::text, null, 'an expired message is not sent');
 select is((pg_temp.message()).status, 'failed', 'an expired message has the status "failed"');
 select is((pg_temp.message()).parameters, '{}', 'the code is deleted from an expired message');
-select is(tasks.nudge(10), 0, 'the sweep does not requeue an expired message');
+select is(tasks.nudge(10), 0, 'the sweep for due messages (tasks.nudge) does not requeue an expired message');
 reset role;
 
 select * from finish();

@@ -1,4 +1,5 @@
--- Messages are limited per number, prefix, country and spending, for every caller.
+-- Outgoing messages are limited per phone number, per number prefix and per country, and by their total cost. The
+-- limits apply whoever queues the message.
 begin;
 select plan(25);
 
@@ -8,8 +9,8 @@ from (
     ('+12025550123', '1'), ('+77012345678', '7'), ('+442079460000', '44'), ('+351912345678', '351'),
     ('+37799995555', '377'), ('+919876543210', '91'), ('+8801712345678', '880'), ('+22670123456', '226')
 ) as v (number, code);
-select is(core.message_country('+18765550123'), '1876', 'an area within a calling code, such as Jamaica, counts as its own country');
-select is(core.message_prefix('email', 'a@b.example'), '@b.example', 'the prefix of a mailbox is its domain');
+select is(core.message_country('+18765550123'), '1876', 'Jamaica (+1 876) counts as a separate country although it shares the calling code +1');
+select is(core.message_prefix('email', 'a@b.example'), '@b.example', 'the prefix of an e-mail address is its domain');
 select is(core.message_prefix('sms', '+442079460000'), '+44207946', 'the prefix of a number omits its last four digits');
 
 update core.message_limits set amount = 3
@@ -34,7 +35,7 @@ select is(pg_temp.send('+442079460002', 3), 'queued queued prefix', 'the limit p
 select is(pg_temp.send('+442079470001', 3) || ' ' || pg_temp.send('+442079480001'), 'queued queued queued country', 'the limit per country applies');
 select is(pg_temp.send('+351912345678', 3), 'queued queued spend', 'the spending limit applies');
 select is(
-    core.enqueue_message(null, 'email', 'a@b.example', 'code', 'en', '{}'), 'queued', 'an e-mail has limits of its own'
+    core.enqueue_message(null, 'email', 'a@b.example', 'code', 'en', '{}'), 'queued', 'an e-mail is still queued when the SMS limits have been reached'
 );
 select throws_ok($$select * from core.outbound_messages$$, '42501', null, 'the API role cannot read the contents of messages');
 select is_empty($$select message_id from core.outbound_messages$$, 'the API role sees no message ids');
@@ -67,7 +68,7 @@ where address = '+442079460002';
 set local role saferoute_api;
 select is(core.enqueue_message(null, 'email', 'd@e.example', 'code', 'en', '{}'), 'queued', 'another message is queued');
 reset role;
-select is_empty($$select from core.outbound_messages where address = '+442079460002'$$, 'queueing a message deletes old ones');
+select is_empty($$select from core.outbound_messages where address = '+442079460002'$$, 'queueing a message deletes messages that are 31 days old');
 
 select * from finish();
 rollback;

@@ -18,7 +18,7 @@ from core.message_templates as t;
 select is_empty(
     $$select t.template, t.channel, l.language from (select distinct template, channel from core.message_templates) as t, languages as l
       except select template, channel, language from core.message_templates$$,
-    'every template exists in every consent language'
+    'every template exists in every language that has a consent text'
 );
 select is_empty(
     $$select n.template, n.channel, n.language, n.names from named as n
@@ -64,7 +64,7 @@ select is(
 select ok(
     tasks.message_template('alert_sos', 'webhook', 'fr')::text = tasks.message_template('alert_sos', 'web_push', 'fr')::text
     and tasks.message_template('nothing', 'sms', 'en') is null,
-    'webhooks use the web push template, and an unknown template is null'
+    'webhooks use the web push template, and an unknown template name returns null'
 );
 reset role;
 select * from finish();

@@ -1,8 +1,10 @@
--- The walker is warned before her contacts, and can check in from the warning.
+-- A walker who is late gets a warning before her contacts are alerted. She can check in (confirm that she is safe) by
+-- the warning's link or by replying to it.
 begin;
 select plan(22);
 create function pg_temp.walk() returns uuid language sql as $$select '00000000-0000-7000-8000-000000000099'::uuid$$;
--- Put the watch into a state and warn. Returns the messages, as "channel template language".
+-- Put the walk's watch into the state that matches p_warning, and send that warning. Returns the queued messages, each
+-- as "channel template language".
 create function pg_temp.warn(p_warning text, p_reason text default 'check_in') returns text[] language plpgsql as $$
 begin
     delete from core.outbound_messages;
@@ -40,13 +42,13 @@ reset role;
 select is(pg_temp.warn('check_in_due'), '{}', 'a reminder costs no SMS');
 update core.message_limits set amount = 0
 where scope in ('spend', 'number');
-select is(pg_temp.warn('late'), '{sms pre_warning de}', 'without a browser the first warning is an SMS, whatever the budget');
+select is(pg_temp.warn('late'), '{sms pre_warning de}', 'if no browser is registered for push, the first warning is an SMS, even if the SMS budget is used up');
 select is(
     (tests.sent('+442079460100') ->> 'due_at')::timestamptz, (select w.state_since + interval '10 minutes' from core.watches as w),
     'the warning states when contacts will be notified'
 );
 select tests.call_anonymously();
-select throws_ok($$select api.check_in_by_link('wrong')$$, 'SR054', null, 'a wrong link checks nobody in');
+select throws_ok($$select api.check_in_by_link('wrong')$$, 'SR054', null, 'checking in with an invalid link is rejected');
 select is(api.check_in_by_link(pg_temp.token())::jsonb, '{"result": "checked_in"}', 'the warning''s link checks the walker in, and reveals nothing else');
 select is(current_setting('request.jwt.claims'), '{"role":"web_anon"}', 'checking in by link leaves the caller anonymous');
 reset role;
@@ -59,11 +61,11 @@ select is(pg_temp.reply('Alles gut, danke'), 'checked_in', 'an affirmative reply
 
 insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth)
 values (gen_random_uuid(), '00000000-0000-4000-8000-000000000001', 'web_push', 'https://push.example/1', 'key', 'secret');
-select is(pg_temp.warn('late'), '{web_push pre_warning de}', 'with a browser the first warning is a push');
+select is(pg_temp.warn('late'), '{web_push pre_warning de}', 'if a browser is registered for push, the first warning is a push notification');
 select ok(
     (select tasks.claim_message(m.message_id) from core.outbound_messages as m)::jsonb
     @> '{"keys": {"auth": "secret"}, "event": {"type": "watch", "event": "late", "reason": "check_in"}}',
-    'the claim of a push warning has the browser''s keys and the event'
+    'a worker that claims a push warning gets the browser''s keys and the event'
 );
 select is(
     pg_temp.warn('overdue'), '{email pre_warning de,sms pre_warning de,web_push pre_warning de}', 'the second warning uses every channel'
@@ -71,7 +73,7 @@ select is(
 delete from core.notification_endpoints;
 select is(pg_temp.warn('late', 'at_destination'), '{sms are_you_home de}', 'a walker who is late at the destination is asked whether she is home');
 update core.check_in_links set expires_at = now();
-select throws_ok($$select api.check_in_by_link(pg_temp.token())$$, 'SR054', null, 'an old link checks nobody in');
+select throws_ok($$select api.check_in_by_link(pg_temp.token())$$, 'SR054', null, 'checking in with an expired link is rejected');
 update core.message_limits set amount = 4
 where (channel, scope) = ('sms', 'warnings');
 select is(pg_temp.warn('late'), '{email pre_warning de}', 'the warning is an email once the walker''s SMS limit is reached');
@@ -79,7 +81,7 @@ select is(pg_temp.warn('late'), '{email pre_warning de}', 'the warning is an ema
 update core.message_limits set amount = 100;
 select is(pg_temp.arrive('arrived'), '{email arrived,sms arrived,sms arrived}', 'contacts get a message on arrival');
 select is(
-    (pg_temp.arrive('last_seen_at_destination'))[1], 'email last_seen_at_destination', 'an unconfirmed arrival has its own template'
+    (pg_temp.arrive('last_seen_at_destination'))[1], 'email last_seen_at_destination', 'if the walker was only last seen at the destination, contacts get a different message template'
 );
 update core.contacts set state = 'withdrawn'
 where channel = 'email';
@@ -87,13 +89,13 @@ select is(
     (
         select tasks.claim_message(m.message_id)::text from core.outbound_messages as m
         where m.channel = 'email'
-    ), null, 'a contact who has withdrawn meanwhile gets no arrival message'
+    ), null, 'a queued arrival message is not sent to a contact who has withdrawn their consent since'
 );
 
 select pg_temp.warn('overdue');
 update core.watches set state = 'overdue', reason = 'check_in', is_alarm_due = true;
 select tasks.sound_alarm();
-select is(pg_temp.reply('OK'), 'alarm_raised', 'a late reply does not end the alarm, and says so');
+select is(pg_temp.reply('OK'), 'alarm_raised', 'a reply of "OK" after the alarm was raised does not end it, and gets the result alarm_raised');
 select is(pg_temp.arrive('arrived'), '{}', 'no arrival message is sent while an alert is open');
 
 select * from finish();

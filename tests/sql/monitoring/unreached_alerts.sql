@@ -9,7 +9,7 @@ reset role;
 
 select is(tasks.unreached_alerts(), 0, 'an alert does not count as unreached in its first 30 seconds');
 select tests.pass('31 seconds');
-select is(tasks.unreached_alerts(), 1, 'an unread inbox entry and queued messages have reached nobody');
+select is(tasks.unreached_alerts(), 1, 'an alert counts as unreached while its inbox entry is unread and its messages are only queued');
 
 select tests.send_due();
 select is(tasks.unreached_alerts(), 0, 'an alert counts as reached once the provider has accepted a message');
@@ -23,14 +23,14 @@ where channel = 'live';
 select is(tasks.unreached_alerts(), 0, 'an alert counts as reached once an inbox entry was read');
 
 delete from core.alert_deliveries;
-select is(tasks.unreached_alerts(), 1, 'a walker without contacts has reached nobody');
+select is(tasks.unreached_alerts(), 1, 'an alert without any deliveries, as for a walker without contacts, counts as unreached');
 
 update core.alerts set is_drill = true;
 select is(tasks.unreached_alerts(), 0, 'a drill pages nobody');
 
 update core.alerts set is_drill = false;
 select tests.pass('1 hour');
-select is(tasks.unreached_alerts(), 0, 'an alert that has been open for an hour pages nobody');
+select is(tasks.unreached_alerts(), 0, 'an alert that is over an hour old is not counted, so no operator is paged for it');
 
 select * from finish();
 rollback;

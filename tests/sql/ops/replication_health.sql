@@ -1,4 +1,5 @@
--- The health view of this server's standbys. tests/integration/test_replication.py covers live streams.
+-- Tests the views that report the health of this server's standbys, using replication slots with no standby connected.
+-- tests/integration/test_replication.py covers standbys that are streaming.
 begin;
 select plan(10);
 
@@ -17,12 +18,12 @@ select lives_ok(
 );
 select matches(pg_temp.of('tap_gone'), '^red: It does not stream', 'a missing standby is red');
 select set_config('saferoute.lag_tolerant_replicas', 'analysts, tap_reports', true);
-select matches(pg_temp.of('tap_reports'), '^yellow: It does not stream', 'a missing standby that may lag is yellow');
+select matches(pg_temp.of('tap_reports'), '^yellow: It does not stream', 'a missing standby is only yellow if it is configured as lag-tolerant');
 select results_eq(
     $$select name, link, is_lag_tolerant, wal_status, retained_bytes >= 0
       from ops.replication_health where slot = 'tap_gone'$$,
     $$values ('tap_gone', 'absent', false, 'reserved', true)$$,
-    'the retained WAL is reported'
+    'the view reports how much WAL the slot of a missing standby retains'
 );
 select results_eq(
     'select * from ops.replication_limits()', $$values ('{analysts,tap_reports}'::text[], 30::float8)$$,

@@ -8,7 +8,7 @@ select is(
 ) from ops.wal_position() as p, pg_control_checkpoint() as c;
 select ok(
     p.lsn between pg_current_wal_flush_lsn() - 1000000::numeric and pg_current_wal_flush_lsn(),
-    'the position is the flushed one, not the inserted one'
+    'wal_position returns the WAL flush position, not the insert position'
 ) from ops.wal_position() as p;
 
 set local role authenticator;

@@ -1,4 +1,5 @@
--- The circuit breaker: all processes stop calling a failing service, and one call at a time probes it.
+-- Tests the circuit breaker for external services. When a service keeps failing, the breaker opens and all processes
+-- stop calling it. After a backoff, one call at a time is allowed as a probe, to see whether the service has recovered.
 begin;
 select plan(37);
 
@@ -22,9 +23,9 @@ grant all on calls to public;
 set local role worker;
 
 -- The service fails.
-select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_noted": false}', 'a healthy service is called');
+select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_noted": false}', 'a call to a healthy service is allowed');
 select pg_temp.fail(4);
-select is(pg_temp.ask() ->> 'is_noted', 'true', 'after a failure the caller must report the next outcome');
+select is(pg_temp.ask() ->> 'is_noted', 'true', 'after a failure, is_noted tells the next caller to report its outcome even if it succeeds');
 select is(pg_temp.state(), 'failing', 'operators see a service with failures as failing');
 select tasks.end_outbound('gemini', '', null, 'answered');
 select is(pg_temp.state(), 'well', 'a successful response resets the state');
@@ -33,13 +34,13 @@ select is(pg_temp.ask() ->> 'refused', null, 'four failures in a row leave the b
 select pg_temp.fail(1);
 select is(pg_temp.ask() ->> 'refused', 'down', 'five failures open the breaker');
 select cmp_ok((pg_temp.ask() ->> 'retry_after_s')::float8, '>=', 0.5::float8, 'a refused caller learns when to retry');
-select is(pg_temp.ask('another model') ->> 'refused', null, 'the breaker of another account stays closed');
+select is(pg_temp.ask('another model') ->> 'refused', null, 'the breaker for another account at the same service stays closed');
 reset role;
 set local role operator;
 select results_eq(
     $$select state, error, failures, failing_since <= failed_at, next_try_at is not null from ops.outbound_health$$,
     $$values ('down', 'HTTP 503', 5, true, true)$$,
-    'an operator sees the error, since when it occurs, and the next probe'
+    'an operator sees the error, when the failures began, and the time of the next probe'
 );
 reset role;
 set local role worker;
@@ -56,13 +57,13 @@ select is(pg_temp.ask() ->> 'refused', 'down', 'a failed probe opens the breaker
 select pg_temp.wait('1 minute');
 update calls set call = pg_temp.ask();
 select tasks.end_outbound('gemini', '', (call ->> 'call_id')::uuid, 'unused') from calls;
-select is(pg_temp.ask() ->> 'refused', null, 'an unused probe passes to the next call');
-select is(pg_temp.ask() ->> 'refused', 'down', 'the call that took over the probe blocks the others');
+select is(pg_temp.ask() ->> 'refused', null, 'if the probing call is not made after all, the next call may probe');
+select is(pg_temp.ask() ->> 'refused', 'down', 'other calls are refused while the replacement probe is running');
 select pg_temp.wait('6 s');
 update calls set call = pg_temp.ask();
 select is(call ->> 'refused', null, 'the probe of a dead process expires') from calls;
 select tasks.end_outbound('gemini', '', (call ->> 'call_id')::uuid, 'answered') from calls;
-select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_noted": false}', 'a response closes the breaker for everybody');
+select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_noted": false}', 'a successful probe closes the breaker for all callers');
 
 -- Calls for alerts have a shorter backoff.
 select pg_temp.fail(5);
@@ -70,37 +71,37 @@ reset role;
 update core.outbound_services set open_until = clock_timestamp() + interval '1 hour';
 set local role worker;
 select is(pg_temp.ask('', true) ->> 'refused', 'down', 'an open breaker refuses alerts too');
-select cmp_ok((pg_temp.ask('', true) ->> 'retry_after_s')::float8, '<=', 2.1::float8, 'an alert waits for 2 s at most');
+select cmp_ok((pg_temp.ask('', true) ->> 'retry_after_s')::float8, '<=', 2.1::float8, 'a refused call for an alert is told to retry within 2 s');
 select pg_temp.wait('2.1 s');
-select is(pg_temp.ask() ->> 'refused', 'down', 'other calls wait for the full backoff');
+select is(pg_temp.ask() ->> 'refused', 'down', 'calls that are not for alerts wait for the full backoff');
 select is(pg_temp.ask('', true) ->> 'refused', null, 'an alert may probe the service after 2 s');
 select is(pg_temp.ask('', true) ->> 'refused', 'down', 'only one alert probes at a time');
 select pg_temp.wait('2.1 s');
 select is(pg_temp.ask('', true) ->> 'refused', null, 'if a probe hangs, the next alert may probe after another 2 s');
 
--- A primary whose clock was an hour fast has been replaced.
+-- Simulate a failover from a primary whose clock was an hour fast, so that the stored times lie in the future.
 select pg_temp.wait('-1 hour');
-select is(pg_temp.ask('', true) ->> 'refused', null, 'times from a fast clock block nobody');
+select is(pg_temp.ask('', true) ->> 'refused', null, 'times that a fast clock wrote do not block a call for an alert');
 select tasks.end_outbound('gemini', '', null, 'answered');
 
 -- The service works but rate-limits us.
 select tasks.end_outbound('gemini', '', null, 'limited', 'HTTP 429', '40 s');
 select is(pg_temp.state(), 'limited', 'a 429 response marks the service as limited');
-select is(pg_temp.ask() ->> 'refused', 'limit', 'a limited service gets no ordinary calls');
+select is(pg_temp.ask() ->> 'refused', 'limit', 'calls that are not for alerts are refused while the service rate-limits us');
 select cmp_ok((pg_temp.ask() ->> 'retry_after_s')::float8, '>=', 39::float8, 'the retry time follows the service''s Retry-After');
-select is(pg_temp.ask('', true) ->> 'refused', null, 'alerts are still sent to a limited service');
+select is(pg_temp.ask('', true) ->> 'refused', null, 'calls for alerts are still allowed while the service rate-limits us');
 select pg_temp.wait('41 s');
 select is(pg_temp.ask() ->> 'refused', null, 'a limited service is called again after its Retry-After');
 select tasks.end_outbound('gemini', '', null, 'limited', 'HTTP 429', '3 days');
 select pg_temp.wait('61 min');
-select is(pg_temp.ask() ->> 'refused', null, 'a wait is capped at an hour');
+select is(pg_temp.ask() ->> 'refused', null, 'a Retry-After of three days is capped at an hour');
 
 -- An account name can contain any characters.
 select pg_temp.fail(5, e'é/alarm\\''"%s\n; --');
-select is(pg_temp.ask(e'é/alarm\\''"%s\n; --') ->> 'refused', 'down', 'an account may have any name');
-select is(pg_temp.ask('é') ->> 'refused', null, 'other accounts are not affected');
+select is(pg_temp.ask(e'é/alarm\\''"%s\n; --') ->> 'refused', 'down', 'the breaker works for an account name with special characters');
+select is(pg_temp.ask('é') ->> 'refused', null, 'the breaker stays closed for an account whose name is a prefix of the failing account''s name');
 
--- Old state is deleted.
+-- Breaker state that is over a week old is deleted.
 select is(tasks.tidy(100), 0, 'state from the last week is kept');
 select pg_temp.wait('8 days');
 select cmp_ok(tasks.tidy(100), '>', 2, 'older state is deleted');

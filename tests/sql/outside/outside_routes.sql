@@ -1,4 +1,5 @@
--- Walks through Gridton that another routing engine offers, at 22:30 on Monday, 1 June 2020.
+-- Tests which walks from an outside routing engine are offered alongside our own, and how they are rated. The walks
+-- cross the test town Gridton at 22:30 on Monday, 1 June 2020.
 begin;
 select plan(18);
 
@@ -38,7 +39,7 @@ $$;
 create temporary table answers as select pg_temp.offer(pg_temp.back_lane()) as answer;
 create temporary view walks as select answer -> 'features' -> 0 -> 'properties' as p from answers;
 
-select is((select answer ->> 'notice' from answers), null, 'a walk that can be used needs no notice');
+select is((select answer ->> 'notice' from answers), null, 'the response has no notice if an outside walk is usable');
 select is(
     (select p - '{length_m,length_diff_m,duration_s,exposure,exposure_diff,risk,covered_share,isolated_m,isolated_stretches}'::text[] from walks),
     '{"label": "alternative 1", "source": "osrm", "attribution": "© somebody",
@@ -48,23 +49,23 @@ select is(
 select results_eq(
     $$select round((p ->> 'length_m')::numeric), round((p ->> 'length_diff_m')::numeric), (p ->> 'duration_s')::integer from walks$$,
     $$values (1000::numeric, 400::numeric, 752)$$,
-    'an outside walk is measured at our walking speed and compared with our shortest walk'
+    'an outside walk is timed at our walking speed, and its length is compared with that of our shortest walk'
 );
 select results_eq(
     $$select (p ->> 'exposure')::numeric, round((p ->> 'exposure_diff')::numeric), (p ->> 'covered_share')::numeric from walks$$,
     $$values (0.0, -200::numeric, 1.0)$$,
-    'an outside walk''s exposure is compared with our shortest walk''s'
+    'an outside walk''s exposure to risk is compared with that of our shortest walk'
 );
 select is(
     (select (p ->> 'exposure')::numeric from walks),
     (select (api.route_safety(answer -> 'features' -> 0 ->> 'geometry', '2020-06-01 22:30+01') ->> 'exposure')::numeric from answers),
-    'an outside walk''s exposure equals that of route_safety'
+    'an outside walk has the same exposure as route_safety reports for its line'
 );
 
-select is(pg_temp.count(pg_temp.walk('{0,0, 600,0}')), 0, 'our own walk is not offered again');
-select is(pg_temp.count(pg_temp.walk('{0,8, 600,8}')), 0, 'the other pavement of our own walk is not offered');
+select is(pg_temp.count(pg_temp.walk('{0,0, 600,0}')), 0, 'an outside walk that is the same as one of ours is not offered');
+select is(pg_temp.count(pg_temp.walk('{0,8, 600,8}')), 0, 'an outside walk that follows one of ours on the opposite pavement is not offered');
 select is(
-    pg_temp.count(pg_temp.back_lane(), pg_temp.walk('{0,0, 0,-190, 600,-190, 600,0}')), 1, 'nearly equal walks are offered once'
+    pg_temp.count(pg_temp.back_lane(), pg_temp.walk('{0,0, 0,-190, 600,-190, 600,0}')), 1, 'of two nearly identical outside walks only one is offered'
 );
 select is(
     (
@@ -77,7 +78,7 @@ select is(
     'the least exposed walk comes first'
 );
 
--- Lines that are not a walk between our two ends.
+-- The outside engine returns lines that are not a walk from the requested start to the requested destination.
 select is(
     pg_temp.offer(pg_temp.walk('{0,0, 600,0}', 30)) ->> 'notice',
     'Another routing engine was asked too, but gave no walk that can be used.',
@@ -93,12 +94,12 @@ select is(
 );
 select is(
     pg_temp.count('{"polyline": "<html>", "duration_s": 1}', '{"polyline": "", "duration_s": 1}', '{}', pg_temp.back_lane()),
-    1, 'an invalid line does not affect the others'
+    1, 'invalid lines do not prevent a valid walk from being offered'
 );
 select is(
     tasks.outside_routes(tests.routes(100, 0, 100, 0)::json, array_to_json(array[pg_temp.back_lane()]), 'osrm', '')::jsonb,
     '{"features": [], "notice": null}',
-    'a trip of zero length gets no other walks'
+    'no outside walk is offered if the start is the destination'
 );
 
 -- Back Lane closes from 21:00 to 06:00.

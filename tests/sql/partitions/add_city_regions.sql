@@ -19,21 +19,21 @@ select ok(
         select bool_and(st_intersects(st_setsrid(st_geomfromgeohash(prefix), 4326), walkable_bounds)) and count(*) > 1
         from core.regions, core.cities
     ),
-    'regions are the geohash-4 cells that touch the city'
+    'the added regions are four-character geohash cells that intersect the city'
 );
 select results_eq(
     'select lower_bound, prefixes from core.fill_plan()', $$values ('1950-01-01 00:00+00'::timestamptz, '{dqcj}'::text[])$$,
-    'only the month with data in the region needs a leaf'
+    'fill_plan lists a new leaf partition only for the month that has data in the region'
 );
 select is_empty(
     $$select l.leaf from core.periods('core.crime_data') as p, core.leaves(p.period) as l where l.lower_cell is not null$$,
-    'no leaf is added in this transaction, which would block readers'
+    'add_city_regions creates no leaf partition, because doing so in its transaction would block readers'
 );
 select is(
     core.add_city_regions((
         select city_id from core.cities
         where name = 'Washington'
-    )), 0::bigint, 'adding the same city''s regions again adds none'
+    )), 0::bigint, 'calling add_city_regions again for the same city adds no regions'
 );
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Inside it', 'America/New_York', 32618, st_makeenvelope(-77.05, 38.90, -77.04, 38.91, 4326));

@@ -17,12 +17,12 @@ from (values (1, 'u10h0'), (2, 'u10hz'), (3, 'u10j0'), (4, 'u10gz')) as rows (n,
 
 select is(
     core.add_leaf(core.make_period('core.crime_data', '1950-01-01 00:00+00'), 'u10h'), 2::bigint,
-    'the rows of the region leave the default leaf'
+    'add_leaf moves the region''s rows out of the default partition'
 );
 select results_eq(
     $$select source_id from core.crime_data where source = 'test' and tableoid::regclass::text like '%\_u10h' order by 1$$,
     $$values ('1#1'), ('2#1')$$,
-    'only the region''s rows are in the new leaf'
+    'the new leaf partition holds only the region''s rows'
 );
 select is((
     select count(*)::integer from core.crime_data
@@ -33,7 +33,7 @@ select is(
 );
 select is(
     core.add_leaf(core.make_period('core.crime_data', '1950-01-01 00:00+00'), 'u10hb'), 0::bigint,
-    'a region inside a region that has a leaf gets none of its own'
+    'adding a leaf partition for a region inside an existing leaf''s region moves no rows'
 );
 select throws_ok(
     $$select core.add_leaf(core.make_period('core.crime_data', '1950-01-01 00:00+00'), 'x;drop')$$,
@@ -41,7 +41,7 @@ select throws_ok(
 );
 select throws_ok(
     $$select core.add_leaf(core.make_period('core.crime_data', '1950-01-01 00:00+00'), 'a')$$,
-    '22023', null, 'the letter a is refused, because no geohash has it'
+    '22023', null, 'the prefix "a" is refused, because geohashes do not use that letter'
 );
 
 select * from finish();

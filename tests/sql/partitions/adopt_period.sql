@@ -1,5 +1,6 @@
--- pg_partman 4.7 and 5 create plain, unpartitioned tables, which we adopt by giving them leaves. Our own call of its
--- maintenance creates and detaches nothing.
+-- pg_partman 4.7 and 5 create each time partition ("period") as a plain table without sub-partitions. Adoption converts
+-- such a table into one that has leaf partitions by region. When we run pg_partman's maintenance ourselves, through
+-- core.partman_bookkeeping, it must not create or detach any partition.
 begin;
 select plan(10);
 set local role saferoute_owner;
@@ -51,7 +52,7 @@ select is_empty(
     $$select p.period from core.periods('core.journey_points') as p
       where p.period::text <> 'core.journey_points' || core.period_suffix('core.journey_points', p.lower_bound)
           or (select count(*) from core.leaves(p.period) as l where l.lower_cell is null) <> 1$$,
-    'adopted periods have the usual name and one default leaf'
+    'each adopted time partition has the standard name and one default leaf partition'
 );
 select is((select count(*) from core.journey_points), 10::bigint, 'adoption keeps the rows');
 select results_eq(
@@ -65,7 +66,7 @@ update partman.part_config set retention = '10 days'
 where parent_table = 'core.journey_points';
 select throws_like(
     $$select core.partman_bookkeeping('core.journey_points')$$, '%19 due periods still stand%',
-    'pg_partman is not called while partitions are due'
+    'partman_bookkeeping refuses to run while expired partitions are still attached'
 );
 insert into core.partition_archives (parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows, keep_until)
 select
@@ -90,9 +91,9 @@ select is(
     (
         select count(*) from ops.partition_periods
         where parent = 'core.journey_points'::regclass and state = 'detached'
-    ), 19::bigint, 'pg_partman run by hand detaches expired periods and drops none'
+    ), 19::bigint, 'running pg_partman''s maintenance by hand detaches the expired partitions and drops none'
 );
-select is(core.premake('core.journey_points'), 0, 'premake does not recreate the detached periods');
+select is(core.premake('core.journey_points'), 0, 'core.premake does not recreate the detached partitions');
 
 select * from finish();
 rollback;

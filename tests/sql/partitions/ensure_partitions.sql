@@ -1,4 +1,4 @@
--- A new period gets leaves for the regions that are in use, and only for those.
+-- A new time partition gets a leaf partition for each region that has recent rows, and for no other region.
 begin;
 select plan(3);
 
@@ -8,16 +8,16 @@ values (gen_random_uuid(), now(), 'dqcjr', gen_random_uuid(), 'srid=4326;point(-
 update partman.part_config set premake = 9
 where parent_table = 'core.journey_points';
 
-select is(core.ensure_partitions(), 2, 'a larger premake in part_config creates the missing days');
+select is(core.ensure_partitions(), 2, 'after premake is raised by 2 in part_config, ensure_partitions creates two more daily partitions');
 select is(
     (select max(upper_bound) from core.periods('core.journey_points')),
-    date_trunc('day', now(), 'UTC') + interval '10 days', 'the periods reach the new horizon'
+    date_trunc('day', now(), 'UTC') + interval '10 days', 'with a premake of 9, partitions exist up to the ninth day after today'
 );
 select results_eq(
     $$select distinct l.lower_cell collate "default" from core.periods('core.journey_points') as p, core.leaves(p.period) as l
       where p.lower_bound > now() + interval '7 days' and l.lower_cell is not null$$,
     $$values ('dqcj')$$,
-    'new periods get a leaf only for the region with points this week'
+    'new time partitions get a leaf partition only for the region that has points this week'
 );
 
 select * from finish();

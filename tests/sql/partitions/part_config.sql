@@ -1,11 +1,12 @@
--- Updating pg_partman from 4.7 to 5 drops and recreates its tables.
+-- Updating pg_partman from 4.7 to 5 drops and recreates its tables, so no view of ours may depend on them. The function
+-- ops.part_config reads pg_partman's settings instead.
 begin;
 select plan(3);
 
 select results_eq(
     'select parent::text, premake, retention from ops.part_config() order by 1',
     $$values ('core.crime_data', 2, null), ('core.journey_points', 7, interval '30 days')$$,
-    'ops.part_config returns the premake and retention of both sets'
+    'ops.part_config returns the premake and retention settings of both partitioned tables'
 );
 set local role operator;
 select isnt_empty('select from ops.part_config()', 'an operator can call ops.part_config without rights on pg_partman''s tables');

@@ -1,4 +1,5 @@
--- Premake works on one set at a time, and creates no period that is already past its retention.
+-- core.premake creates the missing time partitions of one table at a time. It creates no partition that is already
+-- older than the retention period.
 begin;
 select plan(10);
 
@@ -9,30 +10,31 @@ select results_eq(
     'created periods are recorded'
 );
 update partman.part_config set premake = premake + 2;
-select is(core.premake('core.journey_points'), 2, 'a larger premake creates the missing days');
+select is(core.premake('core.journey_points'), 2, 'after the premake setting is raised by 2, core.premake creates two more daily partitions');
 select is(
     (select max(upper_bound) from core.periods('core.crime_data')),
-    date_trunc('month', now(), 'UTC') + interval '3 months', 'premake of one set leaves the other set alone'
+    date_trunc('month', now(), 'UTC') + interval '3 months', 'running core.premake for journey_points creates no partitions of crime_data'
 );
 
--- With a retention of ten days, the older days are due for retirement and are not created again.
+-- With a retention period of ten days, older daily partitions are due for retirement. Once dropped, they are not
+-- created again.
 update partman.part_config set retention = '10 days'
 where parent_table = 'core.journey_points';
 select is(
     (
         select count(*)::integer from ops.partition_periods
         where parent = 'core.journey_points'::regclass and is_due
-    ), 19, 'days -29 to -11 are past a retention of ten days'
+    ), 19, 'with a retention of ten days, the partitions from 29 to 11 days ago are due for retirement'
 );
 select is_empty(
     $$select lower_bound from ops.partition_periods where parent = 'core.crime_data'::regclass and is_due$$,
-    'crime periods are never due without a retention'
+    'no partition of crime_data is due for retirement while the table has no retention period'
 );
 update partman.part_config set retention = '1 month'
 where parent_table = 'core.crime_data';
 select isnt_empty(
     $$select lower_bound from ops.partition_periods where parent = 'core.crime_data'::regclass and is_due$$,
-    'crime periods are due once a retention is set'
+    'old partitions of crime_data are due for retirement once a retention period is set'
 );
 do $$
 declare
@@ -45,7 +47,7 @@ begin
     end loop;
 end
 $$;
-select is(core.premake('core.journey_points'), 0, 'periods past their retention are not recreated');
+select is(core.premake('core.journey_points'), 0, 'partitions older than the retention period are not recreated');
 select is(
     (
         select count(*)::integer from core.known_periods
@@ -53,7 +55,7 @@ select is(
     ), (select count(*)::integer from core.periods('core.journey_points')), 'dropped tables are forgotten'
 );
 
--- A DBA detaches a future day by hand.
+-- A DBA detaches the partition of a future day by hand.
 do $$
 begin
     execute format(
@@ -61,11 +63,11 @@ begin
     );
 end
 $$;
-select is(core.premake('core.journey_points'), 0, 'a detached day is not created again');
+select is(core.premake('core.journey_points'), 0, 'core.premake does not recreate a detached partition');
 select results_eq(
     $$select lower_bound from ops.partition_periods where parent = 'core.journey_points'::regclass and state = 'detached'$$,
     $$values (date_trunc('day', now(), 'UTC') + interval '3 days')$$,
-    'a detached day is listed as detached'
+    'ops.partition_periods lists the partition as detached'
 );
 
 select * from finish();

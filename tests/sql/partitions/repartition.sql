@@ -1,4 +1,5 @@
--- Replacing leaves under concurrent writes keeps all changes, the risk and the privileges.
+-- Repartitioning replaces leaf partitions while their rows are still being written. It must lose no write, trigger no
+-- change in the computed risk, and grant no new privileges.
 begin;
 select plan(17);
 
@@ -34,7 +35,7 @@ select
 select ok(core.split_region('u10h'), 'a region is split');
 select results_eq(
     'select prefix collate "default" from core.regions order by 1', $$select unnest(core.child_prefixes('u10h')) order by 1$$,
-    'the 32 child prefixes replace the split region'
+    'splitting a region replaces its geohash prefix with the 32 prefixes that are one character longer'
 );
 create temporary table begun as
 select core.begin_repartition(p.period, p.old_leaves, p.prefixes) as id from core.split_plan('u10h') as p;
@@ -56,12 +57,12 @@ select core.catch_up(id) from begun;
 select is(core.catch_up(id), 0::bigint, 'catch_up returns 0 once all changes are applied') from begun;
 select core.guard_default_leaf(id) from begun;
 select core.swap_leaves(id) from begun;
-select is(pg_temp.rows(), '2yhz 3xhb 4xhc 5xlt 6xh1', 'every row is there as it was changed, in its new leaf');
+select is(pg_temp.rows(), '2yhz 3xhb 4xhc 5xlt 6xh1', 'after the swap every row is in the right leaf partition, with the changes made during the copy');
 select is((select max(change_id) from core.crime_changes), latest, 'moving rows records no change for the risk refresh') from changes;
-select results_eq('select pg_temp.leaves()', $$select unnest(core.child_prefixes('u10h')) order by 1$$, 'the period has a leaf for each child prefix');
+select results_eq('select pg_temp.leaves()', $$select unnest(core.child_prefixes('u10h')) order by 1$$, 'the time partition has a leaf partition for each of the 32 new prefixes');
 select throws_ok(
     $$insert into core.crime_data select source, '9', occurred_at, cell, time_precision, 'no such', 'x', geom
-      from core.crime_data where source_id = '2'$$, '23503', null, 'foreign keys hold in new leaves'
+      from core.crime_data where source_id = '2'$$, '23503', null, 'foreign keys are enforced in the new leaf partitions'
 );
 select is_empty(
     $$select l.leaf from made as m, core.leaves(m.period) as l, pg_roles as r
@@ -69,7 +70,7 @@ select is_empty(
     'only the owner has privileges on the new leaves'
 );
 
--- The rows of a new region move out of the default leaf.
+-- The rows of a new region move from the default partition into a leaf partition of their own.
 insert into core.regions values ('u10k', 'London');
 select results_eq(
     'select prefixes from core.fill_plan()', $$values ('{u10k}'::text[])$$, 'fill_plan finds the new region''s rows in the default leaf'
@@ -99,7 +100,7 @@ select is_empty(
     'abandoning a repartition leaves no triggers, tables or functions'
 );
 
-select ok(core.merge_region('u10h'), 'the child regions can be merged');
+select ok(core.merge_region('u10h'), 'merge_region can merge the 32 regions back into one');
 select set_eq('select prefix collate "default" from core.regions', $$values ('u10h'), ('u10k')$$, 'the merged region replaces its children');
 
 select * from finish();

@@ -1,4 +1,4 @@
--- The building blocks of retiring and restoring partitions.
+-- Tests the functions that are used to retire (archive and drop) old partitions and to restore them.
 begin;
 select plan(16);
 
@@ -32,19 +32,19 @@ where recorded_at = '2020-03-05 10:00:04';
 select results_eq(
     'select c.leaf from contents as c inner join before as b using (leaf) where b.digest <> c.digest',
     $$values ('default')$$,
-    'a changed row changes the digest of its leaf'
+    'changing a row changes the digest of its leaf partition only'
 );
 update core.journey_points set battery_pct = null
 where recorded_at = '2020-03-05 10:00:04';
 select results_eq('select * from contents', 'select * from before', 'undoing the change restores the digest');
 
-select is(core.absent_periods('core.journey_points'), '{}', 'no period is absent at first');
+select is(core.absent_periods('core.journey_points'), '{}', 'absent_periods is empty while no partition is detached or archived');
 select lives_ok(
     format('alter table core.journey_points detach partition %s', core.make_period('core.journey_points', '2020-03-05')),
-    'a period can be detached by hand'
+    'a time partition can be detached by hand'
 );
 select is(
-    core.absent_periods('core.journey_points'), '{2020-03-05}'::timestamptz[], 'a detached period is absent'
+    core.absent_periods('core.journey_points'), '{2020-03-05}'::timestamptz[], 'absent_periods lists a detached partition'
 );
 insert into core.partition_archives (
     parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows, dropped_at
@@ -52,25 +52,25 @@ insert into core.partition_archives (
 select is(
     core.absent_periods('core.journey_points'),
     '{2020-03-04,2020-03-05}'::timestamptz[],
-    'a period that exists only in an archive is absent'
+    'absent_periods lists a partition that exists only in an archive'
 );
 select core.attach_period(
     'core.journey_points', '2020-03-05', ('core.journey_points' || core.period_suffix('core.journey_points', '2020-03-05'))::regclass
 );
 update core.partition_archives set restored_at = now();
-select is(core.absent_periods('core.journey_points'), '{}', 'reattached and restored periods are no longer absent');
+select is(core.absent_periods('core.journey_points'), '{}', 'absent_periods does not list partitions that have been reattached or restored');
 
 select core.build_period('core.journey_points', '2020-03-07', 'a_day', '{ez3f}');
 select results_eq(
     $$select relname from pg_class where relname like 'a_day%' and relkind in ('r', 'p') order by 1$$,
     $$values ('a_day'::name), ('a_day_default'), ('a_day_ez3f')$$,
-    'build_period creates a standalone table with its leaves'
+    'build_period creates a standalone table with its leaf partitions'
 );
 select core.attach_period('core.journey_points', '2020-03-07', 'core.a_day');
 select results_eq(
     $$select leaf::text from core.leaves(core.make_period('core.journey_points', '2020-03-07'))$$,
     $$select 'core.' || core.period_name('core.journey_points', '2020-03-07') || leaf from unnest('{_ez3f,_default}'::text []) as leaf$$,
-    'attach_period gives the leaves their usual names'
+    'attach_period renames the leaf partitions to their standard names'
 );
 select is_empty(
     $$select relname from pg_class where relname like 'a_day%'$$,
@@ -78,11 +78,11 @@ select is_empty(
 );
 select is_empty(
     $$select conname from pg_constraint where conname = 'period_bounds'$$,
-    'no redundant bounds constraint remains'
+    'no redundant period_bounds constraint remains after attach_period'
 );
 
 insert into core.regions (prefix, label) values ('dqcj', 'a'), ('ez3f', 'b');
-select is(core.regions_of('{dqcjr,dqcjq,s0000}'), '{dqcj}', 'only regions with rows get leaves');
+select is(core.regions_of('{dqcjr,dqcjq,s0000}'), '{dqcj}', 'regions_of returns only the regions that contain one of the given cells');
 
 select is_empty(
     $$select r.rolname, t.name
@@ -101,7 +101,7 @@ select is_empty(
     'only the owner can retire or restore partitions'
 );
 set local role operator;
-select lives_ok('select * from ops.partition_periods', 'an operator can list the periods');
+select lives_ok('select * from ops.partition_periods', 'an operator can read ops.partition_periods');
 
 select * from finish();
 rollback;

@@ -10,13 +10,13 @@ select set_eq(
         'api.alert_by_link', 'api.acknowledge_by_link', 'api.check_in_by_link', 'api.cities', 'api.search_streets',
         'api.search_places', 'api.place_at', 'api.help_nearby'
     ],
-    'anonymous callers can call only the public functions and those that take a link'
+    'anonymous callers can call only the public functions and those that are authorised by a link''s token'
 );
 select is_empty($$select tests.tables_of('web_anon')$$, 'anonymous callers cannot access any table');
 select is_empty($$select tests.powers_of('web_anon')$$, 'anonymous callers cannot become another role');
 
 select tests.call_anonymously();
-select throws_ok($$select api.crimes_near(-77.03, 38.9)$$, 'SR014', null, 'anonymous callers can call crimes_near, which fails here only for lack of a city');
+select throws_ok($$select api.crimes_near(-77.03, 38.9)$$, 'SR014', null, 'anonymous callers can call crimes_near, which fails here only because no city is imported');
 select throws_ok($$select api.my_journeys()$$, '42501', null, 'anonymous callers cannot list journeys');
 select throws_ok($$select api.my_contacts()$$, '42501', null, 'anonymous callers cannot list contacts');
 select throws_ok(
@@ -31,7 +31,7 @@ select throws_ok(
     $$select auth.find_sign_in('+442079460123')$$, '42501', null, 'anonymous callers cannot look up whether somebody has an account'
 );
 
--- A sub claim alone does not make the caller a user.
+-- A user id in the JWT's "sub" claim does not make an anonymous caller a signed-in user.
 select set_config(
     'request.jwt.claims', '{"role":"web_anon","sub":"00000000-0000-4000-8000-000000000001"}', true
 );
@@ -41,7 +41,7 @@ reset role;
 set local session authorization authenticator;
 select throws_ok(
     $$select tests.request('web_anon', 'select api.start_journey(gen_random_uuid(), 1, 1)::text')$$, '42501', null,
-    'an anonymous request gains no rights from the API''s login'
+    'an anonymous request does not inherit the rights of the API''s login role'
 );
 select throws_ok(
     $$select tests.request('saferoute_api', 'select 1::text')$$, '42501', null, 'the API''s login cannot switch to saferoute_api'

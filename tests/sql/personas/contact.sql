@@ -1,4 +1,5 @@
--- The privileges of a contact who has only a link. tests/sql/contacts/contact.sql covers what they can do.
+-- The privileges of a contact who has no account, only the link from their invitation. tests/sql/contacts/contact.sql
+-- covers what they can do.
 begin;
 select plan(8);
 
@@ -18,13 +19,14 @@ select unalike(
 select unalike(
     api.contact_invitation(current_setting('tests.token'))::text, '%0000-7000%', 'the invitation shows no ids'
 );
-select throws_ok($$select api.my_contacts()$$, '42501', null, 'a link cannot list contacts');
+select throws_ok($$select api.my_contacts()$$, '42501', null, 'a contact with only a link cannot list contacts');
 select throws_ok(
-    $$select api.journey_track('00000000-0000-7000-8000-000000000001')$$, '42501', null, 'a link cannot read a track'
+    $$select api.journey_track('00000000-0000-7000-8000-000000000001')$$, '42501', null, 'a contact with only a link cannot read a track'
 );
 reset role;
 
--- Even if a function forgets to check, the link exposes one contact and nothing else of the walker.
+-- Even if an api function forgets its access check, row-level security shows the link's holder only their own contact
+-- row, and none of the walker's other data.
 set local role saferoute_api;
 select is_empty($$select * from core.journeys$$, 'the walker''s journeys are hidden');
 select is_empty(

@@ -1,8 +1,10 @@
--- Rules for all roles. They are read from the catalogue, so that objects added later are covered.
+-- Rules that apply to all roles. The tests find tables and functions in the system catalogue, so objects that are added
+-- later are covered too.
 begin;
 select plan(11);
 
--- Tables with personal data: the registered ones, and those with a column for a user or an address.
+-- The tables with personal data: those listed in core.user_data, and those with a column for a user, contact or
+-- address.
 create temporary view of_people as
 select c.oid as relation from pg_class as c
 where
@@ -35,24 +37,24 @@ select is_empty(
 );
 select is_empty(
     $$select p.polrelid::regclass, p.polname from pg_policy as p where 0 = any(p.polroles)$$,
-    'each policy names its roles'
+    'no row-level security policy applies to PUBLIC'
 );
 select is_empty(
     $$select c.oid::regclass from pg_class as c inner join pg_roles as r on r.oid = c.relowner
       where c.relnamespace = any(tests.our_schemas()) and c.relkind in ('r', 'p')
         and r.rolname in ('saferoute_api', 'saferoute_auth', 'saferoute_ingest', 'saferoute_live', 'saferoute_tasks', 'authenticator')$$,
-    'no role that runs callers'' functions owns a table, because owners bypass policies'
+    'no role under which requests or tasks run owns a table, because a table''s owner bypasses row-level security'
 );
 select is_empty(
     $$select r.rolname from pg_roles as r where r.rolname like 'saferoute%' and (r.rolsuper or r.rolbypassrls)$$,
     'none of our roles bypasses row-level security'
 );
--- A grant on a partition would bypass its table's policy.
+-- A privilege granted on a partition would bypass the row-level security policy of its parent table.
 select is_empty(
     $$select c.oid::regclass, r.rolname from pg_class as c, aclexplode(c.relacl) as a
       inner join pg_roles as r on r.oid = a.grantee
       where c.relispartition and c.relnamespace = any(tests.our_schemas()) and a.grantee <> c.relowner$$,
-    'no partition is granted to anybody'
+    'no role but the owner has privileges on a partition'
 );
 select is_empty(
     $$select role, t from app_roles, tests.tables_of(role) as t where role <> 'worker' or t not like 'pgmq.%'$$,
@@ -61,7 +63,7 @@ select is_empty(
 select is_empty(
     $$select role, f from app_roles, tests.functions_of(role) as f
       where f not like 'api.%' and (role <> 'worker' or (f not like 'pgmq.%' and f not like 'tasks.%'))$$,
-    'app roles can call only api functions, and workers also tasks and pgmq functions'
+    'app roles can call only functions in schema api, except that workers can also call those in tasks and pgmq'
 );
 select is_empty(
     $$select role, p from app_roles, tests.powers_of(role) as p where role <> 'replicator' and p <> 'create in pgmq'$$,

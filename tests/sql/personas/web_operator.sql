@@ -1,4 +1,4 @@
--- The privileges of an operator in a browser, whose token reaches only functions of schema api.
+-- The privileges of an operator who uses the web console. Their token allows only calls of functions in schema api.
 begin;
 select plan(10);
 
@@ -15,7 +15,7 @@ select is_empty($$select tests.tables_of('web_operator')$$, 'web operators canno
 select is_empty($$select tests.powers_of('web_operator')$$, 'web operators cannot become another role');
 
 set local session authorization authenticator;
-select lives_ok($$select tests.request('web_operator', 'select api.operator_concerns()::text')$$, 'web operators can read the concerns');
+select lives_ok($$select tests.request('web_operator', 'select api.operator_concerns()::text')$$, 'web operators can read the health checks (api.operator_concerns)');
 reset role;
 select lives_ok(
     $$select tests.request('web_operator', 'select json_build_array(
@@ -32,13 +32,14 @@ select
 from unnest('{operator_concerns,operator_partitions,operator_queues,incidents_to_moderate}'::text[]) as f;
 reset session authorization;
 
--- api functions run as a role that may call ops functions, so those check again that the caller is an operator.
+-- Functions in schema api run as a role that may call functions in schema ops. The ops functions therefore check for
+-- themselves that the caller is an operator.
 create function api.leak() returns bigint language sql security definer set search_path = ops, pg_temp
 as $$select count(*) from ops.concerns()$$;
 alter function api.leak() owner to saferoute_api;
 grant execute on function api.leak() to authenticated;
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select throws_ok($$select api.leak()$$, '42501', 'This is for operators alone', 'ops.concerns rejects a walker even through an api function without a check');
+select throws_ok($$select api.leak()$$, '42501', 'This is for operators alone', 'ops.concerns rejects a walker even when called through an api function that has no access check');
 reset role;
 
 select * from finish();

@@ -1,4 +1,4 @@
--- The privileges of the background workers, which include their queue's schema.
+-- The privileges of the background workers. They include access to pgmq, the schema of the task queues.
 begin;
 select plan(10);
 
@@ -7,7 +7,7 @@ select is_empty(
 );
 select is_empty(
     $$select f from tests.functions_of('worker') as f where f not like 'pgmq.%' and f not like 'tasks.%'$$,
-    'workers can call only tasks and pgmq functions'
+    'workers can call only functions in the schemas tasks and pgmq'
 );
 select is_empty(
     $$select p from tests.powers_of('worker') as p where p <> 'create in pgmq'$$, 'workers cannot become another role'
@@ -18,7 +18,7 @@ select throws_ok($$select * from core.contacts$$, '42501', null, 'workers cannot
 select throws_ok($$select * from core.alert_deliveries$$, '42501', null, 'workers cannot read deliveries directly');
 select is(tasks.claim_delivery(gen_random_uuid())::text, null, 'workers can call claim_delivery');
 select throws_ok(
-    $$select tasks.note_provider_status('twilio', 'SM1', 'read')$$, '42501', null, 'workers cannot report a provider''s status'
+    $$select tasks.note_provider_status('twilio', 'SM1', 'read')$$, '42501', null, 'workers cannot record a provider''s status callback'
 );
 select throws_ok($$select api.my_journeys()$$, '42501', null, 'workers cannot call API functions');
 select throws_ok($$set role saferoute_owner$$, '42501', null, 'workers cannot become the owner');

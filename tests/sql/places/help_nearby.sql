@@ -11,7 +11,7 @@ select array_agg(concat_ws(' ', p ->> 'name', p ->> 'status', p ->> 'open_until'
 from json_array_elements(pg_temp.help(p_at) -> 'places') as p
 $$;
 
-select alike(pg_temp.help('2020-06-01 12:00+01') ->> 'notice', 'The map shows no place%', 'a map without places says so');
+select alike(pg_temp.help('2020-06-01 12:00+01') ->> 'notice', 'The map shows no place%', 'if the map has no places, the notice says so');
 select is(pg_temp.help('2020-06-01 12:00+01') ->> 'emergency_number', '112', 'the emergency number is returned even without places');
 
 insert into core.places (city_id, kind, help_kind, name, open_minutes, geom)
@@ -38,12 +38,12 @@ where name = 'Police';
 select tests.call_anonymously();
 select is(
     pg_temp.listed('2020-06-01 12:00+01'), '{Day Shop open 2020-06-01T18:00,All Hours open,Police unknown}',
-    'open places are listed by distance, then those with unknown hours, but no closed or unreachable ones'
+    'open places are listed by distance, followed by those with unknown hours; closed and unreachable places are left out'
 );
 select is(pg_temp.listed('2020-06-01 17:59:30+01'), '{All Hours open,Police unknown}', 'a place that closes before the walker arrives is not listed');
 select is((pg_temp.listed('2020-05-31 23:30+01'))[1], 'Late Bar open 2020-06-01T02:00', 'opening hours can run from Sunday into Monday');
-select is(pg_temp.help('2020-06-01 12:00+01') #>> '{places,0,walk,geometry,type}', 'LineString', 'each place has the walk to it');
-select is(round((pg_temp.help('2020-06-01 12:00+01') #>> '{places,0,length_m}')::numeric), 100::numeric, 'each place has the length of the walk');
+select is(pg_temp.help('2020-06-01 12:00+01') #>> '{places,0,walk,geometry,type}', 'LineString', 'a listed place includes the line of the walk to it');
+select is(round((pg_temp.help('2020-06-01 12:00+01') #>> '{places,0,length_m}')::numeric), 100::numeric, 'a listed place includes the length of the walk to it');
 select throws_ok($$select api.help_nearby(100, 10)$$, 'SR014', null, 'a position outside every city is refused');
 
 reset role;

@@ -1,4 +1,4 @@
--- Tests the description of a position in words, for pages and alerts.
+-- Tests how a position is described in words, for web pages and alert messages.
 begin;
 select plan(17);
 
@@ -33,7 +33,7 @@ $$;
 
 select is(pg_temp.words(1100, 1005), 'Monroe Street NW near 13th Street, Gridton', 'a position on a street names that street and a cross street');
 select is(pg_temp.words(380, 0, 'de-AT'), 'High Street nahe Mill Lane, Gridton', 'the description is in the requested language');
-select is(pg_temp.words(1100, 900), 'near Monroe Street NW, Gridton', 'a position beside a street is "near" it');
+select is(pg_temp.words(1100, 900), 'near Monroe Street NW, Gridton', 'a position 100 m from a street is described as "near" that street');
 select is(pg_temp.words(-200, 100), 'Long Park near West Road, Gridton', 'a position in a park names the park');
 select is(pg_temp.words(-1500, 1500), 'Gridton', 'a position far from all streets names only the city');
 select is(pg_temp.words(1100, 1005, 'en', 'street'), 'near Monroe Street NW, Gridton', 'the precision "street" names no cross street');
@@ -42,11 +42,11 @@ select throws_ok($$select pg_temp.words(0, 0, 'en', 'roughly')$$, 'SR018', null,
 select throws_ok($$select api.place_at(100, 10)$$, 'SR014', null, 'a position outside every city is refused');
 
 select is(
-    (select row(f.*)::text from core.cities as c, core.city_facts(c) as f), '(Gridton,PT,112)', 'the time zone gives the country'
+    (select row(f.*)::text from core.cities as c, core.city_facts(c) as f), '(Gridton,PT,112)', 'a city''s country is derived from its time zone'
 );
 update core.cities set name = 'washington-dc-nw', country = 'US';
-select is(api.cities() -> 0 ->> 'display_name', 'Washington', 'display_name is derived from a file-style city name');
-select is(api.cities() -> 0 ->> 'emergency_number', '911', 'the country gives the emergency number');
+select is(api.cities() -> 0 ->> 'display_name', 'Washington', 'a city named like a map file (washington-dc-nw) gets a readable display_name');
+select is(api.cities() -> 0 ->> 'emergency_number', '911', 'a city''s emergency number is derived from its country');
 
 select is(pg_temp.for_alert(10), 'Monroe Street NW near 13th Street, Washington', 'an alert describes a position as place_at does');
 select is(pg_temp.for_alert(900), 'Eastside, Washington', 'an alert names no street for an inaccurate position');
@@ -62,7 +62,7 @@ select is(
 reset role;
 set local client_min_messages = error;
 alter table core.map_features rename to broken;
-select is(pg_temp.for_alert(10), null, 'a broken map does not fail an alert');
+select is(pg_temp.for_alert(10), null, 'an error in the map query gives a null description instead of failing the alert');
 
 select * from finish();
 rollback;

@@ -1,4 +1,4 @@
--- Tests the search for addresses, crossings, named places and kinds of place.
+-- Tests the search for addresses, street crossings, named places and categories of place such as "pharmacy".
 begin;
 select plan(28);
 
@@ -63,25 +63,25 @@ $$;
 
 select tests.call_anonymously();
 select is(pg_temp.best('14 high st'), 'address: High Street 14', 'an address is found, and formatted as in its country');
-select is(pg_temp.best('hihg street 14b, gridton'), 'address: High Street 14 B', 'an address is found despite a letter, a typing error and the city''s name');
+select is(pg_temp.best('hihg street 14b, gridton'), 'address: High Street 14 B', 'an address is found although the query has a typing error, a house number with a letter, and the city''s name');
 select is(pg_temp.best('23 high st'), 'address: High Street 21-25', 'a house number is found within a range of numbers');
-select is(pg_temp.best('cross yard 2'), 'address: Cross Yard 2', 'an address is found in a street that has no road on the map');
+select is(pg_temp.best('cross yard 2'), 'address: Cross Yard 2', 'an address is found even if its street is not in the road network');
 select is(
-    pg_temp.search('27 high st') -> 0 ->> 'notice', 'House number 27 is not on the map. This is the street.', 'a missing house number gets a notice'
+    pg_temp.search('27 high st') -> 0 ->> 'notice', 'House number 27 is not on the map. This is the street.', 'a house number that is not on the map gets a notice'
 );
-select is(pg_temp.search('27 high st') -> 0 ->> 'distance_m', '499', 'a missing house number is placed at the closest known number');
-select is(pg_temp.best('high st 99 14'), 'street: High Street', 'a flat number is not taken for the house number');
+select is(pg_temp.search('27 high st') -> 0 ->> 'distance_m', '499', 'a house number that is not on the map is placed at the closest known number');
+select is(pg_temp.best('high st 99 14'), 'street: High Street', 'the number of a flat is not mistaken for the house number');
 select is(pg_temp.best('High and Mill'), 'crossing: High Street & Mill Lane', 'a crossing of two streets is found');
 select is(pg_temp.search('mill ln & high st') -> 0 ->> 'distance_m', '399', 'a crossing is placed at its corner');
 select isnt(pg_temp.search('Hill Lane and West Road') -> 0 ->> 'kind', 'crossing', 'streets that do not meet give no crossing');
-select is(pg_temp.best('old market metro'), 'station: Old Market', 'the word "metro" prefers the station to a cafe of the same name');
+select is(pg_temp.best('old market metro'), 'station: Old Market', 'with the word "metro" in the query, a station ranks above a cafe of the same name');
 select is(pg_temp.best('altmarkt'), 'station: Old Market', 'a place is found by its alternative name');
 select is(pg_temp.best('gre'), 'pharmacy: Green Cross', 'a place is found by the beginning of its name');
-select is(pg_temp.best('pharmacy'), 'pharmacy: Green Cross', 'a kind of place gives the nearest, whatever its name');
-select is(pg_temp.best('Apotheke'), 'pharmacy: Green Cross', 'a kind of place is recognised in another language');
+select is(pg_temp.best('pharmacy'), 'pharmacy: Green Cross', 'a search for a category finds the nearest place of that category, whatever its name');
+select is(pg_temp.best('Apotheke'), 'pharmacy: Green Cross', 'a category is recognised in another language');
 select is(pg_temp.best('bakery'), 'bakery: Loaf 133', 'the nearest of 200 places of one kind is found');
 select is(pg_temp.search('atm') -> 0 ->> 'distance_m', '300', 'the nearest of 1,500 places of one kind is found');
-select is(pg_temp.search('beans mill lane') -> 0 ->> 'address', 'Mill Lane', 'a street name chooses among the branches of a chain');
+select is(pg_temp.search('beans mill lane') -> 0 ->> 'address', 'Mill Lane', 'a street name in the query selects the branch of a chain that is in that street');
 select is(pg_temp.best('ohara'), 'bar: <img src=x onerror=alert(1)> O''Hara', 'markup in a name stays text');
 
 select is(pg_temp.typed('%s, %s') ->> 'distance_m', '299', 'typed coordinates are found');
@@ -98,7 +98,7 @@ select throws_ok($$select pg_temp.search(repeat('a b ', 500))$$, 'SR018', null, 
 select throws_ok(
     $$select api.search_places('high', st_y(p), st_x(p)) from tests.town_point(0, 0) as p$$, 'SR014', null, 'swapped lon and lat arguments are refused'
 );
-select is(api.search_places('high st', 100, 10) -> 0 ->> 'name', 'High Street', 'somebody far away can still search');
+select is(api.search_places('high st', 100, 10) -> 0 ->> 'name', 'High Street', 'a search from a position far outside every city still finds a street');
 
 select * from finish();
 rollback;

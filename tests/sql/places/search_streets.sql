@@ -18,7 +18,7 @@ from json_array_elements(api.search_streets(
     p_query, p_city, st_x(tests.town_point(p_x, 0)), st_y(tests.town_point(p_x, 0)))) with ordinality as r (f, n)
 $$;
 
-select is(pg_temp.found('sao joao'), '{Avenida de São João}', 'a street is found without accents, and once although it has two edges');
+select is(pg_temp.found('sao joao'), '{Avenida de São João}', 'a query without accents finds the street, which is listed once although it consists of two edges');
 select is(pg_temp.found('SÃO'), '{Avenida de São João}', 'a street is found by a query in capitals');
 select is(pg_temp.found('joao av'), '{Avenida de São João}', 'a street is found by the beginnings of its words in any order');
 select is(pg_temp.found('31 jan'), '{Rua 31 de Janeiro}', 'a street is found by a number in its name');

@@ -29,10 +29,10 @@ set constraints all immediate;
 
 select is_empty(
     $$select * from typed where api.search_streets(query, 'Gridton') -> 0 ->> 'name' is distinct from name$$,
-    'search_streets puts the right street first'
+    'search_streets ranks the intended street first for every spelling'
 );
 select is_empty(
-    $$select * from typed where api.search_places(query) -> 0 ->> 'name' is distinct from name$$, 'search_places puts the right street first'
+    $$select * from typed where api.search_places(query) -> 0 ->> 'name' is distinct from name$$, 'search_places ranks the intended street first for every spelling'
 );
 
 select * from finish();

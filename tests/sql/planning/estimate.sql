@@ -1,4 +1,5 @@
--- Tests the forecast that ops.plan computes from the likeliest input values, and the inputs that it refuses.
+-- Tests the capacity and cost forecast that ops.plan computes from the most likely input values, and the inputs that it
+-- refuses. A tier is a number of users, such as 100k.
 begin;
 select plan(16);
 
@@ -17,10 +18,10 @@ as $$
 select e.value from ops.plan(p_tier, p_scenario) as e where e.quantity = p_quantity
 $$;
 
-select is(round(pg_temp.value('walks_day')), 24000::float8, 'daily walks are users times their active share times their walks a day');
+select is(round(pg_temp.value('walks_day')), 24000::float8, 'walks per day are the number of users, times the share that is active, times the walks per active user');
 select is(
     round(pg_temp.value('walks_second', '1M')::numeric, 6), round(10 * pg_temp.value('walks_second')::numeric, 6),
-    'ten times the users walk ten times as often'
+    'ten times as many users make ten times as many walks per second'
 );
 select cmp_ok(
     pg_temp.value('calls', '100k', 'new-years-eve'), '>', 2 * pg_temp.value('calls'), 'New Year''s Eve has more than twice the requests of an ordinary day'
@@ -29,11 +30,11 @@ select is(
     pg_temp.value('walks_month', '100k', 'new-years-eve'), pg_temp.value('walks_month'), 'monthly walks do not depend on the peak scenario'
 );
 select is(
-    pg_temp.value('deliveries'), pg_temp.value('ingest_calls'), 'a watcher gets one delivery for each request, not for each position in it'
+    pg_temp.value('deliveries'), pg_temp.value('ingest_calls'), 'the forecast counts one update to a watcher per upload request, not one per position'
 );
 select is(
     pg_temp.value('total_cost'), pg_temp.value('platform_cost') + pg_temp.value('texts_cost') + pg_temp.value('ai_cost'),
-    'the total has each cost once'
+    'the total cost is the sum of the platform, text message and AI costs'
 );
 
 update core.plan_inputs set low = 6, likely = 6, high = 6
@@ -46,7 +47,7 @@ select is(pg_temp.value('positions'), 2 * b.positions, 'a changed input changes 
 select throws_ok($$select * from ops.plan('5k')$$, 'SR018', null, 'an unknown tier is refused');
 select throws_ok($$select * from ops.plan('1k', 'flood')$$, 'SR018', null, 'an unknown scenario is refused');
 select throws_ok(
-    $$update core.plan_inputs set low = 3, high = 2 where name = 'walks_a_day'$$, '23514', null, 'an input whose low exceeds its high is refused'
+    $$update core.plan_inputs set low = 3, high = 2 where name = 'walks_a_day'$$, '23514', null, 'an input whose low estimate exceeds its high estimate is refused'
 );
 select throws_ok(
     $$update core.plan_quantities set formula = 'pg_sleep(1)' where quantity = 'calls'$$, '23514', null,

@@ -1,4 +1,4 @@
--- The SMS price of a forecast follows the countries of the imported cities.
+-- The SMS price that a forecast uses depends on the countries of the imported cities.
 begin;
 select plan(6);
 
@@ -17,16 +17,16 @@ $$;
 
 select is(pg_temp.text_price(), 0.10, 'without a city, the default price applies');
 call pg_temp.add_city('Washington', 'America/New_York');
-select is(pg_temp.text_price(), 0.01, 'Washington pays the price of the United States');
+select is(pg_temp.text_price(), 0.01, 'with only Washington imported, the price for the United States applies');
 call pg_temp.add_city('Porto', 'Europe/Lisbon');
-select is(pg_temp.text_price(), 0.03, 'two cities pay the average');
+select is(pg_temp.text_price(), 0.03, 'with cities in two countries, the average of their prices applies');
 call pg_temp.add_city('Kingston', 'America/Jamaica');
-select is(pg_temp.text_price(), 0.1667, 'Jamaica shares +1, but not the price of the United States');
+select is(pg_temp.text_price(), 0.1667, 'Jamaica has its own price although it shares the calling code +1 with the United States');
 update core.plan_inputs set low = 1, likely = 1, high = 1
 where name = 'share_gb';
-select is(pg_temp.text_price(), 0.05, 'shares set by an operator override the cities');
+select is(pg_temp.text_price(), 0.05, 'if an operator sets the share of users per country, the imported cities are ignored');
 
-select throws_ok($$select * from ops.plan('1k', p_shape => 'big')$$, 'SR018', null, 'an unknown shape is refused');
+select throws_ok($$select * from ops.plan('1k', p_shape => 'big')$$, 'SR018', null, 'an unknown kind of deployment (p_shape) is refused');
 
 select * from finish();
 rollback;

@@ -30,14 +30,14 @@ select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.start_journey('00000000-0000-7000-8000-000000000001', -77.03, 38.9);
 select is(
     (api.request_report(pg_temp.report(1), 'gpx', '{"journey_id": "00000000-0000-7000-8000-000000000001"}') ->> 'state'),
-    'queued', 'a report of one''s own walk is queued'
+    'queued', 'a requested report on the caller''s own walk is queued'
 );
 select is(
     (api.request_report(pg_temp.report(1), 'gpx', '{"journey_id": "00000000-0000-7000-8000-000000000001"}') ->> 'state'),
     'queued', 'repeating the request is harmless'
 );
 select throws_ok(
-    $$select api.request_report(pg_temp.report(1), 'export')$$, 'SR110', null, 'the same id for another report is rejected'
+    $$select api.request_report(pg_temp.report(1), 'export')$$, 'SR110', null, 'reusing a report''s id for a different request is rejected'
 );
 select throws_ok($$select api.request_report(null, 'export')$$, 'SR018', null, 'an id is needed');
 select throws_ok($$select api.request_report(pg_temp.report(9), 'poem')$$, 'SR018', null, 'an unknown kind is rejected');
@@ -58,7 +58,7 @@ select throws_ok(
 );
 select is(
     (api.request_report(pg_temp.report(2), 'route_safety', '{"routes": [{"route": "x"}, {"route": "y"}]}') ->> 'total'), '2',
-    'a report of two routes has a total of 2'
+    'a report on two routes has the progress total 2'
 );
 select lives_ok($$select api.request_report(pg_temp.report(3), 'export')$$, 'an export needs no parameters');
 select throws_ok($$select api.report_content(pg_temp.report(1))$$, 'SR111', null, 'an unfinished report has no content');
@@ -81,7 +81,7 @@ select is(
 );
 select throws_ok(
     format('select pg_temp.as_worker(%L)', format('select tasks.report_facts(%L)', pg_temp.claim_of(2))),
-    'SR021', null, 'a walk without positions has nothing to report'
+    'SR021', null, 'report_facts raises an error for a walk without positions'
 );
 reset role;
 select is(
@@ -100,12 +100,12 @@ select is((select count(*) from pg_temp.tasks_of(pg_temp.report(3))), 2::bigint,
 select is(pg_temp.as_worker(format('select tasks.claim_report(%L)', pg_temp.report(3))), null, 'a postponed report cannot be claimed early');
 update core.reports set claimed_until = null, attempts = 3
 where report_id = pg_temp.report(3);
-select is(pg_temp.as_worker(format('select tasks.claim_report(%L)', pg_temp.report(3))), null, 'a report is not started a fourth time');
+select is(pg_temp.as_worker(format('select tasks.claim_report(%L)', pg_temp.report(3))), null, 'a report that has had three attempts cannot be claimed again');
 
--- A lost task does not lose the report.
+-- If the broker loses a report's task, a periodic sweep queues the report again.
 delete from pgmq.q_bulk;
 update core.reports set nudged_at = clock_timestamp() - interval '2 minutes';
-select is(pg_temp.as_worker('select tasks.sweep_reports()'), '1', 'an abandoned report is queued again');
+select is(pg_temp.as_worker('select tasks.sweep_reports()'), '1', 'the sweep queues a report again if its task was lost');
 select is(pg_temp.as_worker('select tasks.sweep_reports()'), '0', 'the sweep requeues a report at most once a minute');
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');

@@ -1,4 +1,5 @@
--- Some changes must survive a point-in-time restore. They are exported before it and applied again afterwards.
+-- Some changes, such as erasures and revoked keys, must not be undone by a point-in-time restore. They are exported
+-- before the restore, and core.carry_over applies them again afterwards.
 begin;
 select plan(11);
 
@@ -32,8 +33,8 @@ values (
     7, 'core.journey_points', '2026-01-01', '2026-01-02', 'first.dump', 'digest', 1, 1, '{}'
 );
 
--- After the restore point, a user is erased, contacts decline or are removed, sequence numbers are used, and an archive
--- is rewritten.
+-- Make the changes that follow the restore point: erase a user, withdraw one contact and remove another, advance
+-- sequences, withdraw an incident report, revoke an API key and rewrite an archive.
 create temporary table erasure as
 select core.begin_erasure('00000000-0000-4000-8000-000000000002') as erasure_id;
 delete from core.users
@@ -88,7 +89,7 @@ create temporary table carried as select core.carry_over(kept) as digests from k
 reset role;
 
 select is(
-    (select digests from carried), array[core.user_digest('00000000-0000-4000-8000-000000000002')], 'an erased user must be erased again'
+    (select digests from carried), array[core.user_digest('00000000-0000-4000-8000-000000000002')], 'carry_over returns the digest of the user who must be erased again'
 );
 select is(
     (select core.find_erased(digests[1]) from carried), '00000000-0000-4000-8000-000000000002'::uuid, 'the erased user is found by the digest of their id'
@@ -96,12 +97,12 @@ select is(
 select is(
     (select core.receipt_digest(core.erasure_receipt(erasure_id)) from erasure),
     (select entry ->> 'digest' from receipt),
-    'the receipt is in the ledger and is genuine'
+    'the erasure''s receipt is restored with its original digest'
 );
 select results_eq(
     'select priority::integer, state from core.contacts order by priority',
     $$values (1, 'withdrawn'), (3, 'accepted')$$,
-    'a contact''s withdrawal and a removal survive the restore'
+    'a contact who withdrew stays withdrawn, and a removed contact stays removed'
 );
 select is(
     (
@@ -119,7 +120,7 @@ select results_eq(
 select results_eq(
     'select archive_id, superseded_by from core.partition_archives order by archive_id',
     $$values (7::bigint, 8::bigint), (8, null)$$,
-    'archives that were written since are known, so that erasures reach them'
+    'archives written after the restore point are registered again, so that later erasures cover them'
 );
 set local role saferoute_owner;
 select is((select core.carry_over(kept) from kept), '{}', 'applying the changes a second time does nothing');

@@ -1,4 +1,4 @@
--- The triggers of core.crime_data record each change for the next refresh.
+-- The triggers on core.crime_data record each change in core.crime_changes, which the next refresh of the risk reads.
 begin;
 select plan(5);
 
@@ -36,7 +36,7 @@ select results_eq(
 truncate core.crime_changes;
 select core.add_leaf(p.period, 'ezs4') from core.periods('core.crime_data') as p
 where p.lower_bound = '1950-02-01 00:00+00';
-select is_empty('select from core.crime_changes', 'rows that move to a new leaf are not captured');
+select is_empty('select from core.crime_changes', 'moving rows into a new leaf partition is not captured as a change');
 select throws_ok(
     $$set local role saferoute_api; select core.refresh_risk()$$, '42501', null, 'the API cannot refresh the risk'
 );

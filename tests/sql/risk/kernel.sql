@@ -3,7 +3,7 @@ select plan(4);
 
 select results_eq(
     $$select count(*)::integer, round(sum(share)::numeric, 12) from core.kernel()$$, $$values (37, 1.000000000000)$$,
-    'all weight of a crime lands on the 37 cells within 175 m'
+    'the kernel spreads a crime''s whole weight over the 37 grid cells within 175 m'
 );
 select is(
     round((
@@ -18,7 +18,7 @@ select is(
         limit 1
     ),
     core.grid_cell(500025 + 150, 4300026 + 50, 50),
-    'the largest step leads to the cell three columns east and one row north'
+    'the kernel''s largest cell offset leads three columns east and one row north'
 );
 select isnt(core.grid_cell(100, 0, 50), core.grid_cell(50, 50 * 1000000, 50), 'different cells have different ids');
 

@@ -1,4 +1,5 @@
--- Isolation counts after dark, and unknown streets are never cheap.
+-- After dark, routing penalises isolated paths, such as those through woods. Also, a walk must not prefer a street just
+-- because it has no crime data.
 begin;
 select plan(25);
 
@@ -14,7 +15,7 @@ select results_eq(
 );
 select ok(not core.is_dark(st_point(18.96, 69.65), '2026-06-21 00:45+02'), 'midnight in a polar summer is not dark');
 select ok(core.is_dark(st_point(18.96, 69.65), '2026-12-21 11:45+01'), 'noon in a polar winter is dark');
-select ok(core.is_dark(st_point(-77.04, 38.9), '2026-12-25 16:30-05', 3000), 'a walk that ends after sunset is dark');
+select ok(core.is_dark(st_point(-77.04, 38.9), '2026-12-25 16:30-05', 3000), 'a walk that starts before sunset and ends after it counts as dark');
 
 -- Town Road has some crime. Wood Trail has none and is a little longer.
 select tests.add_town();
@@ -49,7 +50,7 @@ select results_eq(
         jsonb_array_length(p -> 'isolated_stretches'), p #>> '{isolated_stretches,0,reason}', (p ->> 'risk')::numeric
     from pg_temp.safest('2020-06-01 13:00+01') as p
     $$,
-    $$values (633::numeric, 633::numeric, 1, 'woods', 0::numeric)$$, 'a walk and its steps say how much is isolated'
+    $$values (633::numeric, 633::numeric, 1, 'woods', 0::numeric)$$, 'a walk and its steps report how many of their metres are isolated'
 );
 select is(
     pg_temp.ask('2020-06-01 13:00+01') ->> 'notice', 'The balanced and safest walk is isolated for 630 m on Wood Trail (woods).',
@@ -57,10 +58,10 @@ select is(
 );
 select is(pg_temp.ask('2020-06-01 23:30+01') -> 'notice', 'null', 'a walk on streets has no notice');
 select is(
-    pg_temp.ask('2020-06-01 13:00+01', 0) -> 'much_safer_walk', 'null', 'a more isolated walk is not called much safer'
+    pg_temp.ask('2020-06-01 13:00+01', 0) -> 'much_safer_walk', 'null', 'a more isolated walk is not suggested as much_safer_walk'
 );
 
--- The straight line takes 8 minutes, but the only walk takes 53.
+-- The straight line from start to destination would take 8 minutes, but the only possible walk takes 53.
 select tests.add_street(5, 'Long Street', 0, -1900, 1800, -1900);
 select tests.add_street(6, 'Long Street', 1800, -1900, 1800, -1300);
 select tests.add_street(7, 'Long Street', 1800, -1300, 0, -1300);
@@ -69,7 +70,7 @@ select results_eq(
     select api.safe_routes(st_x(f), st_y(f), st_x(t), st_y(t), at::timestamptz) ->> 'is_dark'
     from tests.town_point(0, -1900) as f, tests.town_point(0, -1300) as t, unnest(array['2020-06-01 19:50+01', '2020-06-01 20:30+01']) as at
     $$,
-    '{false,true}'::text[], 'a walk that is longer than expected and so ends after sunset counts as dark'
+    '{false,true}'::text[], 'a walk counts as dark if its real length, unlike the straight line, makes it end after sunset'
 );
 
 create function pg_temp.rate(p_at timestamptz, variadic p_corners float8[]) returns jsonb
@@ -92,7 +93,7 @@ select cmp_ok(
 select is((pg_temp.rate('2020-06-01 23:30+01', -300, 0, 0, 0) ->> 'score')::integer, 100, 'after dark a quiet street still scores 100');
 select is(
     pg_temp.rate('2020-06-01 23:30+01', -300, 0, -300, 400) #>> '{isolated_stretches,0,reason}', 'away from streets',
-    'a route off every way of the map is isolated'
+    'a route that follows no street or path on the map counts as isolated'
 );
 
 create function pg_temp.reached(p_at timestamptz) returns setof text
@@ -102,10 +103,10 @@ select f #>> '{properties,street}'
 from tests.town_point(-100, 0) as p, jsonb_array_elements(api.reachable_safely(st_x(p), st_y(p), 10, p_at)::jsonb -> 'features') as f
 where f #>> '{properties,kind}' = 'street'
 $$;
-select set_eq($$select pg_temp.reached('2020-06-01 13:00+01')$$, array['Quiet Street', 'Town Road', 'Wood Trail'], 'by day the trail is reachable');
-select set_eq($$select pg_temp.reached('2020-06-01 23:30+01')$$, array['Quiet Street', 'Town Road'], 'after dark the trail is not reachable');
+select set_eq($$select pg_temp.reached('2020-06-01 13:00+01')$$, array['Quiet Street', 'Town Road', 'Wood Trail'], 'by day reachable_safely includes the trail');
+select set_eq($$select pg_temp.reached('2020-06-01 23:30+01')$$, array['Quiet Street', 'Town Road'], 'after dark reachable_safely leaves out the trail');
 
--- Few crimes are recorded from 01:00 to 08:00, and the fewest at 04:00.
+-- Lower the risk from 01:00 to 08:00, and most of all at 04:00, because few crimes are recorded then.
 update core.risk_factors set all_factors = array[case week_hour when 5 then 0.1 when 8 then 0.3 else 0.2 end]
 where week_hour between 2 and 8;
 create function pg_temp.best(p_at timestamptz, p_hours integer) returns text
@@ -116,7 +117,7 @@ from tests.town_point(0, 0) as f, tests.town_point(600, 0) as t
 $$;
 select is(pg_temp.best('2020-06-01 23:30+01', 6), '2020-06-01T23:30', 'safest_departure does not advise waiting until 04:00');
 select is(pg_temp.best('2020-06-02 02:30+01', 2), '2020-06-02T02:30', 'at night safest_departure advises leaving now');
-select is(pg_temp.best('2020-06-01 23:30+01', 8), '2020-06-02T07:00', 'the first hour after sunrise, at 06:04, may be advised');
+select is(pg_temp.best('2020-06-01 23:30+01', 8), '2020-06-02T07:00', 'safest_departure may advise waiting until 07:00, the first full hour after the sunrise at 06:04');
 
 -- Border Street has no crime data. It runs beside Risky Street, whose risk is above the city's mean.
 select tests.add_street(10, 'Risky Street', 0, 1000, 600, 1000, 0.9);
@@ -125,10 +126,10 @@ select tests.add_street(12, 'Border Street', 300, 1060, 600, 1000, null);
 select core.assume_densities(city_id) from core.cities;
 select is(
     tests.routes(0, 1000, 600, 1000) #>> '{features,-1,properties,steps,0,street}', 'Risky Street',
-    'no walk crosses the edge of the data to get away from recorded crime'
+    'the safest walk does not switch to a street without data just to avoid recorded crime'
 );
 select is(
-    (select api.risk_at(st_x(p), st_y(p)) ->> 'risk' from tests.town_point(300, 1060) as p), null, 'a street with an assumed density is still reported as unknown'
+    (select api.risk_at(st_x(p), st_y(p)) ->> 'risk' from tests.town_point(300, 1060) as p), null, 'a street whose crime density is assumed from nearby streets still has its risk reported as unknown'
 );
 update core.road_links set all_density = 0.1, street_density = 0
 where all_density is null;

@@ -1,4 +1,5 @@
--- A walk on maps that overlap, such as a centre that was imported before the whole city.
+-- Tests which map a walk uses when the maps of two imported cities overlap, for example because a city centre was
+-- imported before the whole city.
 begin;
 select plan(12);
 
@@ -57,14 +58,14 @@ set walkable_bounds = st_envelope(st_collect(tests.town_point(-300, -1000), test
 where name = 'Centre';
 select is(pg_temp.walk(300, 0, 400, 0), 'Centre 100', 'a walk well inside the centre uses the smaller map');
 select is(pg_temp.town(300, 0), 'Centre', 'a position well inside the centre belongs to the smaller map');
-select is(pg_temp.town(-200, 0), 'Gridton', 'a street inside a neighbour''s rectangle keeps its own city');
-select is(pg_temp.walk(-200, 0, 0, 0), 'Gridton 200', 'a walk on a street inside a neighbour''s rectangle uses the street''s own city');
+select is(pg_temp.town(-200, 0), 'Gridton', 'a position on a street of Gridton belongs to Gridton even inside the bounding box of Centre');
+select is(pg_temp.walk(-200, 0, 0, 0), 'Gridton 200', 'a walk along a street of Gridton uses Gridton''s map even inside the bounding box of Centre');
 delete from core.road_edges
 where name = 'High Street' and city_id = (
     select city_id from core.cities
     where name = 'Centre'
 );
-select is(pg_temp.walk(300, 0, 400, 0), 'Gridton 100', 'a street that one map lacks is walked on the other');
+select is(pg_temp.walk(300, 0, 400, 0), 'Gridton 100', 'if the smaller map lacks the street, the walk uses the larger map');
 
 insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
 select
@@ -75,9 +76,9 @@ select
     '{[2019-01-01 UTC, 2020-01-01 UTC)}'
 from core.cities
 where name = 'Gridton';
-select is(pg_temp.town(300, 100), 'Gridton', 'a map with crimes is preferred to one without');
+select is(pg_temp.town(300, 100), 'Gridton', 'a map with crime data is preferred to one without');
 
--- The two maps no longer overlap.
+-- Shrink the bounds of the two maps so that they do not overlap.
 delete from core.crime_coverage;
 update core.cities set walkable_bounds = st_envelope(st_collect(tests.town_point(-400, -1000), tests.town_point(0, 1000)))
 where name = 'Gridton';

@@ -1,4 +1,5 @@
--- Parks that close at night: Monday, 1 June 2020 in Gridton.
+-- Tests routing around paths, gates and parks that close at night. The walks are in the test town Gridton on Monday, 1
+-- June 2020.
 begin;
 select plan(19);
 
@@ -32,24 +33,24 @@ from jsonb_path_query(api.safe_routes(
     ('2020-06-01 ' || p_at || '+01')::timestamptz, '{0}')::jsonb, '$.features[*].properties.steps[*]') as s
 $$;
 
--- A way that closes.
+-- The middle of High Street closes at night.
 select pg_temp.close_way(2);
-select is(pg_temp.walk(100, 0, 500, 0, '12:00'), 'High Street 400', 'at noon the walk uses the open way');
+select is(pg_temp.walk(100, 0, 500, 0, '12:00'), 'High Street 400', 'at noon the walk uses the street, which is open');
 select is(
     pg_temp.walk(100, 0, 500, 0, '23:00'), 'High Street 100, Hill Lane 100, Park Road 200, Mill Lane 100, High Street 100',
-    'at 23:00 the walk goes around the closed way'
+    'at 23:00 the walk goes around the closed street'
 );
-select is(pg_temp.walk(100, 0, 500, 0, '20:50'), 'High Street 400', 'a way is used ten minutes before it closes');
-select is(pg_temp.walk(-400, 0, 500, 0, '20:56') like '%Park Road%', true, 'a way is avoided if it closes before the walk ends');
-select is(pg_temp.walk(250, 0, 0, 0, '23:00'), 'High Street 250', 'a walker inside a closed way can walk out');
+select is(pg_temp.walk(100, 0, 500, 0, '20:50'), 'High Street 400', 'a street is still used ten minutes before it closes');
+select is(pg_temp.walk(-400, 0, 500, 0, '20:56') like '%Park Road%', true, 'a street is avoided if it closes before the walk ends');
+select is(pg_temp.walk(250, 0, 0, 0, '23:00'), 'High Street 250', 'a walker who is on a closed street can walk out of it');
 select is(
-    pg_temp.walk(200, 0, 400, 0, '23:00'), 'Hill Lane 100, Park Road 200, Mill Lane 100', 'a walk between the two ends of a closed way goes around it'
+    pg_temp.walk(200, 0, 400, 0, '23:00'), 'Hill Lane 100, Park Road 200, Mill Lane 100', 'a walk between the two ends of a closed street goes around it'
 );
-select is(pg_temp.walk(0, 0, 215, 3, '23:00'), 'High Street 200, Hill Lane 3', 'a destination beside the end of a closed way can be reached');
-select throws_ok($$select pg_temp.walk(0, 0, 250, 0, '23:00')$$, 'SR012', null, 'a destination inside a closed way is refused');
+select is(pg_temp.walk(0, 0, 215, 3, '23:00'), 'High Street 200, Hill Lane 3', 'a destination just beside the end of a closed street can be reached');
+select throws_ok($$select pg_temp.walk(0, 0, 250, 0, '23:00')$$, 'SR012', null, 'a destination on a closed street is refused');
 delete from core.road_closures;
 
--- A gate: the corner where High Street meets Hill Lane.
+-- A gate that closes at night stands at the corner of High Street and Hill Lane.
 select pg_temp.close_way(null, 200, 0);
 select is(pg_temp.walk(0, 0, 300, 0, '12:00'), 'High Street 300', 'a walk passes an open gate');
 select throws_ok($$select pg_temp.walk(0, 0, 300, 0, '23:00')$$, 'SR012', null, 'a closed gate blocks the walk');
@@ -60,11 +61,11 @@ delete from core.road_closures;
 -- A park whose paths all close, with entrances from Lake Road at both ends.
 select pg_temp.close_way(n) from unnest('{20,21,22,24}'::integer[]) as n;
 select is(pg_temp.walk(600, 290, 0, 0, '12:00'), 'Lake Path 290, High Street 600', 'by day a walk leads out of the park');
-select is(pg_temp.walk(600, 290, 0, 0, '23:00'), 'Lake Path 290, High Street 600', 'a walker who is locked in deep inside gets out too');
+select is(pg_temp.walk(600, 290, 0, 0, '23:00'), 'Lake Path 290, High Street 600', 'at night a walker who is deep inside the closed park still gets a walk out of it');
 select throws_ok($$select pg_temp.walk(0, 0, 600, 290, '23:00')$$, 'SR012', null, 'a destination deep inside a closed park is refused');
 delete from core.road_closures;
 
--- A park behind two gates, its paths open.
+-- A park whose two gates close at night, while its paths stay open.
 select
     pg_temp.close_way(null, 600, 0),
     pg_temp.close_way(null, 750, 0);
@@ -72,7 +73,7 @@ select is(
     pg_temp.walk(600, 290, 400, 0, '23:00'), 'Lake Path 290, High Street 200', 'a walk may leave a park through a closed gate'
 );
 select is(pg_temp.walk(600, 290, 750, 100, '23:00'), 'Lake Path 140, Lake Path 150, Lake Path 50', 'a walk within the park ignores its closed gates');
-select throws_ok($$select pg_temp.walk(400, 0, 600, 290, '23:00')$$, 'SR012', null, 'nobody walks in through a closed gate');
+select throws_ok($$select pg_temp.walk(400, 0, 600, 290, '23:00')$$, 'SR012', null, 'a walk into the park through a closed gate is refused');
 do $$
 declare
     v_detail text;

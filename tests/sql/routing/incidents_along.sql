@@ -1,4 +1,4 @@
--- Tests the counts of crimes that explain a risky stretch.
+-- Tests the crime counts that are shown with a risky stretch of a walk, to explain why it is risky.
 begin;
 select plan(13);
 
@@ -51,12 +51,13 @@ $$;
 select core.refresh_risk();
 select is(
     pg_temp.count_along(200, 400), '{ "robbery" : 2, "property" : 1 }',
-    'crimes within 75 m from the last year of data are counted by class, most frequent first'
+    'crimes that lie within 75 m and in the last year of data are counted by class, most frequent first'
 );
 select is(pg_temp.count_along(500, 600), '{}', 'a stretch without crimes has no counts');
 select is(pg_temp.counted(tests.town_point(300, 0))::text, '{ "robbery" : 1 }', 'crimes can be counted around a single point');
 
--- High Street is risky except in its middle, so both walks share two risky stretches.
+-- Make both ends of High Street risky but not its middle, so that the shortest and the safest walk share two risky
+-- stretches.
 update core.road_links set all_density = (edge_id % 1000 in (1, 3))::integer, street_density = 0, neighbourhood = 1;
 update core.risk_factors set all_factors = '{1}', street_factors = '{0}';
 update core.road_links set all_density = 0.4
@@ -68,7 +69,7 @@ select is(
 update core.road_links set all_density = (edge_id % 1000 = 2)::integer;
 select is(
     tests.routes(0, 0, 600, 0) #> '{features,0,properties,risky_stretches,0,incidents}',
-    '{"robbery": 2, "property": 1}'::jsonb, 'safe_routes returns the same counts'
+    '{"robbery": 2, "property": 1}'::jsonb, 'safe_routes returns the same counts as incidents_along'
 );
 
 -- The counts are updated when crimes change.
@@ -94,7 +95,7 @@ delete from core.crime_data
 where source_id = 'again';
 update core.crime_coverage set covered_period = '{[2018-01-01 UTC, 2019-11-05 12:00 UTC)}';
 select core.refresh_risk();
-select is(pg_temp.count_along(200, 400), '{ "property" : 1, "robbery" : 1 }', 'the counted year moves with the end of the data');
+select is(pg_temp.count_along(200, 400), '{ "property" : 1, "robbery" : 1 }', 'the year whose crimes are counted moves when the end of the data period changes');
 update core.crime_coverage set covered_period = '{[2018-01-01 UTC, 2020-01-01 UTC)}';
 update core.crime_categories set severity = 2
 where category = 'pilfering';
@@ -103,11 +104,11 @@ where source_id = '1';
 select core.refresh_risk();
 select is(
     pg_temp.count_along(200, 400), '{ "property" : 1, "robbery" : 1 }',
-    'a change is counted once even if it coincides with a full recomputation'
+    'a changed crime is counted once even if the same refresh recomputes everything'
 );
 
--- A long stretch winds and closes a loop over a grid with a crime every 23 m. Crimes almost exactly 75 m away are left
--- out, because rounding could put them on either side.
+-- Test a long, winding stretch that crosses itself, on a grid with a crime every 23 m. No crimes are placed almost
+-- exactly 75 m from the stretch, because rounding could put them inside or outside that radius.
 delete from core.crime_data;
 create temporary table winding as
 select st_translate('SRID=32629;LINESTRING(0 0,900 700,100 1000,300 -200,800 -100,700 300)'::geometry, 530000, 4556000) as line;
@@ -145,14 +146,14 @@ select (pg_temp.counted(st_makeline(tests.town_point(0, 0), tests.town_point(0, 
 select
     ok(
         a.crimes - b.crimes between c.crimes and 1.5 * c.crimes,
-        'the index scan reads at most 1.5 times the crimes that are counted'
+        'the index scan reads at most 1.5 times as many crimes as are counted'
     )
 from read_from_bands as a, read_before as b, counted as c;
 
 insert into core.crime_changes (sign, occurred_at, time_precision, category, geom, is_by_people)
 values (1, '2019-11-05 UTC', 'exact', 'mugging', tests.town_point(-1000, 0), true);
 select core.refresh_risk();
-select is(pg_temp.count_along(-1100, -900), '{ "reported by people" : 1 }', 'people''s reports are counted separately');
+select is(pg_temp.count_along(-1100, -900), '{ "reported by people" : 1 }', 'incidents that users reported are counted separately from police data');
 
 delete from core.cities;
 select is_empty('table core.recent_crimes', 'the counts are deleted with their city');

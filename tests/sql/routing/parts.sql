@@ -1,4 +1,5 @@
--- Walks on unconnected parts of the map. Real islands stay separate, but small mapping gaps are crossed.
+-- Tests walks on parts of the street network that are not connected to each other. No walk leads to or from a real
+-- island. If a path is cut off only by a small gap in the map, the walk uses a connected street nearby.
 begin;
 select plan(14);
 
@@ -24,12 +25,12 @@ from tests.routes(p_x1, p_y1, p_x2, p_y2, '{0}') as a
 $$;
 
 select is(pg_temp.walk(210, 240, 400, 350), '10 m to 290 m of Isle Road, 0 m off', 'a walk within an island uses the island''s streets');
-select is(pg_temp.walk(210, 175, 390, 200), '75 m to 180 m of Isle Road, 50 m off', 'both ends snap to the part that is nearest to both together');
+select is(pg_temp.walk(210, 175, 390, 200), '75 m to 180 m of Isle Road, 50 m off', 'both ends snap to the same connected part of the network, the one nearest to the two of them together');
 select throws_ok(
     $$select tests.routes(210, 240, 0, 0)$$, 'SR012', 'No walk leads from one position to the other.', 'no walk leads from the island to the shore'
 );
 select throws_ok($$select tests.routes(0, 0, 210, 240)$$, 'SR012', null, 'no walk leads from the shore to the island');
-select throws_ok($$select tests.routes(400, 440, 0, 0)$$, 'SR012', null, 'no walk leads off the island from where no other street is within 300 m');
+select throws_ok($$select tests.routes(400, 440, 0, 0)$$, 'SR012', null, 'no walk leads off the island from a start that is over 300 m from any street on the shore');
 select throws_ok($$select tests.routes(400, 440, 620, 0)$$, 'SR012', null, 'no walk leads from the island to another unconnected part');
 
 select is(
@@ -53,7 +54,7 @@ select is(
     '(,,,,f)', 'a search between unconnected parts returns at once'
 ) from core.cities;
 select is(
-    api.risk_at(st_x(p), st_y(p)) ->> 'street', 'Isle Road', 'the risk on an island is that of its streets'
+    api.risk_at(st_x(p), st_y(p)) ->> 'street', 'Isle Road', 'risk_at uses the island''s street for a position on the island'
 ) from tests.town_point(300, 255) as p;
 
 select * from finish();

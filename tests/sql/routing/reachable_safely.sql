@@ -21,12 +21,12 @@ $$;
 select results_eq(
     'select street, metres, risk from pg_temp.reach(2)',
     $$values ('High Street', 160::numeric, 0.0), ('West Road', 160, null)$$,
-    'two minutes reach 160 m along High Street and West Road, but not the one-way Exit Lane'
+    'a two-minute walk reaches 160 m along High Street and West Road, but cannot enter the one-way Exit Lane'
 );
 select results_eq(
     $$select street, metres, lit_m from pg_temp.reach(5) where street <> 'West Road'$$,
     $$values ('High Street', 200::numeric, 0::numeric), ('Hill Lane', 100, 0), ('Park Road', 99, 99)$$,
-    'five minutes reach around the risky part of High Street, and lit metres are reported'
+    'a five-minute walk bypasses the risky part of High Street, and the lit metres of each street are reported'
 );
 select results_eq(
     $$select street, metres from pg_temp.reach(1, 300)$$, $$values ('High Street', 160::numeric)$$,
@@ -44,7 +44,7 @@ cross join lateral (
 ) as a (f);
 select ok(m2 between 320 * 40 and 320 * 70, 'the area is a band of 40 to 70 m along the reachable streets') from areas
 where n = 2;
-select is((select array_agg(n order by m2) from areas), '{2,6,10}', 'the area grows with the time');
+select is((select array_agg(n order by m2) from areas), '{2,6,10}', 'the reachable area grows with the walking time');
 select is((told ->> 'covered_share')::numeric, 0.5, 'covered_share is the share of the area''s streets with crime data') from areas
 where n = 2;
 select ok(st_covers(a.geom, e.geom), 'the area covers a reachable street') from areas as a, core.road_edges as e

@@ -64,7 +64,7 @@ select is(
       "local_time": "2017-05-31T22:00", "data_from": null, "data_until": null}',
     'risk_at returns the risk of the nearest street'
 );
-select is(api.risk_at(-77.045, 38.86) ->> 'is_known', 'false', 'a street without a source is marked as unknown');
+select is(api.risk_at(-77.045, 38.86) ->> 'is_known', 'false', 'a street without crime data is marked as unknown');
 select is(api.risk_at(-77.045, 38.86) ->> 'risk', null, 'the risk of an unknown street is null, not 0');
 select is(api.risk_at(-77.045, 38.858) ->> 'street', 'Unknown Street', 'the nearest street is used even if its risk is unknown');
 reset role;

@@ -61,10 +61,10 @@ select is(
     (pg_temp.judge(st_asgeojson(pg_temp.line(-300, 0, -100, 0)))) -> 'score', 'null'::jsonb, 'a route without crime data has no score'
 );
 select is(
-    (pg_temp.judge(st_asgeojson(pg_temp.line(-300, 0, -100, 0))) ->> 'risk')::numeric, 0.5, 'a route without crime data has the mean risk'
+    (pg_temp.judge(st_asgeojson(pg_temp.line(-300, 0, -100, 0))) ->> 'risk')::numeric, 0.5, 'a route without crime data is given the city''s mean risk'
 );
 select is(
-    round((pg_temp.judge(st_asgeojson(pg_temp.line(-200, 0, 200, 0))) ->> 'covered_share')::numeric, 2), 0.50, 'a half-covered route has a covered_share of 0.5'
+    round((pg_temp.judge(st_asgeojson(pg_temp.line(-200, 0, 200, 0))) ->> 'covered_share')::numeric, 2), 0.50, 'a route with crime data for half of its length has a covered_share of 0.5'
 );
 select is(
     (pg_temp.judge(st_asgeojson(pg_temp.line(0, 1000, 200, 1000))) ->> 'covered_share')::numeric, 0.0,

@@ -30,7 +30,7 @@ reset role;
 select results_eq(
     $$select p ->> 'label', p -> 'aversions', round((p ->> 'length_m')::numeric), (p ->> 'duration_s')::integer from features$$,
     $$values ('shortest', '[0]'::jsonb, 600::numeric, 451), ('balanced, safest', '[3, 12]', 800, 602)$$,
-    'there are two distinct walks, and each is listed once'
+    'two distinct walks are returned, and a walk that is best for two aversions is listed once with both labels'
 );
 select results_eq(
     $$select round((p ->> 'exposure')::numeric), round((p ->> 'risk')::numeric, 2), (p ->> 'covered_share')::numeric from features$$,
@@ -61,7 +61,7 @@ select is(
     from features
     where i = 2),
     'LINESTRING(530000 4556000,530200 4556000,530200 4556100,530400 4556100,530400 4556000,530600 4556000)',
-    'the line runs from start to destination, every corner once'
+    'the line runs from the start to the destination and contains each corner once'
 );
 select ok(
     (
@@ -109,7 +109,7 @@ select is((
 ), '[]'::jsonb, 'a safe walk has no risky stretches');
 select unalike((select answer::text from answers), '%neighbourhood%', 'the response does not mention neighbourhoods');
 
--- The labels for other aversions.
+-- Requests with non-default aversions. An aversion says how strongly risk is weighed against distance.
 select results_eq(
     $$select f #>> '{properties,label}' from jsonb_array_elements(tests.routes(0, 0, 600, 0, '{100,0.5,0.5}') -> 'features') as f$$,
     $$values ('balanced'), ('safest')$$,
@@ -120,7 +120,7 @@ select is(
     'length_diff_m is null if the shortest walk was not requested'
 );
 
--- Streets that no source covers.
+-- Streets without crime data.
 select results_eq(
     $$
     select f #>> '{properties,label}', round((f #>> '{properties,covered_share}')::numeric, 2),
@@ -128,7 +128,7 @@ select results_eq(
     from jsonb_array_elements(tests.routes(-400, 0, 600, 0) -> 'features') as f
     $$,
     $$values ('shortest', 0.60, 400::numeric), ('balanced, cautious', 0.67, 200)$$,
-    'a partly covered walk is called cautious, not safest, and unknown streets cost the mean risk'
+    'a walk with crime data for only part of it is labelled cautious, not safest, and the rest counts at the mean risk'
 );
 select results_eq(
     $$
@@ -137,10 +137,10 @@ select results_eq(
     from tests.routes(-400, 0, -100, 0) as a
     $$,
     $$values (true, 1, 'shortest, cautious', 0.0)$$,
-    'without any coverage only the shortest walk is offered, with a notice'
+    'without any crime data only the shortest walk is offered, with a notice'
 );
 select is(
-    tests.routes(-400, 0, -100, 0, '{12}') #>> '{features,0,properties,label}', 'shortest, cautious', 'without any coverage the shortest walk is offered whatever the aversion'
+    tests.routes(-400, 0, -100, 0, '{12}') #>> '{features,0,properties,label}', 'shortest, cautious', 'without any crime data the shortest walk is offered whatever the aversion'
 );
 select is(
     tests.routes(-400, 0, -100, 0) #> '{features,0,properties,risky_stretches}', '[]'::jsonb, 'a street of unknown risk is not a risky stretch'
@@ -153,7 +153,7 @@ select results_eq(
     from jsonb_path_query(tests.routes(50, 5, 50, 5), '$.features[*].properties') as p
     $$,
     $$values ('"shortest, balanced, safest"'::jsonb, '0.0'::jsonb, '0'::jsonb, '"Stay on High Street"'::jsonb)$$,
-    'a walk of zero length has one step and all labels'
+    'a walk of zero length has one step, and is labelled shortest, balanced and safest'
 );
 select is(
     jsonb_array_length(tests.routes(50, 5, 50, 5) #> '{features,0,geometry,coordinates}'), 2, 'a walk of zero length is still a line of two positions'
@@ -168,7 +168,7 @@ select throws_ok($$select api.safe_routes(41.15, -8.64, 41.16, -8.65)$$, 'SR014'
 select throws_ok($$select api.safe_routes('NaN', 41.15, -8.64, 41.15)$$, 'SR010', null, 'NaN coordinates are rejected');
 select throws_ok($$select api.safe_routes(-8.64, 41.15, -8.64, 91)$$, 'SR010', null, 'a latitude of 91 is rejected');
 select throws_ok($$select api.safe_routes(-8.64, 41.15, -8.64, 41.15, '1923-01-01')$$, 'SR015', null, 'a time in 1923 is rejected');
-select throws_ok($$select api.safe_routes(-8.64, 41.15, -8.64, 41.15, null)$$, 'SR011', null, 'a null time passes validation, so the request fails only for lack of a street');
+select throws_ok($$select api.safe_routes(-8.64, 41.15, -8.64, 41.15, null)$$, 'SR011', null, 'a null time passes validation, so this request fails only because no street is nearby');
 select throws_ok(format('select tests.routes(0, 0, 600, 0, %L)', a), 'SR018', null, 'these aversions are rejected: ' || a)
 from unnest(array['{}', '{-1}', '{NaN}', '{101}', '{null}', '{0,1,2,3,4,5}']) as a;
 

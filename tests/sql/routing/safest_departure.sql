@@ -22,8 +22,8 @@ select results_eq(
     'departures are listed for the requested time and each full hour after it'
 );
 select is(pg_temp.ask(3, null, 200) #>> '{best,local_time}', '2020-06-01T23:00', 'the departure with the least exposure is the best');
-select is(pg_temp.ask(1, null, 200) #>> '{best,local_time}', '2020-06-01T21:40', 'the earlier of two equal departures wins');
-select is((pg_temp.ask(1, 2, 200) #>> '{best,exposure}')::numeric, 0.0, 'with a large detour limit the best departure has no exposure');
+select is(pg_temp.ask(1, null, 200) #>> '{best,local_time}', '2020-06-01T21:40', 'of two departures with equal exposure, the earlier one is the best');
+select is((pg_temp.ask(1, 2, 200) #>> '{best,exposure}')::numeric, 0.0, 'if the detour limit allows a walk around the risky street, the best departure has no exposure');
 select results_eq(
     $$select a -> 'best', a ->> 'notice' like 'No source%' from pg_temp.ask(1, null, -400) as a$$,
     $$values ('null'::jsonb, true)$$,
@@ -50,9 +50,9 @@ select results_eq(
     'the shortest walk goes around a street once it is closed'
 );
 select pg_temp.close(8);
-select is(jsonb_array_length(pg_temp.ask(3, null, -300) -> 'departures'), 2, 'an hour without a walk is left out');
+select is(jsonb_array_length(pg_temp.ask(3, null, -300) -> 'departures'), 2, 'a departure time at which closures leave no possible walk is not listed');
 update core.road_closures set closed = '{[0,10080)}';
-select throws_ok('select pg_temp.ask(3, null, -300)', 'SR012', null, 'the request is refused if no hour has a walk');
+select throws_ok('select pg_temp.ask(3, null, -300)', 'SR012', null, 'the request is refused if no walk is possible at any of the departure times');
 
 select * from finish();
 rollback;

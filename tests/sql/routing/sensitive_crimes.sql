@@ -14,7 +14,8 @@ select
 from core.cities;
 select core.refresh_risk();
 
--- Pick a position that is over 40 m from where it is shown and in another analysis cell, so that a leak is detectable.
+-- The crime's position is shown coarsened. Pick a real position that is over 40 m from the shown one and in a different
+-- geohash cell, so that the tests can detect a leak of the real position.
 create temporary table place as
 select
     p.stored,
@@ -40,8 +41,8 @@ select
 from place;
 select core.refresh_risk();
 
--- Returns true if the crime is counted at 70 m from p_centre and not at 80 m, in 36 directions. A caller could locate
--- it in this way with short walks.
+-- Returns true if, in each of 36 directions from p_centre, the crime is counted at 70 m but not at 80 m. Routes count
+-- the crimes within 75 m, so a caller could locate a crime by requesting many short walks in this way.
 create function pg_temp.is_counted_around(p_centre geometry) returns boolean
 language sql stable
 as $$
@@ -78,7 +79,7 @@ select
     geom
 from core.crime_data;
 select core.refresh_risk();
-select results_eq('select crimes from core.recent_crimes', 'values (2)', 'a new crime follows the rule of its source');
+select results_eq('select crimes from core.recent_crimes', 'values (2)', 'a crime that is added later is shown with the precision set for its source');
 
 update core.crime_precision set level = 'hidden'
 where source = 'police';
@@ -87,7 +88,7 @@ select is(pg_temp.figures(stored), null, 'analyses do not count a hidden crime')
 
 set local role saferoute_tasks;
 select lives_ok(
-    $$select core.cell_figures('{ez3f5bm}', 2, 'Europe/Lisbon', '[2019-01-01 UTC, 2020-01-01 UTC)')$$, 'workers can count the figures'
+    $$select core.cell_figures('{ez3f5bm}', 2, 'Europe/Lisbon', '[2019-01-01 UTC, 2020-01-01 UTC)')$$, 'the role that runs workers'' tasks can call cell_figures'
 );
 reset role;
 

@@ -1,4 +1,5 @@
--- A risky walk from one map to its neighbour, whose data end in another year.
+-- Tests a risky walk that crosses from one city's map to a neighbouring map. The crime data of the two cities ends in
+-- different years.
 begin;
 select plan(2);
 
@@ -44,13 +45,13 @@ update core.risk_factors set all_factors = '{1}', street_factors = '{0}';
 
 select is(
     jsonb_path_query_array(tests.routes(100, 0, 1900, 0, '{0}'), '$.features[0].properties.risky_stretches[*].incidents'),
-    '[{"robbery": 1}, {"property": 1}]'::jsonb, 'each map''s stretch counts the crimes of that map''s last year of data'
+    '[{"robbery": 1}, {"property": 1}]'::jsonb, 'the risky stretch on each map counts the crimes from that map''s last year of data'
 );
 
 delete from core.cities
 where name = 'Weston';
 select results_eq(
-    'select city_id from core.road_links', 'select city_id from core.cities', 'deleting a city deletes its links and no others'
+    'select city_id from core.road_links', 'select city_id from core.cities', 'deleting a city deletes its road links and no others'
 );
 
 select * from finish();

@@ -1,4 +1,5 @@
--- Every response that rates a walk has a notice if its crime data has no usable violent crime.
+-- Some publishers withhold the locations of violent crimes. Every response that rates a walk from such data must say so
+-- in a notice.
 begin;
 select plan(7);
 
@@ -30,7 +31,7 @@ select
     'given',
     '{[2019-01-01 UTC, 2020-01-01 UTC)}'
 from core.cities;
-select is_empty('select * from pg_temp.notices() where notice is not null', 'there is no notice if violence is usable');
+select is_empty('select * from pg_temp.notices() where notice is not null', 'there is no notice if the data includes usable violent crimes');
 
 insert into core.source_violence select
     'here',
@@ -39,9 +40,9 @@ insert into core.source_violence select
     false
 from core.cities;
 select matches(notice, 'no usable violent crime', answer || ' has the notice') from pg_temp.notices();
-select is(pg_temp.outside_notice(tests.routes(0, 0, 600, 0)), null, 'outside routes do not repeat the notice of our walks');
+select is(pg_temp.outside_notice(tests.routes(0, 0, 600, 0)), null, 'outside_routes does not repeat the notice if the response with our own walks already has it');
 select matches(
-    pg_temp.outside_notice(tests.routes(0, 0, 600, 0) - 'notice'), 'no usable violent crime', 'outside routes add the notice if our walks lack it'
+    pg_temp.outside_notice(tests.routes(0, 0, 600, 0) - 'notice'), 'no usable violent crime', 'outside_routes adds the notice if the response with our own walks lacks it'
 );
 
 select * from finish();

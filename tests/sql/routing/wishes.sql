@@ -12,8 +12,8 @@ select
     '{[2019-01-01 UTC, 2020-01-01 UTC)}'
 from core.cities;
 
--- Requests routes from one end of High Street to the other. The direct one is 580 m, a third of it risky, and the one
--- around is 780 m.
+-- Requests routes from one end of High Street to the other. The direct route is 580 m long, and a third of it is risky.
+-- The route around the risky part is 780 m long.
 create function pg_temp.ask(
     p_max_detour float8 default null, p_aversions float8[] default null, p_via json default null, p_avoid text[] default null
 ) returns jsonb
@@ -50,11 +50,11 @@ select is(
     (pg_temp.ask(0.2) -> 'much_safer_walk') - '{duration_s,length_m}'::text[], '{"aversion": 12, "exposure": 0.0, "isolated_m": 0.0}'::jsonb,
     'the response mentions a much safer walk beyond the limit'
 );
-select is((pg_temp.ask(0.2) #>> '{features,0,properties,best_for}')::numeric <= 1, true, 'best_for is the lower aversion that was really used');
+select is((pg_temp.ask(0.2) #>> '{features,0,properties,best_for}')::numeric <= 1, true, 'if the detour limit forces a lower aversion than requested, best_for reports that lower aversion');
 select is(
-    pg_temp.told(pg_temp.ask(null, '{12}')), 'safest 780 m', 'an explicit aversion has no detour limit'
+    pg_temp.told(pg_temp.ask(null, '{12}')), 'safest 780 m', 'the default detour limit does not apply if the caller specifies an aversion'
 );
-select is(pg_temp.told(pg_temp.ask(0.2, '{12}')), 'safest 580 m', 'an explicit detour limit applies to an explicit aversion');
+select is(pg_temp.told(pg_temp.ask(0.2, '{12}')), 'safest 580 m', 'a detour limit that the caller specifies applies even if the caller also specifies an aversion');
 select is(pg_temp.ask(null, '{12}') -> 'max_detour', 'null'::jsonb, 'max_detour is null if there is no limit');
 select throws_ok('select pg_temp.ask(-0.1)', 'SR018', null, 'a negative detour limit is rejected');
 select throws_ok($$select pg_temp.ask('NaN')$$, 'SR018', null, 'a detour limit of NaN is rejected');
@@ -85,7 +85,7 @@ select is(
 );
 select is(
     pg_temp.streets(pg_temp.ask(null, '{0}', null, '{High Street}')),
-    'High Street 190, Hill Lane 100, Park Road 200, Mill Lane 100, High Street 190', 'an avoided street is still used at the start and the end'
+    'High Street 190, Hill Lane 100, Park Road 200, Mill Lane 100, High Street 190', 'a street to avoid is still used where the walk starts or ends on it'
 );
 select throws_ok($$select pg_temp.ask(null, null, null, '{Broadway}')$$, 'SR170', null, 'an unknown street to avoid is rejected');
 do $$
@@ -116,7 +116,7 @@ select results_eq(
     from jsonb_path_query(pg_temp.ask(null, '{0,12}'), '$.features[*].properties') as p
     $$,
     'values (0::numeric, 200::numeric, 380::numeric), (200, 0, 580)',
-    'each walk says how much of it is lit, dark and unknown'
+    'each walk reports how many metres are lit, unlit and of unknown lighting'
 );
 
 select * from finish();

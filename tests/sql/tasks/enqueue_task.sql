@@ -1,4 +1,5 @@
--- Functions enqueue tasks as their owner, in the transaction that causes the task.
+-- A SECURITY DEFINER function enqueues a task in the same transaction as the change that causes it. The roles that own
+-- such functions may therefore enqueue tasks, but clients may not.
 begin;
 select plan(9);
 
@@ -17,10 +18,11 @@ select lives_ok(
     $$select core.enqueue_task('bulk', 'export', '["\u00e9", 2]', '1 hour')$$, 'the tasks role can enqueue a delayed bulk task'
 );
 set local role authenticated;
-select throws_ok($$select core.enqueue_task('alarm', 'deliver', '[]')$$, '42501', null, 'a caller cannot enqueue a task directly');
+select throws_ok($$select core.enqueue_task('alarm', 'deliver', '[]')$$, '42501', null, 'a signed-in user cannot enqueue a task directly');
 reset role;
 
--- The task is readable within this transaction, because pgmq compares with the wall clock and not with now().
+-- The task can be read within this transaction, because pgmq compares its visibility time with the wall clock and not
+-- with now().
 select is(
     (
         select convert_from(decode(r.message ->> 'body', 'base64'), 'UTF8')::jsonb

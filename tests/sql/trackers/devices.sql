@@ -1,4 +1,5 @@
--- Tests native apps that get push notifications by FCM, and the export and erasure of devices and trackers.
+-- Tests devices (native apps that get push notifications through Firebase Cloud Messaging, FCM), and the export and
+-- erasure of devices and trackers.
 begin;
 select no_plan();
 create function pg_temp.id(n integer) returns uuid language sql as $$
@@ -27,13 +28,13 @@ select throws_ok($$select api.add_device(pg_temp.id(1), 'other:APA91b')$$, 'SR01
 select api.raise_sos(pg_temp.id(10));
 select set_config('test.claim', pg_temp.claim()::text, true);
 select is(current_setting('test.claim')::json ->> 'address', 'first:APA91b', 'an alert goes to the contact''s device');
-select isnt(current_setting('test.claim')::json -> 'text' ->> 'subject', null, 'the claim for a device has the notification''s subject');
-select unalike(api.alert_status(pg_temp.id(10))::text, '%APA91b%', 'the walker does not learn the token');
+select isnt(current_setting('test.claim')::json -> 'text' ->> 'subject', null, 'a worker that claims a delivery to a device gets the notification''s title');
+select unalike(api.alert_status(pg_temp.id(10))::text, '%APA91b%', 'the alert''s status does not show the contact''s device token to the walker');
 
 select tests.mum();
 select api.add_device(pg_temp.id(1), 'second:APA91b');
 select pg_temp.gone(current_setting('test.claim')::json);
-select is(json_array_length(api.my_endpoints()), 1, 'a renewed token replaces the old one and survives the old one''s invalidation');
+select is(json_array_length(api.my_endpoints()), 1, 'a device whose token was renewed stays registered when FCM reports the old token as gone');
 select tests.pass('4 minutes');
 select tests.escalate();
 select pg_temp.gone(pg_temp.claim());

@@ -1,11 +1,12 @@
--- Tracker apps: their keys, the walk that their positions go to, and their SOS.
+-- Tests tracker apps, which send positions using a key: how keys are managed, which walk a position is assigned to, and
+-- how a tracker raises an SOS.
 begin;
 select no_plan();
 create function pg_temp.id(n integer) returns uuid language sql as $$
 select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
 $$;
 create function pg_temp.digest() returns bytea language sql as $$select sha256(convert_to(current_setting('test.key'), 'UTF8'))$$;
--- Return the walk to which /track assigns a position of this age.
+-- Return the id of the walk to which the /track endpoint assigns a position that was recorded p_age ago.
 create function pg_temp.walk_for(p_age interval) returns uuid language sql security definer as $$
 select (r.calls[1] ->> 'journey_id')::uuid
 from core.route_reports(
@@ -51,41 +52,41 @@ select api.remove_tracker(pg_temp.id(1));
 select api.start_journey(pg_temp.id(20), -77.03, 38.9);
 
 select tests.zoe();
-select is(pg_temp.walk_for('0'), null, 'another person''s walk gets no position');
-select is((api.my_trackers() -> 0 ->> 'last_heard_at')::timestamptz, now(), 'last_heard_at is set even if no walk gets the position');
+select is(pg_temp.walk_for('0'), null, 'a tracker''s position is not assigned to another person''s walk');
+select is((api.my_trackers() -> 0 ->> 'last_heard_at')::timestamptz, now(), 'last_heard_at is set even if the position is assigned to no walk');
 select api.start_journey(pg_temp.id(21), -77.03, 38.9, started_at => now() - interval '25 hours');
-select is(pg_temp.walk_for('0'), null, 'an unwatched walk that began 25 hours ago gets no position');
+select is(pg_temp.walk_for('0'), null, 'a position is not assigned to an unwatched walk that began 25 hours ago');
 select api.watch_journey(pg_temp.id(21), expected_at => now() + interval '1 hour');
-select is(pg_temp.walk_for('0'), pg_temp.id(21), 'a walk that began 25 hours ago gets the position if it is still watched');
+select is(pg_temp.walk_for('0'), pg_temp.id(21), 'a position is assigned to a walk that began 25 hours ago if that walk is still watched');
 select api.start_journey(pg_temp.id(22), -77.03, 38.9, started_at => now() - interval '10 minutes');
-select is(pg_temp.walk_for('0'), pg_temp.id(22), 'the newest open walk gets the position');
+select is(pg_temp.walk_for('0'), pg_temp.id(22), 'a position is assigned to the newest walk that has not ended');
 select is(pg_temp.walk_for('10.5 minutes'), pg_temp.id(22), 'a position from 30 seconds before the walk is accepted, to allow for a slow clock');
 select is(pg_temp.walk_for('12 minutes'), null, 'a position from two minutes before the walk is not assigned to it');
 select api.end_journey(pg_temp.id(22));
 reset role;
 select core.move_watch(w, 'ended', 'arrived', now()) from core.watches as w
 where w.journey_id = pg_temp.id(21);
-select is(pg_temp.walk_for('0'), null, 'after an arrival nothing is stored, although nobody has ended the journey');
+select is(pg_temp.walk_for('0'), null, 'a position is not assigned to a walk whose walker has arrived, even if the journey was not ended');
 
 select tests.zoe();
 select api.add_device(pg_temp.id(30), 'phone:APA91b');
-select is(pg_temp.sos('1 hour'), pg_temp.sos('1 hour'), 'a repeated SOS has one id');
+select is(pg_temp.sos('1 hour'), pg_temp.sos('1 hour'), 'sending the same SOS twice returns the same alert id');
 select pg_temp.sos('0');
-select is(pg_temp.open_alerts(), 1::bigint, 'a further press joins the open alert');
+select is(pg_temp.open_alerts(), 1::bigint, 'pressing SOS again while the alert is open raises no second alert');
 select is(api.alert_status(pg_temp.sos('1 hour')) ->> 'told', '3', 'a tracker''s SOS notifies the contacts');
-select is(pg_temp.confirmations(), '{sos_received}', 'the walker gets one confirmation');
+select is(pg_temp.confirmations(), '{sos_received}', 'the walker gets a single confirmation of the SOS, despite the repeats');
 select pg_temp.wait_a_minute();
 select pg_temp.sos('-1 minute');
-select is(pg_temp.confirmations(), '{sos_received,sos_received}', 'a press a minute later gets another confirmation');
+select is(pg_temp.confirmations(), '{sos_received,sos_received}', 'pressing SOS again a minute later gets another confirmation');
 select api.resolve_alert(pg_temp.sos('1 hour'));
 select pg_temp.sos('1 hour');
-select is(pg_temp.open_alerts(), 0::bigint, 'a retry right after the all-clear raises no alert');
+select is(pg_temp.open_alerts(), 0::bigint, 'an SOS that is resent just after its alert was resolved raises no new alert');
 select pg_temp.wait_a_minute();
 select pg_temp.sos('1 hour', p_is_queued => true);
-select is(pg_temp.open_alerts(), 0::bigint, 'a later retry from an app with a send queue raises no alert');
-select is(pg_temp.sos('1 hour'), pg_temp.sos('1 hour'), 'a new press with the same old fix, from an app without a queue, has one id');
-select is(pg_temp.open_alerts(), 1::bigint, 'a new press with the same old fix raises a new alert');
-select is(cardinality(pg_temp.confirmations()), 3, 'only the new alert is confirmed, not the retries of the ended one');
+select is(pg_temp.open_alerts(), 0::bigint, 'an SOS that is resent a minute later by an app with a send queue raises no new alert');
+select is(pg_temp.sos('1 hour'), pg_temp.sos('1 hour'), 'an app without a send queue sends a new SOS twice with the same old GPS fix, and gets the same alert id both times');
+select is(pg_temp.open_alerts(), 1::bigint, 'an SOS from an app without a send queue raises a new alert, even if it carries the same old GPS fix');
+select is(cardinality(pg_temp.confirmations()), 3, 'the walker gets a confirmation for the new alert, but none for the resent SOS of the resolved alert');
 
 select api.remove_tracker(pg_temp.id(1));
 select is(pg_temp.sos('0'), null, 'a revoked key raises no SOS');
