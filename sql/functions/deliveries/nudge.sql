@@ -15,9 +15,12 @@ begin
     if core.waiting_tasks('alarm', p_limit) < p_limit then
         perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(d)) from core.due_deliveries(p_limit) as d;
         get diagnostics v_nudged = row_count;
+        perform core.enqueue_task('alarm', 'send_message', jsonb_build_array(m)) from core.due_messages('alarm', p_limit) as m;
+        get diagnostics v_count = row_count;
+        v_nudged := v_nudged + v_count;
     end if;
     if core.waiting_tasks('default', p_limit) < p_limit then
-        perform core.enqueue_task('default', 'send_message', jsonb_build_array(m)) from core.due_messages(p_limit) as m;
+        perform core.enqueue_task('default', 'send_message', jsonb_build_array(m)) from core.due_messages('default', p_limit) as m;
         get diagnostics v_count = row_count;
         v_nudged := v_nudged + v_count;
     end if;
@@ -26,6 +29,6 @@ end
 $$;
 
 comment on function core.nudge(integer) is
-'Queues a task for each delivery and message that is due and unclaimed, up to p_limit of each kind, and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds.';
+'Queues a task for each delivery and message that is due and unclaimed, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds.';
 revoke all on function core.nudge(integer) from public;
 grant execute on function core.nudge(integer) to saferoute_tasks;

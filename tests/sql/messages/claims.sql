@@ -1,7 +1,7 @@
 -- Tests how workers claim and send messages that contain a secret code or link. The secret is deleted once the message
 -- is sent or has expired.
 begin;
-select plan(14);
+select plan(15);
 
 create function pg_temp.message() returns core.outbound_messages language sql security definer
 set search_path = core, public as $$
@@ -45,6 +45,15 @@ select is((pg_temp.message()).status, 'failed', 'an expired message has the stat
 select is((pg_temp.message()).parameters, '{}', 'the code is deleted from an expired message');
 select is(tasks.nudge(10), 0, 'the sweep for due messages (tasks.nudge) does not requeue an expired message');
 reset role;
+
+-- The task of a warning to a walker is lost while a long queue of verification codes waits.
+select pg_temp.request() from generate_series(1, 2);
+select core.enqueue_message(null, 'sms', '+442079460124', 'verify', 'en', '{"code": "123456", "event": {}}', 'codes');
+delete from pgmq.q_alarm;
+set local role worker;
+select tasks.nudge(1);
+reset role;
+select is((select count(*) from pgmq.q_alarm), 1::bigint, 'the sweep requeues a warning on the alarm queue, ahead of the codes');
 
 select * from finish();
 rollback;
