@@ -28,7 +28,7 @@ begin
     -- not work, because its effect ends before the commit.
     perform set_config('synchronous_commit', 'on', true);
     -- Serialize this user's SOS calls, so that two simultaneous presses cannot each open an alert.
-    perform pg_advisory_xact_lock(hashtextextended('saferoute alerts of ' || p_user_id, 0));
+    perform core.lock_alerts_of(p_user_id);
     v_call.alert_id := coalesce(p_alert_id, core.uuid_v7());
     v_call.user_id := p_user_id;
     v_call.journey_id := p_journey_id;

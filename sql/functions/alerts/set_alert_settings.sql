@@ -27,7 +27,7 @@ begin
         v_is_wrong := v_digest not in (v_now.cancel_code_digest, coalesce(v_now.duress_code_digest, v_now.cancel_code_digest));
         -- Share the limit of five wrong codes with core.end_alert, so that an attacker with the phone cannot guess the
         -- code here, remove it, and then end an open alert.
-        perform pg_advisory_xact_lock(hashtextextended('saferoute alerts of ' || p_user_id, 0));
+        perform core.lock_alerts_of(p_user_id);
         update core.alerts as a set wrong_codes = least(a.wrong_codes + 1, 5)
         where a.user_id = p_user_id and a.ended_at is null and not a.is_drill and (v_is_wrong or a.wrong_codes >= 5)
             -- Skip alerts that were cancelled under duress, so that the response does not reveal that one is still

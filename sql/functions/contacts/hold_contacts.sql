@@ -9,7 +9,7 @@ declare
     v_follows uuid [] := '{}';
 begin
     -- Take the same lock as core.raise_alert, so that an alert is raised entirely before or entirely after this change.
-    perform pg_advisory_xact_lock(hashtextextended('saferoute alerts of ' || p_user_id, 0));
+    perform core.lock_alerts_of(p_user_id);
     select s.* into v_settings from core.alert_settings as s where s.user_id = p_user_id;
     if v_settings.code_salt is not null and p_code is not null then
         v_digest := core.alert_code_digest(v_settings.code_salt, p_code);
