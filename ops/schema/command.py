@@ -98,7 +98,8 @@ def status(as_json: AsJson = False) -> None:
 def new(
     name: Annotated[str, typer.Argument(help="What it does, as in add_a_thing.")],
     anew: Annotated[
-        bool, typer.Option(help="Write the newest migration again; what is written by hand stays.")
+        bool,
+        typer.Option(help="Redraft the newest migration, and keep the lines written by hand."),
     ] = False,
 ) -> None:
     """Write the next migration.
