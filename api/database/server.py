@@ -111,7 +111,7 @@ class Server:
         self._moved = moved
         self._changed = changed
         self.lanes = Lanes(self._size)
-        idle: list[asyncpg.Connection] = []  # The most recently used one is last.
+        idle: list[asyncpg.Connection] = []  # The most recently used connection is last.
         # The idle connections, indexed by `is_priority`. Without a pooler, ordinary and priority
         # calls share one list.
         self._idle = (idle, [] if self._is_pooled else idle)
@@ -172,7 +172,7 @@ class Server:
         if self._monitor.place is None:
             if before != "full":
                 self._mark_gone("full")
-            # Other processes hold all the advisory locks, so this process may not use the server.
+            # Other API processes use up the server's connection budget, so this one may not use it.
             # Disconnect until the next poll.
             self._monitor.cut()
             self._log_refusal(
@@ -219,7 +219,10 @@ class Server:
             self._drop(connection)
 
     async def committed(self) -> Position:
-        """Return a position that covers all commits so far. Raises one of UNREACHABLE."""
+        """Return a WAL position that covers all commits so far.
+
+        If the server cannot be reached, raise one of the exceptions in `UNREACHABLE`.
+        """
         return await self._monitor.position()
 
     async def reaches(self, position: Position) -> bool:
@@ -302,7 +305,7 @@ class Server:
         except asyncio.CancelledError:
             has_ended = False
             raise
-        # The server ended the session, but TLS has not closed it yet.
+        # asyncpg raises this if the server has ended the session, but the TLS socket is still open.
         except asyncpg.InternalClientError as error:
             connection.terminate()
             self._nudged.set()

@@ -21,7 +21,11 @@ def not_found(
     role: str,
     content_type: bytes | None = None,
 ) -> RequestError:
-    """Return the 404 error. Pass `content_type` if an unnamed parameter could take the body."""
+    """Return the 404 error for a call that matches no function.
+
+    If `content_type` is given, the error also says that we looked for a function that takes the
+    whole request body as its only, unnamed parameter.
+    """
     called, given = f"{schema}.{name}", ", ".join(sorted(names))
     whole = content_type and content_type.decode().rpartition("/")[2]
     is_named = content_type in (None, JSON_TYPE)

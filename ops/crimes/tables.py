@@ -87,10 +87,10 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
 
 
 def _widths(header: list[str], sample: list[list[str]]) -> tuple[int, int]:
-    """Return two column counts: without the table's empty trailing columns, and with them.
+    """Return the table's width without its empty trailing columns, and its width with them.
 
-    Columns to the right of the header's last name count only if every row has them. If only one row
-    is wider, the usual cause is a stray comma in that row.
+    Both widths include a column that has no heading only if every sampled row has that column. A
+    single wider row usually has a stray comma.
     """
     named = max(place for place, name in enumerate(header, 1) if name.strip())
     full = min((len(fields) for fields in sample if len(fields) >= named), default=named)

@@ -14,8 +14,8 @@ const walks = new SharedArray('walks', () => JSON.parse(open(order.walks)));
 const places = new SharedArray('places', () => JSON.parse(open(order.places)));
 const trips = new SharedArray('trips', () => JSON.parse(open(order.trips)));
 const SOCKETS = 50; // WebSockets per virtual user
-// `write` starts this many other walks between two steps of the same walk, so that the earlier step
-// has completed before the next one is sent.
+// `write` interleaves the calls of many walks. It starts this many other walks between two calls of
+// the same walk, so that the earlier call has completed before the next one is sent.
 const BEHIND = 10;
 const PER_S = 1000; // Rates are given per 1,000 seconds, because k6 needs integers.
 
@@ -138,8 +138,8 @@ export function read() {
   call('read', name, walk, body);
 }
 
-// Send the four writes of a walk in turn: start, watch, check in and end. Each step acts on a walk
-// that is BEHIND walks older than the previous step's. If there is none yet, start a walk instead.
+// Send the four writes of a walk in turn: start, watch, check in and end. Each call acts on an
+// earlier walk than the call before it (see `BEHIND`). If that walk does not exist, start a walk.
 export function write() {
   const nth = number();
   const step = nth % 4;

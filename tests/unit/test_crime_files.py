@@ -27,7 +27,7 @@ def read(tmp_path: Path, content: bytes | str) -> list[tuple[int, list[str]]]:
     path.write_bytes(content if isinstance(content, bytes) else content.encode())
     with path.open("rb") as stream:
         found = list(rows(path, stream, FORMATS))
-        stream.tell()  # The progress bar calls this, so the stream must still be open.
+        stream.tell()  # The progress bar needs tell(), so `rows` must leave the file open.
         return found
 
 
