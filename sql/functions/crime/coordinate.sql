@@ -3,7 +3,9 @@ language sql immutable parallel safe security invoker
 -- Do not declare this function STRICT, because PostgreSQL does not inline a strict function whose body is a CASE.
 as $$
 select case
-    when p_text ~ '^[-+]?\d{1,9}(\.\d{0,20})?$' then p_text::float8
+    -- Limit the number of digits outside the regular expression. A bounded repetition such as \d{0,20} makes the match
+    -- ten times slower.
+    when p_text ~ '^[-+]?[0-9]+\.?[0-9]*$' and octet_length(p_text) <= 30 and strpos(p_text || '.', '.') <= 10 then p_text::float8
     else core.rewritten_number(p_text, p_is_degrees)
 end
 $$;

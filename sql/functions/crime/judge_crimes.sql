@@ -4,6 +4,7 @@ set search_path = core, public, pg_temp
 -- Avoid nested loops. The statistics lack the imported rows, so the planner may expect one row and choose a join that
 -- takes quadratic time.
 set enable_nestloop = 'off'
+set enable_mergejoin = 'off' -- A merge join would sort the whole file, even if no point is suspect.
 as $$
 declare
     v_notes text [];

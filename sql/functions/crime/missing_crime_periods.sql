@@ -1,6 +1,7 @@
 create or replace function core.missing_crime_periods() returns table (month timestamptz, prefixes text[])
 language sql stable security invoker
 set search_path = core, public, pg_temp
+set work_mem = '64MB'
 as $$
 select c.month, coalesce(array_agg(distinct r.prefix) filter (where r.prefix is not null), '{}')
 from (

@@ -11,6 +11,7 @@ from (
         from (
             select split_part(replace(btrim(s.fields[p_column]), '. ', '.'), ' ', 1) as beginning, min(s.line_number) as line_number
             from core.crime_staging as s
+            where s.fields[p_column] not like '____-__-%' -- Skip ISO dates early, because grouping them takes time.
             group by 1
         ) as b
     ) as w

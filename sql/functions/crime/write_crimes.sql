@@ -25,6 +25,9 @@ begin
     using core.crime_candidates as c
     where c.action = 'removed' and k.source = c.source and k.source_id = c.source_id;
 
+    -- Only the deletes need custom plans, to prune partitions. With force_custom_plan, PostgreSQL would plan the foreign
+    -- key check again for every inserted row.
+    set local plan_cache_mode = 'auto';
     perform core.make_crime_periods();
 
     insert into core.crime_data (
