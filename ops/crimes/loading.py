@@ -7,7 +7,7 @@ which are new, replaced or removed (`core.compare_crime_file`, `core.store_crime
 import json
 from collections import Counter
 from collections.abc import Sequence
-from contextlib import closing
+from contextlib import closing, nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
@@ -107,8 +107,9 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
     log in as the database owner. To load several files, pass `refreshes_risk=False` and refresh
     once at the end. Raises OperatorError if nothing can be loaded.
     """
+    preparing = nullcontext() if request.dry_run else risk.preparing(conninfo, request.city)
     with importing(conninfo) as connection:
-        with connection.transaction(force_rollback=request.dry_run):
+        with preparing, connection.transaction(force_rollback=request.dry_run):
             summary = _import(connection, conninfo, path, request)
             if sum(summary.rejected.values()) == summary.read:
                 reasons = ", ".join(f"{why}: {n:,}" for why, n in summary.reasons().items())

@@ -39,7 +39,8 @@ create table if not exists core.crime_key (
 );
 comment on table core.crime_key is 'One row per crime, with the partition keys of its current version in core.crime_data. This table''s primary key keeps crimes unique. core.crime_data cannot do that itself, because a unique index on a partitioned table must include the partition keys.';
 comment on column core.crime_key.published_at is 'When the crime was reported, or when it occurred if the publisher gives no report date. An imported file replaces the stored crimes of the months that it covers, and this column determines a crime''s month.';
-create index if not exists crime_key_published on core.crime_key (source, published_at);
+-- core.crimes_near looks up users' reports by time. The index leaves out police data, which would slow down imports.
+create index if not exists crime_key_reported on core.crime_key (published_at) where source = 'people';
 
 create table if not exists core.crime_loads (
     load_id bigint generated always as identity primary key,

@@ -16,7 +16,8 @@ begin
         set all_density = 0, street_density = 0, people_all_density = 0, people_street_density = 0
         where e.city_id = p_city_id
             and (e.all_density, e.street_density, e.people_all_density, e.people_street_density) <> (0, 0, 0, 0);
-    else
+    -- Before a city's first rebuild, core.prepare_first_risk may have sampled the map already.
+    elsif v_sampled_map is not null or not core.has_sampled_edges(p_city_id) then
         perform core.sample_edges(p_city_id);
     end if;
     perform core.add_crimes(p_city_id, null);

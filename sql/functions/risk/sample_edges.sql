@@ -6,9 +6,6 @@ set work_mem = '64MB'
 as $$
 declare
     v_city core.cities;
-    -- Initially mark every edge as covered by crime data if the city has any crime source. That is right for most
-    -- edges, so core.refresh_coverage need not write them a second time.
-    v_is_covered boolean := exists (select from core.crime_coverage as c where c.city_id = p_city_id);
 begin
     select c.* into strict v_city from core.cities as c where c.city_id = p_city_id;
     -- Also delete the rows of removed cities. No cascade does that, because foreign keys on these tables would cost 2.5
@@ -50,8 +47,10 @@ begin
         insert into core.neighbourhoods (city_id, neighbourhood, square)
         select p_city_id, n.neighbourhood, n.square from numbered as n
     )
+    -- Start every edge as covered by crime data. That is right for most edges, so core.refresh_coverage need not write
+    -- them a second time.
     insert into core.edge_risk (edge_id, city_id, neighbourhood, is_covered)
-    select s.edge_id, p_city_id, n.neighbourhood, v_is_covered
+    select s.edge_id, p_city_id, n.neighbourhood, true
     from squares as s inner join numbered as n on n.square = s.square;
 
     -- Update the statistics, because the later joins of this transaction would otherwise be planned as if these tables
