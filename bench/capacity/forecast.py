@@ -14,6 +14,8 @@ from bench.report import commit
 from ops.plan import model
 
 FILE = Path(__file__).with_name("forecast.json")
+FIRST_FILE = FILE.with_name("first-forecast.json")
+"""The forecast that preceded the first run, before the platform was tuned."""
 SCENARIO = "new-years-eve"
 SOS_A_SECOND = 2.0
 """The rate of SOS calls.
@@ -78,14 +80,14 @@ def write(conninfo: str) -> None:
 
 def mix() -> Mix:
     """Return the user behaviour that the forecast assumes. The load generator simulates it."""
-    return Mix(**_read()["mix"])
+    return Mix(**_read(FILE)["mix"])
 
 
-def cores(users: float) -> dict[str, float]:
+def cores(users: float, file: Path = FILE) -> dict[str, float]:
     """Return the forecast CPU of each part of the server, in cores."""
-    found = _read()
+    found = _read(file)
     return {part: float(np.interp(users, found["users"], found[part])) for part in _PARTS}
 
 
-def _read() -> Any:
-    return json.loads(FILE.read_text())
+def _read(file: Path) -> Any:
+    return json.loads(file.read_text())
