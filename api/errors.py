@@ -50,6 +50,14 @@ class RequestError(Exception):
         return self.status, headers, orjson.dumps(self.body)
 
 
+class OverloadedError(RequestError):
+    """Load shedding has refused the request (see `api.callers.overload`)."""
+
+    def __init__(self) -> None:
+        """Ask the client to retry after two seconds."""
+        super().__init__(503, "PGRST003", "The server is overloaded", headers={"retry-after": "2"})
+
+
 def unavailable(message: str, code: str = "PGRST000") -> RequestError:
     """Return a 503 error that asks the client to retry in a second."""
     return RequestError(503, code, message)

@@ -56,6 +56,10 @@ class Admission:
             raise RequestError(401, "PGRST302", "Anonymous access is disabled", headers=headers)
         return caller
 
+    def check_load(self, endpoint_class: str, function: str) -> None:
+        """Raise OverloadedError if load shedding refuses this call."""
+        self._overload.check(endpoint_class, function)
+
     async def let_in(self, request: Request, endpoint_class: str) -> tuple[Caller, Headers]:
         """Authenticate a request and apply its rate limit. Return the caller and the rate limit
         headers.

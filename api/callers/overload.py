@@ -17,12 +17,12 @@ from collections.abc import Callable
 
 from prometheus_client import Counter
 
-from api.errors import RequestError
+from api.errors import OverloadedError
 
 _TOLERATED_S = {
     **dict.fromkeys(("routes", "tiles", "analyses", "documents"), 0.01),
-    "reads": 0.04,
-    **dict.fromkeys(("ingest", "trackers"), 0.1),
+    "reads": 0.025,
+    **dict.fromkeys(("ingest", "trackers"), 0.05),
 }
 """For each endpoint class, the longest queueing delay that it tolerates, in seconds.
 
@@ -46,7 +46,6 @@ _SAMPLE_S = {False: 0.1, True: 0.02}
 """Seconds between two samples of the event loop's lag, keyed by whether load shedding is active."""
 _WEIGHT = 0.3  # weight of a new sample in the moving average
 _LONGEST_SAMPLE_S = 0.5  # Cap each sample, so that one long stall does not count as overload.
-_RETRY_AFTER = {"retry-after": "2"}
 
 SHED = Counter(
     "saferoute_shed_calls", "Calls that were refused with 503 because of overload.", ["class"]
@@ -87,7 +86,7 @@ class Overload:
         if delay > _TOLERATED_S[endpoint_class]:
             self._refused_at = time.monotonic()
             SHED.labels(endpoint_class).inc()
-            raise RequestError(503, "PGRST003", "The server is overloaded", headers=_RETRY_AFTER)
+            raise OverloadedError
 
     def observe(self, lag_s: float, now: float) -> None:
         """Take a sample of the event loop's lag, and start or end the shedding."""

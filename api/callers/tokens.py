@@ -30,7 +30,7 @@ from common.signing_keys import ALGORITHM
 ANONYMOUS_ROLE = "web_anon"
 CLOCK_SKEW = 30.0
 """Seconds by which an issuer's clock may differ from ours."""
-_CACHE_SIZE = 10_000
+_CACHE_SIZE = 25_000  # More walkers than this make every upload verify its token again.
 _RECHECK = 300.0  # seconds until a cached token is verified again, in case its key was revoked
 
 

@@ -6,7 +6,7 @@ from abc import ABC, abstractmethod
 
 from starlette.types import Receive, Scope, Send
 
-from api.errors import Headers, RequestError, mistake
+from api.errors import Headers, OverloadedError, RequestError, mistake
 from api.http.request_log import Call, RequestLog, error_location
 from api.http.trace import REQUEST_ID
 
@@ -29,6 +29,7 @@ class BareEndpoint(ABC):
         try:
             status, headers, body = await self._answer(scope, receive, call)
         except RequestError as refusal:
+            call.is_shed = isinstance(refusal, OverloadedError)
             status, headers, body = refusal.answer()
         except Exception as error:
             call.mistake = error_location(error)

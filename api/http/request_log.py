@@ -42,6 +42,10 @@ class Call:
     """
     mistake: str | None = None
     """The type and location of an unexpected exception in our own code."""
+    is_shed: bool = False
+    """Whether load shedding refused the request. Such a request is counted but not logged, because
+    logging would take CPU time from the remaining requests.
+    """
 
 
 class RequestLog:
@@ -79,7 +83,7 @@ class RequestLog:
             # responses would miss it.
             if call.function == "raise_sos" and code.endswith("xxx") and status not in _REFUSED:
                 SOS_DATABASE_ERRORS.inc()
-        if kind == 5 or seconds > _SLOW or status in _REFUSED:
+        if not call.is_shed and (kind == 5 or seconds > _SLOW or status in _REFUSED):
             self._log(call, status, error, seconds)
 
     def _log(self, call: Call, status: int, error: dict[str, Any], seconds: float) -> None:

@@ -78,9 +78,12 @@ class Rpc(BareEndpoint):
             # The SOS request has both a token and an API key, which is normally an error. Only a
             # person can call for help, so use the token and ignore the key.
             del received[HEADER]
+        # Shed load before verifying the token, which is the most expensive step of a refusal.
+        if (known := self._default_endpoint(name)) is not None:
+            self._admission.check_load(known.endpoint_class, known.name)
         caller = await self._admission.caller(received, is_urgent=self._is_urgent(name))
         contents = self._catalogue.contents
-        endpoint = contents.endpoints.get(contents.schemas[0], {}).get(name)
+        endpoint = self._default_endpoint(name)
         headers: Headers = []
         # Choose the schema from the Accept-Profile or Content-Profile header. SOS functions
         # (`leaves_out`) skip this step, so that a wrong header cannot block them.
@@ -145,13 +148,17 @@ class Rpc(BareEndpoint):
             return revalidated(received.get(b"if-none-match"), *answered)
         return answered
 
+    def _default_endpoint(self, name: str) -> Endpoint | None:
+        """Return the endpoint of this name in the default schema, if there is one."""
+        contents = self._catalogue.contents
+        return contents.endpoints.get(contents.schemas[0], {}).get(name)
+
     def _is_urgent(self, name: str) -> bool:
         """Return whether rejecting this call would withhold help or cause a false alarm.
 
         That is true of an SOS, an upload of positions, a check-in and the end of a walk.
         """
-        contents = self._catalogue.contents
-        endpoint = contents.endpoints.get(contents.schemas[0], {}).get(name)
+        endpoint = self._default_endpoint(name)
         return endpoint is not None and (
             endpoint.endpoint_class in ("sos", "ingest") or name in ("check_in", "end_journey")
         )
@@ -160,8 +167,7 @@ class Rpc(BareEndpoint):
         """Return whether this is an SOS function, whose requests are never rejected for their
         format.
         """
-        contents = self._catalogue.contents
-        endpoint = contents.endpoints.get(contents.schemas[0], {}).get(name)
+        endpoint = self._default_endpoint(name)
         return endpoint is not None and endpoint.leaves_out
 
     async def _plan_again(self, endpoint: Endpoint, asked: Asked, caller: Caller) -> Plan:

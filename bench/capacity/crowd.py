@@ -291,7 +291,10 @@ class Crowd:
 
 
 async def _until(due: float) -> None:
-    await asyncio.sleep(max(0, due - time.monotonic()))
+    # Do not yield if the time has passed. A stream of arrivals could otherwise start only one call
+    # in each iteration of the event loop, and would fall behind when the machine is busy.
+    if (left := due - time.monotonic()) > 0:
+        await asyncio.sleep(left)
 
 
 async def _ignored(call: Awaitable[Response]) -> None:

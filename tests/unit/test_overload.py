@@ -36,7 +36,7 @@ def refused(overload, function=""):
     [
         (0.0, []),
         (0.02, ["routes", "tiles"]),
-        (0.07, ["routes", "tiles", "reads"]),
+        (0.04, ["routes", "tiles", "reads"]),
         (30, ["routes", "tiles", "reads", "ingest", "trackers"]),
     ],
 )
