@@ -12,7 +12,9 @@ from api.metrics import POOL_WAITS
 RESERVED = 8
 """One in this many connections, and at least one, is reserved for priority calls."""
 PATIENCE = 2.0
-"""Seconds a call waits for a connection before it is refused."""
+"""Seconds an ordinary call waits for a connection before it is refused."""
+PRIORITY_PATIENCE = 20.0
+"""The same limit for a priority call. A refused SOS would be retried at the back of the queue."""
 LONGEST = 64
 """The maximum length of a lane, as a multiple of the pool size.
 
@@ -71,7 +73,8 @@ class Lanes:
         place = loop.create_future()
         self._began[place] = time.monotonic()
         lane.append(place)
-        timer = loop.call_later(PATIENCE, self._expire, place, lane)
+        patience = PRIORITY_PATIENCE if is_priority else PATIENCE
+        timer = loop.call_later(patience, self._expire, place, lane)
         try:
             await place
         except asyncio.CancelledError:

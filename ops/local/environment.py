@@ -115,14 +115,17 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
     if later.get(_MODELS) == "stand-in" and values.ai_url is not None:
         later["SAFEROUTE_AI_URL"] = values.ai_url
     sharing = connected(is_small="," not in values.redis_hosts)
+    # Each API process gets a pool and one monitoring connection. On a small public server, a large
+    # pool only makes a surge worse: each new backend first spends CPU time on filling its caches.
+    pool = min(16, 2 * (os.cpu_count() or 1) + 2) if site else 16
     issuing = {
         "SAFEROUTE_ISSUER": f"http://127.0.0.1:{values.gateway_port}",
         "SAFEROUTE_OUTBOX_DIRECTORY": str(folder / "outbox"),
         "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
-        # Allow 17 database connections per API process. A rolling restart needs no extra
-        # connections, because the old process exits before the new one starts.
+        # A rolling restart needs no extra connections, because the old process exits before the new
+        # one starts.
         "SAFEROUTE_API_PROCESSES": str(sharing),
-        "SAFEROUTE_DATABASE_CONNECTIONS": str(17 * sharing + 1),
+        "SAFEROUTE_DATABASE_CONNECTIONS": str((pool + 1) * sharing + 1),
         "SAFEROUTE_SIGNING_KEYS_DIRECTORY": str(folder / "keys"),
     }
     usual = {**addresses, **passwords, **issuing}
