@@ -14,8 +14,6 @@ from bench.report import commit
 from ops.plan import model
 
 FILE = Path(__file__).with_name("forecast.json")
-FIRST_FILE = FILE.with_name("first-forecast.json")
-"""The forecast that preceded the first run, before the platform was tuned."""
 SCENARIO = "new-years-eve"
 SOS_A_SECOND = 2.0
 """The rate of SOS calls.
@@ -65,8 +63,11 @@ def write(conninfo: str) -> None:
             "primary": messages * values["primary_us_a_message"] / 1e6,
             "worker": messages * values["worker_ms_a_message"] / 1e3,
         }
+        # The planner corrects only the total for a busy server, so scale all parts alike.
+        scale = values["one_server_cores"] / values["all_parts_cores"]
         for part, names in _PARTS.items():
-            cores[part].append(round(sum(values[name] for name in names) + added.get(part, 0), 4))
+            used = scale * sum(values[name] for name in names)
+            cores[part].append(round(used + added.get(part, 0), 4))
     mix = Mix(
         values["walks_second"] / users,
         *(values[name] for name in ("walk_minutes", "watched_share", "positions_a_minute")),
@@ -80,14 +81,14 @@ def write(conninfo: str) -> None:
 
 def mix() -> Mix:
     """Return the user behaviour that the forecast assumes. The load generator simulates it."""
-    return Mix(**_read(FILE)["mix"])
+    return Mix(**_read()["mix"])
 
 
-def cores(users: float, file: Path = FILE) -> dict[str, float]:
+def cores(users: float) -> dict[str, float]:
     """Return the forecast CPU of each part of the server, in cores."""
-    found = _read(file)
+    found = _read()
     return {part: float(np.interp(users, found["users"], found[part])) for part in _PARTS}
 
 
-def _read(file: Path) -> Any:
-    return json.loads(file.read_text())
+def _read() -> Any:
+    return json.loads(FILE.read_text())

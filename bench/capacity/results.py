@@ -9,7 +9,6 @@ from typing import Any
 import numpy as np
 from matplotlib.figure import Figure
 
-from bench.capacity import forecast
 from bench.capacity.parts import HOLD_SHARE, Measured
 from bench.capacity.session import SOS_P99_MS
 from bench.report import Result, show
@@ -87,11 +86,15 @@ def _of_first(measured: Measured) -> list[Result]:
 
 def _forecast_error(measured: Measured, prefix: str = "") -> Result:
     users, steps = HOLD_SHARE * measured["limit"], measured["steps"]
-    totals = [sum(step["cores"].values()) for step in steps]
-    used = float(np.interp(users, [step["users"] for step in steps], totals))
-    predicted = sum(forecast.cores(users).values())
-    name = f"error of the CPU forecast at 70 % of the limit: {predicted:.2f} cores for {used:.2f}"
-    return Result(prefix + name, abs(100 * (predicted / used - 1)), "%", goal="<= 30")
+    sizes = [step["users"] for step in steps]
+    used = float(np.interp(users, sizes, [sum(step["cores"].values()) for step in steps]))
+    predicted = float(np.interp(users, sizes, [step["forecast_cores"] for step in steps]))
+    return _error(f"{prefix}error of the CPU forecast at 70 % of the limit", predicted, used)
+
+
+def _error(name: str, predicted: float, used: float) -> Result:
+    measure = f"{name}: {predicted:.2f} cores for {used:.2f}"
+    return Result(measure, abs(100 * (predicted / used - 1)), "%", goal="<= 30")
 
 
 def _of_hold(measured: Measured) -> list[Result]:
@@ -100,6 +103,7 @@ def _of_hold(measured: Measured) -> list[Result]:
     third = len(memory) // 3
     middle, last = statistics.median(memory[third:-third]), statistics.median(memory[-third:])
     failed_jobs = sum(job["error"] is not None for job in measured["jobs"].values())
+    used = statistics.median(sum(step["cores"].values()) for step in steps)
     worst = max(step["calls"]["sos"]["p99_ms"] for step in steps)
     return [
         Result(
@@ -112,6 +116,7 @@ def _of_hold(measured: Measured) -> list[Result]:
         Result(
             "hold: memory, last third", last, "MB", "the middle third", last / middle, "<= 1.05"
         ),
+        _error("hold: error of the CPU forecast", steps[0]["forecast_cores"], used),
         *_of_losses("hold", measured["losses"]),
     ]
 
@@ -125,6 +130,7 @@ def _of_overload(measured: Measured) -> list[Result]:
         goal = ">= 100" if kind == "sos" else None
         results.append(Result(f"{name}: {label} answered", share, "%", goal=goal))
     calls, recovery = step["calls"], measured["recovery_s"]
+    results.append(Result("overload: SOS, p50", calls["sos"]["p50_ms"], "ms"))
     results.append(Result("overload: SOS, p99", calls["sos"]["p99_ms"], "ms"))
     if calls["search"]["refused"]:
         results.append(

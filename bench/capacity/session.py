@@ -98,6 +98,8 @@ class Step:
     """The CPU cores used by the load generator and the stand-in for the SMS provider."""
     idle_cores: float
     """The CPU cores of the machine that were idle."""
+    forecast_cores: float
+    """The server's total CPU at this number of users, as `forecast.json` predicted it."""
 
     @property
     def has_passed(self) -> bool:
@@ -189,6 +191,7 @@ class Session:
         return Step(
             *(self.crowd.users, seconds, self.crowd.watchers, record.messages),
             *(calls, dict(record.failures), cores, generator, idle),
+            round(sum(forecast.cores(self.crowd.users).values()), 4),
         )
 
     def memory_mb(self) -> dict[str, float]:

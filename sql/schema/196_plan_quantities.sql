@@ -51,7 +51,8 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('redis_cores', 520, 'Redis', 'cores', 'redis_idle_cores + (redis_work + redis_operations * redis_us_a_wake / 1000000) / (1 + redis_operations * redis_us_a_wake / 1000000 / greatest(3, redis_work / utilisation))', 'CPU of all Redis nodes, with wake-ups.'),
 ('redis_memory_gb', 530, 'Redis', 'GB', '(users * daily_share * redis_bytes_a_session + watched * redis_bytes_a_walk) / 1000000000 + 0.05', 'Memory for sessions, rate limits and newest positions.'),
 
-('one_server_cores', 535, 'all', 'cores', 'gateway_cores + api_cores + live_cores + routing_cores + worker_cores + redis_cores + primary_cores + read_cores', 'CPU of everything, if it all runs on one server.'),
+('all_parts_cores', 534, 'all', 'cores', 'gateway_cores + api_cores + live_cores + routing_cores + worker_cores + redis_cores + primary_cores + read_cores', 'CPU of all parts together, at the unit costs that were measured under light load.'),
+('one_server_cores', 535, 'all', 'cores', 'least(all_parts_cores, 0.35) * (1 - busy_cost_share) + all_parts_cores * busy_cost_share', 'CPU of everything, if it all runs on one server. Load beyond the 0.35 cores at which unit costs are measured is cheaper, by busy_cost_share.'),
 
 ('post_p99_ms', 540, 'waiting', 'ms', 'post_ms_alone / (1 - utilisation * utilisation)', 'p99 latency of an upload, modelled as a queue for two cores. It holds up to a utilisation of 0.7.'),
 ('read_p99_ms', 550, 'waiting', 'ms', 'read_ms_alone / (1 - utilisation * utilisation)', 'p99 latency of a read-only call.'),
@@ -112,9 +113,9 @@ comment on column core.plan_evidence.quantity is 'The limit, as named in core.pl
 comment on column core.plan_evidence.scale is 'The quantity that is used to compare the load in the benchmark with the load at the limit.';
 comment on column core.plan_evidence.measured is 'The largest value that the quantity named in scale reached in the benchmark.';
 insert into core.plan_evidence (quantity, scale, measured, source) values
-('one_server_cores', 'one_server_cores', 0.3, 'bench/plan'),
+('one_server_cores', 'positions', 650, 'bench/capacity'),
 ('replay_work', 'wal_mb_second', 0.064, 'bench/plan'),
-('primary_cores', 'primary_cores', 0.13, 'bench/plan'),
+('primary_cores', 'positions', 650, 'bench/capacity'),
 ('wal_mb_second', 'wal_mb_second', 0.064, 'bench/plan'),
 ('replicas', 'replicas', 2, 'bench/ha'),
 ('connections', 'connections', 10000, 'bench/live'),
