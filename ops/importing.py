@@ -7,7 +7,8 @@ the command is killed or its host disconnects.
 
 import signal
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 
 import psycopg
@@ -43,6 +44,21 @@ def importing(conninfo: str) -> Iterator[psycopg.Connection]:
                 "the disk of the database server is full, and nothing was loaded "
                 f"({error.diag.message_primary})"
             ) from error
+
+
+@contextmanager
+def meanwhile(conninfo: str, work: Callable[[psycopg.Connection], None]) -> Iterator[Future[None]]:
+    """Run `work` in a second session while the block runs, and wait for it afterwards.
+
+    The yielded future holds any error of `work`. If the block raises, the second session's running
+    statement is cancelled.
+    """
+    with importing(conninfo) as connection, ThreadPoolExecutor(1) as pool:
+        try:
+            yield pool.submit(work, connection)
+        except BaseException:
+            connection.cancel_safe()
+            raise
 
 
 @contextmanager

@@ -1,29 +1,17 @@
 """Recompute the streets' risk scores after a command has changed the crime data."""
 
-from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
-
 import psycopg
 
 from ops import upkeep
-from ops.importing import importing
 from ops.progress import bar
 
 
-@contextmanager
-def preparing(conninfo: str, city: str) -> Iterator[None]:
-    """While the block runs, prepare the city's map for its first refresh, in a second session.
+def prepare(connection: psycopg.Connection, city: str) -> None:
+    """Do the parts of a city's first refresh that need only its map.
 
-    This only saves time. If the preparation fails, `refresh` repeats it and reports the error.
+    Calling this is optional. It does nothing if that work has been done.
     """
-    with importing(conninfo) as connection, ThreadPoolExecutor(1) as pool:
-        pool.submit(connection.execute, "select core.prepare_first_risk(%s)", [city])
-        try:
-            yield
-        except BaseException:
-            connection.cancel_safe()
-            raise
+    connection.execute("select core.prepare_first_risk(%s), core.refresh_city_cells()", [city])
 
 
 def refresh(connection: psycopg.Connection) -> None:

@@ -31,7 +31,7 @@ from ops.crimes.formats import (
 from ops.crimes.layers import Source
 from ops.crimes.text import Decoding
 from ops.errors import OperatorError
-from ops.importing import importing
+from ops.importing import importing, meanwhile
 from ops.progress import bar, progress
 
 REASONS = {
@@ -107,7 +107,9 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
     log in as the database owner. To load several files, pass `refreshes_risk=False` and refresh
     once at the end. Raises OperatorError if nothing can be loaded.
     """
-    preparing = nullcontext() if request.dry_run else risk.preparing(conninfo, request.city)
+    # An error in the preparation can be ignored, because the refresh repeats whatever is missing.
+    prepare = partial(risk.prepare, city=request.city)
+    preparing = nullcontext() if request.dry_run else meanwhile(conninfo, prepare)
     with importing(conninfo) as connection:
         with preparing, connection.transaction(force_rollback=request.dry_run):
             summary = _import(connection, conninfo, path, request)
@@ -117,29 +119,34 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
                 hint = _SRID_HINT if is_misplaced and request.mapping else ""
                 raise FileError(f"{path.name} holds no row that can be loaded ({reasons}){hint}")
         if not request.dry_run:
-            has_changed = summary.loaded + summary.replaced + summary.removed > 0
-            _refresh_statistics_and_risk(
-                connection, path.name, has_changed=has_changed, refreshes_risk=refreshes_risk
-            )
+            _refresh_statistics_and_risk(connection, conninfo, path.name, summary, refreshes_risk)
     return summary
 
 
+def _analyze(connection: psycopg.Connection) -> None:
+    """Update the query planner's statistics of crimes.
+
+    Autovacuum never analyzes a partitioned table. Without statistics, searches for crimes scan
+    whole monthly partitions.
+    """
+    # Use a tenth of the default sample size to save time, because ANALYZE samples every monthly
+    # partition separately.
+    connection.execute("set default_statistics_target = 10")
+    connection.execute("analyze core.crime_data")
+
+
 def _refresh_statistics_and_risk(
-    connection: psycopg.Connection, name: str, *, has_changed: bool, refreshes_risk: bool
+    connection: psycopg.Connection, conninfo: str, name: str, summary: Summary, refreshes_risk: bool
 ) -> None:
-    """Update the query planner's statistics and the risk scores of streets after an import."""
+    """Update the query planner's statistics and the risk scores of streets, at the same time."""
+    has_changed = summary.loaded + summary.replaced + summary.removed > 0
     try:
-        if has_changed:
-            # Run ANALYZE here, because autovacuum never analyzes a partitioned table. Without
-            # statistics, searches for crimes scan whole monthly partitions.
-            with bar("Counting for the planner"):
-                # Use a tenth of the default sample size to save time, because ANALYZE samples every
-                # monthly partition separately.
-                connection.execute("set default_statistics_target = 10")
-                connection.execute("analyze core.crime_data")
-                connection.execute("reset default_statistics_target")
-        if refreshes_risk:
-            risk.refresh(connection)
+        with meanwhile(conninfo, _analyze) if has_changed else nullcontext() as analyzing:
+            if refreshes_risk:
+                risk.refresh(connection)
+            if analyzing is not None:
+                with bar("Updating statistics"):
+                    analyzing.result()
     except psycopg.Error as error:
         raise OperatorError(
             f"{name} is loaded, but the risk of streets does not follow yet "
@@ -264,8 +271,10 @@ def _array(fields: list[str]) -> str:
 
     The adapter took 1.2 s of the 1.7 s needed to copy 45,808 rows.
     """
-    escaped = [field.replace("\\", "\\\\").replace('"', '\\"') for field in fields]
-    return '{"' + '","'.join(escaped) + '"}'
+    whole = "".join(fields)
+    if "\\" in whole or '"' in whole:
+        fields = [field.replace("\\", "\\\\").replace('"', '\\"') for field in fields]
+    return '{"' + '","'.join(fields) + '"}'
 
 
 def _read_json(path: Path) -> Any:

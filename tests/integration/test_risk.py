@@ -318,6 +318,22 @@ def test_dropped_months_take_their_crimes_out_of_risk(db: psycopg.Connection, ci
     np.testing.assert_allclose(risk, in_numpy(db).risk(), atol=1e-9)
 
 
+@pytest.mark.parametrize("has_map_changed", [False, True])
+def test_a_map_that_was_prepared_before_the_first_crimes_gives_the_same_risk(
+    db, city, has_map_changed
+):
+    sampled = "select array_agg(edge_id order by edge_id) from core.edge_risk"
+    edges = "select array_agg(edge_id order by edge_id) from core.road_edges"
+    db.execute("select core.prepare_first_risk(name) from core.cities")
+    assert db.execute(sampled).fetchone() == db.execute(edges).fetchone()
+    if has_map_changed:
+        db.execute("delete from core.road_edges where edge_id % 7 = 0")
+    commit_crimes(db, some_crimes(100))
+    refresh(db)
+    assert db.execute(sampled).fetchone() == db.execute(edges).fetchone()
+    np.testing.assert_allclose(published(db)[0], in_numpy(db).risk(), atol=1e-9)
+
+
 def test_risk_can_be_read_on_a_standby(db: psycopg.Connection, city: int, primary, standby) -> None:
     commit_crimes(db, some_crimes(100))
     refresh(db)
