@@ -68,7 +68,12 @@ HEADLINES = {
         "users at the limit": "users on one machine in the busiest hour of New Year's Eve",
         "at the limit: CPU of the load generator": "CPU that the load generator took meanwhile",
         "overload of *SOS answered": "SOS calls answered at three times that load",
+        "overload: SOS, p50": "their latency, p50",
+        "overload: SOS, p99": "their latency, p99",
+        "hold: lost of * positions": "positions lost in 30 minutes at 70 % of the limit",
+        "hold: calls refused": "calls refused meanwhile, with maintenance and a crime import",
         "error of the CPU forecast": "error of the CPU forecast at 70 % of the limit",
+        "hold: error of the CPU forecast": "the same after the model was corrected",
     },
     "replay": {"WAL replayed": "WAL that a standby replays when it catches up"},
     "plan": {

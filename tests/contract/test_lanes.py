@@ -93,6 +93,8 @@ def test_searches_and_tiles_are_shed_while_reads_queue_and_come_back_afterwards(
             pool.submit(client.post, "/rpc/wait_for_test", headers=headers)
         eventually(lambda: is_shed(search))
         eventually(lambda: is_shed("/tiles/risk/16/1/1.mvt"))
+        unverified = client.get(search, headers={"authorization": "Bearer a.b.c"})
+        assert unverified.status_code == 503, "a refusal must not cost a check of the token"
         for function, arguments in (
             ("start_journey", {**walk, "from_lon": 1, "from_lat": 1}),
             ("record_points", {**walk, "points": [point]}),

@@ -55,6 +55,20 @@ async def test_a_waiting_call_times_out_with_503(monkeypatch: pytest.MonkeyPatch
     assert queue.enter(False)
 
 
+async def test_an_sos_keeps_waiting_after_an_ordinary_call_has_timed_out(monkeypatch):
+    monkeypatch.setattr(lanes, "PATIENCE", 0.01)
+    queue = Lanes(2)
+    assert queue.enter(False)
+    assert queue.enter(True)
+    sos = asyncio.create_task(queue.wait(True))
+    await asyncio.sleep(0)
+    with pytest.raises(RequestError):
+        await queue.wait(False)
+    queue.leave(True)
+    await sos
+    assert not queue.enter(True), "the SOS holds the connection that became free"
+
+
 async def test_a_call_is_refused_immediately_if_the_queue_is_full() -> None:
     queue = Lanes(2)
     fill(queue, 1)
