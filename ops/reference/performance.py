@@ -75,7 +75,10 @@ HEADLINES = {
         "error of the CPU forecast": "error of the CPU forecast at 70 % of the limit",
         "hold: error of the CPU forecast": "the same after the model was corrected",
     },
-    "replay": {"WAL replayed": "WAL that a standby replays when it catches up"},
+    "replay": {
+        "the same for the WAL of the product": "WAL that a standby replays when it catches up",
+        "WAL replayed": "the same for 3 GB that were mostly written in bulk",
+    },
     "plan": {
         "largest error: cores": "largest error of a CPU forecast, at light load",
         "largest error: latency": "largest error of a latency forecast, at light load",

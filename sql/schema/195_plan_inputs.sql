@@ -70,6 +70,7 @@ insert into core.plan_inputs (name, low, likely, high, unit, meaning, source, as
 ('replay_idle_cores', 0.00057, 0.00114, 0.00228, 'cores', 'CPU of a standby that has no reads and no WAL to replay.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('replay_us_a_wake', 139, 278, 557, 'µs CPU', 'A standby''s extra CPU if a transaction wakes its idle replay process.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('replay_ms_a_mb', 19.2, 67.9, 136, 'ms CPU', 'A standby''s CPU to receive and replay one megabyte of WAL at light load.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
+('replay_mb_second', 25, 25, 75, 'MB/s', 'The rate at which a standby that has fallen behind replays WAL, not counting full-page images.', 'bench/replay: 25 for the WAL of the product''s functions, 75 for the same rows written in bulk', '2026-12-26', false),
 ('redis_idle_cores', 0.00949, 0.019, 0.038, 'cores', 'CPU of six idle Redis nodes, which exchange heartbeats.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('redis_us_a_wake', 120, 241, 482, 'µs CPU', 'Redis''s extra CPU if an operation wakes an idle node.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('redis_us_an_operation', 10, 20, 40, 'µs CPU', 'Redis''s CPU per operation, without wake-ups.', 'bench/limits, commit cf70083c', '2026-12-18', false),

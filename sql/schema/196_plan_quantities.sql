@@ -37,8 +37,9 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('primary_cores', 410, 'database', 'cores', 'primary_idle_cores + (ingest_commits * primary_us_a_commit + ingest_calls * primary_us_a_post + positions * primary_us_a_position + watched * primary_us_a_walk + write_calls * primary_us_a_write + messages_hour / 3600 * primary_us_a_message) / 1000000', 'CPU of the primary.'),
 ('read_cores', 420, 'database', 'cores', 'standby_idle_cores + (search_calls * standby_us_a_search + read_calls * standby_us_a_read + watches * standby_us_a_watch + connections / greatest(1, watchers_a_walk) * standby_us_a_connection) / 1000000', 'CPU for reads, on all standbys together, or on the primary if there is no standby.'),
 ('wal_mb_second', 430, 'database', 'MB/s', '(wal_idle_bytes + ingest_calls * wal_bytes_a_post + positions * wal_bytes_a_position + watched * wal_bytes_a_walk + write_calls * wal_bytes_a_write + messages_hour / 3600 * wal_bytes_a_message) / 1000000', 'WAL that the primary writes and sends to each standby, without full-page images.'),
-('replay_work', 439, 'database', 'cores', 'wal_mb_second * replay_ms_a_mb / 1000', 'The share of time for which a standby''s single replay process is busy.'),
-('replay_cores', 440, 'database', 'cores', 'replay_idle_cores + (replay_work + (ingest_commits + write_calls) * replay_us_a_wake / 1000000) / (1 + (ingest_commits + write_calls) * replay_us_a_wake / 1000000)', 'CPU of each standby for receiving and replaying WAL, with wake-ups.'),
+('replay_light_work', 438, 'database', 'cores', 'wal_mb_second * replay_ms_a_mb / 1000', 'A standby''s CPU for receiving and replaying WAL under light load, without wake-ups.'),
+('replay_work', 439, 'database', 'cores', 'wal_mb_second / replay_mb_second', 'The share of time for which a standby''s single replay process is busy.'),
+('replay_cores', 440, 'database', 'cores', 'replay_idle_cores + (replay_light_work + (ingest_commits + write_calls) * replay_us_a_wake / 1000000) / (1 + (ingest_commits + write_calls) * replay_us_a_wake / 1000000)', 'CPU of each standby for receiving and replaying WAL, with wake-ups.'),
 ('replicas', 450, 'database', 'servers', 'greatest(2, ceil(read_cores / utilisation / 16) + 1)', 'Standbys of up to 16 cores that serve reads, including a spare one.'),
 ('positions_month', 460, 'database', '1/month', 'walks_month * watched_share_usually * walk_minutes_usually * positions_a_minute_usually', 'Positions in a month.'),
 ('storage_gb', 470, 'database', 'GB', 'positions_month * retention_days / 30.4 * bytes_a_position / 1000000000 + 20', 'Disk of each database server: the retained positions, and 20 GB for maps, crimes and the rest.'),
@@ -114,9 +115,9 @@ comment on column core.plan_evidence.scale is 'The quantity that is used to comp
 comment on column core.plan_evidence.measured is 'The largest value that the quantity named in scale reached in the benchmark.';
 insert into core.plan_evidence (quantity, scale, measured, source) values
 ('one_server_cores', 'positions', 650, 'bench/capacity'),
-('replay_work', 'wal_mb_second', 0.064, 'bench/plan'),
+('replay_work', 'watched', 18000, 'bench/replay'),
 ('primary_cores', 'positions', 650, 'bench/capacity'),
-('wal_mb_second', 'wal_mb_second', 0.064, 'bench/plan'),
+('wal_mb_second', 'watched', 18000, 'bench/replay'),
 ('replicas', 'replicas', 2, 'bench/ha'),
 ('connections', 'connections', 10000, 'bench/live'),
 ('partitions', 'partitions', 3000, 'bench/planning')
