@@ -8,7 +8,7 @@ the command is killed or its host disconnects.
 import signal
 import threading
 from collections.abc import Callable, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import Future
 from contextlib import contextmanager
 
 import psycopg
@@ -46,19 +46,25 @@ def importing(conninfo: str) -> Iterator[psycopg.Connection]:
             ) from error
 
 
-@contextmanager
-def meanwhile(conninfo: str, work: Callable[[psycopg.Connection], None]) -> Iterator[Future[None]]:
-    """Run `work` in a second session while the block runs, and wait for it afterwards.
+def in_background(conninfo: str, work: Callable[[psycopg.Connection], None]) -> Future[None]:
+    """Start `work` in a second session. The returned future holds any error, also of connecting.
 
-    The yielded future holds any error of `work`. If the block raises, the second session's running
-    statement is cancelled.
+    The command does not wait for `work` when it exits, and the server then ends the session.
     """
-    with importing(conninfo) as connection, ThreadPoolExecutor(1) as pool:
+    future: Future[None] = Future()
+
+    def run() -> None:
         try:
-            yield pool.submit(work, connection)
-        except BaseException:
-            connection.cancel_safe()
-            raise
+            with importing(conninfo) as connection:
+                work(connection)
+        except Exception as error:
+            future.set_exception(error)
+        else:
+            future.set_result(None)
+
+    # A ThreadPoolExecutor would delay the exit after Ctrl-C until the statement has ended.
+    threading.Thread(target=run, daemon=True).start()
+    return future
 
 
 @contextmanager

@@ -9,7 +9,7 @@ from ops.progress import bar
 def prepare(connection: psycopg.Connection, city: str) -> None:
     """Do the parts of a city's first refresh that need only its map.
 
-    Calling this is optional. It does nothing if that work has been done.
+    Calling this is optional. It also updates the analysts' tables of any city that is out of date.
     """
     connection.execute("select core.prepare_first_risk(%s), core.refresh_city_cells()", [city])
 

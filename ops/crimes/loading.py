@@ -7,7 +7,8 @@ which are new, replaced or removed (`core.compare_crime_file`, `core.store_crime
 import json
 from collections import Counter
 from collections.abc import Sequence
-from contextlib import closing, nullcontext
+from concurrent.futures import wait
+from contextlib import closing
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
@@ -31,7 +32,7 @@ from ops.crimes.formats import (
 from ops.crimes.layers import Source
 from ops.crimes.text import Decoding
 from ops.errors import OperatorError
-from ops.importing import importing, meanwhile
+from ops.importing import importing, in_background
 from ops.progress import bar, progress
 
 REASONS = {
@@ -107,18 +108,20 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
     log in as the database owner. To load several files, pass `refreshes_risk=False` and refresh
     once at the end. Raises OperatorError if nothing can be loaded.
     """
-    # An error in the preparation can be ignored, because the refresh repeats whatever is missing.
     prepare = partial(risk.prepare, city=request.city)
-    preparing = nullcontext() if request.dry_run else meanwhile(conninfo, prepare)
     with importing(conninfo) as connection:
-        with preparing, connection.transaction(force_rollback=request.dry_run):
+        preparing = None if request.dry_run else in_background(conninfo, prepare)
+        with connection.transaction(force_rollback=request.dry_run):
             summary = _import(connection, conninfo, path, request)
             if sum(summary.rejected.values()) == summary.read:
                 reasons = ", ".join(f"{why}: {n:,}" for why, n in summary.reasons().items())
                 is_misplaced = summary.rejected.keys() & {"position", "outside"}
                 hint = _SRID_HINT if is_misplaced and request.mapping else ""
                 raise FileError(f"{path.name} holds no row that can be loaded ({reasons}){hint}")
-        if not request.dry_run:
+        if preparing is not None:
+            # Ignore an error, because the refresh does any work that the preparation left undone.
+            with bar("Preparing the map"):
+                preparing.exception()
             _refresh_statistics_and_risk(connection, conninfo, path.name, summary, refreshes_risk)
     return summary
 
@@ -140,13 +143,19 @@ def _refresh_statistics_and_risk(
 ) -> None:
     """Update the query planner's statistics and the risk scores of streets, at the same time."""
     has_changed = summary.loaded + summary.replaced + summary.removed > 0
+    analyzing = in_background(conninfo, _analyze) if has_changed else None
     try:
-        with meanwhile(conninfo, _analyze) if has_changed else nullcontext() as analyzing:
+        try:
             if refreshes_risk:
                 risk.refresh(connection)
-            if analyzing is not None:
-                with bar("Updating statistics"):
-                    analyzing.result()
+        except psycopg.Error:
+            # Let ANALYZE finish, because `saferoute refresh-risk` does not repeat it.
+            wait([analyzing] if analyzing else [])
+            raise
+        with bar("Updating statistics"):
+            # The second session may have failed only because the server had no free connection.
+            if analyzing is not None and analyzing.exception():
+                _analyze(connection)
     except psycopg.Error as error:
         raise OperatorError(
             f"{name} is loaded, but the risk of streets does not follow yet "

@@ -13,7 +13,7 @@ begin
         line_number, source, source_id, published_at, occurred_at, time_precision, category,
         published_category, geom, cell, area, action, reason
     )
-    -- NOT MATERIALIZED lets the search for distinct categories below compute that one column alone.
+    -- With NOT MATERIALIZED, the category subquery at the end computes only published_category.
     with written as not materialized (
         select
             s.line_number,

@@ -9,7 +9,7 @@ declare
     v_file core.crime_files := core.read_crime_file(p_city, p_load);
 begin
     perform set_config('datestyle', case when v_file.is_day_first then 'ISO, DMY' else 'ISO, MDY' end, true);
-    -- Most files have no impossible time such as 30 February, so try without an exception handler for each row first.
+    -- Most files have no impossible time such as 30 February, so first parse without per-row exception handlers.
     -- Those handlers take a third of the parsing time. If a time turns out to be impossible, parse the file again.
     begin
         perform core.parse_crimes(p_city, p_load, v_file, p_tolerates_bad_times => false);

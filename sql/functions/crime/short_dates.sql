@@ -11,7 +11,8 @@ from (
         from (
             select split_part(replace(btrim(s.fields[p_column]), '. ', '.'), ' ', 1) as beginning, min(s.line_number) as line_number
             from core.crime_staging as s
-            where s.fields[p_column] not like '____-__-%' -- Skip ISO dates early, because grouping them takes time.
+            -- Skip ISO dates early, because grouping them takes time.
+            where core.trim_field(s.fields[p_column]) not like '____-__-%'
             group by 1
         ) as b
     ) as w
