@@ -30,7 +30,9 @@ from common.signing_keys import ALGORITHM
 ANONYMOUS_ROLE = "web_anon"
 CLOCK_SKEW = 30.0
 """Seconds by which an issuer's clock may differ from ours."""
-_CACHE_SIZE = 25_000  # More walkers than this make every upload verify its token again.
+# With more active tokens than this, entries are evicted before they are used again, and every
+# upload needs a signature check.
+_CACHE_SIZE = 25_000
 _RECHECK = 300.0  # seconds until a cached token is verified again, in case its key was revoked
 
 

@@ -13,8 +13,11 @@ RESERVED = 8
 """One in this many connections, and at least one, is reserved for priority calls."""
 PATIENCE = 2.0
 """Seconds an ordinary call waits for a connection before it is refused."""
-PRIORITY_PATIENCE = 20.0
-"""The same limit for a priority call. A refused SOS would be retried at the back of the queue."""
+PRIORITY_PATIENCE = 8.0
+"""Seconds a priority call waits. It is longer, because a refused SOS loses its place in the queue.
+
+It stays below the 10 s after which the gateway sends an SOS to another process.
+"""
 LONGEST = 64
 """The maximum length of a lane, as a multiple of the pool size.
 

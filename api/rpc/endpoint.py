@@ -80,7 +80,11 @@ class Rpc(BareEndpoint):
             del received[HEADER]
         # Shed load before verifying the token, which is the most expensive step of a refusal.
         if (known := self._default_endpoint(name)) is not None:
-            self._admission.check_load(known.endpoint_class, known.name)
+            try:
+                self._admission.check_load(known.endpoint_class, known.name)
+            except RequestError:
+                running.function = known.name  # the label of the refusal in the metrics
+                raise
         caller = await self._admission.caller(received, is_urgent=self._is_urgent(name))
         contents = self._catalogue.contents
         endpoint = self._default_endpoint(name)
