@@ -141,7 +141,7 @@ def measure(walks: Walks, writing_s: float) -> list[Result]:
             standby.execute("select pg_wal_replay_pause()")
             # Without this, the paused standby's feedback would keep vacuum from removing any row.
             standby.execute("alter system set hot_standby_feedback = off")
-            # The standby will be minutes behind, and would cancel the polls of its position.
+            # Replay will be minutes behind, and would otherwise cancel our queries.
             standby.execute("alter system set max_standby_streaming_delay = -1")
             standby.execute("select pg_reload_conf()")
             minutes = _write_in_bulk(primary, walks, writing_s)

@@ -77,7 +77,7 @@ HEADLINES = {
     },
     "replay": {
         "the same for the WAL of the product": "WAL that a standby replays when it catches up",
-        "WAL replayed": "the same for 3 GB that were mostly written in bulk",
+        "WAL replayed": "replay rate for 3 GB of WAL, mostly from bulk statements",
     },
     "plan": {
         "largest error: cores": "largest error of a CPU forecast, at light load",

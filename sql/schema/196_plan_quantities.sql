@@ -32,8 +32,8 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('worker_cores', 380, 'workers', 'cores', 'worker_idle_cores + (messages_hour * worker_ms_a_message / 1000 + walks_second * 3600 * reports_a_walk * worker_s_a_report) / 3600', 'CPU of the workers for messages and reports.'),
 ('worker_processes', 390, 'workers', 'processes', 'greatest(5, ceil(worker_cores / utilisation) + 4)', 'Workers: at least two for alarms, and one each for reports, the scheduler and other tasks.'),
 
-('posts_a_linger', 399, 'database', 'uploads', 'ingest_calls / greatest(2, ingest_calls / 500) * 0.05', 'Uploads that reach one API process within 50 ms, which is how long overlapping uploads wait for each other.'),
-('ingest_commits', 400, 'database', '1/s', 'ingest_calls / (1 + posts_a_linger * commit_ms / 50 + least(7, posts_a_linger * posts_a_linger / 4))', 'Transactions that store positions. Uploads that arrive during one share the next. Under load, up to eight uploads also wait for each other.'),
+('posts_a_linger', 399, 'database', 'uploads', 'ingest_calls / greatest(2, ingest_calls / 500) * 0.05', 'Uploads that reach one API process during the 50 ms for which it collects a batch.'),
+('ingest_commits', 400, 'database', '1/s', 'ingest_calls / (1 + posts_a_linger * commit_ms / 50 + least(7, posts_a_linger * posts_a_linger / 4))', 'Transactions that store positions. Uploads that arrive during one share the next. Under load, the API also delays a transaction to collect up to eight uploads.'),
 ('primary_cores', 410, 'database', 'cores', 'primary_idle_cores + (ingest_commits * primary_us_a_commit + ingest_calls * primary_us_a_post + positions * primary_us_a_position + watched * primary_us_a_walk + write_calls * primary_us_a_write + messages_hour / 3600 * primary_us_a_message) / 1000000', 'CPU of the primary.'),
 ('read_cores', 420, 'database', 'cores', 'standby_idle_cores + (search_calls * standby_us_a_search + read_calls * standby_us_a_read + watches * standby_us_a_watch + connections / greatest(1, watchers_a_walk) * standby_us_a_connection) / 1000000', 'CPU for reads, on all standbys together, or on the primary if there is no standby.'),
 ('wal_mb_second', 430, 'database', 'MB/s', '(wal_idle_bytes + ingest_calls * wal_bytes_a_post + positions * wal_bytes_a_position + watched * wal_bytes_a_walk + write_calls * wal_bytes_a_write + messages_hour / 3600 * wal_bytes_a_message) / 1000000', 'WAL that the primary writes and sends to each standby, without full-page images.'),
@@ -53,7 +53,7 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('redis_memory_gb', 530, 'Redis', 'GB', '(users * daily_share * redis_bytes_a_session + watched * redis_bytes_a_walk) / 1000000000 + 0.05', 'Memory for sessions, rate limits and newest positions.'),
 
 ('all_parts_cores', 534, 'all', 'cores', 'gateway_cores + api_cores + live_cores + routing_cores + worker_cores + redis_cores + primary_cores + read_cores', 'CPU of all parts together, at the unit costs that were measured under light load.'),
-('one_server_cores', 535, 'all', 'cores', 'least(all_parts_cores, 0.35) * (1 - busy_cost_share) + all_parts_cores * busy_cost_share', 'CPU of everything, if it all runs on one server. Load beyond the 0.35 cores at which unit costs are measured is cheaper, by busy_cost_share.'),
+('one_server_cores', 535, 'all', 'cores', 'least(all_parts_cores, 0.35) * (1 - busy_cost_share) + all_parts_cores * busy_cost_share', 'CPU of everything, if it all runs on one server. CPU above 0.35 cores, the load at which unit costs are measured, is multiplied by busy_cost_share.'),
 
 ('post_p99_ms', 540, 'waiting', 'ms', 'post_ms_alone / (1 - utilisation * utilisation)', 'p99 latency of an upload, modelled as a queue for two cores. It holds up to a utilisation of 0.7.'),
 ('read_p99_ms', 550, 'waiting', 'ms', 'read_ms_alone / (1 - utilisation * utilisation)', 'p99 latency of a read-only call.'),
