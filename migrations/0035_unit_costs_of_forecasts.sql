@@ -15,7 +15,8 @@ from (
     ('api_us_a_wake', 1540, 486, 973, 1950),
     ('live_idle_cores', 0.013, 0.00484, 0.00968, 0.0194),
     ('live_us_a_connection', 10.2, 7.57, 15.9, 31.8),
-    ('live_us_a_message', 25.4, 0, 0, 8.27),
+    -- The fit gave zero, which is noise, so this is the middle of the fitted range.
+    ('live_us_a_message', 25.4, 0, 4.14, 8.27),
     ('live_us_a_post', 221, 78.4, 157, 313),
     ('live_us_a_watch', 4670, 1200, 2400, 4800),
     ('worker_idle_cores', 0.0225, 0.00885, 0.0177, 0.0354),

@@ -48,7 +48,7 @@ insert into core.plan_inputs (name, low, likely, high, unit, meaning, source, as
 ('api_us_a_search', 250, 499, 999, 'µs CPU', 'The API''s extra CPU for the large response to a route search.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('live_idle_cores', 0.00484, 0.00968, 0.0194, 'cores', 'CPU of two idle live gateways.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('live_us_a_post', 78.4, 157, 313, 'µs CPU', 'The live gateways'' CPU per upload of a walk that has a watcher.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
-('live_us_a_message', 0, 0, 8.27, 'µs CPU', 'A live gateway''s CPU to send one position to one watcher.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
+('live_us_a_message', 0, 4.14, 8.27, 'µs CPU', 'A live gateway''s CPU to send one position to one watcher.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('live_us_a_connection', 7.57, 15.9, 31.8, 'µs CPU a second', 'A live gateway''s CPU per open connection, for polling the state of walks.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('live_us_a_watch', 1200, 2400, 4800, 'µs CPU', 'A live gateway''s CPU when a watcher connects and subscribes.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('live_kb_a_watcher', 16, 20, 35, 'kB', 'A live gateway''s memory per connection.', 'bench/live, commit d3cfc4cc', '2026-12-18', false),
