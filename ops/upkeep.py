@@ -7,7 +7,7 @@ behind a statement that is waiting for an ACCESS EXCLUSIVE lock.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, TypeVar
@@ -81,7 +81,13 @@ def exclusive() -> Iterator[psycopg.Connection]:
             holder = connection.execute(_HOLDER, [_KEY]).fetchone()
             who = f" (process {holder[0]}, since {holder[1]:%F %T} UTC)" if holder else ""
             raise OperatorError(f"another upkeep command is at work{who}; nothing was changed")
-        yield connection
+        try:
+            yield connection
+        finally:
+            # Release the lock explicitly. The server ends a closed session a moment later, and the
+            # next command of a script could still find the lock taken.
+            with suppress(psycopg.Error):
+                connection.execute("select pg_advisory_unlock(hashtextextended(%s, 0))", [_KEY])
 
 
 def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:
