@@ -145,18 +145,16 @@ def _refresh_statistics_and_risk(
     has_changed = summary.loaded + summary.replaced + summary.removed > 0
     analyzing = in_background(conninfo, _analyze) if has_changed else None
     try:
-        try:
-            if refreshes_risk:
-                risk.refresh(connection)
-        except psycopg.Error:
-            # Let ANALYZE finish, because `saferoute refresh-risk` does not repeat it.
-            wait([analyzing] if analyzing else [])
-            raise
+        if refreshes_risk:
+            risk.refresh(connection)
         with bar("Updating statistics"):
             # The second session may have failed only because the server had no free connection.
             if analyzing is not None and analyzing.exception():
                 _analyze(connection)
     except psycopg.Error as error:
+        if analyzing is not None:
+            # Let ANALYZE finish, because `saferoute refresh-risk` does not repeat it.
+            wait([analyzing])
         raise OperatorError(
             f"{name} is loaded, but the risk of streets does not follow yet "
             f"({str(error).splitlines()[0]}): run `saferoute refresh-risk`"
