@@ -71,23 +71,23 @@ class Rpc(BareEndpoint):
         # If the path has no `/rpc/` prefix, it names a view.
         if name != path and (not name or "/" in name):
             name = name.removesuffix("/")
-            if not self._is_call_for_help(name):
+            if not _is_call_for_help(self._default_endpoint(name)):
                 raise no_such_path()
+        endpoint = self._default_endpoint(name)
         received, query = running.headers, scope["query_string"]
-        if HEADER in received and b"authorization" in received and self._is_call_for_help(name):
+        if HEADER in received and b"authorization" in received and _is_call_for_help(endpoint):
             # The SOS request has both a token and an API key, which is normally an error. Only a
             # person can call for help, so use the token and ignore the key.
             del received[HEADER]
         # Shed load before verifying the token, which is the most expensive step of a refusal.
-        if (known := self._default_endpoint(name)) is not None:
+        if endpoint is not None:
             try:
-                self._admission.check_load(known.endpoint_class, known.name)
+                self._admission.check_load(endpoint.endpoint_class, endpoint.name)
             except RequestError:
-                running.function = known.name  # the label of the refusal in the metrics
+                running.function = endpoint.name  # the label of the refusal in the metrics
                 raise
-        caller = await self._admission.caller(received, is_urgent=self._is_urgent(name))
+        caller = await self._admission.caller(received, is_urgent=_is_urgent(endpoint))
         contents = self._catalogue.contents
-        endpoint = self._default_endpoint(name)
         headers: Headers = []
         # Choose the schema from the Accept-Profile or Content-Profile header. SOS functions
         # (`leaves_out`) skip this step, so that a wrong header cannot block them.
@@ -157,23 +157,6 @@ class Rpc(BareEndpoint):
         contents = self._catalogue.contents
         return contents.endpoints.get(contents.schemas[0], {}).get(name)
 
-    def _is_urgent(self, name: str) -> bool:
-        """Return whether rejecting this call would withhold help or cause a false alarm.
-
-        That is true of an SOS, an upload of positions, a check-in and the end of a walk.
-        """
-        endpoint = self._default_endpoint(name)
-        return endpoint is not None and (
-            endpoint.endpoint_class in ("sos", "ingest") or name in ("check_in", "end_journey")
-        )
-
-    def _is_call_for_help(self, name: str) -> bool:
-        """Return whether this is an SOS function, whose requests are never rejected for their
-        format.
-        """
-        endpoint = self._default_endpoint(name)
-        return endpoint is not None and endpoint.leaves_out
-
     async def _plan_again(self, endpoint: Endpoint, asked: Asked, caller: Caller) -> Plan:
         """Reload the catalogue and plan again, in case the function's signature has changed.
 
@@ -215,6 +198,21 @@ class Rpc(BareEndpoint):
         except ValueError:
             # Reject a bad token: ignoring it could return stale data.
             raise self._catalogue.contents.error("SR082") from None
+
+
+def _is_urgent(endpoint: Endpoint | None) -> bool:
+    """Return whether rejecting this call would withhold help or cause a false alarm.
+
+    That is true of an SOS, an upload of positions, a check-in and the end of a walk.
+    """
+    return endpoint is not None and (
+        endpoint.endpoint_class in ("sos", "ingest") or endpoint.name in ("check_in", "end_journey")
+    )
+
+
+def _is_call_for_help(endpoint: Endpoint | None) -> bool:
+    """Return whether this is an SOS function, whose requests are accepted in any format."""
+    return endpoint is not None and endpoint.leaves_out
 
 
 def _idempotency_key(value: bytes | None) -> str | None:
