@@ -35,10 +35,10 @@ _NEVER_SHED = frozenset({"help_nearby"})
 them.
 """
 _TOO_LONG_S = 0.1
-_LASTING_SAMPLES = 10
-"""Shedding starts when the measured delay exceeds `_TOO_LONG_S` in this many consecutive samples.
+_LASTING_S = 1.0
+"""Shedding starts when the measured delay has exceeded `_TOO_LONG_S` for this many seconds.
 
-Taking that many samples needs at least a second.
+It is a time and not a number of samples, because a lagging event loop takes fewer samples.
 """
 _CALM_S = 5.0
 """Shedding ends when no request has been refused for this many seconds."""
@@ -62,7 +62,7 @@ class Overload:
         self._queue_delay = queue_delay
         self._lag_s = 0.0
         self._is_shedding = False
-        self._slow_samples = 0
+        self._slow_since: float | None = None
         self._refused_at = 0.0
         self._timer: asyncio.TimerHandle | None = None
 
@@ -91,13 +91,16 @@ class Overload:
     def observe(self, lag_s: float, now: float) -> None:
         """Take a sample of the event loop's lag, and start or end the shedding."""
         self._lag_s += _WEIGHT * (min(lag_s, _LONGEST_SAMPLE_S) - self._lag_s)
-        self._slow_samples = self._slow_samples + 1 if self._delay_s() > _TOO_LONG_S else 0
-        if not self._is_shedding and self._slow_samples >= _LASTING_SAMPLES:
+        if self._delay_s() <= _TOO_LONG_S:
+            self._slow_since = None
+            if self._is_shedding and now - self._refused_at > _CALM_S:
+                self._is_shedding = False
+                logger.warning("the overload is over")
+        elif self._slow_since is None:
+            self._slow_since = now
+        elif not self._is_shedding and now - self._slow_since >= _LASTING_S:
             self._is_shedding, self._refused_at = True, now
             logger.warning("overloaded: the least important calls are refused")
-        elif self._is_shedding and not self._slow_samples and now - self._refused_at > _CALM_S:
-            self._is_shedding = False
-            logger.warning("the overload is over")
 
     def _delay_s(self) -> float:
         return max(self._lag_s, self._queue_delay())
