@@ -94,6 +94,8 @@ class Gateway:
     """The maximum number of concurrent requests for each client address and each API key."""
     watchers: int = 1000
     """The maximum number of open WebSockets and event streams for each client address."""
+    uploads: int = 128
+    """The maximum number of concurrent `record_points` calls for each API process (at least 4)."""
 
     @property
     def port(self) -> int:
