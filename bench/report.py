@@ -46,7 +46,9 @@ class Result:
 def commit() -> str:
     """Return the checked-out commit, followed by `+` if there are uncommitted changes."""
     described = git("rev-parse", "--short=12", "HEAD")
-    recorded = (":!bench/*/result.json", ":!bench/*/runs.jsonl", ":!bench/*/measured/*")
+    recorded = [
+        f":!bench/*/{name}" for name in ("result.json", "runs.jsonl", "measured/*", "*.png")
+    ]
     changed = git("status", "--porcelain", "--untracked-files=no", "--", *recorded)
     return described + ("+" if changed else "")
 
