@@ -118,6 +118,15 @@ def test_a_full_size_public_server_has_standbys_and_a_redis_cluster(file: Path) 
     assert {"replica", "analysts", "redis-6", "live-2"} <= set(profile.programs)
 
 
+@pytest.mark.parametrize(("cores", "pool"), [(2, 6), (32, 16)])
+def test_the_connection_pools_of_a_public_server_grow_with_its_cores(
+    file: Path, monkeypatch: pytest.MonkeyPatch, cores: int, pool: int
+) -> None:
+    monkeypatch.setattr("os.cpu_count", lambda: cores)
+    choices.apply(_behind_proxy())
+    assert settings().connections_per_process == pool
+
+
 def test_development_settings_are_removed_at_every_start(file: Path) -> None:
     open_profile()
     development = {"SAFEROUTE_OUTBOX_DIRECTORY", "SAFEROUTE_JWT_SECRET", "SAFEROUTE_AI_PROVIDER"}
