@@ -38,7 +38,7 @@ _TOO_LONG_S = 0.1
 _LASTING_S = 1.0
 """Shedding starts when the measured delay has exceeded `_TOO_LONG_S` for this many seconds.
 
-It is a time and not a number of samples, because a lagging event loop takes fewer samples.
+We measure time instead of counting samples, because a lagging event loop samples less often.
 """
 _CALM_S = 5.0
 """Shedding ends when no request has been refused for this many seconds."""

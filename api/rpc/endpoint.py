@@ -211,7 +211,7 @@ def _is_urgent(endpoint: Endpoint | None) -> bool:
 
 
 def _is_call_for_help(endpoint: Endpoint | None) -> bool:
-    """Return whether this is an SOS function, whose requests are accepted in any format."""
+    """Return whether this is an SOS function, which tolerates mistakes in the request."""
     return endpoint is not None and endpoint.leaves_out
 
 

@@ -94,8 +94,10 @@ class Gateway:
     """The maximum number of concurrent requests for each client address and each API key."""
     watchers: int = 1000
     """The maximum number of open WebSockets and event streams for each client address."""
-    uploads: int = 128
-    """The maximum number of concurrent `record_points` calls for each API process (at least 4)."""
+    uploads: int = 96
+    """The maximum number of concurrent `record_points` calls that one nginx worker sends to one API
+    process. It must be at least 4.
+    """
 
     @property
     def port(self) -> int:

@@ -43,7 +43,7 @@ def test_crimes_near_locks_only_twelve_monthly_partitions_of_one_region(
     assert all(name.endswith("_dqcj") and "2016" in name for name in opened), opened
 
 
-def test_crimes_near_does_not_open_the_other_months(shared_db: psycopg.Connection) -> None:
+def test_crimes_near_does_not_open_months_outside_the_period(shared_db: psycopg.Connection) -> None:
     shared_db.execute("select api.crimes_near(-77.0141, 38.87)")
     months = shared_db.execute(_OPENED.replace("relkind = 'r'", "relkind = 'p'")).fetchall()
     assert len(months) == 12, months

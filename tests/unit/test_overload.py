@@ -58,7 +58,7 @@ def test_a_short_burst_of_load_sheds_no_requests():
     assert refused(lagging(Overload(lambda: 0), 0.3, seconds=0.8)) == []
 
 
-def test_shedding_starts_after_a_second_even_if_the_lag_allows_few_samples():
+def test_shedding_starts_after_a_second_even_if_few_samples_were_taken():
     overload, now = Overload(lambda: 0), time.monotonic()
     for seconds in (0.6, 1.2, 1.8):
         overload.observe(0.5, now + seconds)

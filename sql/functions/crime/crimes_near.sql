@@ -35,7 +35,7 @@ begin
         where k.source = 'people' and k.published_at >= greatest(v_since, v_until) and k.cell = any(v_cells)
             and k.published_at < (select b.until from core.stored_crime_bounds(v_box, v_people_until, v_city.time_zone) as b)
     );
-    -- The planner drops a comparison with a null array. With an empty array, it would open every month's partition.
+    -- Use null if there are no reports. With an empty array, the planner would open the partition of every month.
     v_reported := nullif(v_reported, '{}');
     v_features := array(
         select json_build_object(

@@ -16,13 +16,14 @@ from tests.support.serving import bearer
 from tests.support.waiting import eventually
 
 UPLOADS = 4
+LIMITS = {"uploads": UPLOADS, "workers": 1}
 
 
 @pytest.fixture
 def walker(started):
     """Yield a signed-in client behind a gateway with a low limit."""
     with (
-        running_gateway(api=started.ports, uploads=UPLOADS) as front,
+        running_gateway(api=started.ports, **LIMITS) as front,
         httpx.Client(base_url=front.url, headers=bearer(sub=str(uuid4()))) as client,
     ):
         yield client
@@ -67,15 +68,15 @@ def test_phones_that_upload_slowly_do_not_use_up_the_limit(walker, started):
         assert walker.post("/rpc/record_points", json=upload).status_code == 200
 
 
-def test_a_dead_process_is_not_mistaken_for_overload(started):
-    dead = free_port()
-    with (
-        running_gateway(api=[dead, started.ports[0]], uploads=UPLOADS) as front,
-        httpx.Client(base_url=front.url, headers=bearer(sub=str(uuid4()))) as client,
-    ):
-        upload = start_walk(client)
-        statuses = {client.post("/rpc/record_points", json=upload).status_code for _ in range(6)}
-    assert statuses == {200}
-    with running_gateway(api=[dead, free_port()], uploads=UPLOADS) as front:
+def test_an_upload_reaches_the_only_process_that_is_alive(walker, started):
+    upload = start_walk(walker)
+    ports = [free_port(), free_port(), free_port(), started.ports[0]]
+    with running_gateway(api=ports, **LIMITS) as front:
+        answer = httpx.post(f"{front.url}/rpc/record_points", json=upload, headers=walker.headers)
+    assert answer.status_code == 200
+
+
+def test_an_outage_of_all_processes_is_not_reported_as_overload():
+    with running_gateway(api=[free_port(), free_port()], **LIMITS) as front:
         codes = {httpx.post(f"{front.url}/rpc/record_points").json()["code"] for _ in range(6)}
     assert codes == {"PGRST000"}
