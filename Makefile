@@ -46,7 +46,7 @@ chaos: ## break a cluster of simulated hosts in many ways, for half an hour (roo
 	@deploy/local/packages.sh chaos
 	@$(MAKE) -s venv
 	$(BIN)/pytest tests/ha -m "chaos or not chaos" $(if $(SCENARIO),-k "$(SCENARIO)")
-	$(if $(SCENARIO),,SAFEROUTE_TEST_TLS=1 $(BIN)/pytest tests/ha/test_faults.py)
+	$(if $(SCENARIO),,SAFEROUTE_TEST_TLS=1 $(BIN)/pytest tests/ha/test_faults.py -m "not chaos")
 
 venv: $(VENV)/.installed ## create .venv with the pinned development packages
 
