@@ -285,6 +285,9 @@ def test_the_disk_of_the_primary_is_full(scene: Scene, disk: Disk) -> None:
 def test_the_clock_of_a_host_is_wrong(scene: Scene, offset_s: int) -> None:
     """The test shifts the clock of the primary's host, because that clock matters most to the
     platform.
+
+    If that clock is slow, positions seem to be in the future, and the server moves their times
+    back. The summary counts them as lost, because it looks for them under their original times.
     """
     host = scene.faults.primary()
     with (
