@@ -133,9 +133,10 @@ def _of_overload(measured: Measured) -> list[Result]:
     results.append(Result("overload: SOS, p50", calls["sos"]["p50_ms"], "ms"))
     results.append(Result("overload: SOS, p99", calls["sos"]["p99_ms"], "ms"))
     if calls["search"]["refused"]:
-        results.append(
-            Result("overload: 503 to a search, p99", calls["search"]["refused_p99_ms"], "ms")
-        )
+        results += [
+            Result(f"overload: 503 to a search, {p}", calls["search"][f"refused_{p}_ms"], "ms")
+            for p in ("p50", "p99")
+        ]
     results.append(
         Result("overload: recovered by itself", recovery is not None, "yes", goal=">= 1")
     )

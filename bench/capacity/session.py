@@ -78,6 +78,7 @@ class Calls:
     p99_ms: float | None
     refused: int
     """Calls that got 503 with Retry-After."""
+    refused_p50_ms: float | None
     refused_p99_ms: float | None
 
 
@@ -263,5 +264,5 @@ def _calls(record: Record, kind: str) -> Calls:
     answered, refused = record.seconds[kind], record.refused[kind]
     return Calls(
         *(len(answered), percentile(answered, 50), percentile(answered, 99)),
-        *(len(refused), percentile(refused, 99)),
+        *(len(refused), percentile(refused, 50), percentile(refused, 99)),
     )

@@ -70,6 +70,8 @@ HEADLINES = {
         "overload of *SOS answered": "SOS calls answered at three times that load",
         "overload: SOS, p50": "their latency, p50",
         "overload: SOS, p99": "their latency, p99",
+        "overload: 503 to a search, p50": "time until a search gets 503 meanwhile, p50",
+        "overload: 503 to a search, p99": "time until a search gets 503 meanwhile, p99",
         "hold: lost of * positions": "positions lost in 30 minutes at 70 % of the limit",
         "hold: calls refused": "calls refused meanwhile, with maintenance and a crime import",
         "error of the CPU forecast": "error of the CPU forecast at 70 % of the limit",
