@@ -74,8 +74,9 @@ HEADLINES = {
         "overload: 503 to a search, p99": "time until a search gets 503 meanwhile, p99",
         "hold: lost of * positions": "positions lost in 30 minutes at 70 % of the limit",
         "hold: calls refused": "calls refused meanwhile, with maintenance and a crime import",
-        "error of the CPU forecast": "error of the CPU forecast at 70 % of the limit",
-        "hold: error of the CPU forecast": "the same after the model was corrected",
+        "error of the CPU forecast": "error of the CPU forecast at 70 % of the limit "
+        "(77 % before the model was corrected)",
+        "hold: error of the CPU forecast": "the same error in the 30-minute hold",
     },
     "replay": {
         "the same for the WAL of the product": "WAL that a standby replays when it catches up",
