@@ -34,6 +34,7 @@ RELEASES = {
     # its street importer. The oldest release comes first.
     "266efe9": "from ops.schema import install; from ops.osm import load",
     "6ff6b81": "from ops.schema.sources import install; from ops.streets.command import load",
+    "9f1e343": "from ops.schema.sources import install; from ops.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
 DUMPS = [f"{release}.dump" for release in RELEASES]
