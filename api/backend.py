@@ -43,7 +43,7 @@ class Backend:
         self._group_commit = GroupCommit(self.servers, self.publications)
         self.overload = Overload(self.servers.read_delay_s)
         self.admission = Admission(
-            self.tokens, self._api_keys, self.limits, self.catalogue, self.overload
+            self.tokens, self._api_keys, self.limits, self.catalogue, self.overload, self.redis
         )
         self.route_engine = RouteEngine(self.servers, settings.route_engine)
         self.dispatcher = Dispatcher(

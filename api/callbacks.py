@@ -20,7 +20,7 @@ from starlette.routing import Route
 from api.database.servers import Servers
 from api.errors import RequestError
 from api.rpc.catalogue import Catalogue
-from common import twilio, twilio_codes
+from common import replies, twilio, twilio_codes
 from common.settings import Settings
 
 BODY_LIMIT = 32 * 1024
@@ -130,7 +130,7 @@ class Callbacks:
         return _xml(response)
 
     async def _voice(self, request: Request, form: Form) -> Response:
-        """Handle a key that a contact pressed during one of our voice calls."""
+        """Handle a key that a contact or a walker pressed during one of our voice calls."""
         delivery_id = _delivery_id(request)
         if delivery_id is None:
             raise self._refusal("SR018")
@@ -146,15 +146,10 @@ class Callbacks:
         return _xml(response)
 
     async def _reply_text(self, answer: dict[str, Any], channel: str) -> str:
-        """Return our reply to a contact's SMS or key press.
-
-        `answer["result"]` selects the message template.
-        """
-        template = f"{'drill_' if answer.get('drill') else ''}reply_{answer['result']}"
-        language = answer.get("language", "en")
+        """Return our reply to an SMS or a key press."""
+        template, language = replies.template_of(answer), answer.get("language") or "en"
         found = await self._call_task_function("message_template", template, channel, language)
-        body: str = found["body"]
-        return body.replace("{from_name}", answer.get("from_name") or "Safe Route")
+        return replies.filled(found["body"], answer)
 
     async def _call_task_function(self, function: str, *arguments: Any) -> Any:
         """Call a function of schema `tasks` and return its parsed result."""

@@ -1,4 +1,4 @@
-"""`saferoute alerts`: list and resend undelivered messages, and verify the alert ledger."""
+"""`saferoute alerts`: close open alerts, resend undelivered messages, and verify the ledger."""
 
 from typing import Annotated, Any
 from uuid import UUID
@@ -10,7 +10,8 @@ from ops import console, upkeep
 from ops.errors import OperatorError
 
 app = typer.Typer(
-    help="Manage undelivered alert messages, and verify the alert ledger.", no_args_is_help=True
+    help="Manage open alerts and their undelivered messages, and verify the alert ledger.",
+    no_args_is_help=True,
 )
 _DEAD = """
 select
@@ -20,7 +21,37 @@ from ops.dead_letters
 where %s::uuid is null and (not %s or alert_state in ('active', 'acknowledged')) or delivery_id = %s
 order by queued_at
 """
+_OPEN = """
+select alert_id::text, cause, state, is_duress, is_drill, raised_at, lapses_at
+from ops.open_alerts
+order by raised_at
+"""
 _EXIT_TAMPERED = 1
+
+
+@app.command("list")
+def list_open(as_json: console.AsJson = False) -> None:
+    """List the open alerts, and when each would lapse.
+
+    The list names no person and no place.
+    """
+    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+        console.show(cursor.execute(_OPEN).fetchall(), as_json)
+
+
+@app.command()
+def resolve(
+    alert: Annotated[UUID, typer.Argument(metavar="ALERT_ID", help="An id from `list`.")],
+) -> None:
+    """Close an open alert. This cannot be undone.
+
+    Its contacts are told that the staff have closed it, and are asked to check on the walker.
+    """
+    with upkeep.connect() as connection:
+        answer = connection.execute("select ops.resolve_alert(%s)", [alert]).fetchone()
+    if answer != (True,):
+        raise OperatorError(f"{alert} is not an open alert: `saferoute alerts list` lists them")
+    typer.echo("The alert is closed. The workers will tell its contacts.")
 
 
 @app.command("dead-letters")

@@ -26,6 +26,8 @@ class _Words(NamedTuple):
     """The template for an outdated position and the time at which it was recorded."""
     poor: str
     """The template for an inaccurate position and its accuracy in metres."""
+    battery: str
+    """The template for a position and the level of a battery that is nearly empty."""
     unknown: str
     """The phrase for a missing position."""
     spoken: str
@@ -47,6 +49,7 @@ _WORDS = {
         late="Pressed at {pressed}, reached us only at {received}",
         old="{position} (as of {time})",
         poor="{position} (to within {metres} m)",
+        battery="{position}; battery {percent} %",
         unknown="position not known",
         spoken="{hour_of_12}:{minute:02} {half}",
         spoken_hour="{hour_of_12} {half}",
@@ -60,6 +63,7 @@ _WORDS = {
         late="Pulsado a las {pressed}, no nos ha llegado hasta las {received}",
         old="{position} (a las {time})",
         poor="{position} (margen de {metres} m)",
+        battery="{position}; carga {percent} %",
         unknown="lugar desconocido",
         spoken="{hour} horas y {minute} minutos",
         spoken_hour="{hour} horas",
@@ -73,6 +77,7 @@ _WORDS = {
         late="Appel lancé à {pressed}, arrivé seulement à {received}",
         old="{position} (à {time})",
         poor="{position} (à {metres} m près)",
+        battery="{position} ; batterie {percent} %",
         unknown="position inconnue",
         spoken="{hour} heures {minute}",
         spoken_hour="{hour} heures",
@@ -86,6 +91,7 @@ _WORDS = {
         late="Ausgelöst um {pressed}, erst um {received} bei uns angekommen",
         old="{position} (um {time})",
         poor="{position} (auf {metres} m genau)",
+        battery="{position}; Akku {percent} %",
         unknown="Position nicht bekannt",
         spoken="{hour} Uhr {minute}",
         spoken_hour="{hour} Uhr",
@@ -98,6 +104,7 @@ _WORDS = {
         late="Acionado às {pressed}, só chegou a nós às {received}",
         old="{position} (às {time})",
         poor="{position} (margem de {metres} m)",
+        battery="{position}; bateria {percent} %",
         unknown="local desconhecido",
         spoken="{hour} horas e {minute} minutos",
         spoken_hour="{hour} horas",
@@ -111,6 +118,7 @@ _WORDS = {
         late="{pressed} पर बटन दबाया गया, हम तक {received} पर ही पहुँचा",
         old="{position} ({time} पर)",
         poor="{position} ({metres} मीटर के दायरे में)",
+        battery="{position}; बैटरी {percent} %",
         unknown="स्थान पता नहीं",
         spoken="{hour} बजकर {minute} मिनट",
         spoken_hour="{hour} बजे",
@@ -127,8 +135,8 @@ _GSM = frozenset("ÄÅÆÉÑÖØÜßàäåæèéìñòöøùü")
 def where(parameters: Mapping[str, Any], language: str) -> str:
     """Format the position as "latitude,longitude" for a message.
 
-    The place's name (`place_in_words`), the accuracy (`accuracy_m`) and the time of the position
-    (`position_at`) are added if they are among the parameters.
+    The place's name (`place_in_words`), the accuracy (`accuracy_m`), the time of the position
+    (`position_at`) and the battery level (`battery_pct`) are added if they are given.
     """
     words = _WORDS.get(language, _WORDS["en"])
     lon, lat = parameters.get("lon"), parameters.get("lat")
@@ -141,7 +149,10 @@ def where(parameters: Mapping[str, Any], language: str) -> str:
         position = f"{_plain(place, language)}; {position}"
     if (accuracy_m := parameters.get("accuracy_m")) is not None:
         position = words.poor.format(position=position, metres=round(accuracy_m))
-    return _dated(position, parameters, words, is_spoken=False)
+    position = _dated(position, parameters, words, is_spoken=False)
+    if (battery_pct := parameters.get("battery_pct")) is not None:
+        position = words.battery.format(position=position, percent=round(battery_pct))
+    return position
 
 
 def _dated(position: str, parameters: Mapping[str, Any], words: _Words, *, is_spoken: bool) -> str:

@@ -13,10 +13,11 @@ from typing import Any
 
 import psycopg
 
+from common import replies
 from common.settings import settings
 from worker import database
 from worker.app import app
-from worker.channels import Message, RefusedError, TryAgainError, texts
+from worker.channels import Message, RefusedError, TryAgainError
 from worker.channels.clients import channels
 from worker.channels.twilio import PROVIDER, Account
 from worker.outside.outgoing import Outgoing
@@ -76,15 +77,13 @@ def _confirm_reply(number: str, key: str, answer: Mapping[str, Any]) -> None:
     sending fails, it is not retried.
     """
     language = answer["language"]
-    name = f"{'drill_' if answer['drill'] else ''}reply_{answer['result']}"
-    template = database.call("message_template", name, "sms", language)
-    parameters = texts.shown({"from_name": answer["from_name"] or "Safe Route"}, language)
-    text = texts.rendered(template["body"], parameters)
+    template = database.call("message_template", replies.template_of(answer), "sms", language)
+    text = replies.filled(template["body"], answer)
     message = Message("sms", number, language, "", text, key, datetime.now(UTC), is_alarm=True)
     try:
         channels().send(message)
     except (TryAgainError, RefusedError) as error:
-        _LOG.warning("they were not told: %s", error.reason)
+        _LOG.warning("Could not send the confirmation SMS: %s", error.reason)
 
 
 @cache

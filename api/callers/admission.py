@@ -7,9 +7,10 @@ from starlette.requests import Request
 from api.callers.api_keys import HEADER, ApiKeys
 from api.callers.limits import Limits
 from api.callers.overload import Overload
-from api.callers.tokens import ANONYMOUS, Caller, Tokens
+from api.callers.tokens import ANONYMOUS, Caller, Tokens, invalid
 from api.errors import Headers, RequestError
 from api.rpc.catalogue import Catalogue
+from common.redis import Redis, RedisGoneError, sessions_key
 
 
 class Admission:
@@ -22,6 +23,7 @@ class Admission:
         limits: Limits,
         catalogue: Catalogue,
         overload: Overload,
+        redis: Redis,
     ) -> None:
         """Use these services to authenticate callers and count their calls."""
         self._tokens = tokens
@@ -29,15 +31,19 @@ class Admission:
         self._limits = limits
         self._catalogue = catalogue
         self._overload = overload
+        self._redis = redis
 
-    async def caller(self, received: Mapping[bytes, bytes], *, is_urgent: bool = False) -> Caller:
+    async def caller(
+        self, received: Mapping[bytes, bytes], *, is_urgent: bool = False, grace_s: float = 0
+    ) -> Caller:
         """Authenticate a request by its API key, or by its token if it has no key.
 
         Return the caller.
 
         `is_urgent` marks a request such as an SOS, whose token may be verified with outdated keys
         (see `Tokens.caller`). Raises RequestError if the credentials are invalid. Raises PGRST302
-        if the request has no credentials and anonymous access is disabled.
+        if the request has no credentials and anonymous access is disabled. A token that expired
+        less than `grace_s` seconds ago is accepted, unless its session has ended.
         """
         key, authorization = received.get(HEADER), received.get(b"authorization")
         # A signed-out Supabase client sends the value of its `apikey` header as the bearer token
@@ -50,11 +56,26 @@ class Admission:
                 key = client_key
         if key is not None:
             return await self._api_keys.caller(key, authorization)
-        caller = await self._tokens.caller(authorization, is_urgent=is_urgent)
+        caller = await self._tokens.caller(authorization, is_urgent=is_urgent, grace_s=grace_s)
+        if caller.is_expired and await self._has_session_ended(caller):
+            raise invalid("PGRST303", "JWT expired")
         if caller is ANONYMOUS and not self._catalogue.contents.is_open:
             headers = {"www-authenticate": "Bearer"}
             raise RequestError(401, "PGRST302", "Anonymous access is disabled", headers=headers)
         return caller
+
+    async def _has_session_ended(self, caller: Caller) -> bool:
+        """Return whether the session of the caller's token is known to have ended.
+
+        If Redis does not answer, the session counts as valid, because that is also when the app
+        cannot renew its token.
+        """
+        if caller.session_id is None or caller.user_id is None:
+            return False
+        try:
+            return not await self._redis.hexists(sessions_key(caller.user_id), caller.session_id)
+        except RedisGoneError:
+            return False
 
     def check_load(self, endpoint_class: str, function: str) -> None:
         """Raise OverloadedError if load shedding refuses this call."""

@@ -57,6 +57,10 @@ class Caller:
     """Whether the token was verified with a key that could not be refreshed for longer than
     `key_sets.TRUSTED`. Only urgent requests accept such a token.
     """
+    is_expired: bool = False
+    """Whether the token has expired, and was accepted only because the endpoint allows that."""
+    session_id: str | None = None
+    """The session that the token belongs to, if we issued it."""
 
 
 ANONYMOUS = Caller(ANONYMOUS_ROLE, f'{{"role":"{ANONYMOUS_ROLE}"}}', False, float("inf"))
@@ -80,11 +84,14 @@ class Tokens:
         self._key_set = KeySet.at(settings.jwks_url, store) if settings.jwks_url else None
         self._cache: dict[bytes, Caller] = {}
 
-    async def caller(self, authorization: bytes | None, *, is_urgent: bool = False) -> Caller:
+    async def caller(
+        self, authorization: bytes | None, *, is_urgent: bool = False, grace_s: float = 0
+    ) -> Caller:
         """Return the caller for this Authorization header, or ANONYMOUS if it has no token.
 
         If `is_urgent` is true and the issuer is unreachable, cached keys are accepted even if they
-        are too old for other requests.
+        are too old for other requests. A token that expired less than `grace_s` seconds ago is
+        accepted, and gets the claim `is_expired`.
         """
         if authorization is None:
             return ANONYMOUS
@@ -97,8 +104,9 @@ class Tokens:
             return caller
         if authorization[:7].lower() not in (b"bearer ", b"bearer"):
             return ANONYMOUS
-        caller = await self._verified(authorization[7:].strip().decode("latin-1"), is_urgent)
-        if caller is ANONYMOUS:
+        token = authorization[7:].strip().decode("latin-1")
+        caller = await self._verified(token, is_urgent, grace_s)
+        if caller is ANONYMOUS or caller.is_expired:
             # Do not cache this result. ANONYMOUS has no expiry time, so the token would still be
             # accepted after it had expired.
             return caller
@@ -107,12 +115,13 @@ class Tokens:
         self._cache[authorization] = caller
         return caller
 
-    async def _verified(self, token: str, is_urgent: bool) -> Caller:
+    async def _verified(self, token: str, is_urgent: bool, grace_s: float) -> Caller:
         claims, key = await self._claims(token, is_urgent)
         issuer = key.issuer
         if issuer is None:
             self._check_audience(claims)
-        until = min(_check_times(claims), time.time() + _RECHECK)
+        until = min(_check_times(claims, grace_s), time.time() + _RECHECK)
+        is_expired = until < time.time()
         is_anonymous = _is_anonymous_session(claims) and not (issuer and issuer.allows_anonymous)
         if issuer is not None:
             claims = issuer.claims(claims)
@@ -122,6 +131,8 @@ class Tokens:
         if not isinstance(role, str | None):
             raise invalid("PGRST303", "The JWT 'role' claim must be a string")
         known = {**claims, "role": role or ANONYMOUS_ROLE}
+        if is_expired:
+            known["is_expired"] = True
         sub = claims.get("sub")
         user_id = sub if isinstance(sub, str) else None
         return Caller(
@@ -131,6 +142,8 @@ class Tokens:
             until,
             user_id,
             is_urgent_only=key.is_overdue,
+            is_expired=is_expired,
+            session_id=claims.get("sid") if issuer is not None else None,
         )
 
     async def _claims(self, token: str, is_urgent: bool) -> tuple[dict[str, Any], "_Key"]:
@@ -273,14 +286,16 @@ def _object(text: bytes, part: str) -> dict[str, Any]:
     return found
 
 
-def _check_times(claims: dict[str, Any]) -> float:
-    """Return the Unix time at which the token expires. Raises 401 if it is not valid now."""
+def _check_times(claims: dict[str, Any], grace_s: float) -> float:
+    """Return the Unix time at which the token expires. Raises 401 if it is not valid yet, or
+    expired more than `grace_s` seconds ago.
+    """
     for name in ("exp", "nbf", "iat"):
         if not isinstance(claims.get(name), int | float | None) or claims.get(name) is True:
             raise invalid("PGRST303", f"The JWT '{name}' claim must be a number")
     now = time.time()
     ends = claims.get("exp")
-    if ends is not None and now - CLOCK_SKEW > ends:
+    if ends is not None and now - max(CLOCK_SKEW, grace_s) > ends:
         raise invalid("PGRST303", "JWT expired")
     if (claims.get("nbf") or 0) > now + CLOCK_SKEW:
         raise invalid("PGRST303", "JWT not yet valid")

@@ -158,11 +158,12 @@ class Servers:
         """Run a statement on the primary and return its rows. See `read` for the arguments.
 
         An idempotent statement (`is_repeatable`) waits up to PATIENCE seconds for a primary, and is
-        retried once if its outcome is unknown. Any other statement raises 503 at once if there is
-        no primary or the connection is lost. In the second case it may still have committed.
+        retried once if its outcome is unknown, and once after a deadlock. Any other statement
+        raises 503 at once if there is no primary or the connection is lost. In the second case it
+        may still have committed.
         """
         began = time.monotonic()
-        runs, ran_at = 0, began
+        runs, deadlocks, ran_at = 0, 0, began
         while True:
             primary = self._primary
             if primary is not None:
@@ -170,6 +171,11 @@ class Servers:
                     return await primary.run(statement, arguments, timeout, is_priority)
                 except ServerGoneError:
                     runs += 1
+                except asyncpg.DeadlockDetectedError:
+                    deadlocks += 1
+                    if not is_repeatable or deadlocks > 1:
+                        raise
+                    continue
                 except asyncpg.ReadOnlySQLTransactionError:
                     primary.is_no_primary()
                 ran_at = time.monotonic()

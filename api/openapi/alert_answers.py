@@ -20,6 +20,7 @@ from api.openapi.shapes import (
 from api.openapi.types import Schema, nullable
 
 _METRES: Schema = {"type": "number"}
+_POINT: Schema = {**list_of({"type": "number"}), "description": "Longitude and latitude."}
 _ALERT: dict[str, Any] = {
     "alert_id": ID,
     "joined_alert_id": nullable(ID),
@@ -65,7 +66,8 @@ COMPONENTS: dict[str, Schema] = {
         received_at=TIME,
         acknowledged_at=nullable(TIME),
         acknowledged_by_you=FLAG,
-        ended_by=nullable(one_of("walker", "contact")),
+        closed_by_you=FLAG,
+        ended_by=nullable(one_of("walker", "contact", "operator")),
         ended_by_name=nullable(TEXT),
         ended_at=nullable(TIME),
         lon=nullable(LON),
@@ -76,6 +78,16 @@ COMPONENTS: dict[str, Schema] = {
         emergency_number=nullable(TEXT),
         time_zone=nullable(TEXT),
         message=nullable(TEXT),
+        messages=list_of(record(at=TIME, text=TEXT)),
+        battery_pct=nullable({"type": "number"}),
+        walk=nullable(
+            record(
+                started_at=TIME,
+                **nullables(_POINT, "start", "destination"),
+                route=nullable(list_of(_POINT)),
+            )
+        ),
+        path=list_of(record(lon=LON, lat=LAT, at=nullable(TIME))),
     ),
     "AlertStatus": record(
         **_ALERT,
@@ -119,7 +131,7 @@ COMPONENTS: dict[str, Schema] = {
         told_from=TIME,
         from_name=nullable(TEXT),
         contact_id=nullable(ID),
-        ended_by=TEXT,
+        ended_by=nullable(TEXT),
         ended_by_name=nullable(TEXT),
     ),
     "WatchNews": with_more(
@@ -127,6 +139,7 @@ COMPONENTS: dict[str, Schema] = {
         reason=TEXT,
         act_before=TIME,
     ),
+    "ContactNews": record(type={"const": "contact"}, **_EVENT_FIELDS, contact_id=ID, name=TEXT),
     "AlertSettings": record(countdown_s=WHOLE, has_code=FLAG),
     "Contact": record(
         contact_id=ID,
@@ -160,10 +173,13 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "resolve_alert": {"anyOf": [ref("Alert"), ref("ToldAlert")]},
         "acknowledge_alert": ref("ToldAlert"),
         "acknowledge_by_link": ref("ToldAlert"),
+        "resolve_by_link": ref("ToldAlert"),
+        "end_all_alerts": record(ended=WHOLE),
+        "record_alert_points": record(received=WHOLE),
         "alert_by_link": ref("ToldAlert"),
         "alert_status": {"anyOf": [ref("AlertStatus"), ref("ToldAlert")]},
         "alerts_since": record(
-            alerts=list_of({"anyOf": [ref("AlertNews"), ref("WatchNews")]}),
+            alerts=list_of({"anyOf": [ref("AlertNews"), ref("WatchNews"), ref("ContactNews")]}),
             last_seq=WHOLE,
         ),
         "who_can_see_me": record(

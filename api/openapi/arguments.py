@@ -84,6 +84,7 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
     "watch_journey": {
         "route": _ROUTE,
         "silence_after": nullable(SPAN),
+        "still_after": nullable(SPAN),
         "deviation_m": nullable(NUMBER),
         "battery_floor": nullable(NUMBER),
     },

@@ -43,7 +43,9 @@ _TRACKER = record(
     name=TEXT,
     added_at=TIME,
     **nullables(TIME, "last_heard_at", "last_position_at"),
-    last_result=nullable(one_of("walk", "no_walk", "before_walk", "no_position", "unreadable")),
+    last_result=nullable(
+        one_of("walk", "no_walk", "before_walk", "no_position", "unreadable", "alert")
+    ),
     format=nullable(one_of("osmand", "traccar_json", "owntracks", "overland")),
 )
 _LINKS = (

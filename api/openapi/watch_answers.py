@@ -46,6 +46,7 @@ _WATCH: dict[str, Any] = {
     "checked_in_at": nullable(TIME),
     "next_check_in_at": nullable(TIME),
     "silence_after": nullable(SPAN),
+    "still_after": nullable(SPAN),
     "heard_at": nullable(TIME),
     "grace": SPAN,
     "route": nullable(geometry("LineString")),

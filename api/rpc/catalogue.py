@@ -78,7 +78,9 @@ select
             and has_function_privilege(r.oid, p.oid, 'execute')
     ) as roles,
     e.class as endpoint_class,
-    coalesce(e.is_repeatable, false) as is_repeatable
+    coalesce(e.is_repeatable, false) as is_repeatable,
+    e.code_arguments,
+    extract(epoch from e.expired_token_grace)::float8 as expired_token_grace_s
 from pg_proc as p
 inner join pg_namespace as n on n.oid = p.pronamespace
 inner join pg_type as t on t.oid = p.prorettype

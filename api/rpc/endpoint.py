@@ -28,7 +28,7 @@ from api.rpc.functions import Endpoint, Function
 from api.rpc.hints import not_found
 from api.rpc.plan import Plan, check_rows, plan, texts
 from api.rpc.read import Asked, read
-from api.rpc.shape import WHOLE
+from api.rpc.shape import WHOLE, Shape
 
 PREFIX = "/rpc/"
 SUPABASE_PREFIX = "/rest/v1"
@@ -86,7 +86,14 @@ class Rpc(BareEndpoint):
             except RequestError:
                 running.function = endpoint.name  # the label of the refusal in the metrics
                 raise
-        caller = await self._admission.caller(received, is_urgent=_is_urgent(endpoint))
+        caller = await self._admission.caller(
+            received,
+            is_urgent=_is_urgent(endpoint),
+            grace_s=endpoint.expired_token_grace_s if endpoint and method == "POST" else 0,
+        )
+        if caller.is_expired:
+            # A replay would return the stored answer, with its position.
+            received.pop(_KEY, None)
         contents = self._catalogue.contents
         headers: Headers = []
         # Choose the schema from the Accept-Profile or Content-Profile header. SOS functions
@@ -115,6 +122,8 @@ class Rpc(BareEndpoint):
         if method == "OPTIONS":
             return 200, [(b"allow", _allowed(endpoint)), *headers], b""
         asked = asked or await read(method, received, receive, query, endpoint, contents)
+        if any(asked.named.get(name) for name in endpoint.code_arguments):
+            asked.shape = _unshaped(asked.shape, contents)
         found = plan(endpoint, asked) or await self._plan_again(endpoint, asked, caller)
         if asked.shape is not WHOLE:
             check_rows(found.function, asked.shape.preferences)
@@ -208,6 +217,17 @@ def _is_urgent(endpoint: Endpoint | None) -> bool:
     return endpoint is not None and (
         endpoint.endpoint_class in ("sos", "ingest") or endpoint.name in ("check_in", "end_journey")
     )
+
+
+def _unshaped(shape: Shape, contents: Contents) -> Shape:
+    """Return the shape of a call that carries a code. Raises SR103 for a dry run.
+
+    The result is not filtered or converted. An error in that step would roll back the count of
+    wrong codes, and would show whether the code was right.
+    """
+    if shape.preferences.is_undone:
+        raise contents.error("SR103")
+    return WHOLE
 
 
 def _is_call_for_help(endpoint: Endpoint | None) -> bool:

@@ -191,6 +191,10 @@ class Endpoint:
     list_columns: frozenset[str]
     """The column names of a JSON list (see `api.rpc.lists`)."""
     is_paged_list: bool
+    code_arguments: frozenset[str] = frozenset()
+    """The arguments that carry a secret code, according to `core.endpoints`."""
+    expired_token_grace_s: float = 0
+    """For how many seconds after its expiry a token is still accepted."""
     cost: Cost | None = None
     body_limit: int | None = None
     """The maximum size of the request body in bytes, or None if the general limit applies."""
@@ -218,6 +222,8 @@ class Endpoint:
             returns_rows=any(function.returns_rows for function in found),
             list_columns=frozenset(name for function in found for name in function.list_columns),
             is_paged_list=any(function.is_paged_list for function in found),
+            code_arguments=frozenset(row.get("code_arguments") or ()),
+            expired_token_grace_s=row.get("expired_token_grace_s") or 0,
         )
 
     def taking(self, names: frozenset[str]) -> Function | None:

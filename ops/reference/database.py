@@ -5,6 +5,7 @@ from collections.abc import Callable
 import psycopg
 
 from ops.analysts import dictionary
+from ops.reference import life_cycles
 from ops.reference.markdown import table
 
 _ERRORS = """\
@@ -235,6 +236,7 @@ PAGES: dict[str, Callable[[psycopg.Connection], str]] = {
     "limits": limits,
     "endpoints": endpoints,
     "tables": tables,
+    "life-cycles": life_cycles.page,
     "analytics": dictionary.page,
 }
 

@@ -63,7 +63,7 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR090', 404, 'You have no such alert.', null),
 ('SR091', 409, 'This alert id belongs to another alert.', 'Make a new UUID for each alert.'),
 ('SR092', 409, 'The alert has ended.', null),
-('SR093', 403, 'The code to cancel the alert is wrong.', 'Send the code you chose. After five wrong codes, only a contact can end the alert.'),
+('SR093', 403, 'The code to cancel the alert is wrong.', 'Send the code you chose. After five wrong codes, no code is accepted for a while.'),
 ('SR094', 404, 'This walk is not watched.', 'Call watch_journey first.'),
 ('SR095', 409, 'The walk has ended.', null),
 ('SR096', 404, 'This link no longer works.', 'Ask the walker for another.'),
@@ -72,6 +72,7 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR099', 403, 'The signature of the call is wrong.', null),
 ('SR100', 404, 'There is no such report.', null),
 ('SR101', 400, 'A time has no time zone.', 'Write it as 2026-12-31T23:30:00+01:00, or with Z at the end for UTC.'),
-('SR102', 400, 'Arguments of a POST stand in its body, not in the address.', 'Send them as one JSON object.')
+('SR102', 400, 'Arguments of a POST stand in its body, not in the address.', 'Send them as one JSON object.'),
+('SR103', 400, 'A call with a code cannot be a dry run.', 'Leave out the header Prefer: tx=rollback.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;

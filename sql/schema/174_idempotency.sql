@@ -14,7 +14,7 @@ comment on table core.idempotency_keys is 'Responses of the last 24 hours to wri
 comment on column core.idempotency_keys.caller_id is 'The calling user or API key.';
 comment on column core.idempotency_keys.idempotency_key is 'The key as the caller sent it.';
 comment on column core.idempotency_keys.endpoint is 'The function of schema api that was called.';
-comment on column core.idempotency_keys.digest is 'SHA-256 of the call''s arguments, byte for byte as they were received. Reusing the key with other arguments is rejected.';
+comment on column core.idempotency_keys.digest is 'SHA-256 of the call''s arguments, byte for byte as they were received, or without their codes if they have any. Reusing the key with other arguments is rejected.';
 comment on column core.idempotency_keys.body is 'The response body.';
 comment on column core.idempotency_keys.status is 'The HTTP status, if the function set one.';
 comment on column core.idempotency_keys.headers is 'The response headers, if the function set any.';

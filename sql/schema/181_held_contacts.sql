@@ -16,7 +16,7 @@ create table if not exists core.held_contacts (
     link_digests bytea[] not null,
     primary key (alert_id, contact_id)
 );
-comment on table core.held_contacts is 'The contacts of an open alert as they were before somebody changed them without the cancel code. The rows are removed an hour after the alert has ended.';
+comment on table core.held_contacts is 'The contacts of an open alert as they were before they were changed. Only changes made with the cancel code are copied here. The rows are removed an hour after the alert has ended, once its messages are sent.';
 comment on column core.held_contacts.alert_id is 'The alert that uses this copy.';
 comment on column core.held_contacts.contact_id is 'As in core.contacts.';
 comment on column core.held_contacts.user_id is 'As in core.contacts.';

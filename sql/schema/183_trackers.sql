@@ -8,11 +8,12 @@ create table if not exists core.trackers (
     added_at timestamptz not null default now(),
     last_heard_at timestamptz,
     last_position_at timestamptz,
-    last_result text check (last_result in ('walk', 'no_walk', 'before_walk', 'no_position', 'unreadable')),
+    last_result text check (last_result in ('walk', 'no_walk', 'before_walk', 'no_position', 'unreadable', 'alert')),
     format text check (format in ('osmand', 'traccar_json', 'owntracks', 'overland')),
     revoked_at timestamptz,
     confirmed_sos_id uuid,
     confirmed_at timestamptz,
+    removed_digest bytea,
     check ((digest is null) = (revoked_at is not null))
 )
 -- Leave half of each page free, because every message updates its tracker's row. The updates can then be HOT updates,
@@ -26,19 +27,21 @@ comment on column core.trackers.digest is 'SHA-256 of the tracker''s secret key;
 comment on column core.trackers.added_at is 'When it was added.';
 comment on column core.trackers.last_heard_at is 'When its last message arrived, with or without a position; null before the first.';
 comment on column core.trackers.last_position_at is 'The time of the newest position that it has sent, whether or not that was stored.';
-comment on column core.trackers.last_result is 'The outcome of the tracker''s last message: walk (added to the open walk), no_walk (no walk was open), before_walk (its positions were older than the walk), no_position or unreadable.';
+comment on column core.trackers.last_result is 'The outcome of the tracker''s last message: walk (added to the open walk), alert (used only for an open alert), no_walk (no walk was open), before_walk (its positions were older than the walk), no_position or unreadable.';
 comment on column core.trackers.format is 'The format of its last readable message: osmand (query or form), traccar_json, owntracks or overland.';
 comment on column core.trackers.revoked_at is 'When the owner removed the tracker. The row is kept, so that the key can be revoked again after a backup is restored.';
 comment on column core.trackers.confirmed_sos_id is 'The id of the tracker''s last alert for which the owner was sent a confirmation. It prevents a second confirmation of the same alert.';
 comment on column core.trackers.confirmed_at is 'When the confirmation of confirmed_sos_id was queued.';
+comment on column core.trackers.removed_digest is 'The digest of the key, if a user who has set a cancel code removed the tracker during an alert. That alert keeps getting its positions.';
 create index if not exists trackers_user on core.trackers (user_id);
-grant select, insert, delete, update (digest, revoked_at) on core.trackers to saferoute_api;
+create index if not exists trackers_removed on core.trackers (removed_digest) where removed_digest is not null;
+grant select, insert, delete, update (digest, revoked_at, removed_digest) on core.trackers to saferoute_api;
 grant select, update (last_heard_at, last_position_at, last_result, format) on core.trackers to saferoute_ingest;
 grant select, update (confirmed_sos_id, confirmed_at) on core.trackers to saferoute_tasks;
 
 -- Trackers are erased first, so that the key stops working before the user's walks are erased.
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values
-('core.trackers', 'user_id', 7, null, 'Your tracker apps, and when each was last heard.', '{digest}')
+('core.trackers', 'user_id', 7, null, 'Your tracker apps, and when each was last heard.', '{digest,removed_digest}')
 on conflict (relation) do update set
     user_column = excluded.user_column,
     erase_order = excluded.erase_order,

@@ -41,6 +41,9 @@ create table if not exists core.watches (
     start_m geometry,
     checkpoints_m geometry,
     tell_arrival boolean not null default false,
+    still_after interval,
+    still_since timestamptz,
+    still_at geometry (point, 4326),
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -48,11 +51,11 @@ create table if not exists core.watches (
 -- Every check of a walk updates its row. Leave free space in each page for these updates, and store the route out of
 -- line (TOAST), so that a check need not read or write the route.
 with (fillfactor = 70, toast_tuple_target = 128);
-comment on table core.watches is 'Watched walks. Only core.move_watch changes a watch''s state.';
+comment on table core.watches is 'Watched walks. Only core.apply_watch_event changes a watch''s state.';
 comment on column core.watches.journey_id is 'The walk.';
 comment on column core.watches.user_id is 'The walker.';
 comment on column core.watches.state is 'One of planned (not started yet), active (all is well), late (something is not as planned, and the walker was warned), overdue (they have not responded), alarm (an alert was raised) or ended.';
-comment on column core.watches.reason is 'Why the watch is in this state. If something is wrong, it is the cause: overdue, check_in, silence, poor_positions, deviation or geofence. It is at_destination while the walker is being asked whether they are home. Otherwise it is the event that resolved the problem or ended the watch.';
+comment on column core.watches.reason is 'Why the watch is in this state. If something is wrong, it is the cause: overdue, check_in, silence, poor_positions, stopped, deviation or geofence. It is at_destination while the walker is being asked whether they are home, and alert_closed while the checks are paused. Otherwise it is the event that resolved the problem or ended the watch.';
 comment on column core.watches.state_since is 'When the watch entered this state. The watch does not escalate further until the grace period has passed since this time.';
 comment on column core.watches.starts_at is 'When the watch begins.';
 comment on column core.watches.expected_at is 'When the walker expects to arrive; null if arrival is not checked.';
@@ -89,6 +92,9 @@ comment on column core.watches.located_at is 'When last_position was recorded.';
 comment on column core.watches.start_m is 'The start of the walk, in UTM coordinates; null once the walker has left it. Until then, the walker cannot count as having arrived.';
 comment on column core.watches.checkpoints_m is 'For a round trip, the points along the route that the walker has not passed yet, in UTM coordinates. It becomes null once most are passed, and only then can the walker count as having arrived. It is always null for other walks.';
 comment on column core.watches.tell_arrival is 'Whether contacts get a message when the walker arrives.';
+comment on column core.watches.still_after is 'How long the walker may stay in one place before they are warned; null if this is not checked.';
+comment on column core.watches.still_since is 'When the walker reached still_at.';
+comment on column core.watches.still_at is 'The place that the walker has not left since still_since, WGS 84; null if still_after is not set.';
 create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
 create index if not exists watches_user on core.watches (user_id);
@@ -110,7 +116,7 @@ comment on table core.journey_events is 'The append-only log of each walk''s eve
 comment on column core.journey_events.journey_id is 'The walk.';
 comment on column core.journey_events.seq is 'The sequence number: microseconds since 1970, strictly increasing within a walk. It is assigned while the watch is locked, so events are committed in this order.';
 comment on column core.journey_events.user_id is 'The walker.';
-comment on column core.journey_events.event is 'The kind of event. People watching the walk see state (the state changed) and eta (the estimated arrival changed). Only the walker sees settings, check_in, check_in_due, battery_low, battery_ok and geofence.';
+comment on column core.journey_events.event is 'The kind of event. People watching the walk see state (the state changed) and eta (the estimated arrival changed). Only the walker sees settings, check_in, check_in_due, reply, battery_low, battery_ok and geofence.';
 comment on column core.journey_events.from_state is 'The previous state; null for the first state, or if the state did not change.';
 comment on column core.journey_events.state is 'The state after the event.';
 comment on column core.journey_events.reason is 'The reason for the state, as in core.watches.reason.';
@@ -181,7 +187,7 @@ grant select on core.watches, core.journey_events, core.journey_shares, core.jou
 grant select (user_id, contact_user_id, state) on core.contacts to saferoute_live;
 grant select (
     alert_id, user_id, journey_id, state, cause, raised_at, is_silent, is_drill, shown_ended_at
-) on core.alerts to saferoute_live;
+) on core.alerts to saferoute_live, saferoute_ingest;
 grant select on core.cities, core.road_edges, core.road_links to saferoute_live;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values

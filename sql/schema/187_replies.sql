@@ -4,12 +4,16 @@ create table if not exists core.taken_replies (
     provider text not null,
     reply_id text not null,
     taken_at timestamptz not null default clock_timestamp(),
+    answer jsonb,
+    delivery_ids uuid[],
     primary key (provider, reply_id)
 );
 comment on table core.taken_replies is 'Ids of the SMS replies processed in the last day, so that none is processed twice. Neither the text nor the phone number is stored.';
 comment on column core.taken_replies.provider is 'The provider that received the SMS.';
 comment on column core.taken_replies.reply_id is 'The provider''s id for the SMS.';
 comment on column core.taken_replies.taken_at is 'When the reply was processed.';
+comment on column core.taken_replies.answer is 'How we answered, without names and links, so that a repeated callback gets the same answer.';
+comment on column core.taken_replies.delivery_ids is 'The messages about alerts that the answer refers to.';
 create index if not exists taken_replies_old on core.taken_replies (taken_at);
 
 create table if not exists core.reply_looks (
@@ -22,5 +26,5 @@ comment on column core.reply_looks.provider is 'The provider that is polled.';
 comment on column core.reply_looks.looked_at is 'When a worker last began to poll.';
 comment on column core.reply_looks.seen_until is 'All replies that arrived before this time have been processed.';
 
-grant select, insert, delete on core.taken_replies to saferoute_tasks;
+grant select, insert, update, delete on core.taken_replies to saferoute_tasks;
 grant select, insert, update on core.reply_looks to saferoute_tasks;

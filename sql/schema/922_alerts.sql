@@ -6,7 +6,7 @@ declare
 begin
     foreach v_table in array array[
         'alerts', 'alert_deliveries', 'alert_events', 'alert_links', 'alert_settings', 'inboxes', 'inbox_entries',
-        'notification_endpoints', 'alert_aliases', 'held_contacts', 'check_in_links'
+        'notification_endpoints', 'alert_aliases', 'held_contacts', 'check_in_links', 'alert_positions'
     ] loop
         execute format('alter table core.%I enable row level security', v_table);
         execute format('drop policy if exists own_rows on core.%I', v_table);
@@ -21,7 +21,7 @@ begin
         execute format('drop policy if exists every_row on core.%I', v_table);
         execute format('create policy every_row on core.%I for select to saferoute_tasks using (true)', v_table);
     end loop;
-    foreach v_table in array array['alerts', 'alert_deliveries', 'alert_events'] loop
+    foreach v_table in array array['alerts', 'alert_deliveries', 'alert_events', 'alert_positions'] loop
         execute format('drop policy if exists opened on core.%I', v_table);
         execute format(
             'create policy opened on core.%I to saferoute_api using (alert_id = (select core.opened_alert_id()))', v_table
@@ -70,6 +70,22 @@ using (exists (
     select from core.alerts as a
     where a.alert_id = alert_chains.alert_id
 ));
+
+alter table core.owed_messages enable row level security;
+drop policy if exists of_alerts on core.owed_messages;
+create policy of_alerts on core.owed_messages to saferoute_api
+using (exists (
+    select from core.alerts as a
+    where a.alert_id = owed_messages.alert_id
+));
+drop policy if exists every_row on core.owed_messages;
+create policy every_row on core.owed_messages to saferoute_tasks using (true);
+
+-- The ingest role adds positions to open alerts.
+drop policy if exists followed on core.alerts;
+create policy followed on core.alerts for select to saferoute_ingest using (ended_at is null);
+drop policy if exists followed on core.alert_positions;
+create policy followed on core.alert_positions for insert to saferoute_ingest with check (true);
 
 drop policy if exists by_link on core.check_in_links;
 create policy by_link on core.check_in_links for select to saferoute_api

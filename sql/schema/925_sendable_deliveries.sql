@@ -13,7 +13,7 @@ where
             a.alert_id = d.alert_id
             and case
                 when d.kind in ('alert', 'duress') then a.ended_at is null and a.tier >= d.tier
-                when d.kind = 'updated' then a.shown_ended_at is null
+                when d.kind in ('updated', 'reminder') then a.ended_at is null
                 else true
             end
     );

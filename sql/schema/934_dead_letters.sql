@@ -18,7 +18,7 @@ inner join core.alerts as a using (alert_id)
 where d.is_dead;
 comment on view ops.dead_letters is 'Messages about alerts that were abandoned, because the provider rejected them or the retries ran out. `saferoute alerts replay` sends them again. Recipients are not shown.';
 comment on column ops.dead_letters.cause is 'Why the alert was raised.';
-comment on column ops.dead_letters.alert_state is 'The alert''s current state. If the alert is resolved or cancelled, the message is seldom worth sending again.';
+comment on column ops.dead_letters.alert_state is 'The alert''s current state. If the alert has ended, the message is seldom worth sending again.';
 comment on column ops.dead_letters.kind is 'The kind of message: alert, or a later message about it.';
 comment on column ops.dead_letters.error is 'Why the last attempt failed.';
 comment on column ops.dead_letters.last_due_at is 'When the last attempt was due.';

@@ -177,7 +177,13 @@ class Story:
         """Robin starts a watched walk, enters a geofence, and then stops sending positions."""
         robin, journey = self.robin, self.journey
         robin.call("start_journey", **journey, **TRIP)
-        wishes = {"check_in_every": "20 minutes", "battery_floor": 30}
+        self.database.execute(
+            """insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
+            select user_id, '+12025550199', now(), '$argon2id$', 'en'
+            from core.journeys where journey_id = %s""",
+            [journey["journey_id"]],
+        )
+        wishes = {"check_in_every": "20 minutes", "still_after": "1 hour", "battery_floor": 30}
         robin.call("watch_journey", **journey, route=ROUTE, starts_at=minutes_ago(9), **wishes)
         home = {"geofence_id": new_id(), "kind": "enter", "name": "The park"}
         robin.call("add_geofence", **journey, **home, lon=LON + 0.007, lat=LAT, radius_m=50)
@@ -238,14 +244,11 @@ class Story:
             from core.alert_deliveries where alert_id = %s limit 1""",
             [sha256(token.encode()).digest(), alert_id],
         )
-        self.database.execute(
-            """insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
-            select user_id, '+12025550199', now(), '$argon2id$', 'en'
-            from core.alerts where alert_id = %s""",
-            [alert_id],
-        )
         # Call this now, while no contact has acknowledged the alert.
         self.kim.call("operator_concerns")
+        robin.call(
+            "record_alert_points", points=[{**self._points()[-1], "recorded_at": minutes_ago(0)}]
+        )
         self.anybody.call("alert_by_link", token=token)
         self.anybody.call("acknowledge_by_link", token=token)
         sam.call("acknowledge_alert", **first)
@@ -254,6 +257,8 @@ class Story:
         robin.call("alert_status", **first)
         for one in (sam, robin):
             one.call("resolve_alert", **first)
+        self.anybody.call("resolve_by_link", token=token)
+        robin.call("end_all_alerts")
         self.database.execute("select core.escalate(100)")
         robin.call("alert_status", **first)
         robin.call("raise_sos", **second, lon=LON, lat=LAT)

@@ -158,7 +158,7 @@ def test_concurrent_sweeps_notify_each_tier_once(town: psycopg.Connection) -> No
     for walker in WALKERS:
         with calling(town, walker) as caller:
             raise_sos(caller)
-    town.execute("update core.alerts set due_at = due_at - interval '1 hour', next_tier_at = now()")
+    town.execute("select tests.pass('1 hour')")
     together = Barrier(8)
 
     def sweep(_: int) -> int:

@@ -18,6 +18,7 @@ ALERT = {
     "time_zone": "Europe/London",
     "link": LINK,
     "ended_by": "Ben",
+    "contact_name": "Ben",
     "note": "Somebody follows me",
 }
 LATE = ALERT | {

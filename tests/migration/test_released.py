@@ -60,6 +60,8 @@ CHANGED = {
     # A phone number that was stored with an extra zero after the country code is corrected.
     "core.contacts": {"address"},
     "core.contact_consents": {"address_digest"},
+    # These flags become rows of core.owed_messages, and a count in core.alert_settings.
+    "core.alerts": {"next_tier_at", "follow_up", "wrong_codes", "repeats"},
 }
 TABLES = """
 select format('%s.%s', c.relnamespace::regnamespace, c.relname),

@@ -125,7 +125,9 @@ end
 $$;
 -- Simulate that this much time has passed, by moving the times of all alerts and deliveries into the past.
 create function tests.pass(p_time interval) returns void language sql security definer set search_path = core, public as $$
-update core.alerts set raised_at = raised_at - p_time, due_at = due_at - p_time, next_tier_at = next_tier_at - p_time;
+update core.alerts set raised_at = raised_at - p_time, due_at = due_at - p_time;
+update core.owed_messages set due_at = due_at - p_time;
+update core.alert_settings set wrong_code_at = wrong_code_at - p_time;
 update core.alert_deliveries set due_at = due_at - p_time, next_attempt_at = next_attempt_at - p_time;
 $$;
 -- List the deliveries of an alert as "contact channel tier kind state", such as "Mum sms 1 alert queued".

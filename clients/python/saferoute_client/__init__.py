@@ -10,12 +10,21 @@ This package does not depend on the server's packages.
 from saferoute_client.client import LiveClient
 from saferoute_client.errors import LiveError, RefusedError
 from saferoute_client.events import watch_events
-from saferoute_client.messages import Alert, Message, Position, Reminder, Snapshot, State
+from saferoute_client.messages import (
+    Alert,
+    LostContact,
+    Message,
+    Position,
+    Reminder,
+    Snapshot,
+    State,
+)
 
 __all__ = [
     "Alert",
     "LiveClient",
     "LiveError",
+    "LostContact",
     "Message",
     "Position",
     "RefusedError",

@@ -14,7 +14,7 @@ class Alert:
     seq: int
     alert_id: str
     event: str
-    """For example raised, acknowledged, cancelled, resolved or duress."""
+    """For example raised, acknowledged, cancelled, resolved, lapsed or duress."""
     at: datetime
     is_drill: bool
     """True for a drill. Show it clearly as one."""
@@ -35,6 +35,19 @@ class Reminder:
     at: datetime
     act_before: datetime
     """The deadline for checking in, after which the watch escalates."""
+
+
+@dataclass(frozen=True, slots=True)
+class LostContact:
+    """A notice to a walker that a contact cannot be alerted. It shares the alerts' `seq`."""
+
+    topic: str
+    seq: int
+    contact_id: str
+    name: str
+    event: str
+    """One of contact_withdrew and contact_blocked."""
+    at: datetime
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +97,7 @@ class Snapshot:
     """(longitude, latitude) pairs, oldest first."""
 
 
-Message = Alert | Reminder | Position | State | Snapshot
+Message = Alert | Reminder | LostContact | Position | State | Snapshot
 
 
 def _time(text: str | None) -> datetime | None:
@@ -112,6 +125,17 @@ def _reminder(frame: Mapping[str, Any]) -> Reminder:
         reason=frame["reason"],
         at=datetime.fromisoformat(frame["at"]),
         act_before=datetime.fromisoformat(frame["act_before"]),
+    )
+
+
+def _lost_contact(frame: Mapping[str, Any]) -> LostContact:
+    return LostContact(
+        topic=frame["topic"],
+        seq=frame["seq"],
+        contact_id=frame["contact_id"],
+        name=frame["name"],
+        event=frame["event"],
+        at=datetime.fromisoformat(frame["at"]),
     )
 
 
@@ -156,6 +180,7 @@ def _snapshot(frame: Mapping[str, Any]) -> Snapshot:
 READERS: Mapping[str, Callable[[Mapping[str, Any]], Message]] = {
     "alert": _alert,
     "watch": _reminder,
+    "contact": _lost_contact,
     "position": _position,
     "state": _state,
     "snapshot": _snapshot,

@@ -5,6 +5,7 @@ as $$
 declare
     v_contact core.contacts;
 begin
+    perform core.lock_walker(c.user_id) from core.contacts as c where c.contact_id = p_contact_id and c.contact_user_id = p_user_id;
     select c.* into v_contact from core.contacts as c
     where c.contact_id = p_contact_id and c.contact_user_id = p_user_id
     for update;

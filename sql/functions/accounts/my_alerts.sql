@@ -6,10 +6,10 @@ declare
     v_size constant integer := core.page_size(p_limit);
 begin
     return (
-        select coalesce(json_agg(core.alert_summary(page.alert) order by (page.alert).raised_at desc), '[]')
+        select coalesce(json_agg(core.alert_summary(page.alert_id) order by page.raised_at desc), '[]')
         from (
-            select a as alert
-            from core.alerts as a
+            select a.alert_id, a.raised_at
+            from core.shown_alerts as a
             where a.user_id = p_user_id and a.raised_at < coalesce(p_before, 'infinity')
             order by a.raised_at desc
             fetch first v_size rows with ties
@@ -19,6 +19,6 @@ end
 $$;
 
 comment on function core.my_alerts(uuid, timestamptz, integer) is
-'Returns a page of the user''s own alerts, newest first. Only alerts received before p_before are included, unless it is null. An alert that was cancelled under duress appears as cancelled.';
+'Returns a page of the user''s own alerts, newest first. Only alerts received before p_before are included, unless it is null.';
 revoke all on function core.my_alerts(uuid, timestamptz, integer) from public;
 grant execute on function core.my_alerts(uuid, timestamptz, integer) to saferoute_api;

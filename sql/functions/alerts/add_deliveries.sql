@@ -18,7 +18,7 @@ begin
         from core.alert_steps(p_alert) as s
         inner join core.ways_to_tell(p_alert.user_id, case when p_alert.holds_contacts then p_alert.alert_id end) as w
             on core.step_channel(w.channel) = any(s.channels) and (s.who = 'everyone' or w.is_first = (s.who = 'first'))
-        where p_tier is null or s.tier = p_tier
+        where (p_tier is null or s.tier = p_tier) and w.contact_id <> all(p_alert.closed_by)
         order by w.contact_id, w.channel, w.address, s.tier
     ) as w
     order by w.tier, w.priority

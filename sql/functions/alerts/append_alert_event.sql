@@ -13,7 +13,7 @@ declare
     v_digest bytea;
 begin
     select a.user_id into strict v_user_id from core.alerts as a where a.alert_id = p_alert_id;
-    select c.* into strict v_last from core.alert_chains as c where c.alert_id = p_alert_id for update;
+    select c.* into strict v_last from core.alert_chains as c where c.alert_id = p_alert_id for no key update;
     v_at := clock_timestamp();
     v_digest := core.event_digest(v_last.digest, v_last.number + 1, p_event, v_at, p_delivery_id, v_content_digest);
     update core.alert_chains as c set number = v_last.number + 1, digest = v_digest where c.alert_id = p_alert_id;
@@ -29,6 +29,6 @@ end
 $$;
 
 comment on function core.append_alert_event(uuid, text, uuid, jsonb) is
-'Appends an event to an alert''s ledger. It locks the alert''s hash chain until the transaction ends, so take this lock last, after those on the alert, its deliveries and the inboxes. p_content must refer to contacts and deliveries by id, never by address or account, because it remains after a contact is erased.';
+'Appends an event to an alert''s ledger. The caller must hold the walker''s lock, in any mode (core.lock_walker). p_content must refer to contacts and deliveries by id, never by address or account, because it remains after a contact is erased.';
 revoke all on function core.append_alert_event(uuid, text, uuid, jsonb) from public;
 grant execute on function core.append_alert_event(uuid, text, uuid, jsonb) to saferoute_api, saferoute_tasks;

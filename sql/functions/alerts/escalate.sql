@@ -3,42 +3,34 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_alert core.alerts;
+    v_due record;
     v_entries core.inbox_entries [] := '{}';
     v_alerts integer := 0;
 begin
     perform set_config('synchronous_commit', 'on', true);
-    -- SKIP LOCKED ensures that concurrent runs of this function never process the same alert.
-    for v_alert in
-        select a.*
-        from core.alerts as a
-        where a.next_tier_at <= clock_timestamp() or a.follow_up is not null
-        -- Process the alerts in id order, because each alert's event hash chain stays locked until commit.
-        -- core.note_inbox_read locks them in the same order, which avoids deadlocks.
-        order by a.alert_id
-        limit p_limit
-        for update skip locked
+    for v_due in
+        select a.alert_id, a.user_id
+        from core.owed_messages as o
+        inner join core.alerts as a using (alert_id)
+        where o.due_at <= (select clock_timestamp())
+        group by a.alert_id
+        order by min(o.due_at)
     loop
-        if v_alert.follow_up is not null then
-            v_entries := v_entries || core.tell_follow_up(v_alert);
-        end if;
-        if v_alert.next_tier_at <= clock_timestamp() then
-            if v_alert.is_duress and v_alert.tier = 0 then
-                perform core.add_deliveries(v_alert);
-            end if;
-            v_entries := v_entries || core.tell_due_tiers(v_alert);
-        end if;
+        -- Never wait for a walker while holding others. A skipped alert is taken by another run, or by the next one.
+        continue when not core.lock_walker(v_due.user_id, 'try');
+        v_entries := v_entries || core.send_owed(core.lock_alert(v_due.alert_id));
         v_alerts := v_alerts + 1;
+        if v_alerts = p_limit then
+            perform core.enqueue_task('alarm', 'escalate', '[]');
+            exit;
+        end if;
     end loop;
     perform core.add_inbox_entries(v_entries);
-    if v_alerts = p_limit then
-        perform core.enqueue_task('alarm', 'escalate', '[]');
-    end if;
     return v_alerts;
 end
 $$;
 
 comment on function core.escalate(integer) is
-'Sends the notifications that are due: the next tier of every unacknowledged alert, and follow-ups about acknowledged or ended alerts. Returns the number of alerts processed. If that reaches p_limit, it queues another task for the rest. Repeated or concurrent runs never notify anyone twice.';
+'Sends what up to p_limit alerts owe by now (core.send_owed), and returns their number. If more may be due, it queues another task. Repeated or concurrent runs never notify anyone twice.';
 revoke all on function core.escalate(integer) from public;
 grant execute on function core.escalate(integer) to saferoute_tasks;

@@ -24,7 +24,7 @@ begin
         'lon', st_x(p_alert.geom),
         'lat', st_y(p_alert.geom),
         'accuracy_m', p_alert.accuracy_m,
-        'journey_id', case when p_event not in ('cancelled', 'resolved') then p_alert.journey_id end,
+        'journey_id', case when p_event not in ('cancelled', 'resolved', 'lapsed') then p_alert.journey_id end,
         'position_at', p_alert.position_at,
         'time_zone', (core.place_at(p_alert.geom)).time_zone,
         'message', p_alert.message

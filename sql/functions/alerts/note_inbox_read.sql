@@ -7,7 +7,7 @@ declare
     v_noted integer := 0;
 begin
     for v_delivery in
-        select d.delivery_id, d.alert_id
+        select d.delivery_id, d.alert_id, d.user_id
         from core.alert_deliveries as d
         where d.channel = 'live' and d.recipient_id = p_user_id and d.state in ('sent', 'delivered')
             and d.alert_id in (
@@ -17,14 +17,15 @@ begin
                 -- entries have already been marked.
                 where e.user_id = p_user_id and e.sequence <= p_sequence and e.sequence > p_sequence - 100
             )
-        order by d.alert_id, d.delivery_id
-        for update of d
+        order by d.user_id, d.alert_id, d.delivery_id
     loop
+        perform core.lock_walker(v_delivery.user_id);
         update core.alert_deliveries as d set
             state = 'read',
             delivered_at = coalesce(d.delivered_at, clock_timestamp()),
             read_at = clock_timestamp()
-        where d.delivery_id = v_delivery.delivery_id;
+        where d.delivery_id = v_delivery.delivery_id and d.state in ('sent', 'delivered');
+        continue when not found;
         perform core.append_alert_event(v_delivery.alert_id, 'read', v_delivery.delivery_id, '{"channel": "live"}');
         v_noted := v_noted + 1;
     end loop;

@@ -22,13 +22,14 @@ declare
     v_read record;
     v_alert core.alerts;
     v_left_out text [];
-    v_is_joining boolean := false;
+    v_joined core.alerts;
+    v_event constant text := case p_cause when 'sos' then 'called' else 'alarm' end;
+    v_entries core.inbox_entries [];
+    v_summary json;
 begin
-    -- Commit synchronously, so that the alert reaches a standby before we respond. A SET clause on the function would
-    -- not work, because its effect ends before the commit.
+    -- A retry must wait for the standby too, although it applies no event.
     perform set_config('synchronous_commit', 'on', true);
-    -- Serialize this user's SOS calls, so that two simultaneous presses cannot each open an alert.
-    perform core.lock_alerts_of(p_user_id);
+    perform core.lock_walker(p_user_id);
     v_call.alert_id := coalesce(p_alert_id, core.uuid_v7());
     v_call.user_id := p_user_id;
     v_call.journey_id := p_journey_id;
@@ -49,29 +50,47 @@ begin
         v_left_out := array_append(v_left_out, 'countdown_s');
     end if;
 
-    v_alert := core.known_call(v_call);
+    v_alert.alert_id := core.known_call(v_call);
     if v_alert.alert_id is not null then
-        return core.alert_summary(v_alert, p_alert_id);
+        return core.alert_summary(v_alert.alert_id, p_alert_id);
     end if;
-    if p_cause = 'sos' and not v_call.is_drill then
-        v_alert := core.joinable_alert(p_user_id);
-        v_is_joining := v_alert.alert_id is not null;
-    end if;
-    if v_is_joining then
-        v_alert := core.join_alert(v_alert, v_call, v_read.position_from, v_left_out);
+    -- An SOS joins the alert that the walker sees as open, unless its newest call is so old that this is another incident.
+    select a.* into v_joined
+    from core.shown_open_alerts as o
+    inner join core.alerts as a using (alert_id)
+    cross join core.site as s
+    where p_cause = 'sos' and not v_call.is_drill and o.user_id = p_user_id and not o.is_drill
+        and s.sos_joins_within > '0' and greatest(a.raised_at, a.last_called_at) > v_call.raised_at - s.sos_joins_within
+    order by a.cause = 'sos' desc, a.raised_at desc
+    limit 1;
+    if found then
+        v_alert := core.join_alert(v_joined, v_call, v_read.position_from, v_left_out);
     else
-        v_alert := core.open_alert(v_call, v_read.position_from, v_left_out);
+        v_alert := core.open_alert(v_call, v_event, v_read.position_from, v_left_out);
         if v_alert.alert_id is null then
             v_call.alert_id := core.uuid_v7();
-            v_alert := core.open_alert(v_call, v_read.position_from, array_append(v_left_out, 'alert_id'));
+            v_alert := core.open_alert(v_call, v_event, v_read.position_from, array_append(v_left_out, 'alert_id'));
         end if;
+        perform core.add_deliveries(v_alert);
     end if;
+    if v_alert.due_at > clock_timestamp() and v_joined.alert_id is null then
+        perform core.enqueue_task('alarm', 'escalate', '[]', v_alert.due_at - v_alert.raised_at);
+    end if;
+    v_entries := core.send_owed(v_alert, v_joined.alert_id is null);
     if p_alert_id <> v_alert.alert_id then
         insert into core.alert_aliases (alias_id, user_id, alert_id, pressed_at)
         values (p_alert_id, p_user_id, v_alert.alert_id, v_call.pressed_at)
         on conflict (alias_id, user_id) do update set alert_id = excluded.alert_id, pressed_at = excluded.pressed_at;
     end if;
-    return core.alert_summary(v_alert, case when v_is_joining then p_alert_id end);
+    v_summary := core.alert_summary(v_alert.alert_id, case when v_joined.alert_id is not null then p_alert_id end);
+    -- The walker's other devices learn of a new alert, and of an escalation that starts again.
+    if v_alert.due_at is distinct from v_joined.due_at then
+        v_entries := core.inbox_entry(v_alert, p_user_id, 'raised', jsonb_build_object(
+            'silent', v_alert.is_silent, 'told', v_summary -> 'told', 'told_from', v_alert.due_at
+        )) || v_entries;
+    end if;
+    perform core.add_inbox_entries(v_entries);
+    return v_summary;
 end
 $$;
 comment on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) is

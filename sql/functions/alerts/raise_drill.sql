@@ -12,8 +12,9 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
+    perform core.lock_walker(p_user_id);
     if 3 <= (
-        select count(*) from core.alerts as a
+        select count(*) from core.shown_alerts as a
         where a.user_id = p_user_id and a.is_drill and a.raised_at > now() - interval '1 day'
             and a.alert_id is distinct from p_alert_id
     ) then

@@ -17,12 +17,12 @@ select json_build_object(
                 where c.user_id = p_user_id and a.state <> 'countdown' and c.state = 'accepted'
             )
         ) order by a.raised_at desc), '[]')
-        from core.alerts as a
-        where a.user_id = p_user_id and a.ended_at is null and a.shown_ended_at is null and not a.is_silent
+        from core.shown_open_alerts as a
+        where a.user_id = p_user_id and not a.is_silent
     )
 )
 $$;
 comment on function core.who_can_see_me(uuid) is
-'Lists the share links and open alerts through which others can see a user''s position, with the contacts who get links to those alerts. An attacker may be holding the phone, so it omits alerts that are silent or were cancelled under duress, and lists only contacts that my_contacts also shows.';
+'Lists the share links and open alerts through which others can see a user''s position, with the contacts who get links to those alerts. An attacker may be holding the phone, so it omits silent alerts, and lists only contacts that my_contacts also shows.';
 revoke all on function core.who_can_see_me(uuid) from public;
 grant execute on function core.who_can_see_me(uuid) to saferoute_api;

@@ -2,11 +2,11 @@ create or replace function api.alert_by_link(token text) returns json
 language sql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.alert_by_link(token)
+select core.told_summary(l.alert_id, l.contact_id) from core.alert_of_link(token) as l
 $$;
 
 comment on function api.alert_by_link(text) is
-'Show the alert behind the link in a message, without an account. The response says who needs help, when and where, and whether somebody is responding.';
+'Show the alert behind the link in a message, without an account. The response says who needs help, when and where, and whether somebody is responding. While the alert is open, it also has the walker''s battery level, path and planned walk.';
 alter function api.alert_by_link(text) owner to saferoute_api;
 revoke all on function api.alert_by_link(text) from public;
 grant execute on function api.alert_by_link(text) to web_anon, authenticated;

@@ -8,27 +8,28 @@ create or replace function api.watch_journey(
     battery_floor real default 15,
     grace interval default '5 minutes',
     starts_at timestamptz default null,
-    tell_arrival boolean default false
+    tell_arrival boolean default false,
+    still_after interval default null
 ) returns json
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 select core.watch_journey(
     core.require_user(), journey_id, starts_at, expected_at, check_in_every, silence_after, grace, battery_floor, route,
-    deviation_m, clock_timestamp(), tell_arrival
+    deviation_m, clock_timestamp(), tell_arrival, still_after
 )
 $$;
 
 comment on function api.watch_journey(
-    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean
+    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean, interval
 ) is
-'Watch a walk, and alert your contacts if something goes wrong. Five arguments set the checks: expected_at (when you should arrive), check_in_every (how often you must check in), silence_after (how long your phone may send no position), deviation_m (how far you may stray from route, which is GeoJSON or an encoded polyline) and battery_floor (the lowest battery level, in per cent). null turns a check off, and an omitted argument gets its default. If a check fails, you get a warning, and a second one after the period `grace`. Your contacts are alerted after one more such period. With tell_arrival, your contacts also get a message when you arrive. would_tell in the response lists who would be alerted. Repeating the call changes nothing.';
+'Watch a walk, and alert your contacts if something goes wrong. Six arguments set the checks: expected_at (when you should arrive), check_in_every (how often you must check in), silence_after (how long your phone may send no position), still_after (how long you may stay in one place), deviation_m (how far you may stray from route, which is GeoJSON or an encoded polyline) and battery_floor (the lowest battery level, in per cent). null turns a check off, and an omitted argument gets its default. If a check fails, you get a warning, and a second one after the period `grace`. Your contacts are alerted after one more such period. With tell_arrival, your contacts also get a message when you arrive. would_tell in the response lists who would be alerted. Repeating the call changes nothing.';
 alter function api.watch_journey(
-    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean
+    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean, interval
 ) owner to saferoute_api;
 revoke all on function api.watch_journey(
-    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean
+    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean, interval
 ) from public;
 grant execute on function api.watch_journey(
-    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean
+    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean, interval
 ) to authenticated;

@@ -24,7 +24,14 @@ declare
     v_caller_id uuid;
     v_digest bytea := sha256(convert_to(p_arguments::text, 'UTF8'));
     v_known core.idempotency_keys;
+    v_codes constant text [] := (select nullif(e.code_arguments, '{}') from core.endpoints as e where e.endpoint = p_endpoint);
 begin
+    -- Leave codes out of the digest. Otherwise a replay of the key, or the digest in an export, would confirm a guess.
+    if v_codes is not null then
+        if p_arguments::jsonb ?| v_codes then
+            v_digest := sha256(convert_to((p_arguments::jsonb - v_codes)::text, 'UTF8'));
+        end if;
+    end if;
     perform set_config('request.jwt.claims', p_claims, true);
     v_caller_id := core.current_caller_id();
     if v_caller_id is null or p_key !~ '^[ -~]{1,200}$' then

@@ -18,7 +18,6 @@ declare
     v_from_name text := core.checked_from_name(p_from_name);
     v_address text := core.contact_address(p_channel, p_address);
     v_language text := core.checked_language(p_language);
-    v_follows uuid [] := core.hold_contacts(p_user_id, p_code);
     v_contact core.contacts;
     v_others bigint;
     v_last integer;
@@ -29,7 +28,7 @@ begin
     if not coalesce(p_priority, 1) between 1 and 100 then
         perform core.fail('SR018', format('priority is 1 to 100, not %s', p_priority));
     end if;
-    perform pg_advisory_xact_lock(hashtextextended('saferoute contacts of ' || p_user_id, 0));
+    perform core.hold_contacts(p_user_id);
 
     select c.* into v_contact from core.contacts as c where c.contact_id = p_contact_id and c.user_id = p_user_id;
     if found then
@@ -65,7 +64,7 @@ begin
         perform core.fail('SR051', format('contact %s', p_contact_id));
     end if;
     v_contact := core.invite_contact(v_contact);
-    perform core.copy_contacts(v_follows, p_user_id, p_contact_id);
+    perform core.release_contact(p_user_id, p_contact_id, p_code);
     return core.contact_summary(v_contact);
 end
 $$;

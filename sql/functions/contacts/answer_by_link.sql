@@ -5,6 +5,7 @@ as $$
 declare
     v_contact core.contacts := core.contact_of_link(p_token);
 begin
+    perform core.lock_walker(v_contact.user_id);
     if core.linked_contact_id() is null and not p_agrees then
         -- The walker has already removed this contact, who is left only in the snapshots of contacts that open alerts
         -- keep (core.held_contacts). Record the withdrawal there.

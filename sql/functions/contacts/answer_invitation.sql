@@ -16,11 +16,14 @@ begin
     returning c.* into v_contact;
     update core.held_contacts as h set state = p_state where h.user_id = v_contact.user_id and h.address = v_contact.address;
     perform core.record_consent(v_contact, case p_state when 'accepted' then 'given' else p_state end, p_means);
+    if p_state = 'withdrawn' then
+        perform ops.report_lost_contact(v_contact.contact_id);
+    end if;
     return v_contact;
 end
 $$;
 
 comment on function core.answer_invitation(core.contacts, text, text) is
-'Records a contact''s answer and invalidates the invitation code. p_state is accepted, declined or withdrawn, and p_means is link, code, reply or account.';
+'Records a contact''s answer and invalidates the invitation code. p_state is accepted, declined or withdrawn, and p_means is link, code, reply or account. The walker is told of a withdrawal.';
 revoke all on function core.answer_invitation(core.contacts, text, text) from public;
 grant execute on function core.answer_invitation(core.contacts, text, text) to saferoute_api, saferoute_tasks;

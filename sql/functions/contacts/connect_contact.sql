@@ -5,6 +5,7 @@ as $$
 declare
     v_contact core.contacts := core.contact_of_link(p_token);
 begin
+    perform core.lock_walker(v_contact.user_id);
     if v_contact.user_id = p_user_id then
         perform core.fail('SR018', 'nobody is a contact of their own');
     end if;

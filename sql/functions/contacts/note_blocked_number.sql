@@ -1,15 +1,25 @@
 create or replace function core.note_blocked_number(p_number text, p_sender text) returns void
-language sql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
-update core.contacts as c set blocked_by = p_sender
-where c.channel = 'sms' and c.address = p_number
-    -- Overwrite an earlier value only with a number, never with the id of a messaging service. The contact must send
-    -- START to lift the block, and can send it only to a number.
-    and (c.blocked_by is null or p_sender ~ '^\+?[0-9]+$')
+declare
+    v_contact core.contacts;
+begin
+    perform core.lock_walker(w.user_id)
+    from (select c.user_id from core.contacts as c where c.address = p_number order by c.user_id) as w;
+    for v_contact in select c.* from core.contacts as c where c.channel = 'sms' and c.address = p_number order by c.user_id loop
+        -- Overwrite an earlier value only with a number, never with the id of a messaging service. The contact must
+        -- send START to lift the block, and can send it only to a number.
+        update core.contacts as c set blocked_by = p_sender
+        where c.contact_id = v_contact.contact_id and (c.blocked_by is null or p_sender ~ '^\+?[0-9]+$');
+        if v_contact.blocked_by is null and v_contact.state = 'accepted' then
+            perform ops.report_lost_contact(v_contact.contact_id);
+        end if;
+    end loop;
+end
 $$;
 
 comment on function core.note_blocked_number(text, text) is
-'Records that the holder of the phone number p_number has blocked SMS from our sender p_sender. Every contact with that number is marked. The sender is a phone number, a short code or the id of a messaging service.';
+'Records that the holder of the phone number p_number has blocked SMS from our sender p_sender. Every contact with that number is marked, and its walker is told. The sender is a phone number, a short code or the id of a messaging service.';
 revoke all on function core.note_blocked_number(text, text) from public;
 grant execute on function core.note_blocked_number(text, text) to saferoute_tasks;

@@ -5,6 +5,7 @@ as $$
 declare
     v_contact core.contacts;
 begin
+    perform core.lock_walker(p_user_id);
     select c.* into v_contact
     from core.contacts as c
     where c.contact_id = p_contact_id and c.user_id = p_user_id

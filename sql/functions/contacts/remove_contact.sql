@@ -2,17 +2,19 @@ create or replace function core.remove_contact(p_user_id uuid, p_contact_id uuid
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
-declare
-    v_follows uuid [] := core.hold_contacts(p_user_id, p_code);
 begin
-    delete from core.held_contacts as h where h.alert_id = any(v_follows) and h.contact_id = p_contact_id;
-    -- Stop here if the contact existed only in an alert's snapshot. That is the case if it was removed earlier without
-    -- the cancel code.
-    if found and not exists (select from core.contacts as c where c.contact_id = p_contact_id) then
-        return;
+    perform core.hold_contacts(p_user_id);
+    -- With a code, the call also completes an earlier removal that an open alert has held back. Such a contact is no
+    -- longer in core.contacts, and the response must not depend on which code it was.
+    if p_code is null or exists (select from core.contacts as c where c.contact_id = p_contact_id and c.user_id = p_user_id)
+        or not core.shows_open_alert(p_user_id, null)
+    then
+        perform core.record_consent(core.own_contact(p_user_id, p_contact_id), 'removed', null);
+        delete from core.contacts as c where c.contact_id = p_contact_id;
     end if;
-    perform core.record_consent(core.own_contact(p_user_id, p_contact_id), 'removed', null);
-    delete from core.contacts as c where c.contact_id = p_contact_id;
+    if p_contact_id is not null then
+        perform core.release_contact(p_user_id, p_contact_id, p_code);
+    end if;
 end
 $$;
 

@@ -8,8 +8,7 @@ begin
     if cardinality(p_contact_ids) > 10 then
         perform core.fail('SR018', format('contact_ids has at most 10 ids, not %s', cardinality(p_contact_ids)));
     end if;
-    perform core.hold_contacts(p_user_id, null);
-    perform pg_advisory_xact_lock(hashtextextended('saferoute contacts of ' || p_user_id, 0));
+    perform core.hold_contacts(p_user_id);
     select coalesce(i.contact_id::text, 'null') into v_unknown
     from unnest(p_contact_ids) as i (contact_id)
     where not exists (select from core.contacts as c where c.contact_id = i.contact_id and c.user_id = p_user_id)
@@ -25,6 +24,7 @@ begin
     update core.contacts as c set priority = i.priority
     from unnest(p_contact_ids) with ordinality as i (contact_id, priority)
     where c.contact_id = i.contact_id and c.user_id = p_user_id;
+    perform core.release_contact(p_user_id, null, null);
     return core.my_contacts(p_user_id);
 end
 $$;

@@ -12,10 +12,10 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_follows uuid [] := core.hold_contacts(p_user_id, p_code);
     v_contact core.contacts := core.own_contact(p_user_id, p_contact_id);
     v_new core.contacts := v_contact;
 begin
+    perform core.hold_contacts(p_user_id);
     v_new.name := core.checked_name('name', coalesce(p_name, v_contact.name), 80);
     v_new.from_name := case when p_from_name is null then v_contact.from_name else core.checked_from_name(p_from_name) end;
     v_new.language := core.checked_language(coalesce(p_language, v_contact.language));
@@ -45,7 +45,7 @@ begin
         returning c.* into v_new;
         v_new := core.invite_contact(v_new);
     end if;
-    perform core.copy_contacts(v_follows, p_user_id, p_contact_id);
+    perform core.release_contact(p_user_id, p_contact_id, p_code);
     return core.contact_summary(v_new);
 end
 $$;

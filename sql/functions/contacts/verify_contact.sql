@@ -5,6 +5,7 @@ as $$
 declare
     v_contact core.contacts := core.own_contact(p_user_id, p_contact_id);
 begin
+    perform core.refuse_dry_run();
     if v_contact.state = 'accepted' then
         return core.contact_summary(v_contact);
     end if;

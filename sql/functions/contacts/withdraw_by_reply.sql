@@ -12,11 +12,21 @@ declare
     v_numbers text [] := core.sender_numbers(p_number);
     v_contact core.contacts;
 begin
+    -- Lock every walker whom an SMS from this number can concern, including the number's owner.
+    perform core.lock_walker(w.user_id)
+    from (
+        select c.user_id from core.contacts as c where c.address = any(v_numbers)
+        union
+        select h.user_id from core.held_contacts as h where h.address = any(v_numbers)
+        union
+        select u.user_id from core.users as u where u.phone = any(v_numbers)
+        order by 1
+    ) as w;
     if v_withdraws then
         for v_contact in
             select c.* from core.contacts as c
             where c.channel = 'sms' and c.address = any(v_numbers) and c.state in ('invited', 'accepted')
-            order by c.contact_id
+            order by c.user_id
             for update
         loop
             perform core.answer_invitation(

@@ -7,7 +7,7 @@ select exists (
     where a.user_id = p_user_id and not a.is_drill and (
         a.ended_at is null
         or (a.ended_at > now() - interval '1 hour' and (
-            a.follow_up is not null
+            exists (select from core.owed_messages as o where o.alert_id = a.alert_id)
             or exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id and d.state = 'queued')
         ))
     )

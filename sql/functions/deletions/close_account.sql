@@ -6,6 +6,7 @@ declare
     v_erasure_id uuid;
     v_entry core.user_data;
 begin
+    perform core.lock_walker(p_user_id);
     if core.shows_open_alert(p_user_id, null) then
         perform core.fail('SR231');
     end if;

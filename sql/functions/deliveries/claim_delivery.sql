@@ -6,8 +6,8 @@ declare
     v_delivery core.alert_deliveries;
     v_waits_until timestamptz;
 begin
-    -- If two workers compete, the second waits for the row lock and then finds the delivery claimed. No other lock is
-    -- taken, so this cannot deadlock.
+    perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d where d.delivery_id = p_delivery_id;
+    -- If two workers compete, the second waits for the row lock and then finds the delivery claimed.
     update core.sendable_deliveries as d set
         attempts = d.attempts + 1, claim_id = gen_random_uuid(), claimed_until = clock_timestamp() + p_lease
     where d.delivery_id = p_delivery_id and (d.claimed_until is null or d.claimed_until <= clock_timestamp())

@@ -7,6 +7,7 @@ declare
     v_endpoint core.notification_endpoints;
     v_link text := core.make_alert_link(p_delivery);
     v_city core.cities;
+    v_point core.journey_points;
     v_place text;
     v_template text;
     v_ended jsonb;
@@ -15,14 +16,21 @@ declare
 begin
     select a.* into strict v_alert from core.alerts as a where a.alert_id = p_delivery.alert_id;
     select e.* into v_endpoint from core.notification_endpoints as e where e.endpoint_id = p_delivery.endpoint_id;
-    v_alert := core.newest_position(v_alert);
+    -- During the first minute of an SOS, use the position of the call, so that contacts are notified without delay.
+    v_point := core.alert_point(v_alert, v_alert.cause <> 'sos' or v_alert.raised_at <= now() - interval '1 minute');
+    v_alert.geom := v_point.geom;
+    v_alert.position_at := v_point.recorded_at;
+    v_alert.accuracy_m := v_point.accuracy_m;
     v_city := core.place_at(v_alert.geom);
     v_ended := core.who_ended(v_alert, p_delivery.contact_id);
     v_place := core.place_in_words(v_city, v_alert.geom, v_alert.accuracy_m, p_delivery.language);
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by_name' is not null then 'resolved_by_name'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact' then 'resolved_by_contact'
+        when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'operator' then 'resolved_by_operator'
         when p_delivery.kind = 'updated' then 'called_again'
+        -- Every tier of a duress alert repeats the warning. One that the walker never saw began with the end of a walk.
+        when p_delivery.kind = 'duress' and v_alert.shown_ended_at = '-infinity' then 'duress_walk'
         when p_delivery.kind <> 'alert' then p_delivery.kind
         when exists (
             select from core.alert_deliveries as d
@@ -30,8 +38,7 @@ begin
                 and d.channel = p_delivery.channel and d.kind = 'alert' and d.tier < p_delivery.tier
                 and d.tier > v_alert.tier_offset
         ) then 'escalated'
-        when v_alert.tier_offset > 0 then 'called_again'
-        else 'alert_' || v_alert.cause
+        else coalesce(v_alert.headline, 'alert_' || v_alert.cause)
     end;
     if v_template = 'called_again' then
         v_called_at := v_alert.last_called_at;
@@ -60,6 +67,7 @@ begin
             'lat', st_y(v_alert.geom),
             'accuracy_m', core.poor_accuracy(v_alert.accuracy_m),
             'position_at', case when core.is_late(v_alert.position_at, v_received_at) then v_alert.position_at end,
+            'battery_pct', case when v_point.battery_pct <= 15 then v_point.battery_pct end,
             'ended_by', v_ended -> 'ended_by_name',
             'note', v_alert.message,
             'link', v_link

@@ -5,19 +5,18 @@ as $$
 declare
     v_now timestamptz := clock_timestamp();
 begin
-    -- Skip locked rows, so that this cannot deadlock. The next run of this function corrects them.
+    -- Skip locked walkers and rows, so that this cannot deadlock. The next run of this function corrects them.
     with written as (
         select a.alert_id, a.raised_at - v_now as ahead
-        from core.alerts as a
-        where a.next_tier_at > v_now and a.raised_at > v_now + interval '5 seconds'
-        for update skip locked
+        from core.owed_messages as o
+        inner join core.alerts as a using (alert_id)
+        where o.kind = 'tier' and o.due_at > v_now and a.raised_at > v_now + interval '5 seconds'
+            and case when a.raised_at > v_now then core.lock_walker(a.user_id, 'try') end
+    ),
+    shifted as (
+        update core.alerts as a set raised_at = v_now, due_at = a.due_at - w.ahead from written as w where a.alert_id = w.alert_id
     )
-
-    update core.alerts as a set
-        raised_at = v_now, due_at = a.due_at - w.ahead, next_tier_at = a.next_tier_at - w.ahead
-    from written as w
-    where a.alert_id = w.alert_id;
-
+    update core.owed_messages as o set due_at = o.due_at - w.ahead from written as w where o.alert_id = w.alert_id;
     with written as (
         select d.delivery_id, d.queued_at - v_now as ahead
         from core.alert_deliveries as d

@@ -2,8 +2,13 @@ create or replace function core.keep_claims(p_claim_ids uuid[], p_lease interval
 language sql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+-- Skip locked deliveries, because this statement does not take their walkers' locks. The next renewal includes them.
 update core.alert_deliveries as d set claimed_until = clock_timestamp() + p_lease
-where d.claim_id = any(p_claim_ids) and d.state = 'queued' and d.claimed_until is not null;
+where d.delivery_id = any(array(
+    select l.delivery_id from core.alert_deliveries as l
+    where l.claim_id = any(p_claim_ids) and l.state = 'queued' and l.claimed_until is not null
+    for no key update skip locked
+));
 update core.outbound_messages as m set claimed_until = clock_timestamp() + p_lease
 where m.claim_id = any(p_claim_ids) and m.status = 'claimed'
 $$;

@@ -11,6 +11,8 @@ declare
     v_error text := left(concat_ws(': ', 'not delivered by the provider', p_error), 200);
     v_is_dead boolean;
 begin
+    perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d
+    where d.provider = p_provider and d.provider_id = p_provider_id or d.delivery_id = p_delivery_id;
     select d.* into v_delivery
     from core.alert_deliveries as d
     where d.provider = p_provider and d.provider_id = p_provider_id
@@ -46,7 +48,7 @@ begin
         v_is_dead := core.put_off_delivery(
             v_delivery, v_error, p_retry_after_s,
             -- Do not resend a call for help if the alert has ended.
-            p_retry_after_s is null or (v_delivery.kind in ('alert', 'duress', 'updated') and exists (
+            p_retry_after_s is null or (v_delivery.kind in ('alert', 'duress', 'updated', 'reminder') and exists (
                 select from core.alerts as a
                 where a.alert_id = v_delivery.alert_id and a.ended_at is not null
             )),

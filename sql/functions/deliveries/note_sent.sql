@@ -7,6 +7,7 @@ as $$
 declare
     v_delivery core.alert_deliveries;
 begin
+    perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d where d.claim_id = p_claim_id;
     update core.alert_deliveries as d set
         state = 'sent', sent_at = clock_timestamp(), provider = p_provider, provider_id = p_provider_id,
         claimed_until = null, error = null

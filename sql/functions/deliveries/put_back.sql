@@ -22,6 +22,7 @@ begin
     returning m.message_id, core.message_queue(m.parameters) into v_id, v_queue;
     if found then
         perform core.enqueue_task(v_queue, 'send_message', jsonb_build_array(v_id), v_wait);
+        perform core.fall_back_from_push(m) from core.outbound_messages as m where m.message_id = v_id;
     end if;
     return v_id is not null;
 end

@@ -17,6 +17,8 @@ begin
     ) and (
         select count(*) from core.alerts as a
         where a.user_id = p_delivery.user_id and a.raised_at > now() - interval '1 day' and not a.is_drill
+            -- Later alerts do not count, or whoever holds the phone could raise some in order to delay this one.
+            and a.raised_at <= (select o.raised_at from core.alerts as o where o.alert_id = p_delivery.alert_id)
     ) > (select s.usual_alerts_a_day from core.site as s) then
         return p_delivery.due_at + interval '5 minutes';
     end if;

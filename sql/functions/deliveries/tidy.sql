@@ -23,18 +23,18 @@ begin
     ));
     delete from core.check_in_links as l
     where l.digest = any(array(select o.digest from core.check_in_links as o where o.expires_at < now() limit p_limit));
-    with released as (
-        update core.alerts as a set holds_contacts = false
-        where a.alert_id in (select h.alert_id from core.held_contacts as h) and a.ended_at < now() - interval '1 hour'
-        returning a.alert_id
-    )
-    delete from core.held_contacts as h where h.alert_id in (select r.alert_id from released as r);
+    delete from core.held_contacts as h
+    using core.alerts as a
+    where h.alert_id = a.alert_id and a.ended_at < now() - interval '1 hour'
+        and not exists (select from core.owed_messages as o where o.alert_id = a.alert_id)
+        and not exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id and d.kind = a.state and d.state = 'queued');
+    delete from core.alert_positions as p using core.alerts as a where p.alert_id = a.alert_id and a.ended_at is not null;
     return v_removed + v_count + core.tidy_outbound(p_limit) + core.tidy_analyses(p_limit)
         + core.tidy_incidents(p_limit);
 end
 $$;
 
 comment on function core.tidy(integer) is
-'Deletes expired rows: up to p_limit each of inbox entries and alert links older than 30 days, charges older than 31 days, and expired check-in links. It also deletes the contact snapshots of alerts that ended over an hour ago, and runs core.tidy_outbound, core.tidy_analyses and core.tidy_incidents. Returns the number of deleted rows, not counting charges, check-in links and contact snapshots.';
+'Deletes expired rows: up to p_limit each of inbox entries and alert links older than 30 days, charges older than 31 days, and expired check-in links. It also deletes the contact snapshots of alerts that ended over an hour ago and the positions of alerts that have ended, and runs core.tidy_outbound, core.tidy_analyses and core.tidy_incidents. Returns the number of deleted rows, not counting charges, check-in links, contact snapshots and positions.';
 revoke all on function core.tidy(integer) from public;
 grant execute on function core.tidy(integer) to saferoute_tasks;

@@ -5,6 +5,7 @@ as $$
 declare
     v_erasure_id uuid;
 begin
+    perform core.lock_walker(p_user_id);
     -- Take the user's upload lock, to wait for position uploads that have already read their journey. Later uploads
     -- will not find the journey.
     perform pg_advisory_xact_lock(core.uploads_key(p_user_id));

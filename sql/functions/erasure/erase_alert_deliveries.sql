@@ -17,6 +17,7 @@ begin
         address_digest = sha256(uuid_send(d.delivery_id)),
         provider_id = null,
         error = null,
+        shown = d.shown - '{provider_id,error}'::text [],
         state = case when d.state = 'queued' then 'cancelled' else d.state end,
         is_dead = false
     where d.delivery_id = any(array(

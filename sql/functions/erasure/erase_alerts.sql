@@ -6,6 +6,8 @@ set search_path = core, public, pg_temp
 as $$
 begin
     leaf := 'core.alerts'::regclass;
+    perform core.lock_walker(p_user_id);
+    delete from core.owed_messages as o using core.alerts as a where o.alert_id = a.alert_id and a.user_id = p_user_id;
     update core.alerts as a set
         user_id = null,
         journey_id = null,
@@ -17,8 +19,7 @@ begin
         message = null,
         state = case when a.ended_at is null then 'cancelled' else a.state end,
         ended_at = coalesce(a.ended_at, now()),
-        next_tier_at = null,
-        follow_up = null
+        kept_facts = null
     where a.alert_id = any(array(select o.alert_id from core.alerts as o where o.user_id = p_user_id limit p_limit));
     get diagnostics removed = row_count;
     return next;

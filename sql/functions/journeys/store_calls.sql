@@ -24,6 +24,8 @@ begin
         ) as j
         left join lateral (select i.* from core.live_positions as i where i.journey_id = c.journey_id offset 0) as l on true
         where j.user_id = c.user_id and j.erasing_since is null
+            -- Leave the positions of a walker with an open alert to core.record_points, which adds them to the alert.
+            and not exists (select from core.alerts as a where a.user_id = c.user_id and a.ended_at is null offset 0)
     ),
 
     points as materialized (

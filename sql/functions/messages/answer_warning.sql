@@ -5,6 +5,7 @@ as $$
 declare
     v_state text;
 begin
+    perform core.lock_walker(p_link.user_id);
     select w.state into v_state from core.watches as w where w.journey_id = p_link.journey_id for update;
     if v_state <> 'ended' then
         v_state := core.check_in(p_link.user_id, p_link.journey_id, clock_timestamp()) ->> 'state';
@@ -12,9 +13,8 @@ begin
     return case
         -- A check-in never ends an alert, because somebody else may be holding the phone.
         when exists (
-            select from core.alerts as a
-            inner join core.watches as w on a.alert_id = w.alert_id
-            where w.journey_id = p_link.journey_id and a.ended_at is null and a.shown_ended_at is null and not a.is_silent
+            select from core.shown_open_alerts as a
+            where a.user_id = p_link.user_id and a.journey_id = p_link.journey_id and not a.is_silent and not a.is_drill
         ) then 'alarm_raised'
         when coalesce(v_state, 'ended') = 'ended' then 'walk_ended'
         else 'checked_in'

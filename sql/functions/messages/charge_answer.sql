@@ -9,7 +9,7 @@ begin
     if p_answer is not null then
         v_country := core.message_country(p_number);
         v_parts := core.message_parts(
-            'sms', 'reply_' || (p_answer ->> 'result'), coalesce(p_answer ->> 'language', 'en'), p_answer::jsonb
+            'sms', coalesce(p_answer ->> 'template', 'reply_' || (p_answer ->> 'result')), coalesce(p_answer ->> 'language', 'en'), p_answer::jsonb
         );
         insert into core.alert_charges (charge_id, channel, country, parts, cost)
         values (gen_random_uuid(), 'sms', v_country, v_parts, v_parts * core.message_price('sms', v_country));

@@ -27,6 +27,20 @@ begin
         perform core.note_message_failed(v_message.claim_id, 'the contact has no consent any more', null, true);
         return null;
     end if;
+    -- This check also covers an alert that is hidden from the walker, or that was raised after the message was queued.
+    if core.is_reassuring(v_message.template)
+        and exists (select from core.alerts as a where a.user_id = v_message.user_id and a.ended_at is null and not a.is_drill)
+    then
+        perform core.note_message_failed(v_message.claim_id, 'withheld because an alert is open', null, true);
+        return null;
+    end if;
+    if v_message.channel = 'voice' and not exists (
+        select from core.watches as w
+        where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.state = 'overdue'
+    ) then
+        perform core.note_message_failed(v_message.claim_id, 'the warning is over', null, true);
+        return null;
+    end if;
     select e.* into v_endpoint from core.notification_endpoints as e where e.endpoint_id = v_message.endpoint_id;
     if not found and v_message.endpoint_id is not null then
         perform core.note_message_failed(v_message.claim_id, 'the browser or app was removed', null, true);
@@ -40,7 +54,7 @@ begin
         'language', v_message.language,
         'template', v_message.template,
         'text', core.message_template(v_message.template, v_message.channel, v_message.language),
-        'parameters', v_message.parameters - 'event',
+        'parameters', v_message.parameters - '{event,falls_back}'::text [],
         'event', coalesce(v_message.parameters -> 'event', '{}'),
         'keys', json_strip_nulls(json_build_object('p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth)),
         'idempotency_key', v_message.message_id,
@@ -51,6 +65,6 @@ end
 $$;
 
 comment on function core.claim_message(uuid, interval) is
-'Claims a due message for p_lease, like core.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead.';
+'Claims a due message for p_lease, like core.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, and the call for a warning that is over.';
 revoke all on function core.claim_message(uuid, interval) from public;
 grant execute on function core.claim_message(uuid, interval) to saferoute_tasks;

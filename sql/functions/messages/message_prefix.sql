@@ -1,7 +1,7 @@
 create or replace function core.message_prefix(p_channel text, p_address text) returns text
 language sql immutable strict parallel safe security invoker
 as $$
-select case p_channel when 'sms' then left(p_address, -4) else substring(p_address from '@[^@]*$') end
+select case when p_channel in ('sms', 'voice') then left(p_address, -4) else substring(p_address from '@[^@]*$') end
 $$;
 
 comment on function core.message_prefix(text, text) is

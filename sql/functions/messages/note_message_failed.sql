@@ -31,6 +31,7 @@ begin
         claimed_until = null,
         next_attempt_at = clock_timestamp() + v_wait
     where m.message_id = v_message.message_id;
+    perform core.fall_back_from_push(v_message);
     if p_is_final and p_error = 'endpoint gone' then
         delete from core.notification_endpoints as e where e.endpoint_id = v_message.endpoint_id and e.url = v_message.address;
     end if;

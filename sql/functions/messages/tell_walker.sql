@@ -11,16 +11,22 @@ declare
 begin
     -- Users who sign in through another token issuer have no row in core.users, and can only be reached by push.
     select u.phone, u.email, u.language into v_user from core.users as u where u.user_id = p_user_id;
+    p_parameters := jsonb_build_object('expires_at', clock_timestamp() + interval '1 day') || p_parameters;
     v_language := coalesce(lower(split_part(v_user.language, '-', 1)), 'en');
-    perform core.enqueue_message(p_user_id, e.channel, e.url, p_template, v_language, p_parameters, 'warnings', e.endpoint_id)
+    -- If the push fails, core.fall_back_from_push tries the next channel.
+    perform core.enqueue_message(
+        p_user_id, e.channel, e.url, p_template, v_language, p_parameters || jsonb_build_object('falls_back', p_ways = 'first'),
+        'warnings', e.endpoint_id
+    )
     from core.notification_endpoints as e
-    where e.user_id = p_user_id and e.channel in ('web_push', 'fcm');
+    where e.user_id = p_user_id and e.channel in ('web_push', 'fcm') and p_ways in ('push', 'first', 'all');
     v_is_told := found;
-    if v_user.phone is not null and (p_ways = 'all' or p_ways = 'first' and not v_is_told) then
-        v_is_told := core.enqueue_message(p_user_id, 'sms', v_user.phone, p_template, v_language, p_parameters, 'warnings')
-            = 'queued' or v_is_told;
+    if v_user.phone is not null and (p_ways in ('all', 'call') or p_ways in ('first', 'text') and not v_is_told) then
+        v_is_told := core.enqueue_message(
+            p_user_id, case p_ways when 'call' then 'voice' else 'sms' end, v_user.phone, p_template, v_language, p_parameters, 'warnings'
+        ) = 'queued' or v_is_told;
     end if;
-    if v_user.email is not null and (p_ways = 'all' or p_ways = 'first' and not v_is_told) then
+    if v_user.email is not null and (p_ways = 'all' or p_ways in ('first', 'text') and not v_is_told) then
         v_is_told := core.enqueue_message(p_user_id, 'email', v_user.email, p_template, v_language, p_parameters, 'warnings')
             = 'queued' or v_is_told;
     end if;
@@ -28,6 +34,6 @@ begin
 end
 $$;
 comment on function core.tell_walker(uuid, text, jsonb, text) is
-'Sends an urgent message to the walker, in their language. p_ways selects the channels: "push" uses only their browsers and apps, "first" uses the first available of push, SMS and e-mail, and "all" uses every channel. A push message also carries the `event` of p_parameters. Returns whether any message was queued.';
+'Sends an urgent message to the walker, in their language. p_ways selects the channels: "push" uses only their browsers and apps, "first" uses the first available of push, SMS and e-mail, "text" does the same without push, "all" uses all three, and "call" makes a phone call. A push message also carries the `event` of p_parameters. Returns whether any message was queued.';
 revoke all on function core.tell_walker(uuid, text, jsonb, text) from public;
 grant execute on function core.tell_walker(uuid, text, jsonb, text) to saferoute_tasks;

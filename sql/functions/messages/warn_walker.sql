@@ -4,9 +4,6 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_is_at_door boolean := p_warning = 'late' and p_watch.reason = 'at_destination';
-    v_token text := core.random_token();
-    v_link text := (select s.public_url from core.site as s) || '/check-in'
-        || case when v_is_at_door then '?home#' else '#' end || v_token;
     -- The deadline that the message states. For the reminder, it is when the check-in is due. For the warnings late and
     -- overdue, it is when the contacts will be notified.
     v_due_at timestamptz := case
@@ -22,21 +19,29 @@ declare
     end;
     -- Compute the message's expiry from the real clock, because p_now may be a simulated time.
     v_until timestamptz := clock_timestamp() + greatest(v_due_at - p_now, interval '1 minute');
+    v_link text;
+    v_parameters jsonb;
 begin
-    if core.tell_walker(
-        p_watch.user_id, v_template,
-        jsonb_build_object(
-            'link', v_link, 'due_at', v_due_at, 'time_zone', core.walk_time_zone(p_watch), 'expires_at', v_until,
-            'event', (core.walker_warning(p_watch, p_warning, p_now)).message || jsonb_build_object('link', v_link)
-        ),
-        case p_warning when 'check_in_due' then 'push' when 'late' then 'first' else 'all' end
-    ) then
-        insert into core.check_in_links (digest, user_id, journey_id, expires_at)
-        values (sha256(convert_to(v_token, 'UTF8')), p_watch.user_id, p_watch.journey_id, v_until + interval '30 minutes');
+    if not exists (select from core.notification_endpoints as e where e.user_id = p_watch.user_id and e.channel in ('web_push', 'fcm'))
+        and (p_warning = 'check_in_due' or not exists (select from core.users as u where u.user_id = p_watch.user_id))
+    then
+        return;
+    end if;
+    v_link := core.make_check_in_link(p_watch, v_until + interval '30 minutes');
+    v_parameters := jsonb_build_object(
+        'link', v_link, 'due_at', v_due_at, 'time_zone', core.walk_time_zone(p_watch), 'expires_at', v_until,
+        'event', (core.walker_warning(p_watch, p_warning, p_now)).message || jsonb_build_object('link', v_link)
+    );
+    perform core.tell_walker(
+        p_watch.user_id, v_template, v_parameters, case p_warning when 'check_in_due' then 'push' when 'late' then 'first' else 'all' end
+    );
+    -- Do not ring the phone of a walker who has called for help, because she may be hiding.
+    if p_warning = 'overdue' and v_template = 'pre_warning' and not core.shows_open_alert(p_watch.user_id, null) then
+        perform core.tell_walker(p_watch.user_id, 'warning_call', v_parameters, 'call');
     end if;
 end
 $$;
 comment on function core.warn_walker(core.watches, text, timestamptz) is
-'Sends a watch''s warning to the walker, with a check-in link. The reminder check_in_due is sent by push only. The first warning, late, is sent by push, or else by SMS or e-mail. The second, overdue, is sent on every channel, since the first was not answered.';
+'Sends a watch''s warning to the walker, with a check-in link. The reminder check_in_due is sent by push only. The first warning, late, is sent by push, or else by SMS or e-mail. The second, overdue, is sent on every channel and as a phone call, since the first was not answered.';
 revoke all on function core.warn_walker(core.watches, text, timestamptz) from public;
 grant execute on function core.warn_walker(core.watches, text, timestamptz) to saferoute_tasks;

@@ -5,6 +5,7 @@ as $$
 declare
     v_delivery core.alert_deliveries;
 begin
+    perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d where d.delivery_id = p_delivery_id;
     -- Set attempts to 1 instead of 0. The worker then treats the delivery as a retry, and first asks the provider
     -- whether the message was sent after all.
     update core.alert_deliveries as d set
@@ -12,7 +13,7 @@ begin
     where d.delivery_id = p_delivery_id and d.is_dead and d.address is not null
         -- Skip a call for help whose alert has ended. Such a message would never be sent (see
         -- core.sendable_deliveries), so queuing it would only make it disappear from ops.dead_letters.
-        and (d.kind not in ('alert', 'duress') or exists (
+        and (d.kind not in ('alert', 'duress', 'updated', 'reminder') or exists (
             select from core.alerts as a
             where a.alert_id = d.alert_id and a.ended_at is null
         ))

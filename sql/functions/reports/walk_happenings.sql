@@ -15,14 +15,14 @@ begin
         union all
         select e.at, null, e.event, e.state, e.reason, false, null
         from core.journey_events as e
-        where e.journey_id = p_journey.journey_id and e.user_id = p_journey.user_id and e.event <> 'eta'
+        where e.journey_id = p_journey.journey_id and e.user_id = p_journey.user_id and e.event not in ('eta', 'reply')
             -- Skip the watch's journey_ended event, because the query above already lists the end of the journey.
             and e.reason is distinct from 'journey_ended'
         union all
         select
-            core.called_at(a), case when core.is_late(core.called_at(a), a.raised_at) then a.raised_at end, 'alert', null,
+            least(a.pressed_at, a.raised_at), case when core.is_late(a.pressed_at, a.raised_at) then a.raised_at end, 'alert', null,
             a.cause, a.is_drill, a.geom
-        from core.alerts as a
+        from core.shown_alerts as a
         where a.journey_id = p_journey.journey_id and a.user_id = p_journey.user_id
     )
 

@@ -6,7 +6,7 @@ select core.note_keypress(p_delivery_id, p_digits)
 $$;
 
 comment on function tasks.note_keypress(uuid, text) is
-'Processes a key press in a voice call. The caller must have verified the callback''s signature. Returns result (acknowledged, ended, not_understood or unknown), and the fields language, from_name and drill for building the spoken reply.';
+'Processes a key press in a voice call. The caller must have verified the callback''s signature. Returns an answer like tasks.note_reply, for building the spoken reply.';
 alter function tasks.note_keypress(uuid, text) owner to saferoute_tasks;
 revoke all on function tasks.note_keypress(uuid, text) from public;
 grant execute on function tasks.note_keypress(uuid, text) to authenticator;

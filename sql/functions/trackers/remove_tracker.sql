@@ -2,7 +2,15 @@ create or replace function core.remove_tracker(p_user_id uuid, p_tracker_id uuid
 language sql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
-update core.trackers as t set digest = null, revoked_at = now()
+update core.trackers as t set
+    digest = null,
+    revoked_at = now(),
+    -- Whoever holds the phone must not be able to cut an open alert off from its positions.
+    removed_digest = (
+        select t.digest from core.alert_settings as s
+        where s.user_id = p_user_id and s.code_salt is not null
+            and exists (select from core.alerts as a where a.user_id = p_user_id and a.ended_at is null)
+    )
 where t.tracker_id = p_tracker_id and t.user_id = p_user_id and t.revoked_at is null;
 -- Delete trackers that were revoked over 90 days ago. Until then, the row is needed to revoke the key again if a backup
 -- that contains it is restored.

@@ -5,6 +5,8 @@ create or replace function core.route_reports(
 language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_followed json;
 begin
     -- Commit without waiting for a standby, because neither positions nor a tracker's last-heard time need that
     -- guarantee.
@@ -12,12 +14,14 @@ begin
     with reports as materialized (
         select
             r.nth, r.format, t.tracker_id, t.user_id, p.newest_at,
+            case when f.user_id is not null then json_build_object('user_id', f.user_id, 'points', r.points, 'until', f.until) end as followed,
             coalesce(r.format <> coalesce(t.format, ''), false) as is_new_format,
             case when p.points is not null then json_build_object('journey_id', j.journey_id, 'points', p.points) end as call,
             case
                 when p.points is not null then 'walk'
                 when r.is_unreadable then 'unreadable'
                 when p.newest_at is null then 'no_position'
+                when f.user_id is not null and exists (select from core.shown_open_alerts as a where a.user_id = t.user_id offset 0) then 'alert'
                 when j.journey_id is null then 'no_walk'
                 else 'before_walk'
             end as result
@@ -29,6 +33,17 @@ begin
             -- all trackers.
             select i.tracker_id, i.user_id, i.format from core.trackers as i where i.digest = r.digest offset 0
         ) as t on true
+        -- Find the owner's open alert. A key that was removed during the alert still serves that alert.
+        left join lateral (
+            select o.*
+            from (
+                select t.user_id, 'infinity'::timestamptz as until
+                union all
+                select i.user_id, i.revoked_at from core.trackers as i where t.user_id is null and i.removed_digest = r.digest
+            ) as o
+            where exists (select from core.alerts as a where a.user_id = o.user_id and a.ended_at is null offset 0)
+            limit 1
+        ) as f on true
         left join lateral core.tracked_journey(t.user_id) as j on true
         cross join lateral (
             select
@@ -59,14 +74,18 @@ begin
         where t.ctid = l.ctid
     )
 
-    select array_agg(r.user_id order by r.nth), array_agg(r.is_new_format order by r.nth), array_agg(r.call order by r.nth)
-    into user_ids, are_new_formats, calls
+    select array_agg(r.user_id order by r.nth), array_agg(r.is_new_format order by r.nth), array_agg(r.call order by r.nth),
+        json_agg(r.followed order by r.user_id) filter (where r.followed is not null and r.newest_at is not null)
+    into user_ids, are_new_formats, calls, v_followed
     from reports as r;
+    if v_followed is not null then
+        perform core.follow_walker(f.user_id, f.points, f.until) from json_to_recordset(v_followed) as f (user_id uuid, points json, until timestamptz);
+    end if;
 end
 $$;
 
 comment on function core.route_reports(bytea[], text[], boolean[], json) is
-'Assigns the messages of tracker apps to journeys, and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. All other points are discarded, not quarantined.';
+'Assigns the messages of tracker apps to journeys, and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points in any case (core.follow_walker). All other points are discarded, not quarantined.';
 alter function core.route_reports(bytea[], text[], boolean[], json) owner to saferoute_ingest;
 revoke all on function core.route_reports(bytea[], text[], boolean[], json) from public;
 grant execute on function core.route_reports(bytea[], text[], boolean[], json) to authenticator;

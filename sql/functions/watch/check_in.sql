@@ -3,28 +3,13 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_watch core.watches := core.own_watch(p_user_id, p_journey_id);
+    v_watch core.watches := core.clear_concerns(core.own_watch(p_user_id, p_journey_id), p_now);
 begin
-    update core.watches as w set
-        starts_at = least(w.starts_at, p_now),
-        checked_in_at = greatest(w.checked_in_at, p_now),
-        -- A check-in means that the walker's current deviation from the route and past geofence crossings are intended.
-        -- Clear them, so that only a new deviation or crossing leads to a warning.
-        is_straying_known = w.is_straying_known or w.strayed_at is not null,
-        strayed_at = null,
-        crossed_at = null
-    where w.journey_id = p_journey_id
-    returning w.* into v_watch;
-    update core.geofences as g set crossed_at = null
-    where g.journey_id = p_journey_id and g.user_id = p_user_id and g.crossed_at is not null;
     v_watch := core.note_journey_event(v_watch, 'check_in', null, null, null, p_now);
-    if v_watch.state = 'late' and v_watch.reason = 'at_destination' and v_watch.arriving_since is not null
-        and not core.has_open_alert(v_watch)
-    then
-        return core.watch_summary(core.arrive(v_watch, 'arrived', p_now));
-    elsif v_watch.state = 'planned' then
-        v_watch := core.move_watch(v_watch, 'active', 'check_in', p_now);
+    if core.watch_stage(v_watch) = 'at_door' and v_watch.arriving_since is not null and not core.shows_open_alert(p_user_id, p_journey_id) then
+        return core.watch_summary((core.apply_watch_event(v_watch, 'arrived', p_now)).watch);
     end if;
+    v_watch := (core.apply_watch_event(v_watch, 'started', p_now, 'check_in')).watch;
     return core.watch_summary(core.settle_watch(v_watch, 'check_in', p_now));
 end
 $$;

@@ -12,6 +12,8 @@ begin
             then 'check_in_every is 10 seconds to 12 hours'
         when not coalesce(p_watch.silence_after between '10 seconds' and '12 hours', true)
             then 'silence_after is 10 seconds to 12 hours'
+        when not coalesce(p_watch.still_after between '10 seconds' and '12 hours', true)
+            then 'still_after is 10 seconds to 12 hours'
         when not coalesce(p_watch.grace between '5 seconds' and '1 hour', false) then 'grace is 5 seconds to 1 hour'
         when not coalesce(p_watch.battery_floor between 0 and 100, true) then 'battery_floor is 0 to 100'
         when not coalesce(p_watch.deviation_m between 20 and 2000, true) then 'deviation_m is 20 to 2000'

@@ -1,40 +1,51 @@
-create or replace function core.end_watch(p_journey core.journeys, p_has_arrived boolean, p_now timestamptz) returns void
+create or replace function core.end_watch(
+    p_journey core.journeys, p_has_arrived boolean, p_code text, p_now timestamptz
+) returns boolean
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_watch core.watches;
-    v_point core.journey_points;
-    v_followed record;
+    v_point constant core.journey_points := core.last_position(p_journey.user_id, p_journey.journey_id);
+    -- Without positions, v_point is the walk's start, which cannot contradict an arrival.
+    v_is_measured constant boolean := v_point.journey_id is not null;
+    v_is_there boolean;
+    v_is_far boolean;
+    v_needs_code boolean;
 begin
-    select w.* into v_watch from core.watches as w where w.journey_id = p_journey.journey_id for update;
-    if v_watch.state <> 'ended' then
-        if p_has_arrived is null then
-            -- Read the newest position here, because the periodic check (core.sweep_journeys) may not have processed it
-            -- yet.
-            v_point := core.newest_point(p_journey);
-            v_followed := core.follow_points(v_watch, case when v_point.recorded_at >= v_watch.starts_at then array[v_point] else '{}' end);
-            p_has_arrived := (v_followed.watch).arriving_since is not null;
-        end if;
-        if p_has_arrived and not core.has_open_alert(v_watch) then
-            perform core.arrive(v_watch, 'arrived', p_now);
-        else
-            perform core.move_watch(v_watch, 'ended', 'journey_ended', p_now);
-        end if;
-    elsif not found then
+    select w.* into v_watch from core.watches as w where w.journey_id = p_journey.journey_id for no key update;
+    -- The walker is far from the destination if a brisk walk (2.5 m/s) from her last position does not end within 200 m of it.
+    v_is_far := coalesce(
+        core.metres_apart(v_point.geom, coalesce(st_transform(v_watch.destination_m, 4326), p_journey.destination)) - coalesce(v_point.accuracy_m, 0)
+        > 200 + 2.5 * greatest(0, date_part('epoch', least(p_journey.ended_at, p_now) - v_point.recorded_at)), false
+    );
+    if v_watch.journey_id is null then
         -- The walk had no watch, but people with a share link must still learn that it has ended.
         v_watch.journey_id := p_journey.journey_id;
         v_watch.user_id := p_journey.user_id;
         v_watch.state := 'ended';
         v_watch.last_seq := 0;
         perform core.note_journey_event(
-            v_watch, 'state', null, case when p_has_arrived then 'arrived' else 'journey_ended' end, null, p_now
+            v_watch, 'state', null, case when p_has_arrived and not (v_is_far and v_is_measured) then 'arrived' else 'journey_ended' end, null, p_now
         );
+        return false;
     end if;
+    -- Apply the newest position here, because core.sweep_journeys may not have processed it yet.
+    v_is_there := ((core.follow_points(
+        v_watch, case when v_is_measured and v_point.recorded_at >= v_watch.starts_at then array[v_point] else '{}' end
+    )).watch).arriving_since is not null;
+    v_needs_code := v_watch.state not in ('planned', 'ended') and not v_is_there and (v_is_far or v_watch.state <> 'active');
+    perform core.apply_watch_event(v_watch, case
+        when v_needs_code and p_code = 'wrong' then 'ended_without_code'
+        when not coalesce(p_has_arrived, v_is_there) or core.shows_open_alert(v_watch.user_id, v_watch.journey_id) then 'ended'
+        when v_is_far and v_is_measured then 'ended_elsewhere'
+        else 'arrived'
+    end, p_now);
+    return v_needs_code;
 end
 $$;
 
-comment on function core.end_watch(core.journeys, boolean, timestamptz) is
-'Ends the watch of a walk that its walker has ended, and notifies its watchers. The end is recorded as an arrival if p_has_arrived is true, or if p_has_arrived is null and the walker is at the destination. An open alert stays open.';
-revoke all on function core.end_watch(core.journeys, boolean, timestamptz) from public;
-grant execute on function core.end_watch(core.journeys, boolean, timestamptz) to saferoute_api;
+comment on function core.end_watch(core.journeys, boolean, text, timestamptz) is
+'Ends the watch of a walk that its walker has just ended, and notifies its watchers. It is an arrival if the walker is at the destination, or if p_has_arrived is true and their positions do not contradict that. p_code is the result of core.try_code: if it is wrong, the contacts are told of a watched walk that was late or far from its destination. An open alert stays open. Returns whether the end needed the code.';
+revoke all on function core.end_watch(core.journeys, boolean, text, timestamptz) from public;
+grant execute on function core.end_watch(core.journeys, boolean, text, timestamptz) to saferoute_api;

@@ -61,6 +61,12 @@ begin
         watch.last_position := v_point.geom;
         watch.located_at := v_point.recorded_at;
         v_located_m := v_at_m;
+        if watch.still_after is not null
+            and coalesce(core.metres_apart(watch.still_at, v_point.geom) > greatest(50, 2 * v_point.accuracy_m), true)
+        then
+            watch.still_at := v_point.geom;
+            watch.still_since := v_point.recorded_at;
+        end if;
         v_seconds := date_part('epoch', v_point.recorded_at - v_anchor_at);
         if v_quality = 'good' and coalesce(v_seconds >= 10, true) then
             if v_seconds <= 300 then
@@ -86,6 +92,6 @@ end
 $$;
 
 comment on function core.follow_points(core.watches, core.journey_points[]) is
-'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace and battery level. A position is off the route if its distance from the route exceeds deviation_m plus its accuracy. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. Returns the updated watch without storing it.';
+'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace, standing still and battery level. A position is off the route if its distance from the route exceeds deviation_m plus its accuracy. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. Returns the updated watch without storing it.';
 revoke all on function core.follow_points(core.watches, core.journey_points[]) from public;
 grant execute on function core.follow_points(core.watches, core.journey_points[]) to saferoute_api, saferoute_tasks;

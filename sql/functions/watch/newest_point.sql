@@ -4,22 +4,13 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_points core.journey_points [] := core.recent_points(p_journey, clock_timestamp() + core.clock_tolerance(), false);
-    v_newest core.journey_points;
-    v_are_shown boolean [];
 begin
     -- If any of the latest positions is inaccurate, also read the usable positions before them. core.shown_points needs
     -- those for comparison, however many inaccurate positions have arrived since.
     if exists (select from unnest(v_points) as p where core.position_quality(p.accuracy_m) <> 'good') then
         v_points := core.recent_points(p_journey, v_points[1].recorded_at - interval '1 microsecond', true) || v_points;
     end if;
-    select core.shown_points(array_agg(p.geom), array_agg(p.recorded_at), array_agg(p.accuracy_m)) into v_are_shown
-    from unnest(v_points) as p;
-    for v_n in 1..cardinality(v_points) loop
-        if v_are_shown[v_n] then
-            v_newest := v_points[v_n];
-        end if;
-    end loop;
-    return v_newest;
+    return core.last_shown_point(v_points);
 end
 $$;
 

@@ -28,13 +28,18 @@ declare
     -- detected without positions.
     v_unlocated timestamptz := greatest(v_located_at, v_known_at)
         + coalesce(p_watch.silence_after, case when p_watch.deviation_m is not null then interval '10 minutes' end);
+    -- Only a position can show that the walker has not moved. Without one, the concern is silence.
+    v_stopped timestamptz := greatest(p_watch.still_since, v_known_at) + p_watch.still_after;
 begin
+    if p_watch.still_since is null or p_watch.located_at < v_stopped then
+        v_stopped := null;
+    end if;
     if not coalesce(p_watch.heard_at >= v_unlocated, false) then
         v_unlocated := null;
     end if;
     -- Use plain PL/pgSQL expressions for speed. core.sweep_journeys runs this function twice per journey, and as a
     -- query it took 45 microseconds.
-    due_at := least(v_check_in, v_overdue, v_silence, v_unlocated, p_watch.strayed_at, p_watch.crossed_at);
+    due_at := least(v_check_in, v_overdue, v_silence, v_unlocated, v_stopped, p_watch.strayed_at, p_watch.crossed_at);
     cause := case
         when due_at is not null and p_watch.arriving_since is not null then 'at_destination'
         when due_at = v_check_in then 'check_in'
@@ -42,6 +47,7 @@ begin
         when due_at = p_watch.crossed_at then 'geofence'
         when due_at = v_overdue then 'overdue'
         when due_at = v_silence then 'silence'
+        when due_at = v_stopped then 'stopped'
         when due_at = v_unlocated then 'poor_positions'
     end;
 end

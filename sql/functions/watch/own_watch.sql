@@ -5,11 +5,12 @@ as $$
 declare
     v_watch core.watches;
 begin
+    perform core.lock_walker(p_user_id);
     perform core.own_journey(p_user_id, p_journey_id);
     select w.* into v_watch
     from core.watches as w
     where w.journey_id = p_journey_id and w.user_id = p_user_id
-    for update;
+    for no key update;
     if not found then
         perform core.fail('SR094', format('journey %s', p_journey_id));
     end if;

@@ -10,15 +10,11 @@ begin
     if p_route is null then
         perform core.fail('SR018', 'route is null');
     end if;
-    -- Lock the journey before its watch, to avoid a deadlock with core.watch_journey and core.end_journey, which lock
-    -- in that order.
-    perform core.hold_journey(p_user_id, p_journey_id);
-    perform from core.journeys as j where j.journey_id = p_journey_id for share;
     v_watch := core.own_watch(p_user_id, p_journey_id);
     return core.watch_journey(
         p_user_id, p_journey_id, null, coalesce(p_expected_at, v_watch.expected_at), v_watch.check_in_every, v_watch.silence_after,
         v_watch.grace, v_watch.battery_floor, p_route, case when v_watch.route is null then 100 else v_watch.deviation_m end,
-        p_now, v_watch.tell_arrival
+        p_now, v_watch.tell_arrival, v_watch.still_after
     );
 end
 $$;

@@ -49,14 +49,17 @@ begin
         strayed_at = v_watch.strayed_at,
         is_straying_known = v_watch.is_straying_known,
         crossed_at = v_watch.crossed_at,
+        still_since = v_watch.still_since,
+        still_at = v_watch.still_at,
         battery_pct = v_watch.battery_pct,
         is_battery_low = v_watch.is_battery_low,
         next_look_at = core.next_look(v_watch, p_now)
     where w.journey_id = v_watch.journey_id
     returning w.* into v_watch;
 
-    if v_followed.has_arrived and not core.has_open_alert(v_watch) then
-        return core.arrive(v_watch, 'arrived', p_now);
+    if v_followed.has_arrived and not core.shows_open_alert(v_watch.user_id, v_watch.journey_id) then
+        -- An arrival would close the walk's share links and make apps stop sending, so an open alert holds it back.
+        return (core.apply_watch_event(v_watch, 'arrived', p_now)).watch;
     end if;
     if coalesce(abs(extract(epoch from v_watch.eta - v_watch.told_eta)) > 120, v_watch.told_eta is null and v_watch.eta is not null)
     then

@@ -5,8 +5,10 @@ as $$
 declare
     v_concern record := core.next_concern(p_watch);
 begin
-    if p_watch.state in ('late', 'overdue') and coalesce(v_concern.due_at > p_now, true) then
-        return core.move_watch(p_watch, 'active', p_reason, p_now);
+    if core.watch_stage(p_watch) = 'paused' then
+        p_watch := (core.apply_watch_event(p_watch, 'heard_again', p_now)).watch;
+    elsif coalesce(v_concern.due_at > p_now, true) then
+        p_watch := (core.apply_watch_event(p_watch, 'cleared', p_now, p_reason)).watch;
     end if;
     update core.watches as w set next_look_at = p_now
     where w.journey_id = p_watch.journey_id
@@ -16,6 +18,6 @@ end
 $$;
 
 comment on function core.settle_watch(core.watches, text, timestamptz) is
-'Re-evaluates a watch after the walker has acted on it, for example by checking in, and returns it. The caller must have locked the watch. A late or overdue watch becomes active again if no reason for a warning is left. In any case, the next run of core.sweep_journeys will check the watch.';
+'Re-evaluates a watch after the walker has acted on it, for example by checking in, and returns it. The caller must have locked the watch. A late or overdue watch becomes active again if no reason for a warning is left, and a paused one resumes. In any case, the next run of core.sweep_journeys will check the watch.';
 revoke all on function core.settle_watch(core.watches, text, timestamptz) from public;
 grant execute on function core.settle_watch(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

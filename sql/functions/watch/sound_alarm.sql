@@ -4,27 +4,29 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_now timestamptz := coalesce(p_now, clock_timestamp());
+    v_due record;
     v_watch core.watches;
+    v_replies core.journey_events [];
 begin
     -- Pick at random among the watches whose alarm is due, so that a watch whose alert keeps failing cannot block the
     -- others.
-    select w.* into v_watch
-    from core.watches as w
-    where w.is_alarm_due
-    order by random()
-    limit 1
-    for update skip locked;
-    if not found then
+    for v_due in select w.journey_id, w.user_id from core.watches as w where w.is_alarm_due order by random() loop
+        continue when not core.lock_walker(v_due.user_id, 'try');
+        select w.* into v_watch from core.watches as w where w.journey_id = v_due.journey_id and w.is_alarm_due for no key update skip locked;
+        exit when found;
+    end loop;
+    if v_watch.journey_id is null then
         return null;
     end if;
-    update core.watches as w set alert_id = core.alarm_id(w)
-    where w.journey_id = v_watch.journey_id
-    returning w.* into v_watch;
-    v_watch := core.move_watch(v_watch, 'alarm', v_watch.reason, v_now, jsonb_build_object('alert_id', v_watch.alert_id));
-    -- No position is passed, so the alert uses the walk's last position with its time and accuracy.
+    v_watch := (core.apply_watch_event(v_watch, 'alert_raised', v_now, v_watch.reason)).watch;
+    v_replies := array(select e from core.journey_events as e where e.journey_id = v_watch.journey_id and e.event = 'reply' order by e.seq);
+    -- No position is passed, so the alert uses the walk's last position. Its message is the walker's last unclear reply.
     perform core.raise_alert(
-        v_watch.alert_id, v_watch.user_id, v_watch.journey_id, v_watch.reason, null, null, null, false, false
+        v_watch.alert_id, v_watch.user_id, v_watch.journey_id, v_watch.reason, null, null,
+        v_replies[cardinality(v_replies)].content ->> 'text', false, false
     );
+    perform core.append_alert_event(v_watch.alert_id, 'replied', null, jsonb_build_object('message', r.content -> 'text', 'pressed_at', r.at))
+    from unnest(v_replies) as r;
     return json_build_object('journey_id', v_watch.journey_id, 'alert_id', v_watch.alert_id);
 end
 $$;

@@ -17,6 +17,7 @@ declare
     v_stepped record;
     v_looked integer := 0;
     v_events integer := 0;
+    v_has_backlog boolean := false;
     v_quiet uuid [] := '{}';
     v_quiet_until timestamptz [] := '{}';
     v_warnings core.inbox_entries [] := '{}';
@@ -29,7 +30,7 @@ begin
             where w.next_look_at <= v_now
             order by w.next_look_at
             limit p_limit
-            for update skip locked
+            for no key update skip locked
         )
 
         select
@@ -59,23 +60,27 @@ begin
             ) as f
         ) as n on true
     loop
-        v_looked := v_looked + 1;
         v_watch := v_due.watch;
+        -- This run already holds the row, so it must not wait for the walker. The next run checks a skipped watch.
+        continue when not core.lock_walker(v_watch.user_id, 'try');
+        v_looked := v_looked + 1;
         if v_due.points is not null then
             v_watch := core.see_points(v_watch, v_due.geofences, v_due.points, v_now);
         end if;
-        if v_watch.state <> 'ended' then
+        if cardinality(v_due.points) = 1000 then
+            -- More positions are waiting. Read them at once, and do not judge the walk by the older ones.
+            v_quiet := v_quiet || v_watch.journey_id;
+            v_quiet_until := v_quiet_until || v_now;
+            v_has_backlog := true;
+        elsif v_watch.state <> 'ended' then
             v_stepped := core.step_watch(v_watch, v_now);
             v_watch := v_stepped.watch;
             if v_stepped.warning is not null then
                 v_warnings := v_warnings || core.walker_warning(v_watch, v_stepped.warning, v_now);
-                perform core.warn_walker(v_watch, v_stepped.warning, v_now);
             end if;
             if v_due.points is null or v_watch.last_seq <> (v_due.watch).last_seq or v_watch.is_alarm_due then
                 v_quiet := v_quiet || v_watch.journey_id;
-                v_quiet_until := v_quiet_until || case
-                    when cardinality(v_due.points) = 1000 then v_now else core.next_look(v_watch, v_now)
-                end;
+                v_quiet_until := v_quiet_until || core.next_look(v_watch, v_now);
             end if;
         end if;
         v_events := v_events + (v_watch.last_seq <> (v_due.watch).last_seq)::integer;
@@ -85,7 +90,7 @@ begin
     where w.journey_id = q.journey_id and w.state <> 'ended';
     -- Add the warnings to the walkers' inboxes last, because that locks the inboxes until the transaction ends.
     perform core.add_inbox_entries(v_warnings);
-    return json_build_object('looked', v_looked, 'changed', v_events, 'is_more', v_looked >= p_limit);
+    return json_build_object('looked', v_looked, 'changed', v_events, 'is_more', v_looked >= p_limit or v_has_backlog);
 end
 $$;
 

@@ -10,23 +10,22 @@ create or replace function core.watch_journey(
     p_route text,
     p_deviation_m real,
     p_now timestamptz,
-    p_tell_arrival boolean default false
+    p_tell_arrival boolean default false,
+    p_still_after interval default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_journey core.journeys := core.hold_journey(p_user_id, p_journey_id);
+    v_journey core.journeys;
     v_old core.watches;
     v_new core.watches;
 begin
-    -- Lock the journey, so that it cannot end while the watch is being created.
-    select j.* into v_journey from core.journeys as j where j.journey_id = p_journey_id for share;
+    perform core.lock_walker(p_user_id);
+    v_journey := core.own_journey(p_user_id, p_journey_id);
     if v_journey.ended_at is not null then
         perform core.fail('SR095', format('journey %s', p_journey_id));
     end if;
-    -- If two concurrent calls both try to create the watch, the second waits here and then updates the watch that the
-    -- first created.
     insert into core.watches (journey_id, user_id, state, state_since, starts_at, grace, next_look_at)
     values (p_journey_id, p_user_id, 'planned', p_now, coalesce(p_starts_at, p_now), '5 minutes', p_now)
     on conflict (journey_id) do nothing;
@@ -39,6 +38,7 @@ begin
     v_new.expected_at := p_expected_at;
     v_new.check_in_every := p_check_in_every;
     v_new.silence_after := p_silence_after;
+    v_new.still_after := p_still_after;
     v_new.grace := p_grace;
     v_new.battery_floor := p_battery_floor;
     v_new.tell_arrival := coalesce(p_tell_arrival, false);
@@ -53,6 +53,9 @@ begin
         expected_at = v_new.expected_at,
         check_in_every = v_new.check_in_every,
         silence_after = v_new.silence_after,
+        still_after = v_new.still_after,
+        still_since = case when v_new.still_after is not null then w.still_since end,
+        still_at = case when v_new.still_after is not null then w.still_at end,
         grace = v_new.grace,
         battery_floor = v_new.battery_floor,
         deviation_m = v_new.deviation_m,
@@ -77,7 +80,7 @@ begin
     else
         v_new := core.note_journey_event(v_new, 'state', null, 'watched', null, p_now);
         if v_new.starts_at <= p_now then
-            v_new := core.move_watch(v_new, 'active', 'started', p_now);
+            v_new := (core.apply_watch_event(v_new, 'started', p_now)).watch;
         end if;
     end if;
     return core.watch_summary(core.settle_watch(v_new, 'settings', p_now));
@@ -85,12 +88,12 @@ end
 $$;
 
 comment on function core.watch_journey(
-    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean
+    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
 ) is
 'Starts watching a walk, or changes the settings of its watch. Idempotent. Raises SR095 if the walk has ended.';
 revoke all on function core.watch_journey(
-    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean
+    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
 ) from public;
 grant execute on function core.watch_journey(
-    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean
+    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
 ) to saferoute_api;

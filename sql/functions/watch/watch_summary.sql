@@ -18,6 +18,7 @@ begin
             'checked_in_at', p_watch.checked_in_at,
             'next_check_in_at', core.check_in_due_at(p_watch),
             'silence_after', p_watch.silence_after,
+            'still_after', p_watch.still_after,
             'heard_at', p_watch.heard_at,
             'grace', p_watch.grace,
             'route', st_asgeojson(p_watch.route, 6)::json,

@@ -96,8 +96,11 @@ select set_eq(
     $$select kind from ops.deletions where waits_for_alert$$, array['account', 'journey'], 'operators see which deletions wait for an alert'
 );
 
+select tests.send_due();
+select core.answer_alert('00000000-0000-7000-8000-0000000000a2', c.contact_id, 'resolved', 'link') from core.contacts as c
+where c.name = 'Joe';
 select tests.mum();
-select lives_ok($$select api.resolve_alert('00000000-0000-7000-8000-0000000000a2')$$, 'a contact can resolve the deleted user''s alert');
+select is(api.resolve_alert('00000000-0000-7000-8000-0000000000a2') ->> 'state', 'resolved', 'two contacts can resolve the deleted user''s alert');
 reset role;
 select tasks.tidy(100);
 select is(tests.points('00000000-0000-7000-8000-0000000000a2'), 0::bigint, 'the walk is deleted once the alert has ended');

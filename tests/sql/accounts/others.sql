@@ -31,11 +31,11 @@ cross join (
     ($q$update core.users set password_hash = '$argon2id$2'$q$)
 ) as w (what);
 
--- Row-level security hides accounts from saferoute_api even if it is granted the table by mistake.
+-- Row-level security hides other people's accounts from saferoute_api even if it is granted the table by mistake.
 grant select on core.users to saferoute_api;
 set local role saferoute_api;
-select set_config('request.jwt.claims', '{"sub":"00000000-0000-4000-8000-000000000001"}', true);
-select is_empty($$select * from core.users$$, 'row-level security hides every account from saferoute_api');
+select set_config('request.jwt.claims', '{"sub":"00000000-0000-4000-8000-000000000009"}', true);
+select is_empty($$select * from core.users$$, 'row-level security hides every other account from saferoute_api');
 
 select * from finish();
 rollback;

@@ -37,10 +37,11 @@ select tests.call_anonymously();
 select throws_ok($$select api.alert_by_link('guessed')$$, 'SR054', null, 'a guessed link token is rejected');
 select throws_ok($$select api.alert_by_link(null)$$, 'SR054', null, 'a null link token is rejected');
 select is(
-    api.alert_by_link('ben')::jsonb - '{raised_at,received_at,position_at}'::text[],
+    api.alert_by_link('ben')::jsonb - '{raised_at,received_at,position_at,messages,path}'::text[],
     '{"alert_id": "00000000-0000-7000-8000-000000000201", "from_name": "Zoë", "from_phone": null, "language": "en", "cause": "sos", "state": "active",
     "duress": false, "journey_id": null, "ended_by": null, "ended_by_name": null, "accuracy_m": null, "drill": false, "acknowledged_at": null, "acknowledged_by_you": false, "ended_at": null,
-    "lon": -77.03, "lat": 38.9, "place": null, "emergency_number": null, "time_zone": null, "message": "by the river"}'::jsonb,
+    "lon": -77.03, "lat": 38.9, "place": null, "emergency_number": null, "time_zone": null, "message": "by the river",
+    "walk": null, "battery_pct": null, "closed_by_you": false}'::jsonb,
     'the link shows the walker and the place, but no other contact'
 );
 select throws_ok($$select api.alert_status('00000000-0000-7000-8000-000000000201')$$, '42501', null, 'an anonymous caller cannot read an alert by its id');
@@ -76,7 +77,7 @@ select is(
 );
 select is(tasks.note_reply('twilio', '+442079460125', 'ok') ->> 'result', 'acknowledged', 'a repeated OK is accepted');
 select is(
-    tasks.note_reply('twilio', '+442079460999', 'ok')::text, '{"result" : "unknown"}', 'a reply from an unknown number reveals nothing'
+    tasks.note_reply('twilio', '+442079460999', 'ok')::jsonb, '{"result": "unknown"}', 'a reply from an unknown number reveals nothing'
 );
 select throws_ok($$select core.note_reply('twilio', '+442079460125', 'ok')$$, '42501', null, 'the API''s login role cannot call core.note_reply directly');
 reset role;

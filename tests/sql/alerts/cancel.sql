@@ -23,7 +23,7 @@ select tests.zoe();
 select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": false}', 'by default there is no countdown and no cancel code');
 select throws_ok($$select api.set_alert_settings(countdown_s => 61)$$, 'SR018', null, 'a countdown is a minute at most');
 select throws_ok($$select api.set_alert_settings(cancel_code => '12a4')$$, 'SR018', null, 'a cancel code must consist of digits');
-select throws_ok($$select api.set_alert_settings(duress_code => '1234')$$, 'SR018', null, 'a duress code requires a cancel code');
+select is(api.set_alert_settings(duress_code => '1234') ->> 'code', 'SR018', 'a duress code requires a cancel code');
 select throws_ok(
     $$select api.set_alert_settings(cancel_code => '1234', duress_code => '1234')$$, 'SR018', null, 'the duress code must differ from the cancel code'
 );
@@ -33,7 +33,7 @@ select api.raise_sos(pg_temp.alert(1));
 select tests.send_due();
 select is(api.cancel_sos(pg_temp.alert(1)) ->> 'state', 'cancelled', 'an SOS can be cancelled');
 select is(api.cancel_sos(pg_temp.alert(1)) ->> 'state', 'cancelled', 'cancelling an SOS twice succeeds');
-select throws_ok(format('select api.resolve_alert(%L)', pg_temp.alert(1)), 'SR092', null, 'a cancelled alert cannot be resolved');
+select is(api.resolve_alert(pg_temp.alert(1)) ->> 'code', 'SR092', 'a cancelled alert cannot be resolved');
 select tests.escalate();
 select set_eq(
     $$select d from tests.deliveries(pg_temp.alert(1)) as d where d not like '%sent'$$,
@@ -90,6 +90,8 @@ select is(
 );
 select tests.zoe();
 select is(api.alert_status(pg_temp.alert(4)) ->> 'state', 'active', 'the alert is active after the countdown');
+select api.cancel_sos(pg_temp.alert(4));
+select tests.escalate();
 
 -- The cancel code and the duress code.
 select api.set_alert_settings(countdown_s => 0, cancel_code => '2580', duress_code => '1470');
@@ -100,7 +102,8 @@ select is(
 select is(
     api.set_alert_settings(cancel_code => '9999', current_code => '1470') ->> 'has_code', 'true', 'a change of the cancel code that is authorised with the duress code appears to succeed'
 );
-select is(api.set_alert_settings(countdown_s => 5, current_code => '9999') ->> 'code', 'SR093', 'a new cancel code that was set with the duress code does not work');
+select api.set_alert_settings(current_code => '2580');
+select is(api.set_alert_settings(countdown_s => 5, current_code => '9999') ->> 'code', 'SR093', 'the real code undoes a change that was made with the duress code');
 reset role;
 select unalike((select s::text from core.alert_settings as s), '%2580%', 'the cancel code is not stored in plain text');
 
@@ -108,11 +111,11 @@ create temporary table answers (code text, answer jsonb, seen text);
 grant all on answers to public;
 select tests.zoe();
 select api.raise_sos(pg_temp.alert(5), message => 'help');
-select api.raise_sos(pg_temp.alert(6), message => 'help');
 select tests.send_due();
 select is(api.cancel_sos(pg_temp.alert(5)) ->> 'code', 'SR093', 'an alert cannot be cancelled without the code');
-select api.cancel_sos(pg_temp.alert(6), '0000');
 insert into answers (code, answer) values ('right', pg_temp.bare(api.cancel_sos(pg_temp.alert(5), '2580')));
+select api.raise_sos(pg_temp.alert(6), message => 'help');
+select tests.send_due();
 insert into answers (code, answer) values ('duress', pg_temp.bare(api.cancel_sos(pg_temp.alert(6), '1470')));
 select is(min(answer::text), max(answer::text), 'the duress code gets the same response as the cancel code') from answers;
 select tests.escalate();
@@ -123,7 +126,7 @@ select lives_ok(
     format('select api.acknowledge_alert(%L)', pg_temp.alert(6)), 'a contact can acknowledge an alert that was cancelled under duress'
 );
 select tests.escalate();
-select tests.pass('1 hour');
+select tests.pass('20 minutes');
 select tests.escalate();
 select tests.zoe();
 select is(pg_temp.seen(pg_temp.alert(6)), pg_temp.seen(pg_temp.alert(5)), 'the walker''s view of a duress cancellation is the same as that of a real one');
@@ -162,7 +165,7 @@ select tests.zoe();
 select is(api.cancel_sos(pg_temp.alert(6), '2580') ->> 'state', 'cancelled', 'the cancel code really ends an alert that was cancelled under duress');
 select tests.escalate();
 select is(
-    tests.told('00000000-0000-4000-8000-000000000002', 6), '{raised,cancelled,duress,cancelled}', 'contacts are notified when a real cancellation follows a cancellation under duress'
+    tests.told('00000000-0000-4000-8000-000000000002', 6), '{raised,raised,cancelled,duress,cancelled}', 'contacts are notified when a real cancellation follows a cancellation under duress'
 );
 
 -- Guessing codes.
@@ -172,16 +175,16 @@ select api.cancel_sos(pg_temp.alert(7), '000' || n) from generate_series(1, 5) a
 select is(api.cancel_sos(pg_temp.alert(7), '2580') ->> 'code', 'SR093', 'after five wrong codes the right code is rejected too');
 select is(
     api.set_alert_settings(cancel_code => '', current_code => '2580') ->> 'code', 'SR093',
-    'the cancel code cannot be removed while an alert that is locked by wrong codes is open'
+    'the cancel code cannot be removed while the codes are locked'
 );
 reset role;
-update core.alerts set wrong_codes = 0;
+update core.alert_settings set wrong_codes = 0;
 select tests.zoe();
 select is(
     array(select api.set_alert_settings(countdown_s => 5, current_code => '000' || n) ->> 'code' from generate_series(1, 5) as n),
     array_fill('SR093'::text, '{5}'), 'set_alert_settings refuses wrong codes'
 );
-select is(api.cancel_sos(pg_temp.alert(7), '2580') ->> 'code', 'SR093', 'wrong codes given to set_alert_settings count towards the open alert''s limit of five');
+select is(api.cancel_sos(pg_temp.alert(7), '2580') ->> 'code', 'SR093', 'wrong codes given to set_alert_settings count towards the limit of five');
 reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
 

@@ -69,14 +69,14 @@ select set_eq(
 select is(
     tests.told('00000000-0000-4000-8000-000000000001', 2), '{raised,acknowledged}', 'the walker''s app is notified of the acknowledgement'
 );
-select tests.pass('1 hour');
+select tests.pass('29 minutes');
 select tests.escalate();
 select is(
     (
         select count(*) from tests.deliveries(pg_temp.alert(3)) as d
         where d ~ ' [2-9] ' and d not like '% cancelled'
     ), 0::bigint,
-    'no further tier is sent after an acknowledgement, even an hour later'
+    'no further tier is sent while an acknowledgement pauses the escalation'
 );
 select is(
     tests.events(pg_temp.alert(3)), '{raised,queued,acknowledged,queued}', 'the ledger records the acknowledgement'

@@ -88,7 +88,6 @@ select api.set_alert_settings(countdown_s => 0, current_code => '2580');
 select api.raise_drill(pg_temp.id(30));
 select is(api.raise_sos(pg_temp.id(31))::jsonb @> '{"drill": false, "joined_alert_id": null}', true, 'an SOS never joins a drill');
 select is(api.raise_drill(pg_temp.id(32)) ->> 'joined_alert_id', null, 'a drill never joins an SOS');
-select api.cancel_sos(pg_temp.id(n), '2580') from unnest('{30,32}'::integer[]) as n;
 select pg_temp.work();
 select api.cancel_sos(pg_temp.id(31), '1470');
 select is(
@@ -97,7 +96,8 @@ select is(
 );
 select tests.mum();
 select is(api.alert_status(pg_temp.id(31))::jsonb @> '{"state": "active", "duress": true}', true, 'the alert that was cancelled under duress stays active beside the new one');
-select api.resolve_alert(pg_temp.id(n)) from unnest('{31,33}'::integer[]) as n;
+select tests.zoe();
+select api.end_all_alerts('2580');
 select pg_temp.work();
 
 reset role;

@@ -27,7 +27,7 @@ select api.cancel_sos(pg_temp.alert(1), '1234');
 select tests.escalate();
 select set_eq(
     $$select d from tests.deliveries(pg_temp.alert(1)) as d where d like '%cancelled queued' or d like '%live%cancelled sent'$$,
-    '{Mum live 1 cancelled sent,Mum sms 1 cancelled queued,Ben email 1 cancelled queued,Joe sms 1 cancelled queued}'::text[],
+    '{Mum live 0 cancelled sent,Mum sms 0 cancelled queued,Ben email 0 cancelled queued,Joe sms 0 cancelled queued}'::text[],
     'notified contacts get the all-clear even if the duress code came first'
 );
 reset role;

@@ -1,15 +1,15 @@
 -- Tests how freely worded SMS replies are interpreted. The examples are model-written.
 begin;
-select plan(6);
+select plan(8);
 
 select is_empty(
     $$select t from unnest(array[
         'OK', 'ok.', 'O.K.', '1', 'k', 'Y', 'Okay!!', 'OK, on my way', 'Ok 👍', '👍🏽', 'Yes I''m coming', 'Yes, I’m coming',
-        'omw', 'On my way!', 'Oh no, on my way', 'OK no problem', 'ok, where is she?', 'I''ll help', E'ok\nSent from my phone',
+        'omw', 'On my way!', 'Oh no, on my way', 'OK no problem', 'OK, on my way to Robin', 'ok robin gray', 'I''ll help', E'ok\nSent from my phone',
         'Sí, voy para allá', 'SÍ', 'Vale, ya voy', '¡Estoy en camino!', 'Oui j’arrive', 'D''accord', 'J''arrive tout de suite',
         'Ja, bin unterwegs', 'Ich komme', 'Alles klar', 'Sim, estou indo', 'Já vou', 'Estou a caminho', 'Tá bom',
         'हाँ', 'हां, मैं आ रहा हूँ।', 'ठीक है', 'मैं आ रही हूँ', 'haan aa raha hu', 'ＯＫ'
-    ]) as t where not core.reply_agrees(t, false)$$, 'an affirmative reply acknowledges the alert, in every supported language'
+    ]) as t where core.reply_meaning(t, 'contact', 'Robin Gray') <> 'yes'$$, 'an affirmative reply acknowledges the alert, in every supported language'
 );
 select is_empty(
     $$select t from unnest(array[
@@ -17,16 +17,34 @@ select is_empty(
         'Yes sorry, wrong number', 'okay I won''t make it', '1 moment', '112', 'Okinawa', 'yesterday', '👎', 'I am fine',
         'Liked “Safe Route: Robin is asking for help. Reply OK if you will help.”', 'I''m driving - Sent from my car',
         'No puedo', 'Sí, pero no puedo ir', 'y dónde está', 'Je ne peux pas', 'Oui mais je suis loin', 'Ich kann nicht',
-        'Ja, leider bin ich weg', 'Não posso', 'Sim, mas NÃO consigo', 'नहीं', 'ठीक नहीं है', 'मैं नहीं आ सकता', 'ok nahi aa sakta', null
-    ]) as t where core.reply_agrees(t, false)$$, 'a refusal, a doubt or a question does not acknowledge'
+        'Ja, leider bin ich weg', 'Não posso', 'Sim, mas NÃO consigo', 'नहीं', 'ठीक नहीं है', 'मैं नहीं आ सकता', 'ok nahi aa sakta', null,
+        'Yes I am in Spain', 'ok stop texting me', 'Ok who''s Robin', 'Coming back from Spain next week', 'Robin', 'thanks',
+        'OK, on my way to Ana', 'ok, where is she?', 'ok не могу', 'ok 😴', 'ok :(', 'Vale, estoy en el trabajo', 'Oui je dors',
+        'Ja ich bin im Urlaub', 'Sim, estou viajando', 'हाँ मैं दिल्ली में हूँ', repeat('ok ', 500) || 'no'
+    ]) as t where core.reply_meaning(t, 'contact', 'Robin Gray') <> 'unclear'$$, 'a refusal, a doubt or a question does not acknowledge'
 );
 select is_empty(
     $$select t from unnest(array['OK', 'I''m fine', 'home', 'Estoy bien', 'Ça va', 'Alles gut', 'Cheguei', 'मैं ठीक हूँ']) as t
-    where not core.reply_agrees(t, true)$$, 'a walker can check in by replying that she is fine'
+    where core.reply_meaning(t, 'walker') <> 'yes'$$, 'a walker can check in by replying that she is fine'
 );
 select is_empty(
-    $$select t from unnest(array['Yes help', 'ok someone is following me', 'I''m not ok', 'Ja, Hilfe', 'Sí ayúdame']) as t
-    where core.reply_agrees(t, true)$$, 'a reply that asks for help never checks the walker in'
+    $$select t from unnest(array[
+        'Yes help', 'ok someone is following me', 'I''m not ok', 'Ja, Hilfe', 'Sí ayúdame', 'Ok call the cops', 'Yes I was attacked',
+        'Ok I fell and am bleeding', 'Home is locked, a man is watching me', 'HEEELP!!', 'No, help', 'help:(', 'sos', '🆘',
+        'No, necesito ayuda', 'À l''aide', 'Oui, il me suit', 'Sim, chama a polícia', 'हाँ बचाओ'
+    ]) as t where core.reply_meaning(t, 'walker') <> 'help'$$, 'a cry for help is recognised wherever it stands'
+);
+select is_empty(
+    $$select t from unnest(array[
+        'no', 'ok but the bus is late', 'Home is locked', 'ok помогите', 'ok 😱', 'oh no ok', 'ok calling him', 'I''m fine?',
+        'Thanks for your help', 'I fell asleep', 'Passing the police station', 'Ich brauche keine Hilfe'
+    ]) as t where core.reply_meaning(t, 'walker') <> 'unclear'$$, 'any other reply of a walker is neither a yes nor a cry for help'
+);
+select is_empty(
+    $$select a, b from (values
+        ('+5491155550100', '+541155550100'), ('+5215555550100', '+525555550100'), ('+5511985550100', '+551185550100')
+    ) as n (a, b) where a <> all(core.sender_numbers(b)) or b <> all(core.sender_numbers(a))$$,
+    'both forms of an Argentine, Mexican or Brazilian mobile number match each other'
 );
 
 select tests.zoe();

@@ -17,24 +17,30 @@ select core.due_deliveries(10)
 $$;
 -- Shift the times as the fast clock would have written them.
 update core.alerts set
-    raised_at = raised_at + interval '300 s', due_at = due_at + interval '300 s',
-    next_tier_at = next_tier_at + interval '300 s';
+    raised_at = raised_at + interval '300 s', due_at = due_at + interval '300 s';
+update core.owed_messages set due_at = due_at + interval '300 s';
+create temporary view next_tier as
+select
+    a.raised_at,
+    o.due_at as next_tier_at
+from core.alerts as a
+inner join core.owed_messages as o on a.alert_id = o.alert_id and o.kind = 'tier';
 update core.alert_deliveries set
     queued_at = queued_at + interval '300 s', due_at = due_at + interval '300 s',
     next_attempt_at = next_attempt_at + interval '300 s';
 select is_empty('select pg_temp.due()', 'before the times are corrected, no delivery is due');
 create temporary table before as
-select a.next_tier_at - a.raised_at as wait from core.alerts as a;
+select a.next_tier_at - a.raised_at as wait from next_tier as a;
 
 set local role worker;
 select isnt(tasks.nudge(10), 0, 'the next sweep for due deliveries (tasks.nudge) queues the alert''s delivery');
 reset role;
 select isnt_empty('select pg_temp.due()', 'the delivery is due once the sweep has corrected the times');
 select is(
-    (select a.next_tier_at - a.raised_at from core.alerts as a), (select b.wait from before as b),
+    (select a.next_tier_at - a.raised_at from next_tier as a), (select b.wait from before as b),
     'the correction does not change the time between the alert and its next escalation tier'
 );
-select ok(a.next_tier_at > clock_timestamp() + interval '10 s', 'the next tier is not early') from core.alerts as a;
+select ok(a.next_tier_at > clock_timestamp() + interval '10 s', 'the next tier is not early') from next_tier as a;
 
 -- Times that are rightly in the future are left alone.
 create temporary table planned as

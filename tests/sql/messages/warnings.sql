@@ -24,7 +24,8 @@ begin
     delete from core.outbound_messages;
     update core.watches set reason = p_reason;
     set local role saferoute_tasks;
-    perform core.tell_arrival(w, now()) from core.watches as w;
+    update core.watches set tell_arrival = true;
+    perform core.tell_walk_end(w, w.reason, now()) from core.watches as w;
     reset role;
     return array(select concat_ws(' ', m.channel, m.template) from core.outbound_messages as m order by m.channel);
 end
@@ -55,7 +56,7 @@ reset role;
 select is((select w.state from core.watches as w), 'active', 'checking in by link makes the watch active again');
 
 select pg_temp.warn('late');
-select is(pg_temp.reply('not ok'), 'not_checked_in', 'the reply "not ok" does not check in');
+select is(pg_temp.reply('not yet'), 'not_checked_in', 'the reply "not yet" does not check in');
 select is((select w.state from core.watches as w), 'late', 'the watch stays late after a negative reply');
 select is(pg_temp.reply('Alles gut, danke'), 'checked_in', 'an affirmative reply checks in');
 
@@ -68,7 +69,7 @@ select ok(
     'a worker that claims a push warning gets the browser''s keys and the event'
 );
 select is(
-    pg_temp.warn('overdue'), '{email pre_warning de,sms pre_warning de,web_push pre_warning de}', 'the second warning uses every channel'
+    pg_temp.warn('overdue'), '{email pre_warning de,sms pre_warning de,voice warning_call de,web_push pre_warning de}', 'the second warning uses every channel'
 );
 delete from core.notification_endpoints;
 select is(pg_temp.warn('late', 'at_destination'), '{sms are_you_home de}', 'a walker who is late at the destination is asked whether she is home');

@@ -64,7 +64,7 @@ select is(pg_temp.walk_for('10.5 minutes'), pg_temp.id(22), 'a position from 30 
 select is(pg_temp.walk_for('12 minutes'), null, 'a position from two minutes before the walk is not assigned to it');
 select api.end_journey(pg_temp.id(22));
 reset role;
-select core.move_watch(w, 'ended', 'arrived', now()) from core.watches as w
+select core.apply_watch_event(w, 'arrived', now()) from core.watches as w
 where w.journey_id = pg_temp.id(21);
 select is(pg_temp.walk_for('0'), null, 'a position is not assigned to a walk whose walker has arrived, even if the journey was not ended');
 

@@ -2,7 +2,7 @@
 -- from planned through active, late and overdue to alarm. The functions take the current time as an argument, so the
 -- tests never have to wait.
 begin;
-select plan(46);
+select plan(41);
 
 create function pg_temp.walker() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
 create function pg_temp.walk(p_n integer default 1) returns uuid language sql immutable as $$
@@ -149,40 +149,20 @@ select is(
     'a second sweep at the same time changes nothing'
 );
 
--- Forbidden transitions.
-create function pg_temp.moves(p_from text) returns text language plpgsql as $$
-declare
-    v_to text;
-    v_allowed text;
-    v_watch core.watches;
-begin
-    foreach v_to in array array['planned', 'active', 'late', 'overdue', 'alarm', 'ended'] loop
-        begin
-            update core.watches set
-                state = p_from, is_alarm_due = false,
-                ended_at = case when p_from = 'ended' then now() end,
-                next_look_at = case when p_from <> 'ended' then now() end
-            where journey_id = pg_temp.walk(5)
-            returning * into v_watch;
-            perform core.move_watch(v_watch, v_to, 'test', now());
-            v_allowed := concat_ws(' ', v_allowed, v_to);
-        exception when object_not_in_prerequisite_state then null;
-        end;
-    end loop;
-    return v_allowed;
-end
-$$;
-select is(pg_temp.moves('planned'), 'active ended', 'a planned watch can only become active or ended');
-select is(pg_temp.moves('active'), 'late ended', 'an active watch can only become late or ended');
-select is(pg_temp.moves('late'), 'active overdue ended', 'a late watch can only become active, overdue or ended');
-select is(pg_temp.moves('overdue'), 'active alarm ended', 'an overdue watch can only become active, alarm or ended');
-select is(pg_temp.moves('alarm'), 'active ended', 'a watch in alarm can only become active or ended');
-select is(pg_temp.moves('ended'), null, 'an ended watch cannot change');
-
-select throws_ok(
-    $$select core.move_watch(w, 'late', 'test', now())
-      from (select (jsonb_populate_record(w, '{"state": "active"}')).* from core.watches as w where w.journey_id = pg_temp.walk(5)) as w$$,
-    '55000', 'the watch is no longer active', 'a transition is rejected if the watch has changed state since the caller read it'
+-- Events that have no transition.
+update core.watches set state = 'active', reason = 'started', is_alarm_due = false, ended_at = null, next_look_at = now()
+where journey_id = pg_temp.walk(5);
+select is(
+    (select (core.apply_watch_event(w, 'alert_raised', now())).watch from core.watches as w where w.journey_id = pg_temp.walk(5)),
+    (select w from core.watches as w where w.journey_id = pg_temp.walk(5) and w.state = 'active'),
+    'a watch cannot raise an alarm without its warnings'
+);
+select is(
+    (
+        select ((core.apply_watch_event(jsonb_populate_record(w, '{"state": "late"}'), 'grace_over', now())).watch).state
+        from core.watches as w
+        where w.journey_id = pg_temp.walk(5)
+    ), 'active', 'an event applies to the stored state, and not to the one that the caller has read'
 );
 select throws_ok(
     $$select pg_temp.check_in(300, 1)$$, 'SR095', null, 'a check-in after the walk has ended is rejected'

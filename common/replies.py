@@ -1,0 +1,17 @@
+"""The wording of our answers to SMS replies and key presses (see `tasks.note_reply`)."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+
+def template_of(answer: Mapping[str, Any]) -> str:
+    """Return the name of the message template for an answer."""
+    name = answer.get("template") or f"reply_{answer['result']}"
+    return f"drill_{name}" if answer.get("drill") else str(name)
+
+
+def filled(body: str, answer: Mapping[str, Any]) -> str:
+    """Fill in the template's placeholders. Inserted values are not scanned for further ones."""
+    values = {"from_name": answer.get("from_name") or "Safe Route", "link": answer.get("link", "")}
+    return re.sub(r"\{(from_name|link)\}", lambda found: values[found[1]], body)

@@ -1,0 +1,19 @@
+create or replace function core.alert_messages(p_alert_id uuid) returns json
+language sql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+select coalesce(json_agg(m order by m.at), '[]')
+from (
+    select min(least((e.content ->> 'pressed_at')::timestamptz, e.at)) as at, e.content ->> 'message' as text
+    from core.alert_events as e
+    where e.alert_id = p_alert_id and e.event in ('raised', 'joined', 'replied') and e.content ->> 'message' is not null
+    group by 2
+    order by min(e.number)
+    limit 100
+) as m
+$$;
+
+comment on function core.alert_messages(uuid) is
+'Returns the different messages of an alert''s walker as {at, text}, oldest first. Only the first 100 are listed, so that a flood of later ones cannot displace them.';
+revoke all on function core.alert_messages(uuid) from public;
+grant execute on function core.alert_messages(uuid) to saferoute_api;

@@ -1,0 +1,39 @@
+create or replace function core.answer_alert(
+    p_alert_id uuid, p_contact_id uuid, p_event text, p_means text
+) returns json
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_alert core.alerts := core.lock_alert(p_alert_id);
+    v_actor text := 'contact';
+begin
+    if p_contact_id is null then
+        perform core.fail('SR090', format('alert %s', p_alert_id));
+    elsif v_alert.ended_at is not null and v_alert.state <> p_event then
+        perform core.fail('SR092');
+    elsif p_event = 'acknowledged' then
+        perform core.acknowledge(p_alert_id, p_contact_id, p_means);
+    elsif core.knows_of_duress(v_alert, p_contact_id) then
+        if v_alert.is_duress then
+            perform set_config('request.reads_contacts', 'on', true);
+            select case
+                when count(distinct p.person) filter (where c.contact_id = any(v_alert.closed_by || p_contact_id))
+                    >= least(2, count(distinct p.person)) then 'contacts'
+                when p_contact_id <> all(v_alert.closed_by) then 'contact'
+            end into v_actor
+            from core.alert_contacts(v_alert.user_id, case when v_alert.holds_contacts then p_alert_id end) as c,
+                coalesce(c.contact_user_id, c.contact_id) as p (person);
+            perform set_config('request.reads_contacts', '', true);
+        end if;
+        perform core.apply_alert_event(v_alert, 'resolved', v_actor, jsonb_build_object('contact_id', p_contact_id, 'means', p_means));
+        perform core.enqueue_task('alarm', 'escalate', '[]');
+    end if;
+    return core.told_summary(p_alert_id, p_contact_id);
+end
+$$;
+
+comment on function core.answer_alert(uuid, uuid, text, text) is
+'Applies a contact''s answer, acknowledged or resolved, and returns the alert as that contact sees it. A duress alert is resolved only if two different people say so, or the only contact does. Raises SR090 if p_contact_id is null, and SR092 if the alert has ended in another way.';
+revoke all on function core.answer_alert(uuid, uuid, text, text) from public;
+grant execute on function core.answer_alert(uuid, uuid, text, text) to saferoute_api;

@@ -1,0 +1,41 @@
+create or replace function core.end_alerts(p_user_id uuid, p_alert_id uuid, p_code text, p_state text) returns integer
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_code constant text := core.try_code(p_user_id, p_code);
+    v_alert core.alerts;
+    v_entries core.inbox_entries [] := '{}';
+    -- A retry may arrive after the walker has called for help again, and must not end that new alert.
+    v_is_retry constant boolean := exists (
+        select from core.alerts as a
+        where a.alert_id = p_alert_id and (a.ended_at is not null or a.is_duress and v_code = 'duress')
+    );
+begin
+    if v_code = 'wrong' then
+        return null;
+    end if;
+    for v_alert in
+        select a.* from core.alerts as a
+        where a.user_id = p_user_id and a.ended_at is null
+            and (a.is_duress or not v_is_retry and (p_code <> '' or a.alert_id = coalesce(p_alert_id, a.alert_id)))
+        order by a.raised_at
+    loop
+        -- Both codes write the same rows here, and a worker notifies the contacts later, so both take equally long.
+        perform core.apply_alert_event(
+            v_alert, case v_code when 'duress' then 'duress_code' else p_state end, 'walker', jsonb_build_object('shown', p_state)
+        );
+        if not v_alert.is_duress then
+            v_entries := v_entries || core.inbox_entry(v_alert, p_user_id, p_state, '{}');
+        end if;
+    end loop;
+    perform core.enqueue_task('alarm', 'escalate', '[]');
+    perform core.add_inbox_entries(v_entries);
+    return cardinality(v_entries);
+end
+$$;
+
+comment on function core.end_alerts(uuid, uuid, text, text) is
+'Ends a walker''s alerts in p_state, cancelled or resolved. A code ends all of them, and so does a null p_alert_id. The duress code only makes them look ended. Returns how many the walker saw as open, or null if the code was not accepted.';
+revoke all on function core.end_alerts(uuid, uuid, text, text) from public;
+grant execute on function core.end_alerts(uuid, uuid, text, text) to saferoute_api;

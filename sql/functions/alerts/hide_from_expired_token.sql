@@ -1,0 +1,18 @@
+create or replace function core.hide_from_expired_token(p_summary json) returns json
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    if nullif(current_setting('request.jwt.claims', true), '')::json -> 'is_expired' is null then
+        return p_summary;
+    end if;
+    return p_summary::jsonb || jsonb_object(
+        '{journey_id,lon,lat,accuracy_m,position_at,position_from,time_zone,message}', array_fill(null::text, '{8}')
+    );
+end
+$$;
+
+comment on function core.hide_from_expired_token(json) is
+'Removes the position, the walk and the message from an alert''s summary if the caller''s token has expired. Such a token may call for help, but must not read what is stored.';
+revoke all on function core.hide_from_expired_token(json) from public;
+grant execute on function core.hide_from_expired_token(json) to saferoute_api;

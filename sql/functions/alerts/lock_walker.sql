@@ -1,0 +1,20 @@
+create or replace function core.lock_walker(p_user_id uuid, p_mode text default 'exclusive') returns boolean
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_key constant bigint := hashtextextended('saferoute alerts of ' || p_user_id, 0);
+begin
+    case p_mode
+        when 'exclusive' then perform pg_advisory_xact_lock(v_key);
+        when 'shared' then perform pg_advisory_xact_lock_shared(v_key);
+        when 'try' then return pg_try_advisory_xact_lock(v_key) is not false;
+    end case;
+    return true;
+end
+$$;
+
+comment on function core.lock_walker(uuid, text) is
+'Takes a walker''s advisory lock until the transaction ends. This is the first lock of every transaction that writes the walker''s alerts, watches, contacts or codes. The walker''s rows and ledgers come next, and inboxes last. Several walkers are locked in id order. The mode "shared" is for recording what became of a message, which workers do in parallel. The mode "try" is for sweeps: it never waits, and returns false if the lock is taken.';
+revoke all on function core.lock_walker(uuid, text) from public;
+grant execute on function core.lock_walker(uuid, text) to saferoute_api, saferoute_tasks;

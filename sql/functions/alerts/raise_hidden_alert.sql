@@ -1,0 +1,23 @@
+create or replace function core.raise_hidden_alert(p_journey core.journeys) returns void
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_call core.alerts;
+    v_read record;
+begin
+    if exists (select from core.alerts as a where a.user_id = p_journey.user_id and a.ended_at is null and a.is_duress and not a.is_drill) then
+        return;
+    end if;
+    select core.uuid_v7(), p_journey.user_id, p_journey.journey_id, 'sos', true, false, clock_timestamp()
+    into v_call.alert_id, v_call.user_id, v_call.journey_id, v_call.cause, v_call.is_silent, v_call.is_drill, v_call.raised_at;
+    select r.* into v_read from core.read_call(v_call, null, null, '{}') as r;
+    perform core.open_alert(v_read.call, 'duress_code', v_read.position_from, '{}');
+    perform core.enqueue_task('alarm', 'escalate', '[]');
+end
+$$;
+
+comment on function core.raise_hidden_alert(core.journeys) is
+'Opens a duress alert for a walk that was ended with the duress code, unless the walker already has one. A worker sends its messages, so that the call takes about as long as with the cancel code.';
+revoke all on function core.raise_hidden_alert(core.journeys) from public;
+grant execute on function core.raise_hidden_alert(core.journeys) to saferoute_api;

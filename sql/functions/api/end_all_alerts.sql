@@ -1,0 +1,13 @@
+create or replace function api.end_all_alerts(code text default null) returns json
+language sql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+select case when e.ended is null then core.refuse_code(core.require_user()) else json_build_object('ended', e.ended) end
+from core.end_alerts(core.require_user(), null, code, 'resolved') as e (ended)
+$$;
+
+comment on function api.end_all_alerts(text) is
+'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open.';
+alter function api.end_all_alerts(text) owner to saferoute_api;
+revoke all on function api.end_all_alerts(text) from public;
+grant execute on function api.end_all_alerts(text) to authenticated;

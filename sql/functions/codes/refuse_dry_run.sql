@@ -1,0 +1,11 @@
+create or replace function core.refuse_dry_run() returns void
+language sql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+select core.fail('SR103') where current_setting('request.is_dry_run', true) = 'on'
+$$;
+
+comment on function core.refuse_dry_run() is
+'Raises SR103 if the call will be rolled back (core.call_undone). Call it before a code is compared, because the rollback would undo the count of wrong codes.';
+revoke all on function core.refuse_dry_run() from public;
+grant execute on function core.refuse_dry_run() to saferoute_api;

@@ -1,0 +1,18 @@
+create or replace function core.release_contact(p_user_id uuid, p_contact_id uuid, p_code text) returns void
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    if core.try_code(p_user_id, p_code) = 'right' then
+        perform core.copy_contacts(
+            array(select a.alert_id from core.alerts as a where a.user_id = p_user_id and a.ended_at is null and a.holds_contacts),
+            p_user_id, p_contact_id
+        );
+    end if;
+end
+$$;
+
+comment on function core.release_contact(uuid, uuid, text) is
+'Applies the change of a contact, or of all contacts if p_contact_id is null, to the snapshots of open alerts, if p_code is the real cancel code or none is needed. Call it after everything that can fail, so that a wrong code stays counted.';
+revoke all on function core.release_contact(uuid, uuid, text) from public;
+grant execute on function core.release_contact(uuid, uuid, text) to saferoute_api;

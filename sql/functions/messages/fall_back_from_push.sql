@@ -1,0 +1,24 @@
+create or replace function core.fall_back_from_push(p_message core.outbound_messages) returns void
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    if p_message.parameters -> 'falls_back' = 'true' and p_message.not_after > clock_timestamp() then
+        -- If two devices fail at once, the lock lets the second worker see the first one's failure.
+        perform core.lock_walker(p_message.user_id);
+        -- The messages of one warning share their template and their expiry.
+        if not exists (
+            select from core.outbound_messages as m
+            where m.user_id = p_message.user_id and m.template = p_message.template and m.not_after = p_message.not_after
+                and (m.error is null or m.endpoint_id is null)
+        ) then
+            perform core.tell_walker(p_message.user_id, p_message.template, p_message.parameters - 'falls_back', 'text');
+        end if;
+    end if;
+end
+$$;
+
+comment on function core.fall_back_from_push(core.outbound_messages) is
+'Sends a walker by SMS or e-mail what a push message should have told them, once every one of their devices has failed at least once. It does not wait for the retries, because a warning has a deadline.';
+revoke all on function core.fall_back_from_push(core.outbound_messages) from public;
+grant execute on function core.fall_back_from_push(core.outbound_messages) to saferoute_tasks;

@@ -1,0 +1,35 @@
+create or replace function core.answer_walker(
+    p_link core.check_in_links, p_text text, p_meaning text, p_at timestamptz
+) returns jsonb
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_watch core.watches;
+    v_alert json;
+    v_text constant text := nullif(btrim(left(p_text, 1000)), '');
+begin
+    if p_meaning = 'yes' then
+        return jsonb_build_object('result', core.answer_warning(p_link));
+    end if;
+    select w.* into v_watch from core.watches as w where w.journey_id = p_link.journey_id for no key update;
+    if p_meaning = 'help' then
+        v_alert := core.raise_alert(null, p_link.user_id, p_link.journey_id, 'sos', null, null, v_text, false, false, p_at);
+        return jsonb_build_object('result', case when (v_alert ->> 'told')::integer > 0 then 'sos_raised' else 'sos_alone' end);
+    end if;
+    if v_text is not null then
+        perform core.note_journey_event(v_watch, 'reply', null, null, jsonb_build_object('text', v_text), coalesce(p_at, clock_timestamp()));
+        perform core.append_alert_event(a.alert_id, 'replied', null, jsonb_build_object('message', v_text, 'pressed_at', p_at))
+        from core.alerts as a
+        where a.user_id = p_link.user_id and a.ended_at is null and not a.is_drill;
+    end if;
+    return jsonb_build_object(
+        'result', 'not_checked_in', 'template', 'reply_unclear', 'link', core.make_check_in_link(v_watch, p_link.expires_at)
+    );
+end
+$$;
+
+comment on function core.answer_walker(core.check_in_links, text, text, timestamptz) is
+'Acts on the SMS with which a walker answers the warning that had this link, and returns our answer. A yes checks her in. A cry for help raises an SOS with her words. An unclear reply leaves the watch as it is: she gets a new link, and her words are kept for the contacts.';
+revoke all on function core.answer_walker(core.check_in_links, text, text, timestamptz) from public;
+grant execute on function core.answer_walker(core.check_in_links, text, text, timestamptz) to saferoute_tasks;

@@ -1,0 +1,39 @@
+create or replace function core.note_keypress(p_delivery_id uuid, p_digits text) returns json
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_delivery core.alert_deliveries;
+    v_warning record;
+begin
+    select d.* into v_delivery
+    from core.alert_deliveries as d
+    where d.delivery_id = p_delivery_id and d.channel = 'voice' and core.has_consent(d.alert_id, d.contact_id, null, d.address);
+    if found then
+        return core.reply_answer(jsonb_build_object('result', case
+            when p_digits is distinct from '1' then 'not_understood'
+            when core.acknowledge(v_delivery.alert_id, v_delivery.contact_id, 'voice') then 'acknowledged'
+            else 'ended'
+        end), array[p_delivery_id]);
+    end if;
+    -- The link of a warning is made just before its messages.
+    select l as link, m.language into v_warning
+    from core.outbound_messages as m
+    inner join core.check_in_links as l on m.user_id = l.user_id and l.made_at <= m.created_at
+    where m.message_id = p_delivery_id and m.channel = 'voice' and l.expires_at > clock_timestamp()
+    order by l.made_at desc
+    limit 1;
+    if not found then
+        return json_build_object('result', 'unknown');
+    end if;
+    return core.reply_answer(jsonb_build_object('language', v_warning.language) || case
+        when p_digits = '1' then jsonb_build_object('result', core.answer_warning(v_warning.link))
+        else '{"result": "not_understood", "template": "reply_press_one"}'
+    end, null);
+end
+$$;
+
+comment on function core.note_keypress(uuid, text) is
+'Processes a key that was pressed during the voice call of this delivery or message. Key 1 acknowledges the alert, or checks in a walker who was called as the last warning. The result is not_understood for any other key, and unknown if there is no such call or its recipient is no longer an accepted contact.';
+revoke all on function core.note_keypress(uuid, text) from public;
+grant execute on function core.note_keypress(uuid, text) to saferoute_tasks;

@@ -1,0 +1,98 @@
+-- The life cycle of an alert. core.apply_alert_event reads these rules, and nothing else changes an alert's state.
+create table if not exists core.owed_kinds (
+    kind text primary key,
+    after interval,
+    after_in_drill interval,
+    description text not null
+);
+comment on table core.owed_kinds is 'The messages and deadlines that an alert can owe. You can change the delays, and reinstalling keeps your changes.';
+comment on column core.owed_kinds.after is 'How long after the event the row is due; null if core.owed_at computes that.';
+comment on column core.owed_kinds.after_in_drill is 'The same for a drill; null if a drill does not owe it, or if core.owed_at computes the time.';
+comment on column core.owed_kinds.description is 'What happens when the row is due.';
+
+insert into core.owed_kinds (kind, after, after_in_drill, description) values
+('tier', null, null, 'The next tier of the escalation plan is sent.'),
+('duress', null, null, 'The first tier of the duress warning is sent.'),
+('updated', null, null, 'The contacts learn of a further SOS, a minute after their last message.'),
+('acknowledged', '0', '0', 'The walker and the other contacts learn that somebody is helping.'),
+('reminder', '30 minutes', null, 'The contacts who are helping are asked to close the alarm or to confirm.'),
+('no_news', '40 minutes', null, 'The event no_news is applied.'),
+('lapse', '24 hours', '1 hour', 'The event lapsed is applied.'),
+('ended', '0', '0', 'Everybody who was alerted learns how the alert ended.')
+on conflict (kind) do update set description = excluded.description;
+
+create table if not exists core.owed_messages (
+    alert_id uuid not null,
+    kind text not null,
+    due_at timestamptz not null,
+    primary key (alert_id, kind)
+);
+comment on table core.owed_messages is 'The messages and deadlines that alerts still owe. A row is removed only when core.send_owed acts on it, or by a transition that names it in "drops".';
+comment on column core.owed_messages.alert_id is 'The alert.';
+comment on column core.owed_messages.kind is 'One of core.owed_kinds.';
+comment on column core.owed_messages.due_at is 'When a worker must act on the row.';
+create index if not exists owed_messages_due on core.owed_messages (due_at);
+
+create table if not exists core.alert_transitions (
+    state text not null,
+    event text not null,
+    actor text not null,
+    next_state text not null,
+    owes text[] not null,
+    drops text[] not null,
+    headline text,
+    ledger_event text,
+    primary key (state, event, actor)
+);
+comment on table core.alert_transitions is 'What each event does to an alert. An event that has no row for the alert''s state and its actor changes nothing.';
+comment on column core.alert_transitions.state is 'The state before the event, as core.alert_stage returns it, or "new".';
+comment on column core.alert_transitions.event is 'What happened.';
+comment on column core.alert_transitions.actor is 'Who made it happen: walker, watch, contact, contacts (two of them, or the only one), operator or time.';
+comment on column core.alert_transitions.next_state is 'The state after the event.';
+comment on column core.alert_transitions.owes is 'The rows of core.owed_messages that are added, or rescheduled if they exist.';
+comment on column core.alert_transitions.drops is 'The rows of core.owed_messages that are no longer owed.';
+comment on column core.alert_transitions.headline is 'If set, the escalation starts again from its first tier, with this message template.';
+comment on column core.alert_transitions.ledger_event is 'The name under which core.alert_events records the event; null if only its messages are recorded.';
+
+delete from core.alert_transitions;
+insert into core.alert_transitions (state, event, actor, next_state, owes, drops, headline, ledger_event)
+select
+    s.state,
+    t.event,
+    t.actor,
+    coalesce(t.next_state, s.state) as next_state,
+    t.owes::text[],
+    -- An alert that ends owes nothing but the news of its end.
+    coalesce(t.drops, '{tier,duress,updated,acknowledged,reminder,no_news,lapse}')::text[] as drops,
+    t.headline,
+    t.ledger_event
+from (
+    values
+    -- A next state of null is the same state. Every alert begins with a countdown, which may last no time.
+    ('new', 'called', 'walker', 'countdown', '{tier,lapse}', '{}', null, 'raised'),
+    ('new', 'alarm', 'watch', 'countdown', '{tier,lapse}', '{}', null, 'raised'),
+    ('new', 'duress_code', 'walker', 'duress', '{duress,lapse}', '{}', 'duress', 'raised'),
+    ('countdown active', 'tier_due', 'time', 'active', '{tier}', '{}', null, null),
+    ('duress', 'tier_due', 'time', null, '{tier}', '{}', null, null),
+    -- A further SOS is "called_again" while the tiers of an SOS are running, and otherwise "called".
+    ('countdown', 'called_again', 'walker', null, '{lapse}', '{}', null, 'joined'),
+    ('active', 'called_again', 'walker', null, '{updated,lapse}', '{}', null, 'joined'),
+    ('countdown active acknowledged', 'called', 'walker', 'active', '{tier,lapse}', '{tier,updated,acknowledged,reminder,no_news}', 'called_again', 'joined'),
+    ('active', 'acknowledged', 'contact', 'acknowledged', '{acknowledged,reminder,no_news,lapse}', '{tier,updated}', null, 'acknowledged'),
+    ('duress', 'acknowledged', 'contact', 'duress_acknowledged', '{acknowledged,reminder,no_news,lapse}', '{tier}', null, 'acknowledged'),
+    ('acknowledged duress_acknowledged', 'acknowledged', 'contact', null, '{reminder,no_news,lapse}', '{}', null, 'acknowledged'),
+    ('acknowledged', 'no_news', 'time', 'active', '{tier}', '{reminder}', 'no_news', 'resumed'),
+    ('duress_acknowledged', 'no_news', 'time', 'duress', '{tier}', '{reminder}', 'duress', 'resumed'),
+    ('countdown active acknowledged', 'duress_code', 'walker', 'duress', '{duress,lapse}', '{tier,updated,acknowledged,reminder,no_news}', 'duress', 'duress'),
+    ('countdown active acknowledged duress duress_acknowledged', 'cancelled', 'walker', 'cancelled', '{ended}', null, null, 'cancelled'),
+    ('countdown active acknowledged duress duress_acknowledged', 'resolved', 'walker', 'resolved', '{ended}', null, null, 'resolved'),
+    ('active acknowledged', 'resolved', 'contact', 'resolved', '{ended}', null, null, 'resolved'),
+    ('duress duress_acknowledged', 'resolved', 'contact', null, '{}', '{}', null, 'said_safe'),
+    ('duress duress_acknowledged', 'resolved', 'contacts', 'resolved', '{ended}', null, null, 'resolved'),
+    ('countdown active acknowledged duress duress_acknowledged', 'resolved', 'operator', 'resolved', '{ended}', null, null, 'resolved'),
+    ('countdown active acknowledged duress duress_acknowledged', 'lapsed', 'time', 'lapsed', '{ended}', null, null, 'lapsed')
+) as t (states, event, actor, next_state, owes, drops, headline, ledger_event)
+cross join string_to_table(t.states, ' ') as s (state);
+
+grant select on core.owed_kinds, core.alert_transitions to saferoute_api, saferoute_tasks;
+grant select, insert, update, delete on core.owed_messages to saferoute_api, saferoute_tasks;
