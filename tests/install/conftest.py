@@ -34,9 +34,11 @@ class Provider:
             cursor = connection.execute(statement)
             return cursor.fetchall() if cursor.description else None
 
-    def url(self, database="walks"):
-        password = quote(ADMIN_PASSWORD, safe="")
-        return f"postgresql://dba:{password}@127.0.0.1:{self.superuser.port}/{database}"
+    def url(
+        self, database: str = "walks", user: str = "dba", password: str = ADMIN_PASSWORD
+    ) -> str:
+        login = f"{user}:{quote(password, safe='')}"
+        return f"postgresql://{login}@127.0.0.1:{self.superuser.port}/{database}"
 
     @property
     def redis_url(self):
