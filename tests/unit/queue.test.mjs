@@ -8,6 +8,7 @@ const source = await readFile(new URL("../../web/console/queue.js", import.meta.
 const { createQueue } = await import(`data:text/javascript,${encodeURIComponent(source)}`);
 
 const OFFLINE = { status: 0, code: "", isPassing: true };
+const OVERLOADED = { status: 503, code: "", isPassing: true };
 const SOS = { alert_id: "a", raised_at: "22:00" };
 const position = (n, journey_id = "walk") => ({ journey_id, points: [n] });
 
@@ -161,4 +162,45 @@ test("positions go in batches, in order, before the end of their walk", async ()
   await queue.flush();
   assert.deepEqual(world.received.map(([name]) => name), ["record_points", "record_points", "end_journey"]);
   assert.deepEqual(world.received.flatMap(([, given]) => given.points ?? []), all);
+});
+
+test("positions that fail get one try, do not hold back other calls, and are sent later", async () => {
+  const world = browser();
+  const tried = [];
+  world.respond = async (name) => {
+    tried.push(name);
+    return name === "record_points" ? Promise.reject(OVERLOADED) : {};
+  };
+  const queue = world.open();
+  await queue.add("record_points", position(1));
+  await queue.add("check_in", { journey_id: "walk" });
+  await queue.add("record_points", position(2));
+  await queue.add("end_journey", { journey_id: "walk" });
+  assert.equal(await queue.flush(), false);
+  assert.deepEqual(tried, ["record_points", "check_in", "end_journey"]);
+  world.recover();
+  assert.equal(await queue.flush(), true);
+  assert.deepEqual(world.received.slice(2), [["record_points", { journey_id: "walk", points: [1, 2] }]]);
+});
+
+test("positions of an earlier walk that fail do not hold back those of the next walk", async () => {
+  const world = browser();
+  world.respond = async (_, given) => given.journey_id === "earlier" && Promise.reject(OVERLOADED);
+  const queue = world.open();
+  await queue.add("record_points", position(1, "earlier"));
+  await queue.add("record_points", position(2));
+  assert.equal(await queue.flush(), false);
+  assert.deepEqual(world.received, [["record_points", position(2)]]);
+});
+
+test("the end of a walk stays queued if it fails too", async () => {
+  const world = browser();
+  world.fail(OFFLINE);
+  const queue = world.open();
+  await queue.add("record_points", position(1));
+  await queue.add("end_journey", { journey_id: "walk" });
+  assert.equal(await queue.flush(), false);
+  world.recover();
+  await queue.flush();
+  assert.deepEqual(world.received.map(([name]) => name), ["record_points", "end_journey"]);
 });

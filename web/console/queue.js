@@ -49,20 +49,34 @@ export function createQueue({ store, rpc, person, exclusively }) {
   /** @param {string} alert_id */
   const waitingSos = async (alert_id) => (await waiting()).filter(({ name, given }) => name === "raise_sos" && given.alert_id === alert_id);
 
-  /** Send the queued calls. Resolves to false if any remain. @returns {Promise<boolean>} */
+  /**
+   * Send the queued calls. Resolves to false if any remain.
+   *
+   * If a walk's positions fail, they wait for the next flush, and the calls behind them are still sent. An overloaded server refuses
+   * positions first, and it would alert the contacts of a walker who is home if the end of the walk waited for them.
+   * @returns {Promise<boolean>}
+   */
   const flush = () =>
     exclusively(async () => {
-      for (let call = nextCall(await waiting()); call; call = nextCall(await waiting())) {
+      /** The ids of the walks whose positions have failed in this flush. @type {Set<string>} */
+      const postponed = new Set();
+      const next = async () =>
+        nextCall((await waiting()).filter(({ name, given }) => name !== "record_points" || !postponed.has(given.journey_id)));
+      for (let call = await next(); call; call = await next()) {
         try {
           await rpc(call.name, call.given);
         } catch (error) {
           if (!isFinal(call.name, error)) {
-            return false;
+            if (call.name !== "record_points") {
+              return false;
+            }
+            postponed.add(call.given.journey_id);
+            continue;
           }
         }
         await Promise.all(call.items.map(({ id }) => store.drop(id)));
       }
-      return true;
+      return postponed.size === 0;
     });
 
   /** Add an API call to the queue without sending it. @param {string} name @param {object} given */
