@@ -22,6 +22,11 @@ import { reason, t } from "./words.js";
 const SLIDER_PAUSE_MS = 250;
 /** A position older than this is not used as the start of a route, because the walker may have moved since. */
 const FRESH_FIX_MS = 30000;
+/**
+ * The pauses before each retry of a search. The first is the Retry-After of an overloaded server. Each is made up to half longer at random,
+ * so that phones do not all retry at once.
+ */
+const RETRY_PAUSES_MS = [2000, 4000, 8000, 16000];
 
 /** The last response of the API function `safe_routes`, or null if no routes are shown. @type {any} */
 let answer = null;
@@ -63,8 +68,12 @@ function replan(pause = 0) {
   }
 }
 
-/** @param {import("./places.js").Place} destination */
-async function search(destination) {
+/**
+ * Search for routes and show them. Retry after a temporary failure, because route searches are the first calls that a busy server refuses.
+ * @param {import("./places.js").Place} destination
+ * @param {number} failures How often this search has already failed.
+ */
+async function search(destination, failures = 0) {
   request = new AbortController();
   const { signal } = request;
   const start = from.place ?? lastFix(FRESH_FIX_MS) ?? (await whereAmI());
@@ -80,8 +89,15 @@ async function search(destination) {
     if (signal.aborted) {
       return;
     }
-    showWalks(null);
+    // Clear the routes only once, because that also closes the options and moves the map.
+    if (failures === 0) {
+      showWalks(null);
+    }
     say(byId("plan-trouble"), reason(error));
+    // After a 429, retries would only use up more of the walker's rate limit.
+    if (error.isPassing && error.status !== 429 && failures < RETRY_PAUSES_MS.length) {
+      timer = setTimeout(search, RETRY_PAUSES_MS[failures] * (1 + Math.random() / 2), destination, failures + 1);
+    }
   }
   byId("from-field").hidden = Boolean(answer) && !from.place && !isExpanded();
 }

@@ -142,7 +142,11 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     covered = 0.9
 
     async def offer_a_detour(route: Route) -> None:
-        answer = await (await route.fetch()).json()
+        response = await route.fetch()
+        if not response.ok:  # On a busy machine the API may answer 503, and the page retries.
+            await route.fulfill(response=response)
+            return
+        answer = await response.json()
         shortest = answer["features"][0]
         shortest["properties"].update(label="shortest", exposure=400, isolated_m=500)
         detour = {"label": "safest", "exposure": 100, "isolated_m": 200, "risky_stretches": []}
@@ -161,6 +165,28 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await page.reload()
     unknown = "Isolated for 200 m. There is no crime data for this walk, so its risk is unknown."
     await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", unknown])
+
+
+async def test_the_planner_retries_while_the_server_is_unavailable(town: Town, page: Page) -> None:
+    is_available = False
+
+    async def refuse(route: Route) -> None:
+        if is_available:
+            await route.continue_()
+        else:
+            await route.fulfill(status=503, json={"message": "No database server answers"})
+
+    await page.add_init_script(WITHOUT_WEBGL)
+    await page.route("**/safe_routes", refuse)
+    await page.goto(f"{town.api.url}/walk")
+    # Learning the city's time zone starts a new search, which must not pass for a retry.
+    await expect(page.locator("#hour")).to_have_attribute("aria-valuetext", re.compile("day"))
+    await page.evaluate("location.hash = '-77.034,38.903/-77.027,38.903'")
+    trouble = page.locator("#plan-trouble")
+    await expect(trouble).to_have_text("No database server answers")
+    is_available = True
+    await expect(page.get_by_role("radio").first).to_be_visible()
+    await expect(trouble).to_be_hidden()
 
 
 async def test_a_wrong_phone_clock_is_ignored(town: Town, page: Page) -> None:
