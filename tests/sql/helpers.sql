@@ -144,6 +144,54 @@ update core.alert_deliveries as d set state = 'sent', attempts = 1, sent_at = cl
 where d.state = 'queued' and d.next_attempt_at <= clock_timestamp()
 $$;
 create function tests.escalate() returns integer language sql security definer as $$select tasks.escalate()$$;
+-- Do the workers' job: send everything that is due. Return the messages as "address template", with phone numbers cut
+-- to their last two digits and calls marked. tests.last_message returns the newest claim for an address.
+create table tests.claims (number serial, claim json);
+
+create function tests.work() returns text[] language plpgsql security definer set search_path = core, public as $$
+declare
+    v_before integer := (select coalesce(max(number), 0) from tests.claims);
+begin
+    perform tasks.escalate();
+    insert into tests.claims (claim)
+    select c from core.due_deliveries(100) as d, tasks.claim_delivery(d) as c where c is not null;
+    insert into tests.claims (claim)
+    select c from core.outbound_messages as m, tasks.claim_message(m.message_id) as c
+    where m.template <> 'contact_invitation' and c is not null;
+    perform
+        tasks.note_sent((claim ->> 'claim_id')::uuid, 'test', claim ->> 'claim_id'),
+        tasks.note_message_sent((claim ->> 'claim_id')::uuid, 'test', claim ->> 'claim_id')
+    from tests.claims where number > v_before;
+    return array(
+        select concat_ws(
+            ' ', regexp_replace(claim ->> 'address', '^\+4420794601|@.*', ''), claim ->> 'template',
+            case claim ->> 'channel' when 'voice' then 'call' end
+        )
+        from tests.claims where number > v_before order by 1
+    );
+end
+$$;
+
+create function tests.last_message(p_address text) returns json language sql security definer as $$
+select claim from tests.claims where claim ->> 'address' = p_address order by number desc limit 1
+$$;
+
+-- Return the token of the link in the newest message to an address.
+create function tests.link(p_address text) returns text language sql as $$
+select split_part(tests.last_message(p_address) #>> '{parameters,link}', '#', 2)
+$$;
+
+-- Hand an SMS to the platform, and return the result.
+create function tests.reply(p_from text, p_text text, p_id text default null) returns text language sql security definer as $$
+select tasks.note_reply('twilio', p_from, p_text, '+15005550006', p_id) ->> 'result'
+$$;
+
+-- Give Zoë an account with a phone number that ends in 00.
+create function tests.sign_up_zoe() returns void language sql security definer as $$
+insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
+values ('00000000-0000-4000-8000-000000000001', '+442079460100', now(), '$argon2id$', 'en')
+$$;
+
 -- List the events in an account's inbox after a sequence number.
 create function tests.told(p_user_id uuid, p_seq bigint default 0) returns text[] language sql security definer
 set search_path = core, public as $$

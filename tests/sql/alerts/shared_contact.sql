@@ -1,0 +1,49 @@
+-- One reply of a contact whom two walkers share answers the right alert, or none.
+begin;
+select plan(11);
+create function pg_temp.id(n integer) returns uuid language sql as $$
+select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
+$$;
+
+create function pg_temp.states() returns text[] language sql security definer as $$
+select array_agg(a.state order by a.alert_id) from core.alerts as a where a.ended_at is null
+$$;
+create function pg_temp.both_call(p_first integer, p_is_drill boolean default false) returns void language plpgsql as $$
+begin
+    perform tests.zoe();
+    perform api.end_all_alerts();
+    perform api.raise_sos(pg_temp.id(p_first));
+    perform tests.authenticate_as(pg_temp.id(99));
+    perform api.end_all_alerts();
+    perform case when p_is_drill then api.raise_drill(pg_temp.id(p_first + 1)) else api.raise_sos(pg_temp.id(p_first + 1)) end;
+    perform tests.work();
+end
+$$;
+
+select tests.name_contacts();
+select tests.authenticate_as(pg_temp.id(99));
+select api.add_contact(pg_temp.id(98), 'Joe', 'sms', '+442079460125', 'Bea');
+select api.accept_contact(split_part(tests.sent('+442079460125') ->> 'link', '#', 2));
+
+select pg_temp.both_call(1);
+select is(tests.reply('+442079460125', 'OK', 'SM1'), 'which', 'a plain OK with two open alerts gets a question');
+select is(pg_temp.states(), '{active,active}', 'the plain OK stops neither alert');
+select is(tests.reply('+442079460125', 'OK, on my way to Zoe', 'SM2'), 'acknowledged', 'a reply may name the walker');
+select is(pg_temp.states(), '{acknowledged,active}', 'only the named walker''s alert is acknowledged');
+select is(tests.reply('+442079460125', 'bea'), 'acknowledged', 'after the question, the name alone is an answer');
+select is(pg_temp.states(), '{acknowledged,acknowledged}', 'the name acknowledges that walker''s alert');
+
+select pg_temp.both_call(3, true);
+select is(tests.reply('+442079460125', 'OK, on my way to Zoe', 'SM2'), 'acknowledged', 'a repeated callback gets the same answer');
+select is(pg_temp.states(), '{active,active}', 'a repeated callback does not acknowledge a newer alert');
+select tests.reply('+442079460125', 'OK');
+select is(pg_temp.states(), '{acknowledged,active}', 'a real alert comes before a newer drill');
+
+select pg_temp.both_call(5);
+select tests.zoe();
+select api.end_all_alerts();
+select is(tests.reply('+442079460125', 'OK Zoë'), 'ended', 'a reply that names a walker whose alert is over says so');
+select is(pg_temp.states(), '{active}', 'that reply does not stop the other walker''s alert');
+
+select * from finish();
+rollback;

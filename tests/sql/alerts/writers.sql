@@ -1,0 +1,59 @@
+-- The rules of the life cycles stand in one place. These tests read the source of every function.
+begin;
+select plan(9);
+create temporary view sources as
+select
+    p.oid::regproc::text as name,
+    p.prosrc as source
+from pg_proc as p
+where p.pronamespace = any(tests.our_schemas());
+-- Lists the functions that insert into a table, or that set one of these columns in it.
+create function pg_temp.writers(p_table text, p_columns text) returns setof text language sql as $$
+select distinct s.name
+from sources as s, regexp_split_to_table(s.source, ';') as t (statement)
+where t.statement ~ ('insert into core\.' || p_table || '\M')
+    or substring(t.statement from 'update core\.' || p_table || '\M.*? set\M(.*?)(\mwhere \w+\.(alert|journey)_id|$)')
+        ~ ('(^|,)\s*(' || p_columns || ') =')
+$$;
+
+select set_eq(
+    $$select pg_temp.writers('alerts', 'state|ended_at|is_duress|shown_state|shown_ended_at|tier|tier_offset|acknowledged_at|closed_by')$$,
+    '{core.apply_alert_event,core.erase_alerts}'::text[], 'only one function, and erasure, write the state of an alert'
+);
+select set_eq(
+    $$select pg_temp.writers('watches', 'state|reason|state_since|ended_at|is_alarm_due|alert_id')$$,
+    '{core.apply_watch_event,core.watch_journey}'::text[], 'only one function changes the state of a watch, which watch_journey creates'
+);
+select set_eq(
+    $$select name from sources where source ~ '(insert into|delete from) core\.owed_messages'$$,
+    '{core.apply_alert_event,core.send_owed,core.erase_alerts}'::text[], 'only a transition, sending and erasure add or remove an owed message'
+);
+select set_eq(
+    $$select name from sources where source ~ 'shown_ended_at|shown_state'$$,
+    '{core.apply_alert_event,core.delivery_message}'::text[], 'no reader on the walker''s side has to hide duress itself'
+);
+select set_eq(
+    $$select name from sources where source ~ 'core\.alert_code_digest'$$,
+    '{core.try_code,core.set_alert_settings}'::text[], 'one function checks the cancel code, and one sets it'
+);
+select set_eq(
+    $$select p.proname || '.' || a from pg_proc as p, unnest(p.proargnames) as a
+      where p.pronamespace = 'api'::regnamespace and a ~ '(^|_)code$'$$,
+    $$select e.endpoint || '.' || a from core.endpoints as e, unnest(e.code_arguments) as a$$,
+    'every argument that carries a code is declared, so that the API protects it'
+);
+select is_empty(
+    $$select k from core.alert_transitions, unnest(owes || drops) as k except select kind from core.owed_kinds$$,
+    'transitions name only known kinds of owed messages'
+);
+select is_empty(
+    $$select next_state from core.alert_transitions where not 'ended' = any(owes)
+      except select state from core.alert_transitions where event = 'lapsed'$$, 'an alert can lapse in every open state'
+);
+select is_empty(
+    $$select * from core.alert_transitions where 'duress' = any(drops) and not 'ended' = any(owes)$$,
+    'only the end of an alert drops its duress warning'
+);
+
+select * from finish();
+rollback;
