@@ -28,7 +28,8 @@ add column if not exists still_at geometry (point, 4326);
 -- An older release may not have these two tables yet.
 alter table if exists core.taken_replies
 add column if not exists answer jsonb,
-add column if not exists delivery_ids uuid[];
+add column if not exists delivery_ids uuid[],
+add column if not exists checksum smallint;
 
 alter table if exists core.trackers add column if not exists removed_digest bytea;
 

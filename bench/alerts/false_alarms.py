@@ -23,7 +23,7 @@ from bench.risk.washington import SHARED, STREETS
 from ops.schema import sources
 from ops.streets import command as streets
 
-BEFORE = "6ff6b81"
+BEFORE = "9f1e343"
 GPX = SHARED / "data" / "gps" / "gpx" / "movingpandas_walk_2019-02-18.gpx"
 SWEEP_S = 30
 EVENING_S = 3 * 3600
@@ -31,8 +31,9 @@ _INSTALL = "import sys; from ops.schema import sources; sources.install(sys.argv
 _WATCH = """
 select core.start_journey(%(user)s, %(id)s, %(x1)s, %(y1)s, %(x2)s, %(y2)s, %(start)s),
     core.watch_journey(%(user)s, %(id)s, %(start)s, %(expected)s, null, '10 minutes', '5 minutes',
-        15, %(route)s, 100, %(start)s)
+        15, %(route)s, 100, %(start)s{})
 """
+_STILL_AFTER = ", p_still_after => '5 minutes'"
 # Store the same rows as record_points, but for all phones in one statement.
 _STORE = """
 with stored as (
@@ -59,7 +60,7 @@ the alarm (None if there was no alarm), and whether the walker was warned.
 """
 
 
-def play(conninfo: str, walks: Sequence[Walk]) -> Outcomes:
+def play(conninfo: str, walks: Sequence[Walk], more_settings: str) -> Outcomes:
     """Replay all walks at once, and return the outcome of each.
 
     A simulated clock jumps from one sweep (the periodic check of watched walks) to the next.
@@ -72,7 +73,8 @@ def play(conninfo: str, walks: Sequence[Walk]) -> Outcomes:
             point = {"recorded_at": at, "lon": p.lon, "lat": p.lat, "accuracy_m": p.accuracy_m}
             posts[int(p.received_s // SWEEP_S) + 1][number].append(point)
     with psycopg.connect(conninfo, autocommit=True) as db:
-        db.cursor().executemany(_WATCH, [_settings(walk, start) for walk in walks])
+        watch = _WATCH.format(more_settings)
+        db.cursor().executemany(watch, [_settings(walk, start) for walk in walks])
         for tick in range(1, EVENING_S // SWEEP_S):
             now = start + timedelta(seconds=tick * SWEEP_S)
             calls = [
@@ -153,7 +155,7 @@ def main() -> None:
         with psycopg.connect(server.conninfo(), autocommit=True) as db:
             walks = simulate(db, recorded_noise(GPX), given.walks, given.missing)
         with ThreadPoolExecutor() as threads:
-            outcomes = list(threads.map(play, versions, (walks, walks)))
+            outcomes = list(threads.map(play, versions, (walks, walks), (_STILL_AFTER, "")))
     for name, outcome in zip(("now", given.before), outcomes, strict=True):
         alarmed = [w for w in walks if w.story in ENDINGS and outcome[w.journey_id][1] is not None]
         print(f"false alarms, {name}:", dict(Counter(walk.story for walk in alarmed)))

@@ -6,6 +6,7 @@ create table if not exists core.taken_replies (
     taken_at timestamptz not null default clock_timestamp(),
     answer jsonb,
     delivery_ids uuid[],
+    checksum smallint,
     primary key (provider, reply_id)
 );
 comment on table core.taken_replies is 'Ids of the SMS replies processed in the last day, so that none is processed twice. Neither the text nor the phone number is stored.';
@@ -14,6 +15,7 @@ comment on column core.taken_replies.reply_id is 'The provider''s id for the SMS
 comment on column core.taken_replies.taken_at is 'When the reply was processed.';
 comment on column core.taken_replies.answer is 'How we answered, without names and links, so that a repeated callback gets the same answer.';
 comment on column core.taken_replies.delivery_ids is 'The messages about alerts that the answer refers to.';
+comment on column core.taken_replies.checksum is 'A checksum of the sender and the text, too short to reveal them. A different SMS is processed even if its id is known, because it may be a cry for help.';
 create index if not exists taken_replies_old on core.taken_replies (taken_at);
 
 create table if not exists core.reply_looks (

@@ -165,6 +165,26 @@ def test_a_duplicate_reply_acknowledges_the_alert_only_once(alert: Alert) -> Non
     assert alert.events().count("acknowledged") == events.count("acknowledged") == 1
 
 
+def test_a_warned_walkers_unclear_reply_gets_the_link(client, database) -> None:
+    user, walk, number = str(uuid.uuid4()), str(uuid.uuid4()), "+442079460177"
+    database.execute(
+        "insert into core.users (user_id, phone, phone_verified_at, password_hash, language)"
+        " values (%s, %s, now(), '$argon2id$', 'en')",
+        [user, number],
+    )
+    for function, more in (
+        ("start_journey", {"from_lon": -0.12, "from_lat": 51.5}),
+        ("watch_journey", {"check_in_every": "10 seconds"}),
+    ):
+        body = {"journey_id": walk, **more}
+        client.post(f"/rpc/{function}", json=body, headers=bearer(sub=user)).raise_for_status()
+    database.execute("select tasks.sweep_journeys(now() + interval '20 s')")
+    form = {"MessageSid": "SM2", "From": number, "To": "+15005550006", "Body": "ok but wait"}
+    assert "/check-in#" in twiml_text(signed(client, "/callbacks/twilio/sms", form), "Message")
+    query = "select state from core.watches where journey_id = %s"
+    assert database.execute(query, [walk]).fetchone() == ("late",)
+
+
 def test_an_unrecognised_reply_gets_instructions(alert: Alert) -> None:
     assert "Antworten Sie OK" in twiml_text(alert.reply("who is this"), "Message")
     assert alert.state() == "active"

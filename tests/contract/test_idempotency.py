@@ -40,6 +40,10 @@ def test_a_retry_gets_the_first_answer(client: httpx.Client, database: psycopg.C
     assert orders(database, "tea") == 1
 
 
+def test_the_victim_of_a_deadlock_is_run_again(client: httpx.Client) -> None:
+    assert client.post("/rpc/lose_a_deadlock", json={}, headers=with_key()).json() == 2
+
+
 def test_status_and_headers_are_replayed(
     client: httpx.Client, database: psycopg.Connection
 ) -> None:

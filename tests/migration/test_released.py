@@ -355,3 +355,16 @@ def test_watched_walks_and_open_alerts_keep_working_after_the_migration(
     assert call(migrated, ZOE, "api.resolve_alert(%s)", CALLS_FOR_HELP)["state"] == "resolved"
     contacts = call(migrated, ROBIN, "api.my_contacts()")
     assert {contact["name"] for contact in contacts} == {"Sam", "Alex"}
+
+
+@only("9f1e343.dump")
+def test_hidden_alerts_stay_open_and_hidden_until_they_lapse(migrated: psycopg.Connection) -> None:
+    query = "select user_id::text, alert_id from core.alerts where is_duress and ended_at is null"
+    migrated.execute("select tasks.escalate()")
+    alerts = migrated.execute(query).fetchall()
+    assert len(alerts) == 3
+    for walker, alert in alerts:
+        assert call(migrated, walker, "api.alert_status(%s)", alert)["state"] == "resolved"
+    migrated.execute("update core.owed_messages set due_at = now() where kind = 'lapse'")
+    migrated.execute("select tasks.escalate()")
+    assert migrated.execute(query).fetchall() == []

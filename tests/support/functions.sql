@@ -17,6 +17,17 @@ create function api.where_written() returns boolean language sql volatile as $$s
 create sequence api.calls;
 grant usage on sequence api.calls to web_anon, authenticated;
 create function api.count_call() returns bigint language sql volatile as $$select nextval('api.calls')$$;
+create sequence api.attempts;
+grant usage on sequence api.attempts to authenticated;
+-- This function fails on every second attempt, with the error that PostgreSQL gives the victim of a deadlock.
+create function api.lose_a_deadlock() returns bigint language plpgsql volatile as $$
+begin
+    if nextval('api.attempts') % 2 = 1 then
+        raise deadlock_detected;
+    end if;
+    return currval('api.attempts');
+end
+$$;
 create function api.sneaky_write() returns bigint language sql stable as $$select nextval('api.calls')$$;
 
 create function api.echo(words text, times integer default 1) returns text

@@ -18,6 +18,10 @@ def test_a_text_message_gives_the_street_name_as_well_as_the_coordinates() -> No
     assert phrases.where(ALERT | {"place_in_words": None}, "en") == "38.93270,-77.02890"
 
 
+def test_a_text_message_mentions_a_low_battery() -> None:
+    assert phrases.where(ALERT | {"battery_pct": 3.4}, "en").endswith("-77.02890; battery 3 %")
+
+
 def test_a_call_says_the_street_and_how_old_the_position_is() -> None:
     spoken = "At 8:12 PM in Washington. Monroe Street NW near 13th Street"
     assert phrases.when(ALERT, "en", is_spoken=True) == spoken

@@ -17,7 +17,10 @@ declare
     v_answer jsonb;
 begin
     if p_reply_id is not null then
-        insert into core.taken_replies (provider, reply_id) values (p_provider, p_reply_id) on conflict do nothing;
+        insert into core.taken_replies as r (provider, reply_id, checksum)
+        values (p_provider, p_reply_id, hashtext(concat(p_from, p_text)) % 32768)
+        on conflict (provider, reply_id) do update set checksum = excluded.checksum, answer = null
+        where r.checksum <> excluded.checksum;
         if not found then
             select r.* into v_taken from core.taken_replies as r where r.provider = p_provider and r.reply_id = p_reply_id;
             return case when p_at is null and v_taken.answer is not null then core.reply_answer(v_taken.answer, v_taken.delivery_ids) end;

@@ -96,6 +96,17 @@ def test_a_dead_letter_of_an_ended_alert_is_replayed_only_by_id(
     assert run("replay").returncode == 2
 
 
+def test_an_operator_lists_and_closes_an_open_alert(run: Run, db: psycopg.Connection) -> None:
+    calls.add_contact(db, calls.MUM)
+    alert_id = str(calls.raise_sos(db))
+    (row,) = json.loads(run("list", "--json").stdout)
+    assert (row["alert_id"], row["state"]) == (alert_id, "active")
+    assert run("resolve", alert_id).returncode == 0
+    assert json.loads(run("list", "--json").stdout) == []
+    again = run("resolve", alert_id)
+    assert (again.returncode, "is not an open alert" in again.stderr) == (2, True)
+
+
 def test_alerts_verify_detects_a_tampered_ledger(
     run: Run, letter: str, db: psycopg.Connection
 ) -> None:
