@@ -98,7 +98,11 @@ select tests.reply('+442079460125', 'STOP');
 select is(tests.work(), '{00 contact_withdrew}', 'the walker is told at once that a contact has withdrawn');
 select is(tests.last_message('+442079460100') #>> '{parameters,contact_name}', 'Joe', 'the message names the contact');
 select tests.call_anonymously();
-select api.accept_contact(t), api.withdraw_contact(t), api.accept_contact(t), api.withdraw_contact(t)
+select
+    api.accept_contact(t),
+    api.withdraw_contact(t),
+    api.accept_contact(t),
+    api.withdraw_contact(t)
 from split_part(tests.sent('ben@mail.example') ->> 'link', '#', 2) as t;
 select is(tests.work(), '{00 contact_withdrew}', 'a contact who withdraws by link again and again causes one message');
 select tests.reply('+442079460123', 'CANCEL');

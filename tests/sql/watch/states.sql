@@ -153,8 +153,14 @@ select is(
 update core.watches set state = 'active', reason = 'started', is_alarm_due = false, ended_at = null, next_look_at = now()
 where journey_id = pg_temp.walk(5);
 select is(
-    (select (core.apply_watch_event(w, 'alert_raised', now())).watch from core.watches as w where w.journey_id = pg_temp.walk(5)),
-    (select w from core.watches as w where w.journey_id = pg_temp.walk(5) and w.state = 'active'),
+    (
+        select (core.apply_watch_event(w, 'alert_raised', now())).watch from core.watches as w
+        where w.journey_id = pg_temp.walk(5)
+    ),
+    (
+        select w from core.watches as w
+        where w.journey_id = pg_temp.walk(5) and w.state = 'active'
+    ),
     'a watch cannot raise an alarm without its warnings'
 );
 select is(
