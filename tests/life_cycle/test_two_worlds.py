@@ -1,0 +1,139 @@
+"""Whoever holds the phone cannot tell the duress code from the cancel code."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from random import Random
+
+import httpx
+import pytest
+
+from tests.life_cycle import IS_THOROUGH, SEED
+from tests.life_cycle import walker as openings
+from tests.life_cycle.calls import NEW_CODES, Call, calls_of, deal
+from tests.life_cycle.phone import MANNERS
+from tests.life_cycle.town import Town
+from tests.life_cycle.walker import WRONG_CODE, Opening
+from tests.life_cycle.worlds import GIVEN_CODE, Step, Worlds
+from tests.support.plain_redis import connect
+
+OPENINGS = (openings.sos, openings.alarm, openings.acknowledged, openings.countdown)
+ROUNDS = 12 if IS_THOROUGH else 1
+DELETION = "DELETE /auth/account"
+PAUSES = (None, 0, 0, 61, 61, 400, 2000)
+
+
+@pytest.fixture
+def open_worlds(
+    town: Town, client: httpx.Client, redis_port: int
+) -> Iterator[Callable[[Opening], Worlds]]:
+    with connect(redis_port) as redis, redis.pubsub() as live:
+        yield lambda opening: Worlds(town, client, live, opening)
+
+
+def giving(name: str, code: str = GIVEN_CODE, key: str = "alert_id", **more: object) -> Step:
+    """Return the step in which the holder enters a code for the newest alert or the walk."""
+
+    def arguments(walker, _dice):
+        about = {"alert_id": walker.newest("alert_id"), "journey_id": walker.walk}
+        return {key: about[key], "code": code, **more}
+
+    return Step(Call("phone", name, arguments))
+
+
+def setting(**arguments: object) -> Step:
+    return Step(Call("phone", "api.set_alert_settings", lambda _walker, _dice: arguments))
+
+
+def named(town: Town, name: str) -> Call:
+    return next(call for call in calls_of(town, "phone") if call.name == name)
+
+
+def shuffled_evening(town: Town, number: int) -> list[Step]:
+    """Return the steps of an evening. One round of `OPENINGS` makes every call at least once."""
+    random = Random(f"{SEED} {number}")
+    writes = [
+        call
+        for call in calls_of(town, "phone", "contact")
+        if not call.is_read(town) and call.name != DELETION
+    ]
+    round_number, hand = divmod(number, len(OPENINGS))
+    calls = deal(writes, len(OPENINGS), f"{SEED} {round_number}")[hand]
+    calls += random.choices([call for call in writes if call.takes_her_code(town)], k=5)
+    random.shuffle(calls)
+    return [
+        Step(
+            call,
+            random.randrange(10**6),
+            manner=random.choice(["plain"] * 30 + list(MANNERS)),
+            seconds=random.choice(PAUSES),
+            looks=IS_THOROUGH or n == len(calls) // 2,
+        )
+        for n, call in enumerate(calls)
+    ]
+
+
+@pytest.mark.parametrize("number", range(ROUNDS * len(OPENINGS)))
+def test_an_evening_looks_the_same_after_either_code(town: Town, open_worlds, number: int):
+    worlds = open_worlds(OPENINGS[number % len(OPENINGS)])
+    ending = ("api.cancel_sos", "api.resolve_alert")[number // 2 % 2]
+    status, _ = worlds.play(replace(giving(ending), seconds=61, looks=True))
+    assert status == 200
+    is_open = "select exists (select from core.alerts where user_id = %s and ended_at is null)"
+    assert [town.column(is_open, w.user_id)[0] for w in worlds.walkers] == [False, True]
+
+    for step in shuffled_evening(town, number):
+        worlds.play(step)
+    worlds.look()
+
+
+def test_the_lapse_of_a_hidden_alert_does_not_show(open_worlds):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    for seconds in (1000, 90_000, 1000, 90_000):
+        worlds.town.wait(seconds)
+    worlds.look()
+
+
+def test_deleting_the_account_looks_the_same(town: Town, open_worlds):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    status, _ = worlds.play(Step(named(town, DELETION), seconds=61))
+    assert status == 204
+    for call in calls_of(town, "phone"):
+        if not call.is_route:
+            worlds.play(Step(call, seconds=None))
+
+
+def test_ending_a_late_walk_looks_the_same_with_either_code(town: Town, open_worlds):
+    worlds = open_worlds(openings.late)
+    worlds.play(replace(giving("api.end_journey", key="journey_id", arrived=True), seconds=61))
+    worlds.play(Step(named(town, "api.record_points"), seconds=400, looks=True))
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"cancel_code": ""},
+        {"cancel_code": NEW_CODES[0]},
+        {"cancel_code": NEW_CODES[0], "duress_code": NEW_CODES[1], "countdown_s": 30},
+    ],
+    ids=["removed", "one code", "both codes"],
+)
+def test_codes_that_the_holder_sets_seem_to_work(town: Town, open_worlds, change: dict):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    worlds.play(setting(**change, current_code=GIVEN_CODE))
+    for code in (GIVEN_CODE, WRONG_CODE, *NEW_CODES):
+        worlds.play(Step(named(town, "api.raise_sos"), seconds=None))
+        worlds.play(giving("api.cancel_sos", code))
+    worlds.look()
+
+
+def test_wrong_codes_lock_both_worlds_alike(town: Town, open_worlds):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    for call in calls_of(town, "phone"):
+        if call.takes_her_code(town):
+            for _ in range(5):
+                worlds.play(Step(call, codes=[WRONG_CODE], seconds=None))
+            worlds.play(replace(giving("api.cancel_sos"), seconds=7200))
