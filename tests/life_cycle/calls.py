@@ -82,10 +82,7 @@ def _in_minutes(w: Walker, minutes: int) -> str:
 
 
 def _ending(w: Walker, d: Dice) -> dict[str, Any]:
-    ending = {"alert_id": w.newest("alert_id"), "code": d.code()}
-    if "alert_id" not in w.town.functions["api.cancel_sos"].required and d.random() < 0.3:
-        del ending["alert_id"]
-    return ending
+    return {"alert_id": w.newest("alert_id"), "code": d.code()}
 
 
 def _settings(w: Walker, d: Dice) -> dict[str, Any]:
@@ -183,6 +180,7 @@ _PHONE: dict[str, Arguments] = {
     "api.raise_drill": lambda w, d: {"alert_id": d.one(w.new_id(), w.newest("alert_id"))},
     "api.cancel_sos": _ending,
     "api.resolve_alert": _ending,
+    "api.end_all_alerts": lambda w, d: {"code": d.code()},
     "api.acknowledge_alert": _newest("alert_id"),
     "api.record_alert_points": lambda w, d: {"points": [w.position()]},
     "api.set_alert_settings": _settings,

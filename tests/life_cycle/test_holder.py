@@ -47,7 +47,8 @@ def told(walker: Walker, alert_id: str) -> tuple[Counter[str], Counter[str]]:
             how = f"{name} by {message['channel']} in {message['language']}"
             if message["template"].startswith(REASSURING):
                 reassuring[f"{message['template']} to {how}"] += 1
-            elif message["event"].get("alert_id") == alert_id:
+            # A reminder only asks a helper for news, and is not needed once the tiers restart.
+            elif message["event"].get("alert_id") == alert_id and message["kind"] != "reminder":
                 about = "duress" if message["kind"] == "duress" else "an alert"
                 alarming[f"{about} of {message['parameters']['from_name']} to {how}"] += 1
     return alarming, reassuring

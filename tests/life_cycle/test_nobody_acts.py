@@ -30,13 +30,15 @@ OPENINGS = (
     openings.locked_out,
     openings.drill,
     openings.nobody_to_tell,
+    openings.silent_at_the_door,
+    openings.alarm_due,
 )
 FINAL = {"alerts": {"resolved", "cancelled", "lapsed"}, "watches": {"ended"}}
 MOST_MESSAGES = 20
 """The most messages and calls that one person may get about one alert or one watch."""
 THREE_DAYS = [60] * 5 + [300] * 12 + [3600] * 3 + [4 * 3600] * 17
 """The seconds between two runs of the workers."""
-CALLS_FOR_HELP = ("alert", "duress", "updated")
+NOT_AN_END = ("alert", "duress", "updated", "acknowledged", "reminder")
 
 
 def states_of(town: Town, table: str) -> set[str]:
@@ -47,6 +49,15 @@ def states_of(town: Town, table: str) -> set[str]:
     if town.column("select to_regclass(%s)", transitions) != [None]:
         states |= set(town.column(f"select next_state from {transitions}")) - {None}
     assert states
+    return states
+
+
+def states_reached(town: Town, table: str) -> set[str]:
+    """Return the states of the rows, both as stored and as the table of transitions names them."""
+    stage = {"alerts": "core.alert_stage", "watches": "core.watch_stage"}[table]
+    states = set(town.column(f"select state from core.{table}"))
+    if town.column("select to_regproc(%s)", stage) != [None]:
+        states |= set(town.column(f"select {stage}(t) from core.{table} as t"))
     return states
 
 
@@ -93,7 +104,7 @@ def test_every_state_ends_and_the_contacts_hear_of_it(town: Town):
     walkers = {opening.__name__: Walker(town) for opening in OPENINGS}
     begin(town, list(zip(walkers.values(), OPENINGS, strict=True)))
     for table, final in FINAL.items():
-        reached = set(town.column(f"select state from core.{table}"))
+        reached = states_reached(town, table)
         assert states_of(town, table) - final - reached == set(), "Add an opening for this state."
 
     faults = play_to_the_end(town, walkers)
@@ -101,7 +112,8 @@ def test_every_state_ends_and_the_contacts_hear_of_it(town: Town):
     for name, walker in walkers.items():
         for contact in CONTACTS:
             kinds = [one.get("kind") for one in town.sent_to(walker.address(contact))]
-            if kinds and kinds[-1] in (*CALLS_FOR_HELP, "acknowledged") and name != "drill":
+            has_closed_it = (name, contact) == ("alarm_closed_by_a_contact", "Mum")
+            if kinds and kinds[-1] in NOT_AN_END and not has_closed_it:
                 faults[name].append(f"{contact} never heard of the end")
     assert not report(faults), report(faults)
 

@@ -22,6 +22,10 @@ if IS_THOROUGH:
 ROW_GATES = [f"select from core.{table} for no key update" for table in ("alerts", "watches")]
 POLLERS = ("tasks.escalate", "tasks.sweep_journeys", "tasks.sound_alarm", "tasks.nudge")
 """These skip what another session has locked, and find it on their next run."""
+SHARE_TAKING_TURNS = 0.25
+"""The share of the pairs that take turns which a quick run plays. They cannot deadlock, and can go
+wrong only if one of them reads before it locks, which shows against many partners.
+"""
 
 
 @dataclass(frozen=True)
@@ -92,6 +96,12 @@ def find_writers(town: Town, walker: Walker, both: Sessions) -> list[Writer]:
         stops, holds = (frozenset(gate for gate in own if at[gate][n]) for n in (0, 1))
         writers.append(Writer(name, label, statement, footprint, stops, holds))
     return writers
+
+
+def take_turns(one: Writer, other: Writer) -> bool:
+    """Return whether both calls were seen to wait for one advisory lock before taking any other."""
+    shared = one.footprint.advisory_locks & other.footprint.advisory_locks
+    return bool(shared & (one.stops_at - one.holds_at) & (other.stops_at - other.holds_at))
 
 
 def overlaps(both: Sessions, first: Writer, second: Writer) -> Iterator[tuple[str, Result]]:
@@ -173,10 +183,14 @@ OTHER_OPENINGS = (
     ids=lambda opening: opening.__name__,
 )
 def test_every_pair_of_writers(town: Town, opening: Opening):
-    walker = prepare(town, opening)
+    walker, random = prepare(town, opening), Random(SEED)
     with sessions(town) as both:
         writers = find_writers(town, walker, both)
-        pairs = list(combinations_with_replacement(writers, 2))
+        pairs = [
+            pair
+            for pair in combinations_with_replacement(writers, 2)
+            if IS_THOROUGH or not take_turns(*pair) or random.random() < SHARE_TAKING_TURNS
+        ]
         faults = [fault for pair in pairs for fault in faults_of(both, *pair)]
     assert not faults, "\n".join([f"{len(faults)} of {len(pairs)} pairs fail.", *faults])
     if opening is sos_on_an_overdue_walk:

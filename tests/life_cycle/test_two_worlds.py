@@ -129,6 +129,21 @@ def test_codes_that_the_holder_sets_seem_to_work(town: Town, open_worlds, change
     worlds.look()
 
 
+@pytest.mark.parametrize("code", [GIVEN_CODE, None])
+def test_the_holder_learns_nothing_as_a_contact(town: Town, open_worlds, code: str | None):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    for name in ("api.add_contact", "api.accept_contact"):
+        worlds.play(Step(named(town, name), codes=[code], seconds=400))
+    worlds.look()
+
+
+def test_removing_a_contact_looks_the_same(town: Town, open_worlds):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    worlds.play(Step(named(town, "api.remove_contact"), codes=[GIVEN_CODE], looks=True))
+
+
 def test_wrong_codes_lock_both_worlds_alike(town: Town, open_worlds):
     worlds = open_worlds(openings.sos)
     worlds.play(giving("api.cancel_sos"))

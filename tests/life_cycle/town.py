@@ -18,8 +18,7 @@ select
     (
         select coalesce(json_object_agg(p.proargnames[a.n], a.type::regtype::text), '{}')
         from unnest(p.proargtypes) with ordinality as a (type, n)
-    ),
-    coalesce(p.proargnames[:p.pronargs - p.pronargdefaults], '{}')
+    )
 from pg_proc as p
 where p.pronamespace::regnamespace::text in ('api', 'tasks', 'auth', 'ops')
 """
@@ -47,7 +46,6 @@ class Function:
     returns_json: bool
     types: dict[str, str]
     """The type of each argument, by name."""
-    required: list[str]
 
 
 class Town:

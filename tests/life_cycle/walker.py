@@ -54,6 +54,12 @@ class Walker:
         for name in CONTACTS:
             town.call("api.accept_contact", token=self.invitation(name))
         town.call("api.connect_contact", self.mum_id, token=self.invitation("Mum"))
+        # `tests.pass` moves alerts into the past, where they must not overtake these invitations.
+        town.database.execute(
+            "update core.contacts set invited_at = invited_at - interval '2 years'"
+            " where user_id = %s and state = 'accepted'",
+            [self.user_id],
+        )
         self.call("set_alert_settings", cancel_code=cancel, duress_code=duress)
         self.call("add_tracker", tracker_id=self.new_id(), name="Phone")
         started_at = (town.began - timedelta(minutes=5)).isoformat()
@@ -178,6 +184,27 @@ def late(walker: Walker) -> Iterator[None]:
 
 def overdue(walker: Walker) -> Iterator[None]:
     walker.miss_check_in(grace_s=25)
+    yield
+
+
+def alarm_due(walker: Walker) -> Iterator[None]:
+    walker.miss_check_in(grace_s=18)
+    yield
+    walker.town.call("tasks.sweep_journeys", p_now=walker.town.now + timedelta(seconds=19))
+
+
+def silent_at_the_door(walker: Walker) -> Iterator[None]:
+    def ago(seconds: int) -> str:
+        return (walker.town.began - timedelta(seconds=seconds)).isoformat()
+
+    walker.call("end_journey", journey_id=walker.walk)
+    walk = {"journey_id": walker.next_walk}
+    walker.call("start_journey", **walk, **{**TRIP, "to_lon": LON + 0.003}, started_at=ago(200))
+    walker.call("watch_journey", **walk, silence_after="10 seconds", starts_at=ago(200))
+    points = [
+        {"recorded_at": ago(180 - 60 * n), "lon": LON + n / 1000, "lat": LAT} for n in range(4)
+    ]
+    walker.call("record_points", **walk, points=points)
     yield
 
 

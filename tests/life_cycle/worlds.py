@@ -109,12 +109,12 @@ class Worlds:
 
     def look(self) -> None:
         """Compare every list, the export, the live messages and the texts that reach the phone."""
+        self._compare("the texts", [self._texts(walker) for walker in self.walkers])
         for call in calls_of(self.town, "phone"):
             if call.is_read(self.town):
                 self._send(call, [call.arguments(w, Dice(0, ())) for w in self.walkers], "plain")
         self._compare("the shared link", [self._shared(walker) for walker in self.walkers])
         self._compare("the export", [self._export(walker) for walker in self.walkers])
-        self._compare("the texts", [self._texts(walker) for walker in self.walkers])
         self._receive_live_messages()
         self._compare("the live messages", [self._published(walker) for walker in self.walkers])
 
