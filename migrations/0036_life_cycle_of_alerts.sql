@@ -4,7 +4,8 @@ alter table core.alerts
 add column if not exists headline text,
 add column if not exists ended_by_role text,
 add column if not exists closed_by uuid[] not null default '{}',
-add column if not exists kept_facts jsonb;
+add column if not exists kept_facts jsonb,
+add column if not exists shown_holds_contacts boolean not null default false;
 
 alter table core.alert_deliveries add column if not exists shown jsonb;
 

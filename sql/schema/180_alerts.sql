@@ -31,6 +31,7 @@ create table if not exists core.alerts (
     ended_by_role text,
     closed_by uuid[] not null default '{}',
     kept_facts jsonb,
+    shown_holds_contacts boolean not null default false,
     check ((ended_at is not null) = (state in ('resolved', 'cancelled', 'lapsed')))
 );
 comment on table core.alerts is 'All alerts. Only core.apply_alert_event changes their state. When a user is erased, their alerts are anonymised but not deleted, so that the hash chain in core.alert_events stays intact.';
@@ -62,6 +63,7 @@ comment on column core.alerts.holds_contacts is 'Whether the alert uses a snapsh
 comment on column core.alerts.headline is 'The message template with which the latest restart of the escalation begins; null if it was never restarted.';
 comment on column core.alerts.ended_by_role is 'Who ended the alert: walker, contact, operator or time; null while it is open.';
 comment on column core.alerts.closed_by is 'The contacts who have said that the walker is safe. A duress alert needs two, and sends no further tier to the first.';
+comment on column core.alerts.shown_holds_contacts is 'The value of holds_contacts when the alert ended on the walker''s side. A later change of contacts must not show, because only a hidden alert notices it.';
 comment on column core.alerts.kept_facts is 'The walker''s phone number and walk (start, destination, route) as they were when the alert began, so that whoever holds the phone cannot take them from the contacts. It is cleared when the alert ends.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
 create index if not exists alerts_journey on core.alerts (journey_id);
@@ -301,7 +303,7 @@ insert into core.user_data (relation, user_column, erase_order, erase_with, desc
 ),
 (
     'core.alerts', 'user_id', 65, 'erase_alerts', 'Your calls for help, and the alerts that were raised for you.',
-    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts}'
+    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts,shown_holds_contacts}'
 ),
 (
     'core.alert_settings', 'user_id', 66, null, 'How you want your calls for help handled.',

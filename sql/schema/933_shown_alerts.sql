@@ -71,7 +71,7 @@ where
     (a.shown_ended_at is null or d.shown is not null)
     -- Contacts who were added, changed or removed during the alert are left out. Whether they get its messages depends
     -- on which code was given with the change.
-    and (not a.holds_contacts or exists (
+    and (not a.shown_holds_contacts or exists (
         select from core.contacts as c
         where c.contact_id = d.contact_id and c.invited_at <= a.raised_at
     ));
@@ -88,7 +88,7 @@ select
     e.content
 from core.alert_events as e
 inner join core.alerts as a on e.alert_id = a.alert_id
-where e.at < coalesce(a.shown_ended_at, 'infinity') and (not a.holds_contacts or e.event in ('raised', 'joined'));
+where e.at < coalesce(a.shown_ended_at, 'infinity') and (not a.shown_holds_contacts or e.event in ('raised', 'joined'));
 comment on view core.shown_alert_events is 'The rows of core.alert_events as the walker may see them. If contacts were changed during the alert, only the walker''s own calls are shown.';
 
 create or replace view core.shown_alert_links with (security_invoker = true) as
