@@ -26,6 +26,8 @@ VITAL = (
     "alert_by_link",
     "check_in_by_link",
     "resolve_alert",
+    "resolve_by_link",
+    "end_all_alerts",
     "alert_status",
     "alerts_since",
 )

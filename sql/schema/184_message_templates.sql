@@ -65,7 +65,7 @@ with texts (template, language, subject, body) as (
     ('walk_ended', 'es', '{from_name} ha terminado el paseo', 'Safe Route: {from_name} ha terminado el paseo ({time}), pero estaba lejos de su destino.'),
     ('walk_ended', 'fr', '{from_name} a mis fin à son trajet', 'Safe Route: {from_name} a mis fin à son trajet ({time}), mais sa dernière position est loin de la destination.'),
     ('walk_ended', 'de', '{from_name} hat den Weg beendet', 'Safe Route: {from_name} hat den Weg beendet ({time}), war zuletzt aber nicht am Ziel.'),
-    ('walk_ended', 'pt', '{from_name} encerrou a caminhada', 'Safe Route: {from_name} encerrou a caminhada ({time}), mas estava longe do destino.'),
+    ('walk_ended', 'pt', '{from_name} encerrou a caminhada', 'Safe Route: {from_name} encerrou a caminhada ({time}), mas a última posição fica longe do destino.'),
     ('walk_ended', 'hi', '{from_name} ने सफ़र ख़त्म किया', 'Safe Route: {from_name} ने सफ़र ख़त्म किया ({time}), पर आख़िरी जगह मंज़िल से दूर थी।'),
     ('ended_without_code', 'en', 'Please check on {from_name}', 'Safe Route: {from_name}''s walk was ended without the code ({time}), while it was late or away from the destination. Please check that {from_name} is safe.'),
     ('ended_without_code', 'es', 'Comprueba que {from_name} se encuentra bien', 'Safe Route: el paseo de {from_name} se ha terminado sin la clave ({time}), con retraso o lejos del destino. Comprueba que {from_name} se encuentra bien.'),

@@ -54,6 +54,7 @@ EVERYWHERE = {
     "contact_consents": 1,
     "alert_links": 1,
     "alert_aliases": 1,
+    "alert_positions": 1,
     "check_in_links": 1,
     "held_contacts": 1,
     "inbox_entries": 1,
@@ -221,6 +222,11 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
     db.execute(
         """insert into core.alert_aliases (alias_id, user_id, alert_id)
         select gen_random_uuid(), user_id, alert_id from core.alerts where user_id = %s""",
+        [user_id],
+    )
+    db.execute(
+        """insert into core.alert_positions (alert_id, user_id, recorded_at, geom)
+        select alert_id, user_id, now(), geom from core.alerts where user_id = %s""",
         [user_id],
     )
     db.execute(

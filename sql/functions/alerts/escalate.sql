@@ -18,6 +18,8 @@ begin
     loop
         -- Never wait for a walker while holding others. A skipped alert is taken by another run, or by the next one.
         continue when not core.lock_walker(v_due.user_id, 'try');
+        -- A concurrent run may have sent it since the list was read.
+        continue when not exists (select from core.owed_messages as o where o.alert_id = v_due.alert_id and o.due_at <= clock_timestamp());
         v_entries := v_entries || core.send_owed(core.lock_alert(v_due.alert_id));
         v_alerts := v_alerts + 1;
         if v_alerts = p_limit then

@@ -12,6 +12,14 @@ declare
     -- city.
     v_since constant timestamptz := v_now - interval '1 day';
     v_until constant timestamptz := v_now + core.clock_tolerance();
+    -- Skip the walkers that somebody else has locked. A concurrent run, or the next one, checks their watches. OFFSET 0
+    -- keeps the sort before the locking, so that no more than p_limit locks are taken.
+    v_journey_ids constant uuid [] := array(
+        select d.journey_id
+        from (select w.journey_id, w.user_id from core.watches as w where w.next_look_at <= v_now order by w.next_look_at offset 0) as d
+        where core.lock_walker(d.user_id, 'try')
+        limit p_limit
+    );
     v_due record;
     v_watch core.watches;
     v_stepped record;
@@ -23,13 +31,11 @@ declare
     v_warnings core.inbox_entries [] := '{}';
 begin
     for v_due in
-        -- Skip watches that a concurrent run of this function has locked. That run reschedules them before it commits.
         with due as materialized (
             select w as watch
             from core.watches as w
-            where w.next_look_at <= v_now
+            where w.journey_id = any(v_journey_ids) and w.next_look_at <= v_now
             order by w.next_look_at
-            limit p_limit
             for no key update skip locked
         )
 
@@ -61,8 +67,6 @@ begin
         ) as n on true
     loop
         v_watch := v_due.watch;
-        -- This run already holds the row, so it must not wait for the walker. The next run checks a skipped watch.
-        continue when not core.lock_walker(v_watch.user_id, 'try');
         v_looked := v_looked + 1;
         if v_due.points is not null then
             v_watch := core.see_points(v_watch, v_due.geofences, v_due.points, v_now);
@@ -90,7 +94,7 @@ begin
     where w.journey_id = q.journey_id and w.state <> 'ended';
     -- Add the warnings to the walkers' inboxes last, because that locks the inboxes until the transaction ends.
     perform core.add_inbox_entries(v_warnings);
-    return json_build_object('looked', v_looked, 'changed', v_events, 'is_more', v_looked >= p_limit or v_has_backlog);
+    return json_build_object('looked', v_looked, 'changed', v_events, 'is_more', cardinality(v_journey_ids) >= p_limit and v_looked > 0 or v_has_backlog);
 end
 $$;
 
