@@ -2,10 +2,21 @@
 // If an SOS reached the server more than this long after it was pressed, for example because the
 // phone had no network, the page shows both times.
 var LATE_MS = 60000;
+// A position counts as the walk's start if it was taken this soon after the start, and this close to it.
+var START_MS = 120000;
+var START_M = 100;
+// This many messages are shown above the buttons. The rest come below, so that they cannot push the buttons off the screen.
+var FIRST_MESSAGES = 3;
 var last = "alert_by_link";
 var known = null;
 var isOver = false;
 var isWaiting = false;
+var isConfirming = false;
+// Whether the server has left the alert open although this contact tried to close it.
+var isNotClosed = false;
+var shownMessages = "";
+// The street addresses of the walk's start and destination, by their coordinates.
+var addresses = {};
 var asks = 0;
 var askedAt = 0;
 var heardAt = 0;
@@ -16,15 +27,39 @@ function isLocated(alert) {
   return typeof alert.lon === "number" && typeof alert.lat === "number";
 }
 
+// Returns whether the alert has ended although neither the walker nor a contact has said that the walker is safe.
+function isUnconfirmed(alert) {
+  return alert.state === "lapsed" || alert.ended_by === "operator";
+}
+
+function stateText(alert) {
+  return alert.ended_by === "operator" ? words.by_operator : words[alert.state] || words.active;
+}
+
+// Returns whether the position shows only where the walk began. The server falls back on the start if it has no position, and a phone
+// that was locked after setting out has sent only positions from there.
+function isOnlyStart(alert) {
+  var start = alert.walk && alert.walk.start;
+  if (!start || !isLocated(alert) || !alert.position_at) {
+    return false;
+  }
+  var after = moment(alert.position_at).getTime() - moment(alert.walk.started_at).getTime();
+  var east = (alert.lon - start[0]) * Math.cos((alert.lat * Math.PI) / 180);
+  var metres = 111320 * Math.sqrt(Math.pow(east, 2) + Math.pow(alert.lat - start[1], 2));
+  // A position that was measured when the SOS was pressed is where help is needed, even at the start.
+  var isOfCall = alert.cause === "sos" && after !== 0 && since(alert.position_at) - since(alert.raised_at) < LATE_MS;
+  return metres < START_M && after < START_MS && !isOfCall;
+}
+
 function showBanner(alert) {
   var name = { name: alert.from_name };
   var isSos = alert.cause === "sos";
   var isLate = alert.received_at && since(alert.raised_at) - since(alert.received_at) > LATE_MS;
   var raised = clock(alert.raised_at, alert.time_zone);
   // Once the alert has ended, say so in the title, so that a contact who opens the link late does not think that help is still needed.
-  var title = fill(isOver ? words[alert.state] : isSos ? words.title : words.concern, name);
+  var title = fill(isOver ? stateText(alert) : isSos ? words.title : words.concern, name);
   document.title = (alert.drill ? words.drill + " " : "") + title;
-  element("banner").className = "banner " + (isOver ? "good" : alert.drill ? "" : "alarm");
+  element("banner").className = "banner " + (isUnconfirmed(alert) ? "caution" : isOver ? "good" : alert.drill ? "" : "alarm");
   put("drill", alert.drill ? words.drill : "");
   put("title", title);
   put("duress", alert.duress && !isOver ? fill(words.duress, name) : "");
@@ -42,25 +77,99 @@ function showBanner(alert) {
 }
 
 function showPlace(alert) {
-  var isKnown = isLocated(alert);
-  var at = isKnown && alert.position_at;
+  var isKnown = isLocated(alert) && !isOver;
+  var isStart = isKnown && isOnlyStart(alert);
+  var at = isKnown && (isStart ? alert.walk.started_at : alert.position_at);
   var isOld = at && since(at) > OLD_MS;
+  var age = isStart ? words.only_start : isOld ? words.old : words.position_at;
   var accuracy = alert.accuracy_m ? " " + fill(words.accuracy, { distance: distance(alert.accuracy_m) }) : "";
-  put("where", words.where);
+  var path = (alert.path || []).map(function (point) {
+    return [point.lon, point.lat];
+  });
+  put("where", isStart ? words.where_began : words.where);
   put("place", isKnown ? alert.place || "" : words.unknown);
-  put("age", at ? fill(isOld ? words.old : words.position_at, { time: clock(at, alert.time_zone), ago: ago(at) }) : "");
-  element("age").className = isOld ? "urgent" : "soft";
+  put("age", at ? fill(age, { name: alert.from_name, time: clock(at, alert.time_zone), ago: ago(at) }) : "");
+  element("age").className = isOld || isStart ? "urgent" : "soft";
   put("accuracy", isKnown ? accuracy : "");
-  showPosition(isKnown && !isOver ? alert : null, []);
-  put("wrote", alert.message ? words.wrote : "");
-  put("message", alert.message || "");
+  put("battery", typeof alert.battery_pct === "number" ? fill(words.battery, { n: Math.round(alert.battery_pct) }) : "");
+  showPosition(isKnown ? alert : null, path.concat([[alert.lon, alert.lat]]), isStart ? words.directions_to_start : "");
   element("facts").hidden = isOver;
 }
 
+function listMessages(id, messages, zone) {
+  element(id).textContent = "";
+  element(id).hidden = !messages.length;
+  messages.forEach(function (message) {
+    var item = element(id).appendChild(document.createElement("li"));
+    item.appendChild(document.createElement("span")).textContent = clock(message.at, zone);
+    item.appendChild(document.createTextNode(" " + message.text));
+  });
+}
+
+function showMessages(alert) {
+  var messages = isOver ? [] : alert.messages || [];
+  put("wrote", messages.length ? words.wrote : "");
+  put("wrote-later", messages.length > FIRST_MESSAGES ? words.wrote_later : "");
+  // Rebuild the lists only if they have changed, so that a screen reader keeps its place.
+  if (shownMessages !== JSON.stringify([messages, alert.time_zone])) {
+    shownMessages = JSON.stringify([messages, alert.time_zone]);
+    listMessages("messages", messages.slice(0, FIRST_MESSAGES), alert.time_zone);
+    listMessages("later-messages", messages.slice(FIRST_MESSAGES), alert.time_zone);
+  }
+}
+
+// Shows a link to the point [lon, lat] on a map, and looks up its address. The link is hidden if there is no point.
+function showStop(id, point) {
+  if (!point) {
+    put(id, "");
+    return;
+  }
+  var key = point.join();
+  link(id, addresses[key] || words.map, MAP.replace("LAT", point[1]).replace("LON", point[0]));
+  if (addresses[key] === undefined) {
+    addresses[key] = "";
+    var body = JSON.stringify({ lon: point[0], lat: point[1], language: locale.slice(0, 2) });
+    send("POST", "rpc/place_at", { "Content-Type": "application/json" }, body, function (status, answer) {
+      if (status === 200 && known) {
+        addresses[key] = answer.text || "";
+        showWalk(known);
+      } else if (status === 0 || status >= 429) {
+        addresses[key] = undefined; // The next poll tries again.
+      }
+    });
+  }
+}
+
+function showWalk(alert) {
+  var walk = (!isOver && alert.walk) || {};
+  var start = isOnlyStart(alert) ? null : walk.start;
+  var end = walk.destination || (walk.route && walk.route[walk.route.length - 1]);
+  var drawn = JSON.stringify(end ? { to: { lon: end[0], lat: end[1] }, route: walk.route } : null);
+  put("started", start ? fill(words.started, { time: clock(walk.started_at, alert.time_zone) }) : "");
+  showStop("start", start);
+  put("going", end ? words.going : "");
+  showStop("destination", end);
+  put("route-key", walk.route ? words.route_key : "");
+  if (element("streets").getAttribute("data-plan") !== drawn) {
+    element("streets").setAttribute("data-plan", drawn);
+  }
+}
+
+function showButtons(alert) {
+  var canClose = !isOver && !alert.closed_by_you;
+  var closing = !canClose ? [] : isConfirming ? ["safe_no", "safe_yes"] : ["safe"];
+  var question = alert.duress ? words.safe_question_duress : words.safe_question;
+  put("question", canClose && isConfirming ? fill(question, { name: alert.from_name }) : "");
+  offer(isOver ? [] : closing.concat(alert.acknowledged_by_you ? ["refresh"] : ["care", "refresh"]));
+}
+
 function outcome(alert) {
-  var state = fill(alert.acknowledged_by_you && !isOver ? words.yours : words[alert.state] || words.active, { name: alert.from_name });
+  var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
+  var state = fill((!isOver && own) || stateText(alert), { name: alert.from_name });
   if (alert.ended_by === "contact") {
-    state += " " + fill(words.ended_by, { who: alert.ended_by_name || words.a_contact });
+    // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
+    var isYou = alert.closed_by_you && !alert.ended_by_name;
+    state += " " + (isYou ? words.ended_by_you : fill(words.ended_by, { who: alert.ended_by_name || words.a_contact }));
   }
   if (!isOver && Date.now() - heardAt > STALE_MS) {
     return words.offline + " " + fill(words.stale, { ago: elapsed(Date.now() - heardAt), text: state });
@@ -70,18 +179,22 @@ function outcome(alert) {
 
 function show(alert) {
   var name = { name: alert.from_name };
+  var isInDoubt = isUnconfirmed(alert) && !alert.drill;
   showBanner(alert);
   showPlace(alert);
+  showMessages(alert);
+  showWalk(alert);
   put("outcome", outcome(alert));
   // Hide the outcome visually if it repeats the banner's title. It stays in the page, because it is the element that screen readers
   // announce.
   element("outcome").className = element("outcome").textContent === element("title").textContent ? "unseen" : "";
   // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
-  put("next", !isOver && !alert.drill && !alert.duress && (alert.acknowledged_by_you || !alert.from_phone) ? fill(words.next, name) : "");
+  var hasAdvice = !isOver && !alert.drill && !alert.duress && (alert.acknowledged_by_you || !alert.from_phone);
+  put("next", isInDoubt ? fill(words.unconfirmed, name) : hasAdvice ? fill(words.next, name) : "");
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
-  showEmergencyNumber(isOver || alert.drill ? null : isLocated(alert) ? alert.emergency_number : commonNumber);
-  offer(isOver ? [] : alert.acknowledged_by_you ? ["refresh"] : ["care", "refresh"]);
+  showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : isLocated(alert) ? alert.emergency_number : commonNumber);
+  showButtons(alert);
 }
 
 function findCommonNumber() {
@@ -115,20 +228,33 @@ function ask(name, isByItself) {
         findCommonNumber();
       }
       known = answer;
-      isOver = answer.state === "resolved" || answer.state === "cancelled";
+      isOver = ["resolved", "cancelled", "lapsed"].indexOf(answer.state) >= 0;
+      if (!isByItself) {
+        isConfirming = false;
+        isNotClosed = name === "resolve_by_link" && !answer.closed_by_you;
+      }
       heardAt = Date.now();
       speak(answer.language);
       show(answer);
+      if (name === "resolve_by_link") {
+        window.scrollTo(0, 0); // The outcome is at the top of the page.
+      }
     } else if (answer.code === "SR092" && name !== "alert_by_link") {
       ask("alert_by_link");
     } else if (answer.code === "SR054") {
       known = null;
       isOver = true;
       put("outcome", words.gone);
+      put("question", "");
       offer([]);
     } else if (!isByItself) {
       put("outcome", words.failed);
-      offer(known ? ["care", "refresh"] : ["retry"]);
+      if (known) {
+        showButtons(known);
+        element("outcome").scrollIntoView();
+      } else {
+        offer(["retry"]);
+      }
     } else if (known && Date.now() - heardAt > STALE_MS) {
       show(known);
     }
@@ -146,6 +272,19 @@ function look() {
 
 element("care").onclick = function () {
   ask("acknowledge_by_link");
+};
+element("safe").onclick = function () {
+  isConfirming = true;
+  showButtons(known);
+  element("question").focus();
+};
+element("safe_no").onclick = function () {
+  isConfirming = false;
+  showButtons(known);
+  element("safe").focus();
+};
+element("safe_yes").onclick = function () {
+  ask("resolve_by_link");
 };
 element("refresh").onclick = function () {
   ask("alert_by_link");

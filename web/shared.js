@@ -140,13 +140,14 @@ function directionsTo(coordinates) {
 }
 
 // Shows the coordinates with their links, and passes them to the map (console/watch-map.js). `at` may be null.
-function showPosition(at, path) {
+// `directions` optionally replaces the label of the link to directions.
+function showPosition(at, path, directions) {
   var lat = at ? at.lat.toFixed(5) : "";
   var lon = at ? at.lon.toFixed(5) : "";
   var drawn = JSON.stringify(at && { lon: at.lon, lat: at.lat, path: path });
   put("position", at ? lat + ", " + lon : "");
   link("map", at ? words.map : "", MAP.replace("LAT", lat).replace("LON", lon));
-  link("directions", at ? words.directions : "", directionsTo(lat + "," + lon));
+  link("directions", at ? directions || words.directions : "", directionsTo(lat + "," + lon));
   if (element("streets").getAttribute("data-walker") !== drawn) {
     element("streets").setAttribute("data-walker", drawn);
   }

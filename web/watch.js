@@ -35,6 +35,10 @@ function isQuiet() {
   return walk.state === "active" && walk.position && since(walk.position.recorded_at) > OLD_MS;
 }
 
+function isPaused() {
+  return walk.state === "active" && walk.reason === "alert_closed";
+}
+
 function sentence() {
   var concern = words["concern_" + (walk.alert || walk.reason)];
   if (walk.alert) {
@@ -46,6 +50,9 @@ function sentence() {
     // the state "ended". Until then, use the general text for an ended walk.
     var text = (walk.ended_at || walk.reason !== "arrived") && words["ended_" + walk.reason];
     return fill(text || words.ended, { time: walk.ended_at && clock(walk.ended_at, walk.time_zone) });
+  }
+  if (isPaused()) {
+    return words.paused;
   }
   if (walk.state === "active" && !walk.position) {
     return words.unheard;
@@ -124,7 +131,7 @@ function tone() {
   if (walk.state === "ended") {
     return { arrived: "good", last_seen_at_destination: "caution" }[walk.reason] || "";
   }
-  return walk.state === "late" || isQuiet() ? "caution" : "";
+  return walk.state === "late" || isQuiet() || isPaused() ? "caution" : "";
 }
 
 // Returns a sentence about the arrival time. It uses the actual time if the walk has ended, otherwise the estimate, and without an estimate

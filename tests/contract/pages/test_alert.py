@@ -5,11 +5,16 @@ import uuid
 from datetime import UTC, datetime, timedelta
 
 import httpx
+import pytest
 from playwright.async_api import Page, expect
 
+from tests.contract.pages.steps import end_alert
 from tests.support.accessibility import PHONE, assert_accessible
+from tests.support.console import Phone
 from tests.support.served_town import Town
-from tests.support.walks import Walk
+from tests.support.walks import Walk, at, point
+
+SAFE = "I reached them, they are safe"
 
 
 def _link(town: Town, alert_id: str, number: str) -> str:
@@ -17,6 +22,7 @@ def _link(town: Town, alert_id: str, number: str) -> str:
     query = (
         "select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link'"
         " from core.alert_deliveries where alert_id = %s and address = %s and channel = 'sms'"
+        " order by due_at limit 1"
     )
     return str(town.one(query, alert_id, number))
 
@@ -40,6 +46,18 @@ def _answer(town: Town, function: str, link: str) -> None:
     httpx.post(town.api.rpc(function), json={"token": token}).raise_for_status()
 
 
+def _send_owed(town: Town, walk: Walk, kind: str) -> None:
+    """Send the messages of this kind that the walker's alert owes, as a worker would when due."""
+    due = "update core.owed_messages set due_at = now() where alert_id = %s and kind = %s"
+    town.database.execute(due, [walk.journey_id, kind])
+    town.one("select core.send_owed(core.lock_alert(%s), false)", walk.journey_id)
+    claim = (
+        "select count(tasks.claim_delivery(delivery_id)) from core.alert_deliveries"
+        " where alert_id = %s and kind = %s and channel = 'sms'"
+    )
+    assert town.one(claim, walk.journey_id, kind)
+
+
 async def test_a_contact_accepts_and_then_acknowledges_an_alert(town: Town, page: Page) -> None:
     walk = town.walk()
     link, number = town.invite(walk)
@@ -60,7 +78,7 @@ async def test_a_contact_accepts_and_then_acknowledges_an_alert(town: Town, page
     town.call("raise_sos", walk, alert_id=alert_id, **what)
     await page.goto(_link(town, alert_id, number))
     await expect(page.get_by_role("heading", level=1)).to_have_text("Zoë needs help")
-    await expect(page.locator("#message")).to_have_text("<i>Hurry</i>")
+    await expect(page.get_by_role("listitem")).to_contain_text("<i>Hurry</i>")
     there = r"\d?\d:\d\d Japan Standard Time"
     await expect(page.locator("#time")).to_have_text(
         re.compile(rf"^SOS pressed at .*{there} \(3 h.* ago\), received at .*{there}$")
@@ -161,7 +179,93 @@ async def test_two_contacts_can_acknowledge_more_than_once(town: Town, page: Pag
         await page.goto(link)
         await page.get_by_role("button", name="I’ll help").dblclick()
         await expect(page.get_by_role("status")).to_contain_text("You are responding.")
-        await expect(page.locator("main > button:visible")).to_have_text("Refresh")
+        await expect(page.locator("main > button:visible")).to_have_text([SAFE, "Refresh"])
+
+
+async def test_a_contact_sees_the_walk_and_all_messages_and_closes_the_alarm(
+    town: Town, page: Page
+) -> None:
+    walk, screen = town.walk(), Phone(page, town.api.url)
+    link, number = town.invite(walk)
+    _answer(town, "accept_contact", link)
+    route = '{"type": "LineString", "coordinates": [[-77.03, 38.9], [-77.027, 38.907]]}'
+    town.call("watch_journey", walk, journey_id=walk.journey_id, route=route)
+    town.call("raise_sos", walk, alert_id=walk.journey_id, message="A man <b>follows</b> me")
+    await page.set_viewport_size(PHONE)
+    await page.goto(_link(town, walk.journey_id, number))
+    # The phone has sent no position, so the server knows only where the walk began.
+    await expect(page.get_by_role("heading", name="Where the walk began")).to_be_visible()
+    await expect(page.get_by_role("link", name="Get directions")).to_be_hidden()
+    await expect(page.locator("#destination")).to_contain_text("Town")
+    await expect(page.locator(".mark-to")).to_be_visible()
+    await screen.check("alert-1-start")
+
+    for text in ("Two", "Three", "Four"):
+        town.call("raise_sos", walk, alert_id=str(uuid.uuid4()), message=text)
+    newest = point(at(seconds=-1), lat=38.9001, battery_pct=12)
+    town.call("record_alert_points", walk, points=[newest])
+    await page.get_by_role("button", name="Refresh").click()
+    texts = ("A man <b>follows</b> me", "Two", "Three", "Four")
+    await expect(page.get_by_role("listitem")).to_have_text(
+        [re.compile(rf"\d:\d\d.* {text}$") for text in texts]
+    )
+    await expect(page.get_by_text("Phone battery: 12 %")).to_be_visible()
+    await expect(page.get_by_role("link", name="Get directions")).to_be_visible()
+    await screen.check("alert-2-messages")
+
+    await page.get_by_role("button", name=SAFE).dblclick()
+    await expect(page.get_by_text("Close the alarm only if")).to_be_visible()
+    await screen.check("alert-3-question")
+    assert town.one("select state from core.alerts where user_id = %s", walk.person) == "active"
+    await page.get_by_role("button", name="Yes, close the alarm").click()
+    await expect(page.get_by_role("status")).to_have_text(
+        "Zoë is safe. The alarm is over. You ended it."
+    )
+
+
+async def test_one_contact_cannot_close_a_duress_alarm(town: Town, page: Page) -> None:
+    walk = town.walk()
+    link, _ = _alarm(town, walk)
+    town.call("set_alert_settings", walk, cancel_code="1234", duress_code="4321")
+    town.call("cancel_sos", walk, alert_id=walk.journey_id, code="4321")
+    await page.set_viewport_size(PHONE)
+    await page.goto(link)
+    # The server ignores a contact who has not been sent the duress warning yet.
+    for is_warned, outcome in ((False, "still open"), (True, "until a second contact")):
+        if is_warned:
+            _send_owed(town, walk, "duress")
+        await page.get_by_role("button", name=SAFE).click()
+        await page.get_by_role("button", name="Yes, close the alarm").click()
+        await expect(page.get_by_role("status")).to_contain_text(outcome)
+    await expect(page.get_by_role("heading", level=1)).to_have_text("Zoë needs help")
+    await expect(page.get_by_role("button", name=SAFE)).to_be_hidden()
+    await Phone(page, town.api.url).check("alert-4-duress")
+
+
+@pytest.mark.parametrize(
+    ("event", "actor", "title"),
+    [("lapsed", "time", "has expired"), ("resolved", "operator", "An operator")],
+)
+async def test_an_alarm_that_nobody_confirmed_does_not_end_as_safe(
+    town: Town, page: Page, event: str, actor: str, title: str
+) -> None:
+    walk = town.walk()
+    link, _ = _alarm(town, walk)
+    await page.set_viewport_size(PHONE)
+    await page.goto(link)
+    await page.get_by_role("button", name="I’ll help").click()
+    await expect(page.get_by_role("status")).to_contain_text("You are responding.")
+    _send_owed(town, walk, "reminder")
+    await page.get_by_role("button", name="Refresh").click()
+    await expect(page.get_by_role("button", name="I’ll help")).to_be_visible()
+
+    end_alert(town, walk, event, actor)
+    await page.get_by_role("button", name="Refresh").click()
+    await expect(page.get_by_role("heading", level=1)).to_contain_text(title)
+    await expect(page.get_by_text("We do not know whether Zoë is safe.")).to_be_visible()
+    await expect(page.locator("#banner")).to_have_css("background-color", "rgb(255, 196, 46)")
+    await expect(page.get_by_role("button")).to_have_count(0)
+    await Phone(page, town.api.url).check(f"alert-5-{actor}")
 
 
 async def test_a_contact_who_blocked_our_sms_is_shown_how_to_unblock_it(

@@ -7,10 +7,11 @@ from datetime import UTC, datetime, timedelta
 
 from playwright.async_api import Page, Route, expect
 
+from tests.contract.pages.steps import change_watch
 from tests.support.accessibility import PHONE, assert_accessible
 from tests.support.console import WITHOUT_WEBGL
 from tests.support.served_town import Town
-from tests.support.walks import at, point
+from tests.support.walks import Walk, at, point
 
 
 async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, page: Page) -> None:
@@ -34,6 +35,14 @@ async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, pag
     await expect(page.locator("#length")).to_contain_text("about 300 m")
     await expect(page.locator("#way")).to_have_attribute("points", "50.0,95.0 50.0,5.0")
 
+    for event, reason, text in (
+        ("concern", "stopped", "Has stopped moving."),
+        ("alert_closed", None, "checks of this walk are paused"),
+    ):
+        change_watch(town, walk, event, reason)
+        await page.reload()
+        await expect(state).to_contain_text(text)
+
     town.call("revoke_share", walk, share_id=share["share_id"])
     await expect(state).to_contain_text("This link no longer shows the walk")
     await expect(page.locator("#walk")).to_be_hidden()
@@ -44,7 +53,10 @@ async def test_a_link_with_the_walkers_name_shows_an_sos_and_the_arrival(
     town: Town, page: Page
 ) -> None:
     town.database.execute("update core.cities set country = 'US'")
-    walk = town.walk()
+    # The walk is short, because the server reports an arrival only near the destination.
+    walk = Walk()
+    where = {"from_lon": -77.03, "from_lat": 38.9, "to_lon": -77.03, "to_lat": 38.901}
+    town.call("start_journey", walk, journey_id=walk.journey_id, **where)
     soon = datetime.now(UTC) + timedelta(minutes=30)
     town.call("watch_journey", walk, journey_id=walk.journey_id, expected_at=soon.isoformat())
     town.moves(walk, battery_pct=80)

@@ -1,0 +1,71 @@
+"""Steps that the browser tests of walks and alerts share."""
+
+import uuid
+
+from playwright.async_api import Page, expect
+
+from tests.support.console import Phone
+from tests.support.served_town import Town, somebody_agrees
+from tests.support.walks import Walk
+
+START, HOME = (-77.034, 38.9), (-77.027, 38.907)
+SOS = "SOS: alert my contacts"
+
+
+async def set_out(town: Town, phone: Phone, watch_by: str) -> str:
+    """Start a returning user's walk home in two taps, and return her contact's phone number."""
+    number = somebody_agrees(town, phone.walker)
+    home = {"place_id": str(uuid.uuid4()), "name": "Home", "lon": HOME[0], "lat": HOME[1]}
+    town.call("save_place", phone.walker, **home)
+    await phone.move(*START)
+    await phone.sign_in()
+    await phone.page.evaluate(
+        "by => localStorage['saferoute.watchBy'] = JSON.stringify(by)", watch_by
+    )
+    await phone.tap("Home")
+    await expect(phone.button("Start")).to_be_enabled()
+    await phone.tap("Start")
+    await expect(phone.page.locator("#watch-state")).to_contain_text("we alert Mum.")
+    return number
+
+
+def of_watch(town: Town, phone: Phone, value: str):
+    return town.one(f"select {value} from core.watches where user_id = %s", phone.walker.person)
+
+
+def alerts(town: Town, phone: Phone) -> list[str]:
+    query = "select coalesce(array_agg(state), '{}') from core.alerts where user_id = %s"
+    return town.one(query, phone.walker.person)
+
+
+def sweep(town: Town, minutes: float) -> None:
+    """Run the workers' periodic check of journeys as if this many minutes had passed."""
+    later = "now() + %s * interval '1 minute'"
+    town.one(f"select core.sweep_journeys({later}, 1000)", minutes)
+    while town.one(f"select core.sound_alarm({later})", minutes):
+        pass
+
+
+async def wake(page: Page) -> None:
+    """Simulate the user switching back to the page, which makes the page poll the API
+    immediately.
+    """
+    await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+
+
+def end_alert(town: Town, walker: Walk, event: str, actor: str) -> None:
+    """End the walker's open alert by an event of `core.alert_transitions`."""
+    query = (
+        "select core.apply_alert_event(core.lock_alert(alert_id), %s, %s, '{}')"
+        " from core.alerts where user_id = %s and ended_at is null"
+    )
+    town.one(query, event, actor, walker.person)
+
+
+def change_watch(town: Town, walker: Walk, event: str, reason: str | None = None) -> None:
+    """Apply an event of `core.watch_transitions` to the watch of the walker's walk."""
+    query = (
+        "select core.apply_watch_event(w, %s, clock_timestamp(), %s)"
+        " from core.watches as w where user_id = %s"
+    )
+    town.one(query, event, reason, walker.person)
