@@ -3,8 +3,18 @@
 
 import { ask, consistencyToken } from "./http.js";
 import { token } from "./session.js";
+import { read } from "./store.js";
 
 export { Refusal } from "./http.js";
+
+/** An SOS waits at most this long for a new access token. */
+const RENEWAL_MS = 2000;
+
+/** Return the token for an SOS. If renewing it fails or is slow, return the expired one, which raise_sos accepts for 24 hours. */
+async function tokenForSos() {
+  const slow = new Promise((_, reject) => setTimeout(reject, RENEWAL_MS));
+  return Promise.race([token(), slow]).catch(async () => (await read("session"))?.access ?? null);
+}
 
 /**
  * Call an API function as the person who is signed in.
@@ -26,7 +36,7 @@ export async function rpc(name, given = {}, { signal, bearer } = {}) {
   if (bearer !== undefined) {
     return send(bearer);
   }
-  const proof = await token();
+  const proof = await (name === "raise_sos" ? tokenForSos() : token());
   try {
     return await send(proof);
   } catch (error) {

@@ -5,12 +5,14 @@
 import { announcePerson, onPerson, signedIn } from "./account.js";
 import { showDialog } from "./dialog.js";
 import { byId, make, say } from "./dom.js";
+import { askToEndWalk, beginEndWalk, showRefusedEnd } from "./end-walk.js";
 import { beginHelp, forgetAlert } from "./help.js";
 import { keepTrying, outbox } from "./outbox.js";
 import { remember } from "./preferences.js";
 import { registerWorker, renewPush, unsubscribePush } from "./push.js";
 import { person, signOut } from "./session.js";
 import { prepareSound } from "./sound.js";
+import { remove } from "./store.js";
 import { beginTracking, endWalk, onTracking, tracking } from "./tracking.js";
 import { beginWarnings } from "./warning.js";
 import { walkingTo, watchState } from "./watch-state.js";
@@ -30,10 +32,12 @@ const PERSONAL_COPIES = ["contacts", "hasCode", "places", "showRoute", "watchBy"
 export async function signOutNow() {
   if (tracking.walk) {
     await endWalk(false);
+    await outbox.flush();
   }
   tracking.ended = null;
   await unsubscribePush().catch(() => null);
   await signOut();
+  await Promise.all([remove("after-code"), remove("refused-end")]);
   for (const key of PERSONAL_COPIES) {
     remember(key, null);
   }
@@ -49,17 +53,16 @@ async function askToSignOut() {
       { label: t("keep_walking"), isMain: true },
       { label: t("end_and_sign_out"), value: "end" },
     ];
-    if (!(await showDialog(t("sign_out_walking"), [], buttons))) {
+    if (!(await showDialog(t("sign_out_walking"), [], buttons)) || !(await askToEndWalk(false))) {
       return;
     }
-    await endWalk(false);
   }
   // Sign out only once the outbox of queued API calls is empty. Queued calls cannot be sent after
   // signing out, so the server might never learn that a walk has ended, and would raise an alarm.
-  if (await outbox.flush()) {
-    await signOutNow();
-  } else {
+  if (!(await outbox.flush())) {
     await showDialog(t("no_connection"), [make("p", {}, t("sign_out_later"))], [{ label: t("close") }]);
+  } else if (!(await showRefusedEnd())) {
+    await signOutNow();
   }
 }
 
@@ -97,6 +100,7 @@ export function begin() {
     beginHelp();
     beginWarnings();
     beginTracking();
+    beginEndWalk();
     prepareSound();
   }
   keepTrying();

@@ -4,13 +4,15 @@
 // if the phone is stolen or its battery dies.
 
 import { onPerson, signedIn } from "./account.js";
+import { beginAlertPositions } from "./alert-positions.js";
 import { rpc } from "./call.js";
 import { currentCity } from "./city.js";
 import { now } from "./clock.js";
+import { rpcWithCode } from "./codes.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
 import { drawEmergencyLinks, knownContacts } from "./emergency.js";
 import { showHelpNearby } from "./nearby.js";
-import { outbox } from "./outbox.js";
+import { onSosSent, outbox } from "./outbox.js";
 import { lastFix, whereAmI } from "./position.js";
 import { preference, recall, remember } from "./preferences.js";
 import { person } from "./session.js";
@@ -29,7 +31,7 @@ const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
 
 /**
  * The current alert, as last returned by the server. Besides the server's states, this page uses its own: sending, unsent, withdrawn,
- * signed_out and failed.
+ * signed_out and failed. The page also adds `isHere`, which is true if the SOS or the walk began on this device.
  * @type {any}
  */
 let alert = null;
@@ -109,7 +111,7 @@ export async function callForHelp(name = "raise_sos") {
     return;
   }
   const sending = drill ? rpc(name, { ...call, accuracy_m: undefined }) : outbox.sendSos({ ...call, countdown_s: preference("countdown") });
-  show({ alert_id, raised_at: call.raised_at, state: "sending", drill });
+  show({ alert_id, raised_at: call.raised_at, state: "sending", drill, isHere: true });
   openDialog();
   setTimeout(() => alert?.state === "sending" && !drill && update(alert_id, { state: "unsent" }), SLOW_MS);
   const locating = fix || drill ? null : whereAmI(20000);
@@ -133,6 +135,10 @@ async function poll() {
   isPolling = true;
   try {
     update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false });
+    // The alert's bar disappears now, which alone would not tell the walker that the contacts are no longer being alerted.
+    if (alert?.state === "lapsed" && !alert.silent && !alert.drill) {
+      openDialog();
+    }
   } catch (error) {
     if (error.status === 401 && isUnconfirmed()) {
       update(alert_id, { state: "signed_out" });
@@ -158,7 +164,7 @@ async function findAlert() {
     const [found] = (await rpc("who_can_see_me")).alerts;
     const status = found && (await rpc("alert_status", { alert_id: found.alert_id }));
     if (OPEN.includes(status?.state) && !isOpen()) {
-      show(status);
+      show({ ...status, isHere: [tracking.walk, tracking.ended].some((walk) => walk && walk.journey_id === status.journey_id) });
       if (isOfWatch()) {
         ring();
       }
@@ -188,7 +194,7 @@ async function end(name) {
       outbox.flush();
     } else {
       await followUp;
-      show({ ...alert, ...(await rpc(name, { alert_id, code })), isStale: false });
+      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code })), isStale: false });
       refreshWatch();
     }
     openDialog();
@@ -304,6 +310,10 @@ export async function beginHelp() {
     }
   };
   onPerson((who) => who && Promise.all([refreshHelp(), findAlert()]));
+  // Polling cannot confirm a queued SOS if the access token has expired, because only raise_sos accepts such a token.
+  onSosSent((id, answer) => isUnconfirmed() && update(id, answer));
+  // Only the device that the walker carries may send positions. A computer left open at home would send the contacts there.
+  beginAlertPositions(() => isOpen() && !isUnconfirmed() && alert.isHere && !alert.drill);
   let hadEnded = false;
   onTracking(() => {
     if (tracking.watch?.state === "alarm" && alert?.alert_id !== tracking.watch.alert_id) {

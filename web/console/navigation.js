@@ -5,12 +5,13 @@
 import { signedIn } from "./account.js";
 import { buttonsReportingTo } from "./buttons.js";
 import { byId, inputById, say } from "./dom.js";
+import { askToEndWalk } from "./end-walk.js";
 import { metresBetween } from "./geometry.js";
 import { Guide } from "./guidance.js";
 import { lastFix, whereAmI } from "./position.js";
 import { preference, setPreference } from "./preferences.js";
 import { scene } from "./scene.js";
-import { changeWatchBy, endWalk, extendWalk, onTracking, replaceRoute, shareWalk, tracking } from "./tracking.js";
+import { changeWatchBy, extendWalk, onTracking, replaceRoute, shareWalk, tracking } from "./tracking.js";
 import { findWalks, maneuvers, mapLines, steps } from "./walks.js";
 import { chooseWatch } from "./watch-choice.js";
 import { walkingTo, watchState } from "./watch-state.js";
@@ -84,7 +85,8 @@ function drawWatch(walk) {
   say(byId("way-to"), walkingTo(walk.to));
   say(byId("watch-state"), text);
   byId("watch-state").classList.toggle("fine", isFine);
-  say(byId("watch-times"), watch?.expected_at && watch.state !== "alarm" ? t("asks_at", { time: clock(watch.expected_at) }) : "");
+  const willAsk = watch?.expected_at && watch.state !== "alarm" && watch.reason !== "alert_closed";
+  say(byId("watch-times"), willAsk ? t("asks_at", { time: clock(watch.expected_at) }) : "");
   say(byId("way-watch-by"), t(`by_${walk.watchBy ?? "screen"}_short`));
   byId("longer").hidden = byId("watch-times").hidden;
   byId("way-invite").hidden = watch?.would_tell.length !== 0;
@@ -160,8 +162,8 @@ export function beginNavigation() {
   onPress("reroute", reroute);
   onPress("share", share);
   onPress("longer", extendWalk);
-  onPress("arrived", () => endWalk(true));
-  onPress("stop", () => endWalk(false));
+  onPress("arrived", () => askToEndWalk(true));
+  onPress("stop", () => askToEndWalk(false));
   onPress("way-sign-in", () => signedIn(""));
   onPress("way-watch-by", async () => {
     const watchBy = await chooseWatch(t("done"), tracking.walk?.watchBy);

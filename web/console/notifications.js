@@ -8,9 +8,14 @@ import { read } from "./store.js";
 /** The service worker's global scope. It is typed as `any` because TypeScript's DOM library does not describe it. @type {any} */
 const worker = globalThis;
 
+/** The events of an alert that are news, and must not vibrate like a call for help. */
+const CALM_EVENTS = ["acknowledged", "reminder", "resumed", "cancelled", "resolved", "lapsed"];
+
 /** @param {{title: string, body: string, id: string, link?: string, event?: any}} message */
 export async function showNotification({ title, body, id, event, link = event?.link }) {
   const isWarning = event?.type === "watch";
+  const isAboutContact = event?.type === "contact";
+  const isCalm = isAboutContact || (event?.type === "alert" && CALM_EVENTS.includes(event.event));
   const words = isWarning ? await read("push-words").catch(() => null) : null;
   await worker.registration.showNotification(title || "Safe Route", {
     body,
@@ -19,10 +24,10 @@ export async function showNotification({ title, body, id, event, link = event?.l
     tag: isWarning ? "warning" : id,
     renotify: isWarning,
     requireInteraction: true,
-    vibrate: [400, 200, 400, 200, 400],
+    vibrate: isCalm ? undefined : [400, 200, 400, 200, 400],
     icon: new URL("./icon-192.png", import.meta.url).href,
     actions: words && link ? [{ action: "check-in", title: event.reason === "at_destination" ? words.arrived : words.ok }] : [],
-    data: link,
+    data: isAboutContact ? "/contacts" : link,
   });
   for (const page of await worker.clients.matchAll()) {
     page.postMessage("push");

@@ -2,8 +2,12 @@
 // This device's position.
 
 import { now } from "./clock.js";
+import { metresBetween } from "./geometry.js";
 
 /** @typedef {{lon: number, lat: number, accuracy: number, speed: number | null, at: number}} Fix `at` is in server time. */
+
+const SEND_EVERY_MS = 5000;
+const SEND_EVERY_M = 15;
 
 /** @type {Fix | null} */
 let last = null;
@@ -33,4 +37,20 @@ export function whereAmI(limit = 10000) {
     // Add our own timeout, because the browser's timeout does not run while its permission prompt is open.
     setTimeout(resolve, limit, null);
   });
+}
+
+/** Return whether a position is new enough, or far enough from the last one sent, to be sent. @param {Fix} fix @param {Fix | null} sent */
+export const isDue = (fix, sent) => !sent || fix.at - sent.at >= SEND_EVERY_MS || metresBetween(fix, sent) >= SEND_EVERY_M;
+
+/** Return a position as the API takes it, with the battery level if the browser reveals it. @param {Fix} fix */
+export async function pointOf(fix) {
+  const battery = await /** @type {any} */ (navigator).getBattery?.().catch(() => null);
+  return {
+    lon: fix.lon,
+    lat: fix.lat,
+    recorded_at: new Date(fix.at).toISOString(),
+    accuracy_m: fix.accuracy,
+    speed_mps: fix.speed ?? undefined,
+    battery_pct: battery ? battery.level * 100 : undefined,
+  };
 }

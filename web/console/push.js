@@ -45,7 +45,7 @@ async function subscribe() {
   await rpc("add_browser", { endpoint_id: id, url: endpoint, ...keys });
   remember("push", { id, endpoint, key: serverKey });
   // Store the translated button labels for the service worker, which has no texts of its own.
-  await write("push-words", { ok: t("i_am_ok"), arrived: t("arrived") });
+  await write("push-words", { ok: t("i_am_ok"), arrived: t("arrived"), endRefused: t("end_refused") });
 }
 
 /**

@@ -2,7 +2,7 @@
 // The queue of API calls that must arrive, however late: an SOS, positions, the end of a walk. They are
 // idempotent, so each stays in the queue and is retried until the server has responded to it.
 
-/** @typedef {{id?: number, name: string, given: any, person: string | null}} Item */
+/** @typedef {{id?: number, name: string, given: any, person: string | null, walk?: any}} Item */
 
 const MOST_POINTS = 1000;
 
@@ -38,8 +38,9 @@ function nextCall(items) {
  * @param {(name: string, given: any) => Promise<any>} parts.rpc
  * @param {() => Promise<string | null>} parts.person Returns the id of the signed-in person. Only their calls are sent.
  * @param {(work: () => Promise<boolean>) => Promise<any>} parts.exclusively Runs `work` under a lock shared with other tabs.
+ * @param {(item: Item, error: any) => Promise<unknown>} [parts.onRefused] Is called before a call that failed for good leaves the queue.
  */
-export function createQueue({ store, rpc, person, exclusively }) {
+export function createQueue({ store, rpc, person, exclusively, onRefused }) {
   /** Return the queued calls of the person who is signed in. */
   async function waiting() {
     const me = await person();
@@ -73,14 +74,20 @@ export function createQueue({ store, rpc, person, exclusively }) {
             postponed.add(call.given.journey_id);
             continue;
           }
+          await onRefused?.(call.items[0], error);
         }
         await Promise.all(call.items.map(({ id }) => store.drop(id)));
       }
       return postponed.size === 0;
     });
 
-  /** Add an API call to the queue without sending it. @param {string} name @param {object} given */
-  const add = async (name, given) => store.put({ name, given, person: await person() });
+  /**
+   * Add an API call to the queue without sending it.
+   * @param {string} name
+   * @param {object} given
+   * @param {{walk?: any}} context Is stored with the call for `onRefused`, and is not sent.
+   */
+  const add = async (name, given, context = {}) => store.put({ ...context, name, given, person: await person() });
 
   async function dropCancellations() {
     await Promise.all((await waiting()).filter(({ name }) => name === "cancel_sos").map(({ id }) => store.drop(id)));

@@ -1,7 +1,8 @@
 // @ts-check
-// The SOS section of /settings: the countdown, and the cancel and duress codes.
+// The SOS section of /settings: the countdown, the cancel and duress codes, and the form that ends all alerts.
 
 import { rpc } from "./call.js";
+import { rpcWithCode } from "./codes.js";
 import { byId, inputById, make, say } from "./dom.js";
 import { attempt, onSubmit } from "./forms.js";
 import { refreshHelp } from "./help.js";
@@ -32,7 +33,9 @@ function draw() {
   drawCountdown();
   say(byId("codes-state"), t(settings.has_code ? "codes_on" : "codes_off"));
   say(byId("codes-open"), t(settings.has_code ? "codes_change" : "codes_set"));
-  byId("current-code-field").hidden = byId("codes-remove").hidden = !settings.has_code;
+  for (const id of ["current-code-field", "codes-keep", "duress-remove", "codes-remove"]) {
+    byId(id).hidden = !settings.has_code;
+  }
   /** @type {HTMLFormElement} */ (byId("codes")).reset();
   byId("codes").hidden = true;
 }
@@ -41,6 +44,7 @@ function draw() {
 async function save(codes) {
   settings = await rpc("set_alert_settings", { ...codes, current_code: inputById("current-code").value.trim() || null });
   draw();
+  say(byId("codes-saved"), t("codes_saved"));
   byId("codes-open").focus();
   await refreshHelp();
 }
@@ -54,15 +58,31 @@ export async function showSos() {
 byId("countdown").onchange = () => setPreference("countdown", Number(inputById("countdown").value));
 byId("codes-open").onclick = () => {
   byId("codes-open").hidden = true;
+  say(byId("codes-saved"), "");
   byId("codes").hidden = false;
   byId(settings.has_code ? "current-code" : "new-cancel-code").focus();
 };
 byId("codes-remove").onclick = () => attempt("codes-trouble", () => save({ cancel_code: "" }));
+byId("duress-remove").onclick = () => attempt("codes-trouble", () => save({ duress_code: "" }));
 onSubmit("codes", async () => {
-  const [cancel, duress] = ["new-cancel-code", "new-duress-code"].map((id) => inputById(id).value.trim());
-  // Validate here, because the server would read an empty cancel code as a request to remove both codes.
-  if (!CODE.test(cancel) || (duress && !CODE.test(duress)) || cancel === duress) {
+  const [current, cancel, duress] = ["current-code", "new-cancel-code", "new-duress-code"].map((id) => inputById(id).value.trim());
+  const isComplete = cancel || (settings.has_code && duress);
+  if (!isComplete || [cancel, duress].some((code) => code && !CODE.test(code)) || duress === (cancel || current)) {
     throw new Refusal(422, { code: "codes" });
   }
-  await save({ cancel_code: cancel, duress_code: duress || null });
+  // Send null for an empty field, which keeps its code. An empty string would remove the code.
+  await save({ cancel_code: cancel || null, duress_code: duress || null });
+});
+// This form is always shown and always gives the same answer, so that it reveals neither a hidden alert nor which code was entered.
+onSubmit("all-clear", async () => {
+  say(byId("all-clear-state"), "");
+  try {
+    await rpcWithCode("end_all_alerts", { code: inputById("all-clear-code").value.trim() || undefined });
+    say(byId("all-clear-state"), t("all_clear_done"));
+    byId("all-clear-state").scrollIntoView({ block: "center" });
+  } finally {
+    inputById("all-clear-code").value = "";
+  }
+  // The real code also restores settings that were changed with the duress code.
+  showSos().then(refreshHelp, () => null);
 });

@@ -21,7 +21,8 @@ function trackerRow({ tracker_id, name, last_heard_at: heardAt, last_result: res
       await showTrackers();
     }
   };
-  const state = heardAt ? t(result === "unreadable" ? "tracker_unreadable" : "tracker_last", { ago: ago(heardAt) }) : t("tracker_never");
+  const heard = { unreadable: "tracker_unreadable", alert: "tracker_alert" }[result] ?? "tracker_last";
+  const state = heardAt ? t(heard, { ago: ago(heardAt) }) : t("tracker_never");
   return make(
     "li",
     {},

@@ -5,10 +5,10 @@
 import { onPerson } from "./account.js";
 import { rpc } from "./call.js";
 import { now } from "./clock.js";
-import { metresBetween } from "./geometry.js";
+import { rpcWithCode } from "./codes.js";
 import { outbox } from "./outbox.js";
 import { personalLink } from "./own-account.js";
-import { noteFix, whereAmI } from "./position.js";
+import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
 import { person } from "./session.js";
 import { read, remove, write } from "./store.js";
 
@@ -27,9 +27,7 @@ import { read, remove, write } from "./store.js";
  */
 
 const POLL_MS = 5000;
-const SEND_EVERY_MS = 5000;
 const GOOD_ACCURACY_M = 70;
-const SEND_EVERY_M = 15;
 /**
  * Request a position at least this often. Browsers report no positions while the phone stands still, and the server raises an alarm if it
  * receives none for too long.
@@ -39,6 +37,8 @@ const HEARTBEAT_MS = 30000;
 const SPARE_FACTOR = 1.25;
 const SPARE_MS = 300000;
 const EXTENSION_MS = 600000;
+/** The end of a walk with a code waits at most this long for the queued positions to be sent. */
+const FLUSH_MS = 2000;
 
 export const tracking = {
   /** @type {Walk | null} */
@@ -55,7 +55,7 @@ export const tracking = {
   deliveredAt: 0,
   /** The time of the newest position that a tracker app has added to a walk. */
   trackedAt: 0,
-  /** The walk that has just ended. @type {{to: Place, hasArrived: boolean, at: number} | null} */
+  /** The walk that has just ended. @type {{journey_id: string, to: Place, hasArrived: boolean, at: number} | null} */
   ended: null,
 };
 
@@ -135,23 +135,14 @@ async function record(fix) {
   const { walk } = tracking;
   tracking.isLocationDenied = false;
   announce();
-  if (!walk || (lastSent && fix.at - lastSent.at < SEND_EVERY_MS && metresBetween(fix, lastSent) < SEND_EVERY_M)) {
+  if (!walk || !isDue(fix, lastSent)) {
     return;
   }
   lastSent = fix;
   if (!(await person())) {
     return;
   }
-  const battery = await /** @type {any} */ (navigator).getBattery?.().catch(() => null);
-  const point = {
-    lon: fix.lon,
-    lat: fix.lat,
-    recorded_at: new Date(fix.at).toISOString(),
-    accuracy_m: fix.accuracy,
-    speed_mps: fix.speed ?? undefined,
-    battery_pct: battery ? battery.level * 100 : undefined,
-  };
-  await outbox.add("record_points", { journey_id: walk.journey_id, points: [point] });
+  await outbox.add("record_points", { journey_id: walk.journey_id, points: [await pointOf(fix)] });
   if ((await outbox.flush()) && fix.accuracy <= GOOD_ACCURACY_M) {
     tracking.deliveredAt = fix.at;
     announce();
@@ -194,7 +185,7 @@ export async function refreshWatch() {
   try {
     const watch = await rpc("my_watch", { journey_id: walk.journey_id });
     if (walk.watchBy === "tracker") {
-      const sending = (await rpc("my_trackers")).filter(({ last_result }) => last_result !== "no_walk" && last_result !== "before_walk");
+      const sending = (await rpc("my_trackers")).filter(({ last_result }) => !["no_walk", "before_walk", "alert"].includes(last_result));
       tracking.trackedAt = Math.max(0, ...sending.map(({ last_position_at }) => Date.parse(last_position_at) || 0));
     }
     if (writes === before) {
@@ -230,7 +221,7 @@ function follow(walk) {
 /** @param {boolean} hasArrived @param {number} at */
 async function finish(hasArrived, at) {
   if (tracking.walk) {
-    tracking.ended = { to: tracking.walk.to, hasArrived, at };
+    tracking.ended = { journey_id: tracking.walk.journey_id, to: tracking.walk.to, hasArrived, at };
     follow(null);
     await remove("walk");
   }
@@ -264,16 +255,48 @@ export async function startWalk(feature, { from, to, watchBy, checkInEvery, tell
 }
 
 /**
- * End the walk, and resolve to whether all queued API calls, including this one, were sent. When offline, the call stays in the outbox, and
- * the server keeps watching the walk until the call arrives.
+ * End a walk. When offline, the call stays in the outbox, and the server keeps watching the walk until the call arrives.
+ *
+ * A call with a code is queued only if it cannot be sent at once, so that the code is normally never stored. If the server refuses that
+ * first attempt, this function throws and the walk goes on.
  * @param {boolean} arrived
+ * @param {string} [code]
+ * @param {Walk | null} walk
  */
-export async function endWalk(arrived) {
-  await outbox.add("end_journey", { journey_id: tracking.walk?.journey_id, ended_at: new Date(now()).toISOString(), arrived });
-  await finish(arrived, now());
-  const isSent = await outbox.flush();
-  announce();
-  return isSent;
+export async function endWalk(arrived, code, walk = tracking.walk) {
+  const given = { journey_id: walk?.journey_id, ended_at: new Date(now()).toISOString(), arrived, code };
+  let isSent = false;
+  if (code) {
+    // Send the last positions first, because older ones may contradict the arrival.
+    await Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, FLUSH_MS))]);
+    try {
+      await rpcWithCode("end_journey", given);
+      isSent = true;
+    } catch (error) {
+      if (!error.isPassing && error.status !== 401) {
+        throw error;
+      }
+    }
+  }
+  if (!isSent) {
+    await outbox.add("end_journey", given, { walk });
+  }
+  if (walk?.journey_id === tracking.walk?.journey_id) {
+    await finish(arrived, now());
+  }
+  outbox.flush().then(announce);
+}
+
+/** Take up a walk again whose end the server has refused. Resolves to false if another walk has begun meanwhile. @param {Walk} walk */
+export async function restoreWalk(walk) {
+  if (((await read("walk")) ?? walk).journey_id !== walk.journey_id) {
+    return false;
+  }
+  await write("walk", walk);
+  tracking.ended = null;
+  follow(walk);
+  refreshWatch();
+  return true;
 }
 
 export const checkIn = () => changeWatch("check_in");

@@ -4,9 +4,10 @@
 import { buttonsReportingTo } from "./buttons.js";
 import { now } from "./clock.js";
 import { byId, dialogById, say } from "./dom.js";
+import { askToEndWalk } from "./end-walk.js";
 import { callForHelp } from "./help.js";
 import { ring } from "./sound.js";
-import { checkIn, endWalk, extendWalk, onTracking, tracking } from "./tracking.js";
+import { checkIn, extendWalk, onTracking, tracking } from "./tracking.js";
 import { clock, has, reason, t } from "./words.js";
 
 const REMINDER_MS = 120000;
@@ -29,7 +30,7 @@ function currentWarning() {
     const deadline = t(isAtDoor ? "deadline_at_door" : watch.would_tell.length ? "deadline" : "tell_nobody", { time });
     return { id: watch.state_since, cause: watch.reason, deadline };
   }
-  if (watch?.state === "active" && Date.parse(watch.next_check_in_at) - now() < REMINDER_MS) {
+  if (watch?.state === "active" && watch.reason !== "alert_closed" && Date.parse(watch.next_check_in_at) - now() < REMINDER_MS) {
     return { id: watch.next_check_in_at, cause: "check_in", deadline: t("deadline_check_in", { time: clock(watch.next_check_in_at) }) };
   }
   return null;
@@ -68,7 +69,7 @@ export function beginWarnings() {
   };
   answerWith("warning-ok", checkIn);
   answerWith("warning-later", extendWalk);
-  answerWith("warning-arrived", () => endWalk(true));
+  answerWith("warning-arrived", () => askToEndWalk(true));
   byId("warning-close").onclick = dialogById("warning").oncancel = dismiss;
   byId("warning-sos").onclick = () => {
     dismiss();

@@ -49,6 +49,9 @@ export function watchState() {
   if (watch.state === "alarm") {
     return { text: t(watch.would_tell.length ? "state_alarm" : "help_nobody"), isFine: false };
   }
+  if (watch.reason === "alert_closed") {
+    return { text: t("state_paused"), isFine: false };
+  }
   const position = positionState();
   const isFine = position.isFine && watch.would_tell.length > 0 && watch.state === "active";
   return { text: `${whoIsTold(watch.would_tell)} ${position.text}`, isFine };

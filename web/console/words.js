@@ -50,6 +50,11 @@ export function reason(error) {
   if (error.status === 0) {
     return t("no_connection");
   }
+  // The details of SR093 are an English sentence with the minutes for which the codes are locked.
+  const lockedFor = error.code === "SR093" && /\d+/.exec(error.details ?? "");
+  if (lockedFor) {
+    return t("codes_locked", { n: number(Number(lockedFor[0])) });
+  }
   if (has(`error_${error.code}`)) {
     return t(`error_${error.code}`);
   }

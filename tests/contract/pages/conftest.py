@@ -8,6 +8,7 @@ from playwright.async_api import Browser, Page, async_playwright, expect
 
 from common import signing_keys
 from tests.support import named_town
+from tests.support.console import SCREEN, WITHOUT_WEBGL, Phone
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town
@@ -15,6 +16,20 @@ from tests.support.serving import database_to_serve, serve
 from tests.support.waiting import PATIENCE_S
 
 ADDRESSES = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+RECORD_SIGNALS = """
+window.signals = [];
+navigator.vibrate = () => signals.push("vibration");
+OscillatorNode.prototype.start = () => signals.push("tone");
+OscillatorNode.prototype.stop = () => null;
+speechSynthesis.speak = ({text}) => signals.push(text);
+"""
+# Fakes the push subscription, because the browser must not reach its vendor's push service.
+PUSH_SERVICE = """
+PushManager.prototype.subscribe = async ({applicationServerKey}) => ({toJSON: () => ({
+  endpoint: "https://push.example.org/" + applicationServerKey,
+  keys: {p256dh: "B".repeat(87), auth: "a".repeat(22)},
+})});
+"""
 
 
 @pytest.fixture(scope="package")
@@ -69,3 +84,10 @@ async def page(browser: Browser, town: Town) -> AsyncIterator[Page]:
     await context.close()
     assert [url for url in asked if not url.startswith(f"{town.api.url}/")] == []
     assert mistakes == []
+
+
+@pytest.fixture
+async def phone(town: Town, page: Page) -> Phone:
+    await page.set_viewport_size(SCREEN)
+    await page.context.add_init_script(";".join((WITHOUT_WEBGL, RECORD_SIGNALS, PUSH_SERVICE)))
+    return Phone(page, town.api.url)

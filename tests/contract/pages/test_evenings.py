@@ -13,76 +13,12 @@ from urllib.parse import unquote
 
 import httpx
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import expect
 
-from tests.support.console import SCREEN, WITHOUT_WEBGL, Phone, is_in_reach
+from tests.contract.pages.steps import HOME, SOS, START, alerts, of_watch, set_out, sweep, wake
+from tests.support.console import SCREEN, Phone, is_in_reach
 from tests.support.served_town import Town, sign_up, somebody_agrees
 from tests.support.waiting import eventually
-
-START, HOME = (-77.034, 38.9), (-77.027, 38.907)
-SOS = "SOS: alert my contacts"
-RECORD_SIGNALS = """
-window.signals = [];
-navigator.vibrate = () => signals.push("vibration");
-OscillatorNode.prototype.start = () => signals.push("tone");
-OscillatorNode.prototype.stop = () => null;
-speechSynthesis.speak = ({text}) => signals.push(text);
-"""
-# Fakes the push subscription, because the browser must not reach its vendor's push service.
-PUSH_SERVICE = """
-PushManager.prototype.subscribe = async ({applicationServerKey}) => ({toJSON: () => ({
-  endpoint: "https://push.example.org/" + applicationServerKey,
-  keys: {p256dh: "B".repeat(87), auth: "a".repeat(22)},
-})});
-"""
-
-
-@pytest.fixture
-async def phone(town: Town, page: Page) -> Phone:
-    await page.set_viewport_size(SCREEN)
-    await page.context.add_init_script(";".join((WITHOUT_WEBGL, RECORD_SIGNALS, PUSH_SERVICE)))
-    return Phone(page, town.api.url)
-
-
-async def set_out(town: Town, phone: Phone, watch_by: str) -> str:
-    """Start a returning user's walk home in two taps, and return her contact's phone number."""
-    number = somebody_agrees(town, phone.walker)
-    home = {"place_id": str(uuid.uuid4()), "name": "Home", "lon": HOME[0], "lat": HOME[1]}
-    town.call("save_place", phone.walker, **home)
-    await phone.move(*START)
-    await phone.sign_in()
-    await phone.page.evaluate(
-        "by => localStorage['saferoute.watchBy'] = JSON.stringify(by)", watch_by
-    )
-    await phone.tap("Home")
-    await expect(phone.button("Start")).to_be_enabled()
-    await phone.tap("Start")
-    await expect(phone.page.locator("#watch-state")).to_contain_text("we alert Mum.")
-    return number
-
-
-def of_watch(town: Town, phone: Phone, value: str):
-    return town.one(f"select {value} from core.watches where user_id = %s", phone.walker.person)
-
-
-def alerts(town: Town, phone: Phone) -> list[str]:
-    query = "select coalesce(array_agg(state), '{}') from core.alerts where user_id = %s"
-    return town.one(query, phone.walker.person)
-
-
-def sweep(town: Town, minutes: float) -> None:
-    """Run the workers' periodic check of journeys as if this many minutes had passed."""
-    later = "now() + %s * interval '1 minute'"
-    town.one(f"select core.sweep_journeys({later}, 1000)", minutes)
-    while town.one(f"select core.sound_alarm({later})", minutes):
-        pass
-
-
-async def wake(page: Page) -> None:
-    """Simulate the user switching back to the page, which makes the page poll the API
-    immediately.
-    """
-    await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
 
 
 async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone: Phone) -> None:
@@ -131,7 +67,8 @@ async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone:
     await phone.tap("I’ve arrived")
     await expect(page.locator("#ended")).to_contain_text("You arrived at")
     await phone.check("first-6-arrived")
-    assert of_watch(town, phone, "reason") == "arrived"
+    # Her last position is far from the destination, so the server does not call this an arrival.
+    assert of_watch(town, phone, "reason") == "journey_ended"
 
 
 async def test_a_locked_phone_arrives_without_an_alarm(town: Town, phone: Phone) -> None:
@@ -144,8 +81,12 @@ async def test_a_locked_phone_arrives_without_an_alarm(town: Town, phone: Phone)
     for minutes in (0, 11, 17, 23):
         sweep(town, minutes)
         assert of_watch(town, phone, "state") == "active"
+    # Only seconds have really passed, so the server would take the move home for a GPS error.
+    earlier = "delete from core.journey_points where journey_id = %s"
+    town.database.execute(earlier, [of_watch(town, phone, "journey_id")])
     await phone.move(*HOME)
-    await phone.page.goto(f"{phone.url}/walk")
+    async with phone.page.expect_response("**/record_points"):
+        await phone.page.goto(f"{phone.url}/walk")
     await expect(phone.page.locator("#turn")).to_contain_text("You are at your destination")
     await phone.check("locked-2-at-the-door")
     await phone.tap("I’ve arrived")
@@ -420,3 +361,10 @@ async def test_a_warning_arrives_as_a_push_notification_whose_button_checks_in(
       return title;
     }""")
     assert (title, of_watch(town, phone, "state")) == ("I’m OK", "active")
+
+    # News that is not an alarm must not vibrate like one, and leads to the page that explains it.
+    news = {"title": "News", "id": "1", "event": {"type": "contact", "event": "contact_withdrew"}}
+    async with page.expect_event("console", lambda line: line.text == "pushed"):
+        await browser.send("ServiceWorker.deliverPushMessage", push | {"data": json.dumps(news)})
+    shown = "async () => (await registration.getNotifications()).map((n) => [n.data, n.vibrate])"
+    assert await worker.evaluate(shown) == [["/contacts", []]]

@@ -54,8 +54,21 @@ async def test_the_sos_countdown_cancel_codes_places_and_trackers_can_be_set(
     await expect(countdown).to_have_value("30")
     await expect(page.locator("#tracker-list")).to_contain_text("Has not sent anything yet")
     await page.get_by_role("button", name="Change codes").click()
+    await page.get_by_label("Current code").fill("1234")
+    await page.get_by_role("button", name="Remove the duress code").click()
+    await expect(page.get_by_text("Saved.")).to_be_visible()
+    duress = "select duress_code_digest from core.alert_settings where user_id = %s"
+    assert town.one(duress, walker.person) is None
+    # A field that is left empty keeps its code.
+    for label, code in (("Duress code", "4321"), ("New cancel code", "5678")):
+        await page.get_by_role("button", name="Change codes").click()
+        await page.get_by_label("Current code").fill("1234")
+        await page.get_by_label(label).fill(code)
+        await page.keyboard.press("Enter")
+        await expect(page.get_by_text("Saved.")).to_be_visible()
+    await page.get_by_role("button", name="Change codes").click()
     await page.get_by_label("Current code").fill("9999")
-    await page.get_by_role("button", name="Remove codes").click()
+    await page.get_by_role("button", name="Remove both codes").click()
     await expect(page.get_by_role("alert")).to_contain_text("wrong")
     await assert_accessible(page)
 

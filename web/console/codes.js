@@ -1,0 +1,30 @@
+// @ts-check
+// API calls that carry the walker's cancel code or duress code.
+
+import { rpc } from "./call.js";
+import { now } from "./clock.js";
+import { person } from "./session.js";
+import { write } from "./store.js";
+
+/** After a code, alert-positions.js sends positions for this long. */
+const FOLLOW_MS = 1800000;
+
+/**
+ * Call an API function. If it was given a code and did not refuse it, store until when positions must be sent. A call that got no response
+ * counts too, because the server may have received it.
+ * @param {string} name
+ * @param {any} given
+ */
+export async function rpcWithCode(name, given) {
+  let isRefused = false;
+  try {
+    return await rpc(name, given);
+  } catch (error) {
+    isRefused = error.code === "SR093";
+    throw error;
+  } finally {
+    if (given.code && !isRefused) {
+      await write("after-code", { person: await person(), until: now() + FOLLOW_MS }).catch(() => null);
+    }
+  }
+}

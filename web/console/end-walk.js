@@ -1,0 +1,140 @@
+// @ts-check
+// Ending a walk. If the walker has a cancel code, the server tells the contacts of a walk that was ended without it while late or far
+// from its destination, so this module asks for the code first.
+
+import { now } from "./clock.js";
+import { make, say } from "./dom.js";
+import { metresBetween } from "./geometry.js";
+import { refreshHelp } from "./help.js";
+import { Refusal } from "./http.js";
+import { lastFix } from "./position.js";
+import { recall } from "./preferences.js";
+import { person } from "./session.js";
+import { read, remove } from "./store.js";
+import { endWalk, restoreWalk, tracking } from "./tracking.js";
+import { reason, t } from "./words.js";
+
+/** The server allows 200 m. These limits are stricter, so that the page never leaves out a code that the server expects. */
+const NEAR_M = 60;
+const FRESH_MS = 45000;
+const SETTINGS_MS = 1500;
+const CHECK_MS = 1000;
+
+let isAsking = false;
+/** The id of a walk whose refused end has been shown, but which could not be restored because another walk has begun. */
+let shownRefusal = "";
+
+/** @param {import("./tracking.js").Walk} walk */
+function isPlainlyThere(walk) {
+  const { watch, failure, deliveredAt } = tracking;
+  if (failure || watch?.state !== "active" || now() > Date.parse(watch.expected_at)) {
+    return false;
+  }
+  const fix = lastFix(FRESH_MS);
+  return fix ? now() - deliveredAt < FRESH_MS && metresBetween(fix, walk.to) < NEAR_M : watch.is_at_destination;
+}
+
+/**
+ * Show the dialog that asks for the code, and resolve to whether the walk was ended.
+ * @param {import("./tracking.js").Walk} walk
+ * @param {boolean} arrived
+ * @param {string} problem Why an earlier attempt failed, or "".
+ * @returns {Promise<boolean>}
+ */
+function askForCode(walk, arrived, problem) {
+  const field = make("input", { type: "password", inputmode: "numeric", maxlength: 8, autocomplete: "off", autofocus: true });
+  const trouble = make("p", { class: "trouble", role: "alert" });
+  let isBusy = false;
+  /** @param {string} [code] */
+  const end = async (code) => {
+    if (isBusy) {
+      return;
+    }
+    isBusy = true;
+    field.value = "";
+    say(trouble, "");
+    form.setAttribute("aria-busy", "true");
+    try {
+      await endWalk(arrived, code, walk);
+      dialog.close("ended");
+    } catch (error) {
+      say(trouble, reason(error));
+      field.focus();
+    } finally {
+      isBusy = false;
+      form.removeAttribute("aria-busy");
+    }
+  };
+  const onsubmit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    return field.value.trim() ? end(field.value.trim()) : field.focus();
+  };
+  const form = make(
+    "form",
+    { novalidate: true, onsubmit },
+    make("h2", {}, t("end_title")),
+    trouble,
+    make("label", {}, make("span", {}, t("cancel_code")), field),
+    make("button", { type: "submit", class: "first" }, t("end_with_code")),
+    make("button", { type: "button", onclick: () => isBusy || dialog.close() }, t("keep_walking")),
+    make("p", { class: "soft" }, t("end_note")),
+    make("button", { type: "button", class: "quiet", onclick: () => end() }, t("end_without_code")),
+  );
+  const dialog = make("dialog", { "aria-label": t("end_title"), oncancel: (event) => isBusy && event.preventDefault() }, form);
+  say(trouble, problem);
+  document.body.append(dialog);
+  dialog.showModal();
+  isAsking = true;
+  return new Promise((resolve) => {
+    dialog.onclose = () => {
+      isAsking = false;
+      dialog.remove();
+      resolve(dialog.returnValue === "ended");
+    };
+  });
+}
+
+/** End the current walk, after asking for the code if it may be needed. Resolves to false if the walk goes on. @param {boolean} arrived */
+export async function askToEndWalk(arrived) {
+  const { walk } = tracking;
+  if (!walk) {
+    return true;
+  }
+  if (!isPlainlyThere(walk)) {
+    // The codes may have been changed on another device since this page was opened.
+    await Promise.race([refreshHelp(), new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
+    if (recall("hasCode")) {
+      return askForCode(walk, arrived, "");
+    }
+  }
+  await endWalk(arrived);
+  return true;
+}
+
+/** If the server has refused the queued end of a walk, bring the walk back and say why. Resolves to whether there was such a refusal. */
+export async function showRefusedEnd() {
+  const refused = await read("refused-end").catch(() => null);
+  if (!refused || refused.person !== (await person()) || refused.walk.journey_id === shownRefusal) {
+    return false;
+  }
+  if (isAsking) {
+    return true;
+  }
+  isAsking = true;
+  const isRestored = await restoreWalk(refused.walk);
+  if (isRestored) {
+    await remove("refused-end");
+  } else {
+    shownRefusal = refused.walk.journey_id;
+  }
+  const problem = `${t("end_refused")} ${reason(new Refusal(refused.status, refused.body))}`;
+  if ((await askForCode(refused.walk, refused.arrived, problem)) && !isRestored) {
+    await remove("refused-end");
+  }
+  return true;
+}
+
+export function beginEndWalk() {
+  // Poll the browser's storage, because the service worker or another tab may have sent the queued call.
+  setInterval(() => document.hidden || showRefusedEnd(), CHECK_MS);
+}
