@@ -392,7 +392,7 @@ def test_the_page_has_its_texts_in_every_language(page, database) -> None:
     query = "select pg_get_constraintdef(oid) from pg_constraint where conname = %s"
     (check,) = database.execute(query, ["alerts_cause_check"]).fetchone()
     causes = re.findall(r"'(\w+)'", check)
-    assert len(causes) == 7
+    assert len(causes) == 8
     # The cause `sos` needs no text of its own, because the page's title already states it.
     assert {f"alert_{cause}" for cause in causes if cause != "sos"} <= set(texts["en"])
     drills = ("DRILL", "SIMULACRO", "EXERCICE", "ÜBUNG", "SIMULADO", "अभ्यास")
