@@ -88,12 +88,12 @@ const lineString = (coordinates) => JSON.stringify({ type: "LineString", coordin
 
 /**
  * Return the route and check settings for `watch_journey`. If the walker chose to be watched by arrival time only, the checks for leaving
- * the route and for missing positions are turned off, so that the phone can be locked.
+ * the route, for standing still and for missing positions are turned off, so that the phone can be locked.
  * @param {Walk} walk
  */
 const checksOf = ({ watchBy, line }) => ({
   route: lineString(line),
-  ...(watchBy === "time" && { silence_after: null, deviation_m: null }),
+  ...(watchBy === "time" ? { silence_after: null, deviation_m: null } : { still_after: "5 minutes" }),
 });
 
 /**
