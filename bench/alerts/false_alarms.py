@@ -159,6 +159,8 @@ def main() -> None:
     for name, outcome in zip(("now", given.before), outcomes, strict=True):
         alarmed = [w for w in walks if w.story in ENDINGS and outcome[w.journey_id][1] is not None]
         print(f"false alarms, {name}:", dict(Counter(walk.story for walk in alarmed)))
+        missed = [w for w in walks if w.story in TROUBLES and outcome[w.journey_id][1] is None]
+        print(f"never reported, {name}:", [(w.story, outcome[w.journey_id][0]) for w in missed])
     now, before = (figures(walks, outcome) for outcome in outcomes)
     results = []
     for (measure, unit), value in now.items():
