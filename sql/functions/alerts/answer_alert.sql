@@ -10,6 +10,8 @@ declare
 begin
     if p_contact_id is null then
         perform core.fail('SR090', format('alert %s', p_alert_id));
+    elsif v_alert.state = 'lapsed' then
+        null;
     elsif v_alert.ended_at is not null and v_alert.state <> p_event then
         perform core.fail('SR092');
     elsif p_event = 'acknowledged' then

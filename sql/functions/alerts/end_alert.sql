@@ -13,11 +13,11 @@ begin
         return core.refuse_code(p_user_id);
     end if;
     v_summary := core.alert_summary(v_told.alert_id, p_alert_id);
-    return case when v_summary ->> 'state' = p_state then v_summary else core.refuse('SR092') end;
+    return case when v_summary ->> 'state' in (p_state, 'lapsed') then v_summary else core.refuse('SR092') end;
 end
 $$;
 
 comment on function core.end_alert(uuid, uuid, text, text) is
-'Ends a walker''s own alert through core.end_alerts, and returns its summary. Raises SR090 if it is not theirs. Returns the error SR093 for a wrong code, and SR092 if the alert has already ended in another way. These errors are not raised, so that the code is counted or takes effect.';
+'Ends a walker''s own alert through core.end_alerts, and returns its summary. Raises SR090 if it is not theirs. Returns the error SR093 for a wrong code, and SR092 if somebody has already ended the alert in another way. These errors are not raised, so that the code is counted or takes effect.';
 revoke all on function core.end_alert(uuid, uuid, text, text) from public;
 grant execute on function core.end_alert(uuid, uuid, text, text) to saferoute_api;

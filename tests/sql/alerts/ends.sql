@@ -1,6 +1,6 @@
 -- Every alarm ends, and none ends unseen.
 begin;
-select plan(28);
+select plan(30);
 create function pg_temp.id(n integer) returns uuid language sql as $$
 select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
 $$;
@@ -59,6 +59,8 @@ select is(
 );
 select is(api.alert_status(pg_temp.id(3)) ->> 'state', 'lapsed', 'the walker sees it as lapsed');
 select tests.pass('1 year');
+select is(api.resolve_alert(pg_temp.id(3)) ->> 'state', 'lapsed', 'the walker''s late answer is accepted, and changes nothing');
+select is(api.acknowledge_by_link(tests.link('ben@mail.example')) ->> 'state', 'lapsed', 'a contact''s late answer is accepted too');
 select is(tests.work(), '{}', 'nothing follows the lapse');
 
 -- The duress warning, and who can end it.
