@@ -156,7 +156,8 @@ function showWalk(alert) {
 }
 
 function showButtons(alert) {
-  var canClose = !isOver && !alert.closed_by_you;
+  // The button stays after closed_by_you, because this contact may become the only one.
+  var canClose = !isOver;
   var closing = !canClose ? [] : isConfirming ? ["safe_no", "safe_yes"] : ["safe"];
   var question = alert.duress ? words.safe_question_duress : words.safe_question;
   put("question", canClose && isConfirming ? fill(question, { name: alert.from_name }) : "");

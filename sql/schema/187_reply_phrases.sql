@@ -63,7 +63,7 @@ from (
         || 'attacked|attacking|assaulted|mugged|robbed|raped|rape|kidnapped|stabbed|knife|gun|bleeding|hurt|'
         || 'injured|I fell|can''t breathe|scared|frightened|following me|follows me|followed|chasing me|'
         || 'watching me|grabbed me|hit me|won''t let me|save me|not safe|unsafe|don''t feel safe|not ok|not okay|'
-        || 'call someone|call somebody|🆘|🚨|🚓|🚑'
+        || 'not fine|not alright|helpme|hlp|send someone|send somebody|come get me|call someone|call somebody|🆘|🚨|🚓|🚑'
     ),
     (
         'en', 'harmless', 'walker',
@@ -196,7 +196,7 @@ from (
         'pt', 'help', 'walker',
         'ajuda|ajude|ajudem|ambulância|190|perigo|medo|me seguindo|seguindo me|me segue|a seguir me|'
         || 'atacada|atacaram|assalto|assaltada|assaltado|sangrando|ferida|ferido|machucada|machucado|eu caí|'
-        || 'não estou bem'
+        || 'não estou bem|não tô bem'
     ),
     (
         'pt', 'harmless', 'walker',

@@ -67,13 +67,14 @@ begin
         -- Tier numbers continue. However often the walker presses, contacts get one more message a minute at most.
         select coalesce(max(d.tier) filter (where d.kind = core.alert_kind(p_alert)), 0), greatest(
             v_now, interval '1 minute' + max(d.due_at) filter (where p_event = 'called' and d.state <> 'cancelled'
-                and (d.kind = 'updated' or d.kind = 'alert' and p_alert.tier_offset > 0 and d.tier > p_alert.tier_offset))
+                and (d.kind in ('updated', 'duress') or d.kind = 'alert' and p_alert.tier_offset > 0 and d.tier > p_alert.tier_offset))
         ) into p_alert.tier, p_alert.due_at
         from core.alert_deliveries as d
         where d.alert_id = p_alert.alert_id;
         p_alert.tier_offset := p_alert.tier;
         p_alert.headline := v_step.headline;
         p_alert.acknowledged_by := null;
+        p_alert.closed_by := case p_event when 'called' then '{}' else p_alert.closed_by end;
         p_alert.acknowledged_at := case when p_alert.is_duress then p_alert.acknowledged_at end;
     end if;
 

@@ -23,12 +23,17 @@ begin
     loop
         -- Both codes write the same rows here, and a worker notifies the contacts later, so both take equally long.
         perform core.apply_alert_event(
-            v_alert, case v_code when 'duress' then 'duress_code' else p_state end, 'walker', jsonb_build_object('shown', p_state)
+            v_alert, case when v_code = 'duress' and (v_alert.alert_id = p_alert_id or v_alert.is_duress or not v_alert.is_drill) then 'duress_code' else p_state end,
+            'walker', jsonb_build_object('shown', p_state)
         );
         if not v_alert.is_duress then
             v_entries := v_entries || core.inbox_entry(v_alert, p_user_id, p_state, '{}');
         end if;
     end loop;
+    -- The duress code warns the contacts even if nothing was open, unless this is a drill or a retry.
+    if v_code = 'duress' and p_code <> '' and not exists (select from core.alerts as a where a.alert_id = p_alert_id and (a.is_duress or a.is_drill)) then
+        perform core.raise_hidden_alert(p_user_id, null);
+    end if;
     perform core.enqueue_task('alarm', 'escalate', '[]');
     perform core.add_inbox_entries(v_entries);
     return cardinality(v_entries);

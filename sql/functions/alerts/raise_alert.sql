@@ -23,6 +23,7 @@ declare
     v_alert core.alerts;
     v_left_out text [];
     v_joined core.alerts;
+    v_hidden core.alerts;
     v_event constant text := case p_cause when 'sos' then 'called' else 'alarm' end;
     v_entries core.inbox_entries [];
     v_summary json;
@@ -54,6 +55,16 @@ begin
     if v_alert.alert_id is not null then
         return core.alert_summary(v_alert.alert_id, p_alert_id);
     end if;
+    for v_hidden in
+        select a.* from core.alerts as a
+        where a.user_id = p_user_id and a.ended_at is null and a.is_duress and not a.is_drill and p_cause = 'sos' and not v_call.is_drill
+    loop
+        insert into core.alert_positions (alert_id, recorded_at, user_id, geom, accuracy_m)
+        select v_hidden.alert_id, v_call.position_at, p_user_id, v_call.geom, v_call.accuracy_m
+        where v_read.position_from = 'app'
+        on conflict do nothing;
+        perform core.apply_alert_event(v_hidden, 'called', 'walker', core.call_content(v_call, v_left_out));
+    end loop;
     -- An SOS joins the alert that the walker sees as open, unless its newest call is so old that this is another incident.
     select a.* into v_joined
     from core.shown_open_alerts as o

@@ -16,6 +16,8 @@ begin
     if core.shows_open_alert(p_user_id, p_journey_id) then
         perform core.fail('SR231');
     end if;
+    -- Deleting a walk under way ends it without the code, which the contacts may have to learn.
+    perform core.end_journey(p_user_id, p_journey_id, null, false);
     perform core.revoke_share(p_user_id, s.share_id) from core.journey_shares as s where s.journey_id = p_journey_id;
     insert into core.removed_journeys (journey_id, user_id, walked)
     values (p_journey_id, p_user_id, case

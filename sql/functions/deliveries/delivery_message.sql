@@ -6,6 +6,7 @@ declare
     v_alert core.alerts;
     v_endpoint core.notification_endpoints;
     v_link text := core.make_alert_link(p_delivery);
+    v_warned core.alert_deliveries;
     v_city core.cities;
     v_point core.journey_points;
     v_place text;
@@ -24,13 +25,25 @@ begin
     v_city := core.place_at(v_alert.geom);
     v_ended := core.who_ended(v_alert, p_delivery.contact_id);
     v_place := core.place_in_words(v_city, v_alert.geom, v_alert.accuracy_m, p_delivery.language);
+    -- A contact gets no all-clear while another alert of the walker, of which they know, is open under duress.
+    if v_alert.ended_at is not null and not v_alert.is_drill then
+        select d.* into v_warned
+        from core.alerts as a
+        inner join core.alert_deliveries as d using (alert_id)
+        where a.user_id = v_alert.user_id and a.ended_at is null and a.is_duress and not a.is_drill
+            and d.contact_id = p_delivery.contact_id and d.address = p_delivery.address
+        limit 1;
+        v_link := case when found then core.make_alert_link(v_warned) else v_link end;
+    end if;
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case
+        when v_warned.alert_id is not null then 'duress_goes_on'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by_name' is not null then 'resolved_by_name'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact' then 'resolved_by_contact'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'operator' then 'resolved_by_operator'
         when p_delivery.kind = 'updated' then 'called_again'
-        -- Every tier of a duress alert repeats the warning. One that the walker never saw began with the end of a walk.
-        when p_delivery.kind = 'duress' and v_alert.shown_ended_at = '-infinity' then 'duress_walk'
+        -- Every tier of a duress alert repeats the warning. One that the walker never saw may have begun with the end of a walk.
+        when p_delivery.kind = 'duress' and v_alert.shown_ended_at = '-infinity'
+            and exists (select from core.journeys as j where j.journey_id = v_alert.journey_id and j.ended_at is not null) then 'duress_walk'
         when p_delivery.kind <> 'alert' then p_delivery.kind
         when exists (
             select from core.alert_deliveries as d

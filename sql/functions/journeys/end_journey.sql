@@ -17,6 +17,9 @@ begin
     perform core.lock_walker(p_user_id);
     v_journey := core.own_journey(p_user_id, p_journey_id);
     if v_journey.ended_at is not null then
+        if p_code <> '' and core.try_code(p_user_id, p_code) = 'duress' then
+            perform core.raise_hidden_alert(p_user_id, p_journey_id);
+        end if;
         return core.journey_summary(v_journey);
     end if;
     -- Allow for a client clock that is off by up to ten minutes, as core.start_journey does.
@@ -32,7 +35,7 @@ begin
     returning j.* into v_journey;
     v_needs_code := core.end_watch(v_journey, p_has_arrived, v_code, clock_timestamp());
     if v_code = 'duress' and (v_needs_code or p_code <> '') then
-        perform core.raise_hidden_alert(v_journey);
+        perform core.raise_hidden_alert(p_user_id, p_journey_id);
     end if;
     return core.journey_summary(v_journey);
 end

@@ -18,10 +18,16 @@ begin
         return jsonb_build_object('result', case when (v_alert ->> 'told')::integer > 0 then 'sos_raised' else 'sos_alone' end);
     end if;
     if v_text is not null then
-        perform core.note_journey_event(v_watch, 'reply', null, null, jsonb_build_object('text', v_text), coalesce(p_at, clock_timestamp()));
+        perform core.note_journey_event(v_watch, 'reply', null, null, jsonb_build_object('text', v_text), coalesce(p_at, clock_timestamp()))
+        where v_watch.journey_id is not null;
         perform core.append_alert_event(a.alert_id, 'replied', null, jsonb_build_object('message', v_text, 'pressed_at', p_at))
         from core.alerts as a
         where a.user_id = p_link.user_id and a.ended_at is null and not a.is_drill;
+    end if;
+    if exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id and not a.is_drill) then
+        return '{"result": "passed_on"}';
+    elsif v_watch.journey_id is null then
+        return '{"result": "unknown"}';
     end if;
     return jsonb_build_object(
         'result', 'not_checked_in', 'template', 'reply_unclear', 'link', core.make_check_in_link(v_watch, p_link.expires_at)
@@ -30,6 +36,6 @@ end
 $$;
 
 comment on function core.answer_walker(core.check_in_links, text, text, timestamptz) is
-'Acts on the SMS with which a walker answers the warning that had this link, and returns our answer. A yes checks her in. A cry for help raises an SOS with her words. An unclear reply leaves the watch as it is: she gets a new link, and her words are kept for the contacts.';
+'Acts on the SMS with which a walker answers the warning that had this link, and returns our answer. If she was not warned, p_link has only user_id. A yes checks her in. A cry for help raises an SOS with her words. An unclear reply leaves the watch as it is: she gets a new link, and her words are kept for the contacts.';
 revoke all on function core.answer_walker(core.check_in_links, text, text, timestamptz) from public;
 grant execute on function core.answer_walker(core.check_in_links, text, text, timestamptz) to saferoute_tasks;

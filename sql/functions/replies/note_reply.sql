@@ -46,6 +46,23 @@ begin
     limit 1;
     if found then
         v_meaning := core.reply_meaning(p_text, 'walker');
+    elsif v_alerts.is_open is not true then
+        -- Without a warning there is nothing to say yes to. But a walker may cry for help, or write to the contacts of her alert.
+        select
+            jsonb_populate_record(null::core.check_in_links, jsonb_build_object('user_id', u.user_id)) as link,
+            lower(split_part(u.language, '-', 1)) as language, false as is_waiting
+        into v_warning
+        from core.users as u
+        where u.phone = any(core.sender_numbers(p_from)) and exists (
+            select from (
+                select a.ended_at from core.shown_alerts as a where a.user_id = u.user_id and not a.is_drill
+                union all
+                select w.ended_at from core.watches as w where w.user_id = u.user_id
+            ) as e
+            where e.ended_at is null or v_alerts.delivery_ids is null and e.ended_at > now() - interval '24 hours'
+        )
+        limit 1;
+        v_meaning := case when found then nullif(core.reply_meaning(p_text, 'walker'), 'yes') end;
     end if;
 
     -- The sender may be a warned walker and also a contact in an open alert. If the words fit only one of the two, they
@@ -60,13 +77,15 @@ begin
         v_alerts.delivery_ids := null;
     elsif v_alerts.delivery_ids is null then
         v_answer := '{"result": "unknown"}';
-    elsif v_alerts.is_yes and (v_alerts.walkers = 1 or not v_alerts.is_open) then
+    elsif not v_alerts.is_open then
+        v_answer := '{"result": "ended"}';
+    elsif v_alerts.is_yes and v_alerts.walkers = 1 then
         select jsonb_build_object('result', case when bool_or(core.acknowledge(d.alert_id, d.contact_id, 'sms')) then 'acknowledged' else 'ended' end)
         into v_answer
         from core.alert_deliveries as d
         where d.delivery_id = any(v_alerts.delivery_ids);
     else
-        v_answer := jsonb_build_object('result', case when v_alerts.walkers > 1 and v_alerts.is_open then 'which' else 'not_understood' end);
+        v_answer := jsonb_build_object('result', case when v_alerts.walkers > 1 then 'which' else 'not_understood' end);
         perform core.append_alert_event(
             d.alert_id, case v_answer ->> 'result' when 'which' then 'asked_which' else 'not_understood' end, d.delivery_id,
             jsonb_build_object('contact_id', d.contact_id, 'provider', p_provider)

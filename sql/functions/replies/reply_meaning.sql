@@ -24,13 +24,16 @@ begin
     ) then
         return 'yes';
     end if;
-    -- Signs such as brackets do not hide a cry for help.
+    -- A phone sends a reaction as an SMS that quotes our own text, whose words are not hers.
+    v_words := core.reply_words(regexp_replace(p_text, '["\u201c\u201e\u00ab].*(Safe Route|/check-in#).*["\u201c\u201d\u00bb]', ' '));
+    -- Signs such as brackets do not hide a cry for help, and neither do doubled letters.
     v_words := ' ' || regexp_replace(v_words, '[ :;()*/_~#]+', ' ', 'g');
     for v_harmless in select p.phrase from unnest(v_phrases) as p where p.meaning = 'harmless' loop
         v_words := replace(v_words, ' ' || v_harmless, ' . ');
     end loop;
     return case
-        when exists (select from unnest(v_phrases) as p where p.meaning = 'help' and strpos(v_words, ' ' || p.phrase) > 0) then 'help'
+        when exists (select from unnest(v_phrases) as p where p.meaning = 'help'
+            and strpos(regexp_replace(v_words, '([a-z])\1', '\1', 'g'), ' ' || regexp_replace(p.phrase, '([a-z])\1', '\1', 'g')) > 0) then 'help'
         else 'unclear'
     end;
 end
