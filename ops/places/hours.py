@@ -1,66 +1,66 @@
-"""Turn an `opening_hours` tag into the open minutes of a week."""
+"""Turn an `opening_hours` tag into the weekly schedules that core.places stores."""
 
 import re
-from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
+from collections.abc import Iterable
+from datetime import date, timedelta
+from typing import NamedTuple
 
-from ops.streets.hours import WEEK, Clock, tidy
+from ops.streets.schedule import DAY, Calendar, Clock
 
-_SEASONAL = re.compile(
-    r"jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|sunrise|sunset|dawn|dusk", re.I
+_WEEKS = 366
+"""Hours that depend on the date are stored for seven years, beginning with the year before the
+import. Outside these years they are unknown.
+"""
+_WEEKLY = re.compile(r"(Mo|Tu|We|Th|Fr|Sa|Su|[-,])* [-+,:\d]*")
+"""Matches the days and times of a rule that is the same in every week."""
+_BARE_HOURS = re.compile(
+    r"(?<![\d:.])(1[0-2]|0?\d)(?::\d\d)? ?- ?([1-9])(?::\d\d)?(?![\d:.]| ?[ap])"
 )
-_HAS_TIMES = re.compile(r"\d|sunrise|sunset|dawn|dusk")
-"""Matches a tag that contains a digit or a solar event such as sunset.
-
-A tag that does not match, such as "Mo-Fr" or "PH off", is treated as having unknown hours, because
-the parser would read it as open around the clock.
-"""
-_NOT_WEEKLY = re.compile(r"\[|\+|\bweek\b")
-"""Matches rules that a weekly schedule cannot express, such as "Sa[1]" (the first Saturday of a
-month) or "18:00+" (no closing time). Their hours are treated as unknown.
-"""
+"""Matches times such as "9-5" or "10:00-6:30", whose end probably means the afternoon."""
 
 
-def open_minutes(tag: str, clock: Clock) -> list[str] | None:
-    """Return PostgreSQL multiranges of the open minutes since Monday 00:00, local time.
+class Schedule(NamedTuple):
+    """The columns of core.places that hold opening hours. All are None if the hours are unknown."""
 
-    The list has a single multirange for the whole year or, if the hours depend on the season,
-    twelve multiranges from January to December. Public holidays and single dates are not taken into
-    account. A tag that is just "off" or "closed" gives an empty multirange.
-
-    Return None if the tag names no times, is invalid, or cannot be expressed as a weekly schedule.
-    Also return None if any interval of a sampled week is marked as unknown, or is open but has a
-    comment such as "by appointment".
-    """
-    # Imported late, so that other `saferoute` commands start faster.
-    from opening_hours import OpeningHours, State, validate
-
-    # Drop the fallback rules after "||". Also drop the "+" of an open end such as "18:00-02:00+",
-    # so that the place counts as open only until the stated time.
-    rule = re.sub(r"(-\d\d:\d\d)\+", r"\1", tidy(tag.partition("||")[0]))
-    if tag.strip() in ("off", "closed"):
-        return ["{}"]
-    if not _HAS_TIMES.search(tag) or _NOT_WEEKLY.search(rule) or not validate(rule):
-        return None
-    zone = ZoneInfo(clock.time_zone)
-    hours = OpeningHours(rule, timezone=zone, coords=(clock.lat, clock.lon), auto_country=False)
-    weeks = []
-    for month in range(1, 13) if _SEASONAL.search(tag) else [clock.since.month]:
-        # Evaluate the week that contains the 12th of the month, because that week never includes
-        # Christmas or New Year.
-        middle = datetime(clock.since.year + (month < clock.since.month), month, 12)
-        monday = middle - timedelta(middle.weekday())
-        ranges = []
-        for start, end, state, comment in hours.intervals(monday, monday + timedelta(7)):
-            # Treat the hours as unknown if an open interval has a comment, because the comment
-            # usually says "by appointment".
-            if state == State.UNKNOWN or (state == State.OPEN and comment):
-                return None
-            if state == State.OPEN:
-                ranges.append(f"[{_minute(start, monday)},{_minute(end, monday)})")
-        weeks.append(f"{{{','.join(ranges)}}}")
-    return weeks
+    open_minutes: list[str] | None = None
+    unknown_minutes: list[str] | None = None
+    first_week: date | None = None
+    week_schedules: list[int] | None = None
 
 
-def _minute(at: datetime | None, monday: datetime) -> int:
-    return WEEK if at is None else (at.replace(tzinfo=None) - monday) // timedelta(minutes=1)
+class PlaceHours:
+    """Reads the opening hours of one city's places."""
+
+    def __init__(self, clock: Clock) -> None:
+        new_year = date(clock.since.year - 1, 1, 1)
+        self._monday = new_year - timedelta(new_year.weekday())
+        self._week = Calendar(clock, self._monday, 7, is_strict=True)
+        self._years = Calendar(clock, self._monday, 7 * _WEEKS, is_strict=True)
+
+    def schedule(self, tag: str) -> Schedule:
+        """Return when a place with this tag is open, and when the tag leaves that unknown."""
+        # Drop the fallback rules after "||", which usually say "by appointment".
+        rules = self._week.rules(tag.partition("||")[0])
+        if (
+            rules is None
+            # The dates of school holidays are not known.
+            or any("SH" in rule.days for rule in rules)
+            or any(int(end) <= int(start) for start, end in _BARE_HOURS.findall(tag))
+        ):
+            return Schedule()
+        is_weekly = all(_WEEKLY.fullmatch(f"{rule.days} {rule.times}") for rule in rules)
+        days = (self._week if is_weekly else self._years).days(rules)
+        weeks = [tuple(days[monday : monday + 7]) for monday in range(0, len(days), 7)]
+        numbers = {week: number for number, week in enumerate(dict.fromkeys(weeks), start=1)}
+        return Schedule(
+            [_multirange(day.open for day in week) for week in numbers],
+            [_multirange(day.unknown for day in week) for week in numbers],
+            None if is_weekly else self._monday,
+            None if is_weekly else [numbers[week] for week in weeks],
+        )
+
+
+def _multirange(days: Iterable[int]) -> str:
+    """Return the minutes of a week's days as a PostgreSQL multirange that counts from Monday."""
+    bits = "".join(f"{minutes:0{DAY}b}"[::-1] for minutes in days)
+    return "{" + ",".join(f"[{run.start()},{run.end()})" for run in re.finditer("1+", bits)) + "}"

@@ -1,7 +1,7 @@
 """Load the places, addresses and base map of an OSM file, as a step of the street import."""
 
 from collections.abc import Callable, Iterator
-from functools import lru_cache, partial
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -12,13 +12,13 @@ from psycopg.rows import dict_row
 from rich.progress import Progress
 
 from ops.places import tags as osm_tags
-from ops.places.hours import open_minutes
+from ops.places.hours import PlaceHours, Schedule
 from ops.places.reader import MapObject, ObjectReader
 from ops.places.sea import sea
 from ops.streets.files import not_whole, open_map
-from ops.streets.hours import Clock
+from ops.streets.schedule import Clock
 
-READER = 1
+READER = 2
 """The version of the code that reads places. Increase it if a change yields different places from
 the same file, so that the next import reads the file again.
 """
@@ -83,7 +83,7 @@ def summary(connection: psycopg.Connection, city_id: int | None) -> dict[str, in
 
 def _rows(path: Path, clock: Clock, bounds: tuple[float, ...]) -> Iterator[tuple[Any, ...]]:
     """Yield rows of the SQL type core.map_object."""
-    hours = lru_cache(maxsize=4096)(partial(open_minutes, clock=clock))
+    hours = lru_cache(maxsize=4096)(PlaceHours(clock).schedule)
     coastlines = []
     try:
         for found in ObjectReader(open_map(path)):
@@ -95,10 +95,10 @@ def _rows(path: Path, clock: Clock, bounds: tuple[float, ...]) -> Iterator[tuple
         raise not_whole(path, error) from None
     lines = [line for line in coastlines if shapely.get_dimensions(line) == 1]
     for polygon in sea(lines, bounds) if lines else []:
-        yield polygon.wkb_hex, True, "water", "sea", *[None] * 8
+        yield polygon.wkb_hex, True, "water", "sea", *[None] * 7, *Schedule()
 
 
-def _row(found: MapObject, hours: Callable[[str], list[str] | None]) -> tuple[Any, ...] | None:
+def _row(found: MapObject, hours: Callable[[str], Schedule]) -> tuple[Any, ...] | None:
     """Return the `core.map_object` row for an OSM object.
 
     Return None if neither the place search nor the base map needs the object.
@@ -106,8 +106,9 @@ def _row(found: MapObject, hours: Callable[[str], list[str] | None]) -> tuple[An
     tags = found.tags
     name = osm_tags.name(tags)
     if found.wkb is None:
-        is_street = name and "highway" in tags
-        return (*[None] * 5, name, osm_tags.other_names(tags), *[None] * 5) if is_street else None
+        if not name or "highway" not in tags:
+            return None
+        return *[None] * 5, name, osm_tags.other_names(tags), *[None] * 4, *Schedule()
     area = osm_tags.area_drawing(tags) if found.is_area else None
     drawing = area or (None if found.is_node else osm_tags.line_drawing(tags))
     kind = osm_tags.place_kind(tags, is_node=found.is_node)
@@ -127,5 +128,5 @@ def _row(found: MapObject, hours: Callable[[str], list[str] | None]) -> tuple[An
         house_number,
         help_kind,
         opening_hours,
-        hours(opening_hours) if opening_hours else None,
+        *(hours(opening_hours) if opening_hours else Schedule()),
     )

@@ -6,8 +6,9 @@ from typing import NamedTuple
 import numpy as np
 
 from ops.streets import walkable
-from ops.streets.hours import Clock, Hours, Ranges
+from ops.streets.hours import Hours, Ranges
 from ops.streets.network import Streets
+from ops.streets.schedule import Clock
 from ops.streets.squares import inside
 from ops.streets.walkable import Tags, TimedTags
 

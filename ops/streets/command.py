@@ -29,12 +29,12 @@ from ops.progress import progress
 from ops.streets import surroundings
 from ops.streets.closures import Closure, closures
 from ops.streets.files import MOST_DEGREES, too_wide
-from ops.streets.hours import Clock
 from ops.streets.network import Floats, Integers, Streets, cut, read
+from ops.streets.schedule import Clock
 
 IDS_PER_CITY = 10**9
 _VERTICES_AT_ONCE = 20_000  # Insert in batches, because PostgreSQL holds each batch in memory.
-READER = 3
+READER = 4
 """The version of the code that reads streets. Increase it if a change yields different streets from
 the same file, so that the next import reads the file again.
 """

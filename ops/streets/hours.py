@@ -6,40 +6,18 @@ Source: the OSM wiki, "Conditional restrictions" and "Key:opening_hours". A cond
 
 import re
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta
+from datetime import timedelta
 from functools import lru_cache
-from zoneinfo import ZoneInfo
 
 import numpy as np
 from numpy.typing import NDArray
 
+from ops.streets.schedule import DAY, Calendar, Clock
 from ops.streets.walkable import CONDITIONAL, Tags, clauses
 
-DAY, WEEK = 1440, 10080  # minutes
 MOST_CLAUSES = 12
 Flags = NDArray[np.bool_]
 Ranges = list[tuple[int, int]]
-
-
-@dataclass(frozen=True)
-class Clock:
-    """The place and the twelve months for which opening hours are evaluated.
-
-    The place is needed because rules can refer to sunrise and sunset.
-    """
-
-    time_zone: str
-    lon: float
-    lat: float
-    since: date
-    """The first day of the twelve months that are evaluated."""
-
-    @property
-    def days(self) -> list[date]:
-        """Every day of the twelve months."""
-        until = self.since.replace(year=self.since.year + 1)
-        return [self.since + timedelta(days) for days in range((until - self.since).days)]
 
 
 class Hours:
@@ -50,8 +28,9 @@ class Hours:
 
     def __init__(self, clock: Clock) -> None:
         self.left_out: set[str] = set()
-        self._clock = clock
-        self._days = clock.days
+        until = clock.since.replace(year=clock.since.year + 1)
+        self._days = [clock.since + timedelta(days) for days in range((until - clock.since).days)]
+        self._calendar = Calendar(clock, clock.since, len(self._days), is_strict=False)
         self._month = np.array([day.month for day in self._days])
         self._weekday = np.array([day.weekday() for day in self._days])
         # Keep the cache small, because each entry has a flag for every minute of the year (0.5 MB).
@@ -114,28 +93,16 @@ class Hours:
         return np.logical_and.reduce(known) if len(known) == len(parts) else None
 
     def _open_minutes(self, text: str) -> Flags | None:
-        # Imported late, so that other `saferoute` commands start faster.
-        from opening_hours import OpeningHours, State, validate
-
-        clock, begin = self._clock, datetime.combine(self._days[0], time())
         found = np.zeros(len(self._days) * DAY, bool)
-        # Evaluate each part between "||" (the separator of fallback rules) on its own, because
-        # opening-hours-py 2.1 applies the rules after "||" only on the first day.
-        rules = [tidy(part) for part in text.split("||")]
-        if not all(validate(rule) for rule in rules):
-            self.left_out.add(text)
-            return None
-        for rule in rules:
-            hours = OpeningHours(
-                rule,
-                timezone=ZoneInfo(clock.time_zone),
-                coords=(clock.lat, clock.lon),
-                # Ignore public holidays, because a weekly schedule cannot express them.
-                auto_country=False,
+        # The rules after "||" are fallbacks, which add their hours to those of the others.
+        for part in text.split("||"):
+            if (rules := self._calendar.rules(part)) is None:
+                self.left_out.add(text)
+                return None
+            days = b"".join(
+                day.open.to_bytes(DAY // 8, "little") for day in self._calendar.days(rules)
             )
-            for start, end, state, _ in hours.intervals(begin, begin + timedelta(len(self._days))):
-                if state == State.OPEN:
-                    found[_minute(start, begin) : _minute(end, begin)] = True
+            found |= np.unpackbits(np.frombuffer(days, np.uint8), bitorder="little").astype(bool)
         return found
 
 
@@ -149,40 +116,3 @@ class _At:
 
     def get(self, key: str, /) -> str | None:
         return self._values.get(key) or self._tags.get(key)
-
-
-def _minute(at: datetime, begin: datetime) -> int:
-    """Return the wall-clock minutes since `begin`."""
-    return int((at.replace(tzinfo=None) - begin).total_seconds()) // 60
-
-
-def tidy(text: str) -> str:
-    """Normalize common informal spellings of opening hours to the specification's syntax."""
-    text = re.sub(r"\s*(?:[–—−]|\bto\b|\btill?\b|\buntil\b)\s*", "-", text, flags=re.I)
-    text = re.sub(r"\b(\d{1,2})(?:[:.](\d\d))?\s*([ap])\.?m\b\.?", _of_24_hours, text, flags=re.I)
-    text = re.sub(r"\b(\d{1,2})[.h](\d\d)\b", r"\1:\2", text)
-    text = re.sub(
-        r"\b(mon|tue|wed|thu|fri|sat|sun)(s|r|rs|nes|ur)?(day)?\b", _weekday, text, flags=re.I
-    )
-    text = re.sub(
-        r"(^|; *|\b(?:Mo|Tu|We|Th|Fr|Sa|Su) )(\d{1,2})-(\d{1,2})(?=\s*($|[;,]))",
-        r"\1\2:00-\3:00",
-        text.strip(" ;"),
-    )
-    # Put "unknown" before a rule that is only a quoted comment, such as "by appointment". Otherwise
-    # the parser would read the rule as "open".
-    text = re.sub(r'(^|;)\s*(?=")', r"\1 unknown ", text).strip()
-    # If all rules only say when the place is closed, such as "Sa-Su off", put "24/7" before them.
-    # The mapper means that it is open at all other times, but the parser would read it as always
-    # closed.
-    is_exception = all(re.search(r"\s(off|closed)$", rule.strip()) for rule in text.split(";"))
-    return f"24/7; {text}" if is_exception else text
-
-
-def _weekday(found: re.Match[str]) -> str:
-    return found[1][:2].capitalize()
-
-
-def _of_24_hours(found: re.Match[str]) -> str:
-    hour = int(found[1]) % 12 + (12 if found[3].lower() == "p" else 0)
-    return f"{hour:02}:{found[2] or '00'}"

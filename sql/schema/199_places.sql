@@ -10,14 +10,20 @@ create table if not exists core.places (
     geom geometry (point, 4326) not null,
     help_kind text,
     opening_hours text,
-    open_minutes int4multirange[]
+    open_minutes int4multirange[],
+    unknown_minutes int4multirange[],
+    first_week date,
+    week_schedules smallint[]
 );
 comment on table core.places is 'Stations, shops, parks, neighbourhoods and other places from the map.';
 comment on column core.places.kind is 'The value of the main OSM tag, such as pharmacy or station.';
 comment on column core.places.other_names is 'Names in other languages, former names, short names and the brand.';
 comment on column core.places.help_kind is 'police, hospital, pharmacy, station, shop or bar if a walker can find staff there; otherwise null.';
 comment on column core.places.opening_hours is 'The OSM tag as it was written.';
-comment on column core.places.open_minutes is 'Opening times as ranges of minutes since Monday 00:00 local time; null if they are unknown. The array has a single element if the times are the same all year, and otherwise one for each month.';
+comment on column core.places.open_minutes is 'The place''s different weekly schedules, each as ranges of minutes since Monday 00:00 local time; null if the hours are unknown.';
+comment on column core.places.unknown_minutes is 'For each weekly schedule, the minutes for which the tag is not clear. The place is never reported as open during them, even if open_minutes contains them.';
+comment on column core.places.first_week is 'The Monday on which week_schedules begins; null if every week has the same schedule.';
+comment on column core.places.week_schedules is 'For each week from first_week on, the index of its schedule in open_minutes and unknown_minutes. The hours of other weeks are unknown.';
 create index if not exists places_city on core.places (city_id);
 create index if not exists places_help on core.places using gist (geom) where help_kind is not null;
 create index if not exists places_settlements on core.places using gist (geom)
@@ -152,7 +158,10 @@ begin
             house_number text,
             help_kind text,
             opening_hours text,
-            open_minutes text[]
+            open_minutes text[],
+            unknown_minutes text[],
+            first_week date,
+            week_schedules smallint[]
         );
     end if;
 end

@@ -57,6 +57,8 @@ CHANGED = {
     "core.recent_crimes": {"band", "x_m", "y_m", "crimes"},
     # A sidewalk gets the lighting of its street.
     "core.road_edges": {"is_lit"},
+    # Opening hours that may have been misread become unknown.
+    "core.places": {"open_minutes"},
     # A phone number that was stored with an extra zero after the country code is corrected.
     "core.contacts": {"address"},
     "core.contact_consents": {"address_digest"},
@@ -80,6 +82,14 @@ NUMBERS = {
     # Not corrected, because this walker already has a contact with the correct number.
     (2, "+4402079460018"): "+4402079460018",
     (2, "+442079460018"): "+442079460018",
+}
+HOURS = {
+    # Maps a tag that an earlier release has read to whether its hours are still known afterwards.
+    "24/7": True,
+    "Mo-Fr 08:00-12:00,14:00-18:00; Sa,Su 9:00-02:00; PH off": True,
+    "Su off": False,
+    "Mo-Fr 07:00-19:00; Sa, Su 09:00-16:00": False,
+    "08:00-22:00; Dec 20-Jan 06 off": False,
 }
 CUSTOM_TEXTS = [
     ("alert_sos", "sms", "en", None, "Night Walks: {from_name} wants you to look. {link}"),
@@ -165,6 +175,12 @@ def add_awkward_rows(connection: psycopg.Connection, name: str) -> None:
             where (template, channel, language) = (%s, %s, %s)""",
             [(*text[3:], *text[:3]) for text in custom_texts],
         )
+        if name == "9f1e343":
+            cursor.executemany(
+                """insert into core.places (city_id, kind, geom, opening_hours, open_minutes)
+                values (0, 'bar', st_point(0, 0, 4326), %s, '{"{[0,10080)}"}')""",
+                [(tag,) for tag in HOURS],
+            )
         if name.startswith("266efe9"):
             cursor.executemany(
                 """insert into core.contacts
@@ -274,6 +290,13 @@ def test_numbers_with_an_extra_zero_are_corrected(migrated: psycopg.Connection) 
     )
     expected = sorted((walker, becomes) for (walker, _), becomes in NUMBERS.items())
     assert sorted(found.fetchall()) == expected
+
+
+@only("9f1e343")
+def test_stored_opening_hours_are_kept_only_if_they_are_plain(migrated: psycopg.Connection) -> None:
+    query = """select p.opening_hours, core.open_for(p, '2027-01-02 01:00') is not null
+        from core.places as p where p.city_id = 0"""
+    assert dict(migrated.execute(query).fetchall()) == HOURS
 
 
 def test_place_search_finds_streets_and_crossings_imported_before_the_migration(

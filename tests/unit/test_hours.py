@@ -5,7 +5,8 @@ from datetime import date
 import pytest
 
 from ops.streets import walkable
-from ops.streets.hours import Clock, Hours
+from ops.streets.hours import Hours
+from ops.streets.schedule import Clock
 from ops.streets.walkable import Tags
 
 LONDON = Clock("Europe/London", -0.1, 51.5, date(2026, 12, 1))
@@ -71,6 +72,10 @@ def test_every_way_of_tagging_open_from_8_to_21_closes_the_gate_at_night(
         ({"opening_hours": "Sa-Su off"}, "12:00", SUNDAY, 6, True),
         ({"opening_hours": "06:00-01:00"}, "00:30", MONDAY, 6, False),
         ({"opening_hours": "06:00-01:00"}, "01:30", MONDAY, 6, True),
+        ({"opening_hours": "Mo-Fr 07:00-19:00; Sa, Su 09:00-16:00"}, "03:00", SATURDAY, 6, True),
+        ({"opening_hours": "Mo-Sa 06:00-02:00; Su off"}, "01:00", SUNDAY, 6, False),
+        ({"opening_hours": "Mo-Sa 06:00-02:00; Su off"}, "01:00", MONDAY, 6, True),
+        ({"opening_hours": "May-Sep"}, "03:00", MONDAY, 6, False),
         ({"opening_hours": '"by appointment"'}, "12:00", MONDAY, 6, True),
         ({"access:conditional": "no @ (21:00-06:00 AND Sa)"}, "22:00", MONDAY, 6, False),
         ({"access:conditional": "no @ (21:00-06:00 AND Sa)"}, "22:00", SATURDAY, 6, True),

@@ -21,7 +21,7 @@ begin
         with
         near as (
             select distinct on (p.help_kind, p.name, st_snaptogrid(p.geom, 0.001))
-                p.*, d.metres, core.open_for(p.open_minutes, v_local) as open_min
+                p.*, d.metres, core.open_for(p, v_local) as open_min
             from core.places as p
             cross join lateral (select core.metres_apart(p_position, p.geom)) as d (metres)
             where p.help_kind is not null and p.geom && core.expand_metres(p_position, 2000)

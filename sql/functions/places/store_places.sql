@@ -15,7 +15,7 @@ begin
     shapes as materialized (
         select
             o.layer, o.drawn_as, o.kind, left(o.name, 200) as name, o.other_names, left(o.street, 200) as street, o.house_number,
-            o.help_kind, o.opening_hours, o.open_minutes,
+            o.help_kind, o.opening_hours, o.open_minutes, o.unknown_minutes, o.first_week, o.week_schedules,
             st_setsrid(case
                 when o.is_area and st_geometrytype(o.geom) = 'ST_LineString' and st_npoints(o.geom) > 3 then st_makepolygon(o.geom)
                 else o.geom
@@ -31,10 +31,13 @@ begin
     ),
 
     new_places as (
-        insert into core.places (city_id, kind, name, other_names, street, house_number, geom, help_kind, opening_hours, open_minutes)
+        insert into core.places (
+            city_id, kind, name, other_names, street, house_number, geom, help_kind, opening_hours,
+            open_minutes, unknown_minutes, first_week, week_schedules)
         select
             p_city_id, l.kind, l.name, coalesce(l.other_names, '{}'), l.street, left(l.house_number, 20), l.geom,
-            l.help_kind, l.opening_hours, l.open_minutes::int4multirange[]
+            l.help_kind, l.opening_hours, l.open_minutes::int4multirange[], l.unknown_minutes::int4multirange[],
+            l.first_week, l.week_schedules
         from located as l
         where l.kind is not null and l.geom && v_bounds
     ),
