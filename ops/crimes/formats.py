@@ -94,6 +94,9 @@ class Format:
         A name is not split if the header has a column of exactly that name.
         """
         names = dict(self.columns)
+        # A census area's name is preferred to its code, because it includes the local authority.
+        if self.name is FormatName.POLICE_UK and plain(names["area"]) not in map(plain, header):
+            names["area"] = "LSOA code"
         for role, roles in _PARTS.items():
             parts = names.get(role, "").split("+")
             if 1 < len(parts) <= len(roles) and plain(names[role]) not in map(plain, header):
@@ -119,7 +122,7 @@ POLICE_UK = Format(
         "lon": "Longitude",
         "lat": "Latitude",
         "category": "Crime type",
-        "area": "LSOA code",
+        "area": "LSOA name",
         "force": "Reported by",
     },
 )

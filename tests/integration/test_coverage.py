@@ -121,3 +121,28 @@ def test_a_police_force_whose_data_ends_years_before_its_neighbours_loses_covera
     assert alone > 0, "old, and still all there is"
     report(city, tmp_path, "Cheshire Constabulary", ["2019-05"], step=STEP / 2)
     assert 0 < known_streets(city) < alone, "or its streets would look safer each year"
+
+
+def test_rows_beyond_a_forces_border_leave_the_risk_unknown_and_are_reported(
+    city: psycopg.Connection, tmp_path: Path
+) -> None:
+    rows = [
+        f"{x}-{y}-{n},2019-05,{FORCE},{WEST + x * STEP},{SOUTH + y * STEP},,{area} 001A,Robbery"
+        for area, columns, crimes in (
+            ("Westby", range(SIDE // 2), 20),
+            ("Eastby", range(SIDE // 2, SIDE), 1),
+        )
+        for x in columns
+        for y in range(SIDE)
+        for n in range(crimes)
+    ]
+    path = tmp_path / "street.csv"
+    path.write_text("\n".join([HEADER.replace("LSOA code", "LSOA name"), *rows]) + "\n")
+    [note] = load(owners_conninfo(city), path, Request("Small")).notes
+    assert "in Eastby" in note
+    assert "--coverage" in note
+    query = "select api.risk_at(%s, %s) -> 'is_known'"
+    known = [
+        city.execute(query, [WEST + x * STEP, SOUTH + MIDDLE]).fetchone()[0] for x in (1, SIDE - 2)
+    ]
+    assert known == [True, False]

@@ -30,14 +30,15 @@ def test_a_data_row_is_not_taken_for_a_header() -> None:
 def test_columns_are_numbered_from_one_and_matched_regardless_of_case() -> None:
     positions = POLICE_UK.positions([name.upper() for name in POLICE_HEADER])
     assert positions == {
-        **{"id": 1, "time": 2, "force": 3, "lon": 5, "lat": 6, "area": 8},
+        **{"id": 1, "time": 2, "force": 3, "lon": 5, "lat": 6, "area": 9},
         "category": 10,
     }
 
 
 def test_optional_columns_may_be_missing() -> None:
-    header = [name for name in POLICE_HEADER if name not in ("Crime ID", "LSOA code")]
+    header = [name for name in POLICE_HEADER if name not in ("Crime ID", "LSOA name")]
     assert "id" not in POLICE_UK.positions(header)
+    assert header[POLICE_UK.positions(header)["area"] - 1] == "LSOA code"
     with pytest.raises(OperatorError, match="no column Month"):
         choose([POLICE_UK], ["Crime ID", *POLICE_HEADER[2:]])
 

@@ -3,21 +3,10 @@ language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 set work_mem = '64MB'
 as $$
-declare
-    v_has_areas boolean := exists (
-        select from core.crime_candidates as c where c.source = p_source and c.action <> 'rejected' and c.area is not null
-    );
-    -- In a file of more than 50,000 rows, merge the points within each grid square of about 50 m, because computing the
-    -- hull of 400,000 points takes 9 s.
-    v_square float8 := case when exists (select from core.crime_candidates offset 50000) then 0.0005 else 1e-9 end;
 begin
     return (
         with places as (
-            select coalesce(c.area, '') as area, st_transform(st_point(avg(st_x(c.geom)), avg(st_y(c.geom)), 4326), p_utm_srid) as geom
-            from core.crime_candidates as c
-            where c.source = p_source and c.action in ('loaded', 'replaced', 'unchanged')
-                and (c.area is not null or not v_has_areas)
-            group by 1, floor(st_x(c.geom) / v_square), floor(st_y(c.geom) / v_square)
+            select p.area, p.geom from core.reporting_places(p_source, p_utm_srid) as p where not p.is_stray
         ),
         centres as (
             select
@@ -58,5 +47,5 @@ end
 $$;
 
 comment on function core.reporting_area(text, integer) is
-'Returns the area for which a source reports crimes (EPSG:4326 multipolygon). It takes the concave hull of the crimes in each district that the file names, widens the hulls by 50 m and joins them across gaps of up to 500 m. A crime is left out as an outlier if its distance from the district''s centre is more than four times the 75th percentile of those distances.';
+'Returns the area for which a source reports crimes (EPSG:4326 multipolygon). It takes the concave hull of the crimes in each area of core.reporting_places, without the stray ones, widens the hulls by 50 m and joins them across gaps of up to 500 m. A crime is left out as an outlier if its distance from the area''s centre is more than four times the 75th percentile of those distances.';
 revoke all on function core.reporting_area(text, integer) from public;
