@@ -1,5 +1,6 @@
 """`saferoute check`: the go-live checklist, on any kind of installation."""
 
+import shlex
 import socket
 import ssl
 from collections.abc import Callable, Iterator, Sequence
@@ -49,9 +50,9 @@ def check(as_json: console.AsJson = False) -> None:
     """Run the go-live checklist. It changes nothing, and exits with 1 if there is a problem.
 
     It checks secrets, the public address and its certificate, a provider for each channel, backups,
-    the age of the crime data, pg_dump, Redis and the route engine. A warning points out a
-    limitation that you may choose to accept. The command sends no messages, so test the providers
-    with a drill (a rehearsal of a call for help).
+    the age of the crime data, emergency numbers, pg_dump, Redis and the route engine. A warning
+    points out a limitation that you may choose to accept. The command sends no messages, so test
+    the providers with a drill (a rehearsal of a call for help).
     """
     found = findings()
     problems = sum(finding.level == "problem" for finding in found)
@@ -77,6 +78,7 @@ def findings() -> list[Finding]:
         "push": _push,
         "backups": _backups,
         "crime data": _crime_data,
+        "emergency": _emergency_numbers,
         "availability": _availability,
     }
     found = []
@@ -272,6 +274,18 @@ def _crime_data(_: Settings) -> Verdicts:
             else:
                 level: Level = "problem" if age > _CRIMES_TOO_OLD else "warning"
                 yield level, f"{text}: import newer ones"
+
+
+def _emergency_numbers(_: Settings) -> Verdicts:
+    query = """select c.name from core.cities as c, core.city_facts(c) as f
+        where f.emergency_number is null order by c.name"""
+    with upkeep.connect() as connection:
+        cities = connection.execute(query).fetchall()
+    for (name,) in cities:
+        how = f"`saferoute cities set {shlex.quote(name)} --emergency-number NUMBER`"
+        yield "problem", f"{name} has no emergency number: run {how}"
+    if not cities:
+        yield "ok", "every city has an emergency number"
 
 
 def _availability(_: Settings) -> Verdicts:

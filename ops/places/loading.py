@@ -89,7 +89,10 @@ def _rows(path: Path, clock: Clock, bounds: tuple[float, ...]) -> Iterator[tuple
         for found in ObjectReader(open_map(path)):
             if found.tags.get("natural") == "coastline" and found.wkb:
                 coastlines.append(shapely.from_wkb(found.wkb))
-            if row := _row(found, hours):
+            if found.is_area and (level := osm_tags.admin_level(found.tags)):
+                name = osm_tags.name(found.tags)
+                yield found.wkb, True, "boundaries", level, None, name, *[None] * 5, *Schedule()
+            if found.tags.get("type") != "boundary" and (row := _row(found, hours)):
                 yield row
     except (RuntimeError, UnicodeDecodeError) as error:
         raise not_whole(path, error) from None

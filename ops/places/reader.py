@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 import osmium
 import shapely
 
-from ops.places.tags import KEYS, STREET_NAME_KEYS, Tags
+from ops.places.tags import KEYS, STREET_NAME_KEYS, Tags, admin_level
 
 
 class MapObject(NamedTuple):
@@ -38,22 +38,56 @@ class ObjectReader:
         self._positions = osmium.NodeLocationsForWays(self._table)
         self._positions.ignore_errors()
         self._factory = osmium.geom.WKBFactory()
+        self._street_of: dict[tuple[str, int], str] = {}
 
     def __iter__(self) -> Iterator[MapObject]:
         """Yield nodes, then ways, then multipolygons."""
+        self._street_of = self._associated_streets()
         relations: list[tuple[Tags, list[int]]] = []
         wanted = osmium.filter.KeyFilter("name", "brand", *KEYS)
         for entity in self._read(osmium.osm.NODE | osmium.osm.RELATION, self._positions, wanted):
             if entity.is_node():
                 if (at := entity.location).valid():
                     wkb = struct.pack("<BIdd", 1, 1, at.lon, at.lat).hex()
-                    yield MapObject(dict(entity.tags), wkb, is_node=True)
-            elif entity.tags.get("type") == "multipolygon":
+                    yield MapObject(self._tags(entity), wkb, is_node=True)
+            elif entity.tags.get("type") == "multipolygon" or admin_level(entity.tags):
                 ways = [member.ref for member in entity.members if member.type == "w"]
-                relations.append((dict(entity.tags), [way for way in ways if way > 0]))
+                relations.append((self._tags(entity), [way for way in ways if way > 0]))
         handlers = [] if self._ways_carry_positions() else [self._positions]
         yield from self._ways(handlers)
         yield from self._multipolygons(relations, handlers)
+
+    def _associated_streets(self) -> dict[tuple[str, int], str]:
+        """Map the type and id of each house in an associatedStreet relation to its street."""
+        wanted = osmium.filter.TagFilter(("type", "associatedStreet"), ("type", "street"))
+        relations = [
+            (
+                relation.tags.get("name") or relation.tags.get("addr:street"),
+                [
+                    m.ref
+                    for m in relation.members
+                    if m.role == "street" and m.type == "w" and m.ref > 0
+                ],
+                [(m.type, m.ref) for m in relation.members if m.role != "street"],
+            )
+            for relation in self._read(osmium.osm.RELATION, wanted)
+        ]
+        # A relation without a name takes that of its street.
+        ways = {way for name, streets, _ in relations if not name for way in streets}
+        found = self._read(osmium.osm.WAY, osmium.filter.IdFilter(ways)) if ways else []
+        names = {way.id: way.tags.get("name") for way in found}
+        return {
+            house: street
+            for name, streets, houses in relations
+            if (street := name or next(filter(None, map(names.get, streets)), None))
+            for house in houses
+        }
+
+    def _tags(self, entity: Any) -> Tags:
+        tags = dict(entity.tags)
+        if self._street_of and (street := self._street_of.get((entity.type_str(), entity.id))):
+            tags.setdefault("addr:street", street)
+        return tags
 
     def _read(self, kinds: Any, *handlers: Any) -> Iterable[Any]:
         with osmium.io.Reader(self._file, kinds) as reader:
@@ -68,7 +102,7 @@ class ObjectReader:
     def _ways(self, handlers: list[Any]) -> Iterator[MapObject]:
         wanted = osmium.filter.KeyFilter(*KEYS, *STREET_NAME_KEYS)
         for way in self._read(osmium.osm.WAY, wanted, *handlers):
-            tags = dict(way.tags)
+            tags = self._tags(way)
             if KEYS.isdisjoint(tags):
                 yield MapObject(tags, None)
             elif wkb := self._line(way):

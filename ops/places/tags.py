@@ -66,6 +66,7 @@ _AREAS = {
     ("leisure", "golf_course"): ("parks", "grass"),
     ("leisure", "pitch"): ("parks", "grass"),
 }
+_ADMIN_LEVELS = {"4", "5", "6", "7", "8"}
 _AREA_KEYS = ("natural", "waterway", "leisure", "landuse", "amenity")
 _WATERWAYS = {"river", "canal", "stream"}
 _TRACKS = {"rail", "light_rail", "subway", "tram", "narrow_gauge", "monorail", "funicular"}
@@ -136,6 +137,12 @@ def help_kind(tags: Tags, kind: str) -> str | None:
     ):
         return None
     return _HELP.get(kind) or ("shop" if tags.get("shop", "no") not in ("no", "vacant") else None)
+
+
+def admin_level(tags: Tags) -> str | None:
+    """Return the level of a boundary from a state (4) down to a municipality (8), or else None."""
+    level = tags.get("admin_level")
+    return level if tags.get("boundary") == "administrative" and level in _ADMIN_LEVELS else None
 
 
 def area_drawing(tags: Tags) -> Drawing | None:

@@ -205,7 +205,9 @@ class MapReader:
                 self._add_area(tags, None, land, (way.id,))
 
     def _add_line(self, kind: str, way: Any) -> None:
-        row = surroundings.Surrounding(kind, None, way.tags.get("name"), walkable.is_lit(way.tags))
+        row = surroundings.Surrounding(
+            kind, None, walkable.name(way.tags), walkable.is_lit(way.tags)
+        )
         self.other_lines.append((self.lines.add(way.nodes, None), row))
 
     def _add_area(
@@ -251,7 +253,7 @@ def _way(number: int, tags: Tags) -> Way | None:
     return Way(
         number,
         walkable.kind(tags) or "",
-        tags.get("name"),
+        walkable.name(tags),
         walkable.is_lit(tags),
         walkable.direction(tags),
         walkable.hours(tags),

@@ -91,6 +91,15 @@ def kind(tags: Tags) -> str | None:
     return "platform" if is_platform else None
 
 
+def name(tags: Tags) -> str | None:
+    """Return a way's name or, for a road that has none, its number, such as "B 999"."""
+    if found := tags.get("name"):
+        return found
+    # On other ways, `ref` numbers a platform, an exit or a parking aisle.
+    is_road = (tags.get("highway") or "").removesuffix("_link") in _NUMBERED
+    return (is_road and (tags.get("ref") or "").partition(";")[0].strip()) or None
+
+
 def refusal(tags: Tags) -> str | None:
     """Return why a way is not walkable, or None if it is."""
     highway = kind(tags)
@@ -249,6 +258,7 @@ def hours(tags: Tags) -> TimedTags | None:
     return TimedTags(tuple(found.items())) if found.keys() & _HOURS else None
 
 
+_NUMBERED = {"trunk", "primary", "secondary", "tertiary", "unclassified", "residential", "road"}
 _ONEWAY = {"yes": 1, "true": 1, "1": 1, "-1": -1, "reverse": -1}
 _BELOW, _ABOVE = re.compile(r"-[\d.]+(;-[\d.]+)*"), re.compile(r"[1-9]\d*")
 _CONVEYING = {"forward": 1, "backward": -1}

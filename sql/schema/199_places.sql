@@ -51,6 +51,18 @@ create table if not exists core.other_street_names (
 comment on table core.other_street_names is 'Names of streets in other languages, and their former names.';
 create index if not exists other_street_names_city on core.other_street_names (city_id);
 
+create table if not exists core.boundaries (
+    city_id integer not null,
+    admin_level smallint not null,
+    town text,
+    geom geometry (geometry, 4326) not null
+);
+comment on table core.boundaries is 'The areas of municipalities and larger administrative units whose whole outline is in the map, clipped to the city''s surroundings.';
+comment on column core.boundaries.admin_level is 'The OSM tag admin_level, 4 to 8. A higher level is a smaller unit.';
+comment on column core.boundaries.town is 'The name of the area if it contains a town or village of that name; otherwise null.';
+create index if not exists boundaries_geom on core.boundaries using gist (geom);
+grant select on core.boundaries to saferoute_api, saferoute_tasks;
+
 create table if not exists core.map_features (
     city_id integer not null,
     layer text not null,
@@ -166,7 +178,7 @@ begin
     end if;
 end
 $$;
-comment on type core.map_object is 'An OSM object in the form in which an import stages it for loading. A row without geom holds the alternative names of a street.';
+comment on type core.map_object is 'An OSM object in the form in which an import stages it for loading. A row without geom holds the alternative names of a street. A row of the layer "boundaries" has its admin_level in drawn_as.';
 comment on type core.search_term is 'A word of a search query. It has one tsquery for each way of matching the word (exactly, as a prefix, with a typing error, or as a kind of place), and one for the index lookup.';
 comment on type core.found_place is 'A search result with its score, before distance is taken into account.';
 

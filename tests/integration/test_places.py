@@ -37,6 +37,15 @@ NODES = {
     22: (2, 0.1, {"amenity": "pharmacy", "name": "Vague", "opening_hours": "ask at the door"}),
     23: (3, 0.1, {"railway": "station", "name": "Satama", "name:sv": "Hamnen", "staffed": "no"}),
     24: (2, 0.3, {"place": "city", "name": "Merelä"}),
+    # A village whose boundary begins at x = 3, and two houses that name no street.
+    25: (3.5, 0.3, {"place": "village", "name": "Kylä"}),
+    26: (3, -0.5, {}),
+    27: (30, -0.5, {}),
+    28: (30, 3, {}),
+    29: (3, 3, {}),
+    30: (2.5, 0.1, {"addr:housenumber": "33"}),
+    31: (2.7, 0.1, {"addr:housenumber": "35"}),
+    32: (28, 0, {}),
 }
 WAYS = {
     1: ([1, 2], {"highway": "residential", "name": "Rantakatu", "name:sv": "Strandgatan"}),
@@ -46,7 +55,18 @@ WAYS = {
     5: ([10, 11, 8], {}),
     # Node 999 is missing from the file, as happens at the edge of an extract.
     6: ([8, 11, 999], {"railway": "rail"}),
+    7: ([26, 27, 28, 29, 26], {}),
+    8: ([2, 32], {"highway": "secondary", "ref": "B 999;E 18"}),
 }
+RELATIONS = """
+<relation id="3" version="1"><member type="way" ref="7" role="outer"/><tag k="type" v="boundary"/>
+<tag k="boundary" v="administrative"/><tag k="admin_level" v="8"/><tag k="name" v="Kylä"/>
+</relation>
+<relation id="4" version="1"><member type="node" ref="30" role="house"/>
+<tag k="type" v="associatedStreet"/><tag k="name" v="Rantakatu"/></relation>
+<relation id="5" version="1"><member type="node" ref="31" role="house"/>
+<member type="way" ref="1" role="street"/><tag k="type" v="associatedStreet"/></relation>
+"""
 
 
 @pytest.fixture(scope="module")
@@ -57,6 +77,7 @@ def file(tmp_path_factory: pytest.TempPathFactory) -> Path:
         *(way(n, nodes, tags) for n, (nodes, tags) in WAYS.items()),
         multipolygon(1, [4, 5], [], {"natural": "wood", "name": "Whole Wood"}),
         multipolygon(2, [4, 998], [], {"natural": "wood", "name": "Broken Wood"}),
+        RELATIONS,
     )
 
 
@@ -75,6 +96,8 @@ def ask(db: psycopg.Connection, call: str, *arguments: object) -> Any:
     [
         ("rantakatu 9", "Rantakatu 9"),
         ("strandgatan 7", "Rantakatu 7"),
+        ("rantakatu 33", "Rantakatu 33"),
+        ("rantakatu 35", "Rantakatu 35"),
         ("hamnen", "Satama"),
         ("anchor", "<b>Anchor"),
         ("broken wood", "Broken Wood"),
@@ -82,6 +105,20 @@ def ask(db: psycopg.Connection, call: str, *arguments: object) -> Any:
 )
 def test_the_files_places_are_found(shared_db: psycopg.Connection, query: str, name: str) -> None:
     assert ask(shared_db, "api.search_places(%s)", query)[0]["name"] == name
+
+
+@pytest.mark.parametrize(
+    ("x", "text"),
+    [
+        (2.5, "Rantakatu near B 999, Merelä"),
+        (3.2, "Rantakatu near B 999, Kylä"),
+        (27, "B 999, Kylä"),
+    ],
+)
+def test_a_position_is_in_the_town_whose_boundary_contains_it(
+    shared_db: psycopg.Connection, x: float, text: str
+) -> None:
+    assert ask(shared_db, "api.place_at(%s, %s)", LON + x / 1e3, LAT)["text"] == text
 
 
 @pytest.mark.parametrize(
@@ -144,9 +181,18 @@ def test_city_details_set_by_an_operator_survive_an_import(
     assert city("atlantis", "--country", "FI").returncode == 2
 
 
+def test_the_checklist_reports_a_city_without_an_emergency_number(
+    own_db: psycopg.Connection,
+) -> None:
+    own_db.execute("update core.cities set country = 'AQ'")
+    own_db.commit()
+    done = saferoute_here("check", **owners_environment(own_db))
+    assert "merela-latest has no emergency number" in done.stdout
+
+
 def test_an_alert_does_not_wait_for_a_locked_map(shared_db: psycopg.Connection) -> None:
     words = "core.place_in_words(c, st_point(%s, %s, 4326), null, 'en') from core.cities as c"
-    assert ask(shared_db, words, LON, LAT) == "Rantakatu, Merelä"
+    assert ask(shared_db, words, LON, LAT) == "Rantakatu near B 999, Merelä"
     shared_db.commit()
     with psycopg.connect(conninfo(shared_db)) as other:
         other.execute("lock table core.places")
@@ -157,5 +203,6 @@ def test_an_alert_does_not_wait_for_a_locked_map(shared_db: psycopg.Connection) 
 def test_libphonenumber_knows_every_emergency_number(shared_db: psycopg.Connection) -> None:
     query = "select emergency_number, country from core.countries where emergency_number <> ''"
     rows = shared_db.execute(query).fetchall()
-    assert len(rows) > 150
+    assert len(rows) > 200
+    assert {("113", "BT"), ("917", "FJ"), ("191", "GH")} <= set(rows), "numbers of the police"
     assert [row for row in rows if not shortnumberinfo.is_emergency_number(*row)] == []

@@ -30,6 +30,7 @@ WATCHED = "b3686be3-c3b9-4006-b67d-035efea0a512"
 CALLS_FOR_HELP = "7763a880-94f3-476c-9f87-e83feb17dd17"
 RENEWED = {
     # Reference data that each release replaces. Customized rows are tested separately.
+    "core.countries",
     "core.crime_category_names",
     "core.endpoint_classes",
     "core.endpoints",

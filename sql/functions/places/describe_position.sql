@@ -22,7 +22,7 @@ declare
     v_cross_street text;
     v_park text;
     v_area text;
-    v_is_town boolean;
+    v_town text;
     v_short text;
     v_words text;
 begin
@@ -39,23 +39,13 @@ begin
         order by f.min_zoom desc, f.name
         limit 1;
     end if;
-    -- Assume a typical radius for each kind of settlement, because the map gives settlements only as points.
-    select left(p.name, 60), p.kind in ('town', 'village') into v_area, v_is_town
-    from core.places as p
-    cross join lateral (
-        select core.metres_apart(p_position, p.geom)
-            / case p.kind when 'town' then 2000 when 'suburb' then 1200 when 'village' then 800 else 600 end
-    ) as d (share)
-    where p.kind in ('town', 'village', 'hamlet', 'suburb', 'quarter', 'neighbourhood')
-        and p.geom && core.expand_metres(p_position, 2000) and d.share < 1 and p.name <> v_facts.display_name
-    order by d.share
-    limit 1;
+    select s.area, s.town into v_area, v_town from core.settlement_at(p_position, v_facts.display_name) as s;
 
     v_short := core.short_street_name(v_street);
     v_words := case
         when v_park is not null and v_street is not null then format(v_wording[1], v_park, v_short)
         when v_park is not null then v_park
-        when v_street is null then case when not v_is_town then v_area end
+        when v_street is null then nullif(v_area, v_town)
         when v_distance_m > 30 or p_precision = 'street' then format(v_wording[2], v_short)
         when v_cross_street is null then v_short
         -- Name the quadrant only once: "Monroe Street NW near 13th Street".
@@ -63,7 +53,7 @@ begin
             core.short_street_name(v_cross_street), coalesce(substring(v_short from ' [NS][EW]$'), '') || '$', ''))
     end;
     return json_build_object(
-        'text', concat_ws(', ', v_words, case when v_is_town then v_area else v_facts.display_name end),
+        'text', concat_ws(', ', v_words, coalesce(v_town, v_facts.display_name)),
         'street', v_street,
         'cross_street', v_cross_street,
         'park', v_park,

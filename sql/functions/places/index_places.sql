@@ -21,6 +21,7 @@ begin
 
     sources (street_number, geom, importance, kind, name, address, names) as (
         select s.number, s.place, least(0.9, 0.5 + s.length_m / 5000), 'street', s.name, null, s.name || o.names
+            || array_remove(array[core.date_in_digits(s.name)], null)
         from streets as s
         left join other_names as o on o.name = s.name
         union all

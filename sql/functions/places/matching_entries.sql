@@ -16,7 +16,7 @@ declare
     v_found core.search_entries[] := '{}';
 begin
     foreach v_term in array p_terms loop
-        v_has_letters := v_has_letters or v_term.is_required and v_term.word !~ '^[0-9]+[a-z]?$';
+        v_has_letters := v_has_letters or v_term.is_required and v_term.word !~ '^[0-9]+([a-z][0-9]*)?$';
         v_has_distinctive := v_has_distinctive or v_term.is_required and v_term.weight >= 2;
     end loop;
     for v_at in 1..v_count loop
@@ -32,7 +32,7 @@ begin
         end if;
         -- A number in the query may be a house number instead of part of a name, so let every street entry (tag
         -- #street) satisfy it.
-        if v_has_letters and v_term.word ~ '^[0-9]+(?!st|nd|rd|th|er)[a-z]{0,3}$' then
+        if v_has_letters and v_term.word ~ '^[0-9]+(?!st|nd|rd|th|er)([a-z]{0,3}|([a-z][0-9]{1,3})+)$' then
             v_term.indexed := v_term.indexed || core.any_word('{#street}');
         end if;
         v_required := v_required || v_term;

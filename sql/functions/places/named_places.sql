@@ -6,6 +6,7 @@ declare
     v_match record;
     v_entry core.search_entries;
     v_number integer;
+    v_typed text;
     v_neighbour geometry;
     v_streets integer := 0;
     v_missing core.found_place[] := '{}';
@@ -22,28 +23,46 @@ begin
         v_streets := v_streets + 1;
         continue when v_streets > 10;
         v_number := substring(v_match.number_words[1] from '^[0-9]+');
+        -- The whole house number as it was typed, such as "14b", "14 b" at the end of the address, or "12/3".
+        v_typed := coalesce(
+            substring(p_query from '(?<![0-9])' || v_number
+                || '(?!st|nd|rd|th|er)(?:[a-zа-я][a-zа-я0-9]*|[-/之][0-9]+[a-z]?| [a-zа-я](?=,|$))?(?![0-9])'),
+            v_match.number_words[1]);
         return query
+        with houses as materialized (
+            select
+                a.city_id, a.street, a.house_number, a.geom,
+                -- Rank the exact house number first: "14 B" above "14" if the letter was typed, and "3" above the range
+                -- "1-5".
+                case
+                    when n.plain = core.plain_house_number(array_to_string(v_match.number_words[:3], ' '))
+                        and cardinality(v_match.number_words) > 1 then 3
+                    when n.plain = core.plain_house_number(v_match.number_words[1] || ' ' || v_match.number_words[2]) then 2
+                    when n.plain = core.plain_house_number(v_typed) then 1
+                    when v_typed = v_number::text and a.house_number ~ '^[0-9]+ ?[-–] ?[0-9]+$' then 0.8
+                    else 0.7
+                end as fit
+            from core.addresses as a
+            cross join lateral (select core.plain_house_number(a.house_number) offset 0) as n (plain)
+            where a.city_id = v_entry.city_id and a.street = v_entry.name collate "C" and a.number = v_number
+                -- Skip addresses that are far from this street. They belong to another street of the same name, which
+                -- has its own entry.
+                and not exists (
+                    select from core.named_streets as s
+                    where s.city_id = a.city_id and s.name = v_entry.name and s.number = v_entry.street_number
+                        and not st_expand(s.bounds, 0.01) && a.geom
+                )
+        )
+
         select
-            a.city_id, core.address_text(a.street collate "default", a.house_number, (core.city_facts(c)).country), 'address',
-            st_x(a.geom), st_y(a.geom), null, null, null,
-            -- Rank the exact house number first: "14 B" above "14" if the letter was typed, and "3" above the range
-            -- "1-5".
-            v_match.score + v_match.number_score * case array_to_string(core.plain_words(a.house_number), '')
-                when v_match.number_words[1] then 1
-                when v_match.number_words[1] || v_match.number_words[2] then 2
-                when array_to_string(v_match.number_words[:3], '') then 3
-                else 0.7
-            end
-        from core.addresses as a
-        inner join core.cities as c on c.city_id = a.city_id
-        where a.city_id = v_entry.city_id and a.street = v_entry.name collate "C" and a.number = v_number
-            -- Skip addresses that are far from this street. They belong to another street of the same name, which has
-            -- its own entry.
-            and not exists (
-                select from core.named_streets as s
-                where s.city_id = a.city_id and s.name = v_entry.name and s.number = v_entry.street_number
-                    and not st_expand(s.bounds, 0.01) && a.geom
-            )
+            h.city_id, core.address_text(h.street collate "default", h.house_number, (core.city_facts(c)).country), 'address',
+            st_x(h.geom), st_y(h.geom), null, m.missing,
+            'House number ' || m.missing || ' is not on the map. This is number ' || h.house_number || '.',
+            v_match.score + v_match.number_score * h.fit
+        from houses as h
+        inner join core.cities as c on c.city_id = h.city_id
+        cross join (select case when max(o.fit) <= 0.7 then v_typed end from houses as o) as m (missing)
+        order by h.fit desc, h.house_number
         limit 20;
         if found then
             v_has_number := v_has_number || v_entry.name;
@@ -58,8 +77,7 @@ begin
         limit 1;
         v_missing := v_missing || row(
             v_entry.city_id, v_entry.name, 'street', coalesce(st_x(v_neighbour), v_entry.lon), coalesce(st_y(v_neighbour), v_entry.lat),
-            null, v_match.number_words[1],
-            format('House number %s is not on the map. This is the street.', v_match.number_words[1]), v_match.score
+            null, v_typed, format('House number %s is not on the map. This is the street.', v_typed), v_match.score
         )::core.found_place;
     end loop;
     -- Report a missing house number only if no street of that name has it, because the map may split one street into
@@ -69,6 +87,6 @@ end
 $$;
 
 comment on function core.named_places(text, float8, float8) is
-'Returns the streets, addresses and places that match a query. If the map lacks the house number, the street is returned with a notice, at the closest known number if there is one within 100.';
+'Returns the streets, addresses and places that match a query. If the map has the house number only with another letter or suffix, that address is returned with a notice. If it lacks the number, the street is returned with a notice, at the closest known number if there is one within 100.';
 revoke all on function core.named_places(text, float8, float8) from public;
 grant execute on function core.named_places(text, float8, float8) to saferoute_api;

@@ -32,7 +32,7 @@ begin
     v_found := core.matching_entries(v_terms, p_only, p_lon, p_lat);
     return query
     with terms as materialized (
-        select t.*, t.word ~ '^[1-9][0-9]{0,5}(?!st|nd|rd|th|er)[a-z]{0,3}$' as may_be_house_number
+        select t.*, t.word ~ '^[1-9][0-9]{0,5}(?!st|nd|rd|th|er)([a-z]{0,3}|([a-z][0-9]{1,3})+)$' as may_be_house_number
         from unnest(v_terms) with ordinality as t
     ),
 

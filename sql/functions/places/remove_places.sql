@@ -5,10 +5,11 @@ as $$
 delete from core.places as p where p.city_id = p_city_id;
 delete from core.addresses as a where a.city_id = p_city_id;
 delete from core.other_street_names as o where o.city_id = p_city_id;
+delete from core.boundaries as b where b.city_id = p_city_id;
 delete from core.map_features as f where f.city_id = p_city_id;
 delete from core.search_entries as e where e.city_id = p_city_id;
 $$;
 
 comment on function core.remove_places(integer) is
-'Delete the places, addresses, base map and search entries of a city.';
+'Delete the places, addresses, boundaries, base map and search entries of a city.';
 revoke all on function core.remove_places(integer) from public;

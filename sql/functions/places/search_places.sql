@@ -8,21 +8,22 @@ as $$
 declare
     v_lon constant float8 := st_x(p_near);
     v_lat constant float8 := st_y(p_near);
+    v_is_link constant boolean := p_query ~* '\m(https?://|geo:)';
     v_found core.found_place[];
     v_place core.found_place;
     v_earlier core.found_place;
     v_shown core.found_place[] := '{}';
 begin
-    if length(p_query) > 200 then
+    if length(p_query) > 200 and not (v_is_link and length(p_query) <= 2000) then
         perform core.fail('SR018', format('query has %s characters; at most 200 are allowed', length(p_query)));
     end if;
     perform core.refuse_swapped(p_near);
-    v_found := array(select p from core.typed_position(p_query) as p);
-    if v_found = '{}' then
+    v_found := array(select p from core.typed_position(case when v_is_link then core.linked_position(p_query) else p_query end) as p);
+    if v_found = '{}' and not v_is_link then
         v_found := array(
             select p
             from (
-                select * from core.named_places(p_query, v_lon, v_lat)
+                select * from core.typed_places(p_query, v_lon, v_lat)
                 union all
                 select * from core.crossings(p_query, v_lon, v_lat)
             ) as f

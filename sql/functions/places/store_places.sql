@@ -21,7 +21,7 @@ begin
                 else o.geom
             end, 4326) as shape
         from map_objects as o
-        where st_setsrid(o.geom, 4326) && v_bounds
+        where st_setsrid(o.geom, 4326) && v_bounds and o.layer is distinct from 'boundaries'
     ),
 
     located as materialized (
@@ -94,6 +94,20 @@ begin
     ) as z (layer, min_zoom, kinds) on l.kind = any(z.kinds)
     where l.name is not null and l.geom && v_bounds;
 
+    insert into core.boundaries (city_id, admin_level, town, geom)
+    select
+        p_city_id, o.drawn_as::smallint,
+        (
+            select min(p.name) from core.places as p
+            where p.city_id = p_city_id and p.kind in ('town', 'village') and p.name = o.name and st_intersects(b.geom, p.geom)
+        ),
+        b.geom
+    from map_objects as o
+    cross join lateral (
+        select st_collectionextract(st_intersection(st_makevalid(st_simplify(st_buildarea(st_setsrid(o.geom, 4326)), 0.00005, true)), v_bounds), 3) offset 0
+    ) as b (geom)
+    where o.layer = 'boundaries' and not st_isempty(b.geom);
+
     -- Keep a name that the operator chose. Replace a file name such as "sao-paulo-latest" with the map's "São Paulo".
     update core.cities as c
     set display_name = (
@@ -113,5 +127,5 @@ end
 $$;
 
 comment on function core.store_places(integer) is
-'Stores the places, addresses and base map of a city from the temporary table map_objects, of type core.map_object. Objects more than 1 km outside the streets are left out. A city without a display name gets one from the map.';
+'Stores the places, addresses, boundaries and base map of a city from the temporary table map_objects, of type core.map_object. Objects more than 1 km outside the streets are left out. A city without a display name gets one from the map.';
 revoke all on function core.store_places(integer) from public;

@@ -17,9 +17,9 @@ declare
 begin
     with
     near as materialized (
-        select e.name, e.source, e.target, 111195 * st_distance(st_scale(e.geom, v_east, 1), v_at) as metres
+        select e.name, e.source, e.target, e.level, 111195 * st_distance(st_scale(e.geom, v_east, 1), v_at) as metres
         from (
-            select coalesce(r.name, r.sidewalk_of) as name, r.source, r.target, r.geom
+            select coalesce(r.name, r.sidewalk_of) as name, r.source, r.target, r.level, r.geom
             from core.road_edges as r
             where r.geom && v_box and r.city_id + 0 = p_city_id and coalesce(r.name, r.sidewalk_of) is not null
             order by r.geom <-> p_position
@@ -27,12 +27,20 @@ begin
         ) as e
     ),
 
-    nearest as (select n.name, n.metres from near as n where n.metres <= 200 order by n.metres, n.name limit 1)
+    -- A phone that has a position is in the open air, so a tunnel is named only if no street is near. A bridge must be
+    -- 10 m nearer than a street on the ground.
+    nearest as (
+        select n.name, n.metres
+        from near as n
+        where n.metres <= case when n.level < 0 then 30 else 200 end
+        order by n.level < 0, n.metres + 10 * n.level, n.name
+        limit 1
+    )
 
     select s.name, s.metres, (
         select o.name
         from near as o
-        where o.name <> s.name and o.metres <= 300
+        where o.name <> s.name and o.metres <= 300 and o.level >= 0
         order by array[o.source, o.target] && array(select unnest(array[n.source, n.target]) from near as n where n.name = s.name) desc,
             o.metres, o.name
         limit 1
@@ -43,6 +51,6 @@ end
 $$;
 
 comment on function core.streets_at(integer, geometry) is
-'Returns the nearest named street within 200 m of a position (EPSG:4326), its distance in metres, and the nearest cross street. If no street crosses or joins it within 300 m, the nearest other street is returned as the cross street.';
+'Returns the nearest named street within 200 m of a position (EPSG:4326), its distance in metres, and the nearest cross street. If no street crosses or joins it within 300 m, the nearest other street is returned as the cross street. Underground ways are avoided.';
 revoke all on function core.streets_at(integer, geometry) from public;
 grant execute on function core.streets_at(integer, geometry) to saferoute_api, saferoute_tasks;

@@ -3,7 +3,8 @@ language plpgsql stable parallel safe security invoker rows 1
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_text constant text := upper(translate(btrim(p_query, ' ()[]'), '−′’″”º', '-''''""°'));
+    -- Drop the invisible marks of writing direction, which some apps copy with the numbers.
+    v_text text := upper(btrim(translate(p_query, '−′’″”º' || U&'\00a0\200b\200e\200f\202a\202c\2066\2069\feff', '-''''""° '), E' ()[]\n'));
     v_angle constant text := '([-+]?[0-9]{1,3}(?:[.,][0-9]{1,17}°?|°))\s*(?:([0-9]{1,2}(?:\.[0-9]{1,9})?)''\s*)?'
         '(?:([0-9]{1,2}(?:\.[0-9]{1,9})?)"\s*)?([NSEW])?';
     v_parts text[];
@@ -13,10 +14,11 @@ declare
     v_city_id integer;
     v_notice text;
 begin
-    if v_text !~ '^(GEO:)?[-+0-9.,;°''"NSEW\s]+$' then
+    if v_text !~ '^[-+0-9.,;/°''"NSEW\s]+$' then
         return;
     end if;
-    v_parts := regexp_match(v_text, '^(?:GEO:)?' || v_angle || '[\s,;]+' || v_angle || '$');
+    v_text := regexp_replace(v_text, '^([NSEW])\s*([^NSEW]*[^NSEW\s,;/])[\s,;/]+([NSEW])\s*([^NSEW]+)$', '\2\1 \4\3');
+    v_parts := regexp_match(v_text, '^' || v_angle || '[\s,;/]+' || v_angle || '$');
     if v_parts is null then
         return;
     end if;

@@ -1,6 +1,6 @@
 -- Tests how a position is described in words, for web pages and alert messages.
 begin;
-select plan(17);
+select plan(19);
 
 select tests.add_streets();
 select tests.add_street(20, 'Monroe Street Northwest', 1000, 1000, 1300, 1000);
@@ -32,6 +32,13 @@ select core.place_in_words(c, tests.town_point(1100, 1005), p_accuracy_m, 'en') 
 $$;
 
 select is(pg_temp.words(1100, 1005), 'Monroe Street NW near 13th Street, Gridton', 'a position on a street names that street and a cross street');
+select tests.add_street(23, 'Deep Tunnel', 1000, 1012, 1300, 1012);
+update core.road_edges set level = -1
+where name = 'Deep Tunnel';
+select is(pg_temp.words(1100, 1012), 'Monroe Street NW near 13th Street, Gridton', 'a tunnel below the position is not named');
+update core.road_edges set level = 1
+where name = 'Deep Tunnel';
+select alike(pg_temp.words(1100, 1008), 'Monroe Street NW%', 'a street on the ground is preferred to a bridge that is hardly nearer');
 select is(pg_temp.words(380, 0, 'de-AT'), 'High Street nahe Mill Lane, Gridton', 'the description is in the requested language');
 select is(pg_temp.words(1100, 900), 'near Monroe Street NW, Gridton', 'a position 100 m from a street is described as "near" that street');
 select is(pg_temp.words(-200, 100), 'Long Park near West Road, Gridton', 'a position in a park names the park');

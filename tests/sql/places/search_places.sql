@@ -1,8 +1,10 @@
 -- Tests the search for addresses, street crossings, named places and categories of place such as "pharmacy".
 begin;
-select plan(28);
+select plan(39);
 
 select tests.add_streets();
+select tests.add_street(20, 'Rua Vinte e Cinco de Abril', 0, 900, 300, 900);
+select tests.add_street(21, 'Rua Cinco de Abril', 0, 700, 300, 700);
 insert into core.addresses (city_id, street, number, house_number, geom)
 select
     c.city_id,
@@ -12,8 +14,12 @@ select
     tests.town_point(a.x, 10)
 from
     core.cities as c,
-    (values ('High Street', '14', 50), ('High Street', '14 B', 190), ('High Street', '21-25', 500), ('Cross Yard', '2', 900))
-        as a (street, tag, x),
+    (
+        values
+        ('High Street', '14', 50), ('High Street', '14 B', 190), ('High Street', '21-25', 500), ('Cross Yard', '2', 900),
+        ('High Street', '2', 10), ('High Street', '3/14', 20), ('Липовая улица', '34к1', 10), ('Липовая улица', '34', 300),
+        ('Липовая улица', '36 корпус 2', 500), ('楓林路', '16號', 10), ('市民大道', '5', 10)
+    ) as a (street, tag, x),
     core.house_numbers(a.tag) as h;
 insert into core.places (city_id, kind, name, other_names, street, geom)
 select
@@ -30,6 +36,7 @@ from
         ('pharmacy', 'Green Cross', '{}', null, 100),
         ('pharmacy', 'Far Pharmacy', '{}', null, 1500),
         ('station', 'Old Market', '{Altmarkt}', null, 300),
+        ('bar', 'Room 39', '{}', null, 700),
         ('cafe', 'Old Market', '{}', null, 10),
         ('cafe', 'Beans', '{}', 'Hill Lane', 200),
         ('cafe', 'Beans', '{}', 'Mill Lane', 400),
@@ -71,6 +78,31 @@ select is(
 );
 select is(pg_temp.search('27 high st') -> 0 ->> 'distance_m', '499', 'a house number that is not on the map is placed at the closest known number');
 select is(pg_temp.best('high st 99 14'), 'street: High Street', 'the number of a flat is not mistaken for the house number');
+select is_empty(
+    $$select q from unnest(array[
+        'Flat 2, 14 High Street', 'Apt 2 14 High St', 'Unit 2/14 High St', '#2 14 High St', '2nd floor, 14 High St', '14 High St, Apt. 2B',
+        '2, 14 High Street', '2/14 High Street', '2-14 High Street'
+    ]) as q where pg_temp.best(q) is distinct from 'address: High Street 14'$$,
+    'the number of a flat may come first'
+);
+select is(pg_temp.search('2/14 High St') -> 0 ->> 'notice', 'This was read as flat 2 of house 14.', 'an ambiguous pair of numbers gets a notice');
+select is(pg_temp.best('3/14 High St'), 'address: High Street 3/14', 'a pair of numbers is a house number if the map has it');
+select is_empty(
+    $$select q from unnest(array['14c High St', 'High St 14 c', '2/99 High St', 'High St 2/7', '3 High St', 'Липовая улица 34к2']) as q
+    where pg_temp.search(q) -> 0 ->> 'missing_house_number' is null$$,
+    'another house is never returned without a notice'
+);
+select is(pg_temp.best('Flat 2, High Street'), 'street: High Street', 'a flat without a house number gives the street');
+select is(pg_temp.best('room 39'), 'bar: Room 39', 'a name that looks like a flat is found');
+select results_eq(
+    $$select f ->> 'name', f ->> 'notice' from unnest(array[
+        'Липовая улица 34к1', '101000, г. Москва, ул. Липовая, д. 34, корп. 1, кв. 36', 'Липовая 36к2', '青山市河東區楓林路16號3樓', '青山市市民大道5號'
+    ]) as q, lateral (select pg_temp.search(q) -> 0) as s (f)$$,
+    $$values ('Липовая улица 34к1', null), ('Липовая улица 34к1', null), ('Липовая улица 36 корпус 2', null), ('楓林路 16號', null), ('市民大道 5', null)$$,
+    'Russian and Chinese addresses are found as they are usually written'
+);
+select is(pg_temp.best('Rua 25 de Abril'), 'street: Rua Vinte e Cinco de Abril', 'the day in the name of a street may be typed in digits');
+select is(pg_temp.search('Rua 25 de Abril') -> 0 ->> 'notice', null, 'such a day is not taken for a house number');
 select is(pg_temp.best('High and Mill'), 'crossing: High Street & Mill Lane', 'a crossing of two streets is found');
 select is(pg_temp.search('mill ln & high st') -> 0 ->> 'distance_m', '399', 'a crossing is placed at its corner');
 select isnt(pg_temp.search('Hill Lane and West Road') -> 0 ->> 'kind', 'crossing', 'streets that do not meet give no crossing');
@@ -88,6 +120,17 @@ select is(pg_temp.typed('%s, %s') ->> 'distance_m', '299', 'typed coordinates ar
 select alike(pg_temp.typed('%2$s %1$s') ->> 'notice', '%read as longitude, latitude%', 'coordinates in the wrong order are swapped, with a notice');
 select is(pg_temp.search('10°30''S 20°15''W') -> 0 ->> 'name', '-10.50000, -20.25000', 'coordinates may have degrees, minutes and compass letters');
 select is(pg_temp.search('10.5, 20.5') -> 0 ->> 'notice', 'These coordinates are in no imported city.', 'coordinates outside every city get a notice');
+select is_empty(
+    $$select q from unnest(array[
+        'geo:53.0015,-2.5955?z=17', 'geo:53.0015,-2.5955;u=35', 'geo:0,0?q=53.0015,-2.5955(Home)', '53.0015/-2.5955', 'N 53.0015 W 2.5955',
+        U&'\200e53.0015, -2.5955', 'I am here: https://maps.google.com/?q=53.0015%2C-2.5955', 'https://maps.apple.com/?ll=53.0015,-2.5955&q=Pin',
+        'https://www.google.com/maps/place/Home/@53.1,-2.6,17z/data=' || repeat('!4m6', 60) || '!3d53.0015!4d-2.5955',
+        'https://www.openstreetmap.org/?mlat=53.0015&mlon=-2.5955#map=17/53.1/-2.6', 'https://www.openstreetmap.org/#map=17/53.0015/-2.5955',
+        'https://yandex.ru/maps/?ll=-2.5955%2C53.0015&z=17'
+    ]) as q where pg_temp.best(q) is distinct from 'coordinates: 53.00150, -2.59550'$$,
+    'a position is found as map apps share it'
+);
+select is(pg_temp.search('https://maps.example/high-street')::text, '[]', 'a link without a position finds nothing');
 select throws_ok($$select pg_temp.search('95.5, 200.5')$$, 'SR010', null, 'coordinates out of range are rejected');
 
 select is_empty(
