@@ -24,7 +24,7 @@ from api.openapi.types import Schema, nullable
 _POSITION = {**list_of(NUMBER), "minItems": 2, "maxItems": 2, "description": "[lon, lat]"}
 _LINE = {"anyOf": [TEXT, geometry("LineString")], "description": "Format: see `geometries`."}
 _COSTS = {"distance": METRES, "duration": SECONDS, "weight": SECONDS}
-_TYPE = one_of("depart", "turn", "continue", "fork", "new name", "arrive")
+_TYPE = one_of("depart", "turn", "continue", "fork", "new name", "notification", "arrive")
 _MANEUVER = record(
     type=_TYPE, location=_POSITION, bearing_before=WHOLE, bearing_after=WHOLE, instruction=TEXT
 )

@@ -281,9 +281,10 @@ def _replace(
     connection.execute("set local default_statistics_target = 25")
     connection.execute("analyze core.road_vertices, core.road_edges, core.road_surroundings")
     connection.execute("set local default_statistics_target to default")
-    rating = bars.add_task("Sidewalks and isolated ways", total=None)
+    rating = bars.add_task("Sidewalks, crossings and isolated ways", total=None)
     connection.execute("select core.find_sidewalks(%s)", [city_id])
     connection.execute("select core.rate_isolation(%s)", [city_id])
+    connection.execute("select core.find_road_contacts(%s)", [city_id])
     bars.remove_task(rating)
     connection.execute(
         """

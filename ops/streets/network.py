@@ -170,6 +170,8 @@ def _surroundings(reader: MapReader, lonlat: Floats, start: Integers) -> Iterato
         line = lonlat[start[number] : start[number + 1]]
         if len(known := line[~np.isnan(line[:, 0])]) > 1:
             yield row._replace(shape=shapely.linestrings(known))
+    for kind, lon, lat in reader.crossings:
+        yield Surrounding(kind, shapely.Point(lon, lat))
     for kind, parts in signs.items():
         places = np.concatenate(parts)
         # Drop nodes that the file lacks, whose coordinates are invalid.

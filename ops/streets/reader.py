@@ -14,6 +14,7 @@ from ops.streets import hazards, surroundings, walkable
 from ops.streets.walkable import Tags, TimedTags
 
 _TIMED = ("opening_hours", *(f"{key}:conditional" for key in walkable.CONDITIONAL))
+_NODE_KEYS = ("barrier", "ford", *_TIMED, *surroundings.NODE_KEYS)
 _KINDS = ("highway", "railway", "public_transport")
 _OUTLINES = {"multipolygon", "boundary"}
 _CORNERS = 4
@@ -92,9 +93,11 @@ class MapReader:
 
         Each array alternates x and y, in degrees times 10^7.
         """
+        self.crossings: list[tuple[str, float, float]] = []
+        """The kind (`surroundings.CROSSINGS`), longitude and latitude of lights and crossings."""
         self.other_lines: list[tuple[int, surroundings.Surrounding]] = []
-        """Ferry routes, and roads that are not walkable. Each item is the line's index in `lines`,
-        and a `Surrounding` whose shape is filled in later.
+        """Ferry routes, main roads, and roads that are not walkable. Each item is the line's index
+        in `lines`, and a `Surrounding` whose shape is filled in later.
         """
         self._file = file
         self._versions: dict[int, int] = {}
@@ -137,7 +140,7 @@ class MapReader:
             yield from osmium.OsmFileIterator(reader, *handlers)
 
     def _read_nodes_and_relations(self) -> None:
-        of_nodes = osmium.filter.KeyFilter("barrier", "ford", *_TIMED, *surroundings.NODE_KEYS)
+        of_nodes = osmium.filter.KeyFilter(*_NODE_KEYS, "highway", "crossing")
         of_nodes.enable_for(osmium.osm.NODE)
         of_relations = osmium.filter.KeyFilter(*_KINDS, *_TIMED, *surroundings.AREA_KEYS)
         of_relations.enable_for(osmium.osm.RELATION)
@@ -150,13 +153,20 @@ class MapReader:
                     kind = surroundings.land(tags) or surroundings.sign_of_people(tags)
                     self._add_area(tags, _way(entity.id, tags), kind, members)
                 continue
-            if sign := surroundings.sign_of_people(tags):
-                self.signs[sign].extend((entity.location.x, entity.location.y))
-            is_closed = walkable.closes(tags) and not walkable.opens_at_times(tags)
-            if is_closed or hazards.is_deep_ford(tags):
-                self.barriers.append(entity.id)
-            elif walkable.is_passage(tags) and (hours := walkable.hours(tags)):
-                self.gates[entity.id] = hours
+            if crossing := surroundings.crossing(tags):
+                self._add_crossing(crossing, entity.location)
+            if any(key in tags for key in _NODE_KEYS):
+                self._add_node(entity)
+
+    def _add_node(self, entity: Any) -> None:
+        tags = entity.tags
+        if sign := surroundings.sign_of_people(tags):
+            self.signs[sign].extend((entity.location.x, entity.location.y))
+        is_closed = walkable.closes(tags) and not walkable.opens_at_times(tags)
+        if is_closed or hazards.is_deep_ford(tags):
+            self.barriers.append(entity.id)
+        elif walkable.is_passage(tags) and (hours := walkable.hours(tags)):
+            self.gates[entity.id] = hours
 
     def _ways_carry_positions(self) -> bool:
         """Return whether the file stores coordinates in its ways. Such a file may omit
@@ -179,6 +189,11 @@ class MapReader:
         self._versions[number] = way.version
         if number in self._line_of:
             self.lines.ways[self._line_of.pop(number)] = None
+        if surroundings.is_main_road(tags):
+            self._add_line("main road", way)
+        elif tags.get("footway") == "crossing" and (crossing := surroundings.crossing(tags)):
+            for node in way.nodes:
+                self._add_crossing(crossing, node.location)
         found = _way(number, tags)
         hazard = found and hazards.hazard(tags, lambda: _length_m(way.nodes))
         if found is None or hazard:
@@ -203,6 +218,10 @@ class MapReader:
                     self.signs[sign].extend((node.x, node.y))
             else:
                 self._add_area(tags, None, land, (way.id,))
+
+    def _add_crossing(self, kind: str, location: Any) -> None:
+        if location.valid():
+            self.crossings.append((kind, location.lon, location.lat))
 
     def _add_line(self, kind: str, way: Any) -> None:
         row = surroundings.Surrounding(

@@ -1,7 +1,7 @@
 """The parts of a map around its streets: land use, buildings, shops, other roads and ferries.
 
 This module only extracts and stores them. The SQL function `core.rate_isolation` uses them to rate
-how isolated each street is.
+how isolated each street is, and `core.find_road_contacts` to find the crossings of main roads.
 """
 
 from collections.abc import Iterator, Sequence
@@ -55,6 +55,10 @@ _PUBLIC_ROADS = {
     *("trunk", "primary", "secondary", "tertiary", "unclassified", "residential", "living_street"),
     *("primary_link", "secondary_link", "tertiary_link", "busway"),
 }
+_MAIN_ROADS = {"trunk", "primary", "secondary"}
+CROSSINGS = ("lights", "markings", "no crossing")
+_TRAFFIC = ("main road", *CROSSINGS)
+"""The kinds that only the import needs. They are not stored in core.road_surroundings."""
 _POINTS_IN_A_ROW = 1000
 
 
@@ -94,6 +98,23 @@ def is_public_road(tags: Tags) -> bool:
     return tags.get("highway") in _PUBLIC_ROADS and level(tags) >= 0
 
 
+def is_main_road(tags: Tags) -> bool:
+    """Return whether a way is a trunk, primary or secondary road, or a slip road of one."""
+    return (tags.get("highway") or "").removesuffix("_link") in _MAIN_ROADS
+
+
+def crossing(tags: Tags) -> str | None:
+    """Return which of `CROSSINGS` a node or a crosswalk is, or None."""
+    kind, highway = tags.get("crossing"), tags.get("highway")
+    if kind == "no":
+        return "no crossing"
+    if "traffic_signals" in (kind, highway) or tags.get("crossing:signals") == "yes":
+        return "lights"
+    markings = tags.get("crossing:markings")
+    is_bare = markings == "no" if markings else kind in ("unmarked", "informal")
+    return "markings" if (kind or markings or highway == "crossing") and not is_bare else None
+
+
 def is_ferry(tags: Tags) -> bool:
     """Return whether a way is the line of a ferry that takes walkers."""
     return tags.get("route") == "ferry" and not forbids(tags)
@@ -114,8 +135,19 @@ def store(connection: psycopg.Connection, city_id: int, found: Sequence[Surround
     """Insert the surroundings of a city.
 
     Invalid polygons are repaired, and large polygons are subdivided so that the spatial index is
-    selective.
+    selective. Main roads and crossings go into the temporary table traffic_objects instead.
     """
+    connection.execute(
+        "create temporary table traffic_objects (kind text, name text, geom geometry)"
+        " on commit drop"
+    )
+    with connection.cursor() as cursor, cursor.copy("copy traffic_objects from stdin") as copy:
+        for each in found:
+            if each.kind in _TRAFFIC:
+                copy.write_row((each.kind, each.name, f"SRID=4326;{each.shape.wkb_hex}"))
+    connection.execute("create index on traffic_objects using gist (geom)")
+    connection.execute("analyze traffic_objects")
+    found = [each for each in found if each.kind not in _TRAFFIC]
     if not found:
         return
     kinds, shapes, names, lit = zip(*found, strict=True)

@@ -14,6 +14,20 @@ comment on column core.road_vertices.y_m is 'Northing in the UTM zone of the cit
 create index if not exists road_vertices_city on core.road_vertices (city_id);
 grant select on core.road_vertices to saferoute_api;
 
+do $$
+begin
+    if to_regtype('core.road_contact') is null then
+        create type core.road_contact as (fraction real, is_before boolean, side real, road text, crossing text);
+    end if;
+end
+$$;
+comment on type core.road_contact is 'A point at which an edge meets a main road from one side. An edge that leads across the road has two.';
+comment on column core.road_contact.fraction is 'The point''s place on the edge, from 0 at its source to 1 at its target.';
+comment on column core.road_contact.is_before is 'Whether this is the part of the edge that lies before the point, seen from the source.';
+comment on column core.road_contact.side is 'The bearing in degrees from the road to the side on which that part lies.';
+comment on column core.road_contact.road is 'The name or number of the main road.';
+comment on column core.road_contact.crossing is '"marked" if there are lights or markings within 30 m, "forbidden" if the point is tagged crossing=no, and otherwise "unmarked".';
+
 create table if not exists core.road_edges (
     edge_id bigint primary key,
     city_id integer not null,
@@ -33,7 +47,8 @@ create table if not exists core.road_edges (
     is_sidewalk boolean not null default false,
     sidewalk_of text,
     isolation real not null default 0,
-    isolation_reason text
+    isolation_reason text,
+    road_contacts core.road_contact[]
 );
 comment on table core.road_edges is 'Walkable streets, with names and attributes. Ids are city_id * 10^9 + n.';
 comment on column core.road_edges.highway is 'The OSM highway tag.';
@@ -48,6 +63,7 @@ comment on column core.road_edges.is_sidewalk is 'Whether this way is the sidewa
 comment on column core.road_edges.sidewalk_of is 'The name of the street that this sidewalk runs along.';
 comment on column core.road_edges.isolation is 'The share of the edge''s length that is isolated, 0 to 1. See core.rate_isolation.';
 comment on column core.road_edges.isolation_reason is 'The main reason why the edge is isolated; null if no part of it is.';
+comment on column core.road_edges.road_contacts is 'Where the edge meets a trunk, primary or secondary road; null if nowhere, or if an earlier release imported it.';
 create index if not exists road_edges_geom on core.road_edges using gist (geom);
 create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;

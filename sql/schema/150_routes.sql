@@ -32,6 +32,13 @@ begin
             geom geometry
         );
     end if;
+    if to_regtype('core.road_crossing') is null then
+        create type core.road_crossing as (
+            at_m float8,
+            road text,
+            crossing text
+        );
+    end if;
     if to_regtype('core.offered_walk') is null then
         create type core.offered_walk as (
             aversions float8[],
@@ -68,6 +75,7 @@ comment on type core.risky_leg is 'A leg whose risk is known to be high. A leg i
 comment on column core.risky_leg.leg is 'The leg''s position among all legs of the walk, counted from 1.';
 comment on column core.risky_leg.starts_m is 'Metres from the start of the walk.';
 comment on column core.risky_leg.geom is 'The line in walking direction, EPSG:4326.';
+comment on type core.road_crossing is 'A place at which a walk crosses a main road, at_m metres from its start. The other fields are those of core.road_contact.';
 comment on type core.offered_walk is 'A walk offered to the caller. A search tries several aversions (how strongly risk is avoided), and those that lead to the same walk share one value of this type.';
 comment on column core.offered_walk.aversions is 'The requested aversions, in ascending order, for which this walk is offered. For each, it has the lowest sum of core.link_cost, unless the cheapest walk would be too long (see best_for).';
 comment on column core.offered_walk.best_for is 'The highest aversion at which a search found this walk to be the cheapest. It is lower than the requested aversion if the cheapest walk at the requested aversion exceeds the allowed detour.';

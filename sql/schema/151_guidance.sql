@@ -23,7 +23,9 @@ begin
             risk float8,
             isolation float8,
             side_bearings float8[],
-            fork_bearings float8[]
+            fork_bearings float8[],
+            crossing text,
+            crossed_road text
         );
     end if;
     if to_regtype('core.maneuver') is null then
@@ -34,7 +36,9 @@ begin
             bearing_before float8,
             bearing_after float8,
             name text,
-            kind text
+            kind text,
+            notes_before jsonb,
+            notes_after jsonb
         );
     end if;
 end
@@ -47,13 +51,17 @@ comment on column core.walk_segment.kind is 'sidewalk, tunnel, or else the OSM h
 comment on column core.walk_segment.risk is 'Risk from 0 to 1 at the hour of the walk; null if unknown.';
 comment on column core.walk_segment.isolation is 'The fraction, 0 to 1, of the segment''s street that is isolated.';
 comment on column core.walk_segment.side_bearings is 'Bearings of the ways at the segment''s start that the walk does not use; null if the start is not a junction.';
-comment on column core.walk_segment.fork_bearings is 'The subset of side_bearings for ways that a walker could mistake for the walk''s own way. It leaves out very short ways, and ways that belong to the same street as the walk.';
+comment on column core.walk_segment.fork_bearings is 'The subset of side_bearings for ways that a walker could mistake for the walk''s own way. It leaves out very short ways, and ways of the same street that stay beside the walk.';
+comment on column core.walk_segment.crossing is 'As in core.road_contact if the walk crosses a main road at the segment''s start; otherwise null.';
+comment on column core.walk_segment.crossed_road is 'The name of that road.';
 comment on type core.maneuver is 'The action that a walker takes at the start of a step.';
 comment on column core.maneuver.segment is 'Index of the step''s first segment. For an arrival it is one past the last segment.';
-comment on column core.maneuver.type is 'OSRM''s type: depart, turn, continue, fork, new name or arrive.';
+comment on column core.maneuver.type is 'OSRM''s type: depart, turn, continue, fork, new name, notification or arrive.';
 comment on column core.maneuver.modifier is 'OSRM''s modifier, such as slight left. For an arrival, the side of the destination.';
 comment on column core.maneuver.name is 'The name of the street that the step follows; null if it has none.';
 comment on column core.maneuver.kind is 'The kind of way, as in core.walk_segment. It describes a way that has no name.';
+comment on column core.maneuver.notes_before is 'What the walker crosses or passes just before the maneuver, as an array of {phrase, road}; null if nothing.';
+comment on column core.maneuver.notes_after is 'The same for just after the maneuver. A notification consists only of these.';
 
 insert into core.error_codes (code, http_status, message, hint) values
 ('SR179', 400, 'An option of the guidance is unknown or has a wrong value.', null)

@@ -37,6 +37,15 @@ from (
         'umkehren und weiter auf %1$s', 'dê meia-volta e siga %1$s', 'वापस मुड़ें और %1$s पर चलें'
     ]),
 
+    -- Notes on what lies ahead. The argument of "cross" is a road's name, or else the phrase "main road".
+    ('cross', array['cross %s', 'cruza %s', 'traversez %s', '%s überqueren', 'atravesse %s', '%s पार करें']),
+    ('main road', array['the main road', 'la vía principal', 'la route principale', 'die Hauptstraße', 'a via principal', 'मुख्य सड़क']),
+    ('take steps', array['take the steps', 'toma las escaleras', 'prenez l’escalier', 'die Treppe nehmen', 'use a escada', 'सीढ़ियों से जाएँ']),
+    ('take tunnel', array[
+        'go through the underpass', 'cruza por el paso subterráneo', 'prenez le passage souterrain', 'durch die Unterführung gehen',
+        'siga pela passagem subterrânea', 'भूमिगत मार्ग से जाएँ'
+    ]),
+
     -- Directions.
     ('left', array['turn left', 'gira a la izquierda', 'tournez à gauche', 'links abbiegen', 'vire à esquerda', 'बाएँ मुड़ें']),
     ('right', array['turn right', 'gira a la derecha', 'tournez à droite', 'rechts abbiegen', 'vire à direita', 'दाएँ मुड़ें']),

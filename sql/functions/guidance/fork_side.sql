@@ -9,9 +9,9 @@ declare
     v_bearing float8;
     v_other float8;
 begin
-    -- Report no fork if a segment next to this corner points away from the route's overall direction. The corner is
-    -- then part of a short sidestep, not a real fork.
-    if abs(core.turn_angle(core.bearing(p_before.from_at, p_before.to_at), p_bearing_before)) > 20
+    -- Report no fork if the route turns, or if a segment next to this corner points away from the route's overall
+    -- direction. The corner is then part of a short sidestep, not a real fork.
+    if abs(v_own) > 45 or abs(core.turn_angle(core.bearing(p_before.from_at, p_before.to_at), p_bearing_before)) > 20
         or abs(core.turn_angle(core.bearing(p_after.from_at, p_after.to_at), p_bearing_after)) > 20 then
         return null;
     end if;

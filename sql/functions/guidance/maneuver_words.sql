@@ -2,22 +2,38 @@ create or replace function core.maneuver_words(p_words jsonb, p_maneuver core.ma
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_clause jsonb;
+    v_clause_words text;
+    v_words text;
 begin
     if p_maneuver.type = 'arrive' then
         return concat(p_words ->> p_arrival, p_words ->> ('on the ' || p_maneuver.modifier));
     end if;
-    return format(
-        p_words ->> case
-            when p_maneuver.modifier = 'uturn' then 'uturn'
-            when p_maneuver.type = 'fork' then replace(p_maneuver.modifier, 'slight', 'fork')
-            else p_maneuver.type
-        end,
-        core.way_words(p_words, p_maneuver),
-        p_words ->> coalesce(p_maneuver.modifier, 'compass ' || core.whole_bearing(45 * round(p_maneuver.bearing_after / 45))));
+    -- The empty object stands for the maneuver itself.
+    for v_clause in
+        select jsonb_array_elements(coalesce(p_maneuver.notes_before, '[]')
+            || case when p_maneuver.type = 'notification' then '[]' else '[{}]' end::jsonb || coalesce(p_maneuver.notes_after, '[]'))
+    loop
+        if v_clause <> '{}' then
+            v_clause_words := format(p_words ->> (v_clause ->> 'phrase'), coalesce(v_clause ->> 'road', p_words ->> 'main road'));
+        else
+            v_clause_words := format(
+                p_words ->> case
+                    when p_maneuver.modifier = 'uturn' then 'uturn'
+                    when p_maneuver.type = 'fork' then replace(p_maneuver.modifier, 'slight', 'fork')
+                    else p_maneuver.type
+                end,
+                core.way_words(p_words, p_maneuver),
+                p_words ->> coalesce(p_maneuver.modifier, 'compass ' || core.whole_bearing(45 * round(p_maneuver.bearing_after / 45))));
+        end if;
+        v_words := case when v_words is null then v_clause_words else format(p_words ->> 'then', v_words, v_clause_words) end;
+    end loop;
+    return v_words;
 end
 $$;
 
 comment on function core.maneuver_words(jsonb, core.maneuver, text) is
-'Returns a maneuver as a clause without a capital or a full stop. p_arrival is the key of the phrase for an arrival, such as "near stop". p_words holds the phrases of one language.';
+'Returns a maneuver with its notes as a clause without a capital or a full stop. p_arrival is the key of the phrase for an arrival, such as "near stop". p_words holds the phrases of one language.';
 revoke all on function core.maneuver_words(jsonb, core.maneuver, text) from public;
 grant execute on function core.maneuver_words(jsonb, core.maneuver, text) to saferoute_api;

@@ -11,7 +11,7 @@ declare
     v_end constant core.walk_segment := p_segments[cardinality(p_segments)];
     -- Append a segment of zero length for the arrival step. The geometry of that step is the last position, repeated.
     v_segments constant core.walk_segment[] := p_segments || (
-        v_end.to_at, v_end.to_at, v_end.starts_m + v_end.length_m, 0, v_end.name, v_end.kind, v_end.risk, 0, null, null
+        v_end.to_at, v_end.to_at, v_end.starts_m + v_end.length_m, 0, v_end.name, v_end.kind, v_end.risk, 0, null, null, null, null
     )::core.walk_segment;
     v_this core.maneuver;
     v_next core.maneuver;
@@ -68,7 +68,7 @@ begin
 
         if (p_options ->> 'banner_instructions')::boolean then
             v_banner := coalesce(
-                case when v_next.type <> 'arrive' then v_next.name end,
+                case when v_next.type <> 'arrive' and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
                 core.capitalised(core.maneuver_words(
                     p_words, v_next, case when v_this.type = 'arrive' then 'at ' else 'banner ' end || v_goal)));
             v_step := v_step || jsonb_build_object('bannerInstructions', jsonb_build_array(jsonb_build_object(

@@ -21,6 +21,9 @@ declare
     v_last core.maneuver;
     v_next core.maneuver;
     v_seen_m float8;
+    v_behind_m float8;
+    v_ahead_m float8;
+    v_may_rename boolean;
     v_side text;
     v_angle float8;
 begin
@@ -54,10 +57,10 @@ begin
         continue when v_turn.is_replaced;
         v_seen_m := least(v_sight_m, v_metres[v_turn.next_corner] - v_metres[v_turn.last_corner]);
         v_way := core.main_way(p_segments, v_metres, v_turn.last_corner, v_metres[v_turn.last_corner] + v_seen_m);
-        v_next := (v_turn.main_corner, 'turn', v_turn.modifier, v_turn.bearing_before, v_turn.bearing_after, v_way.name, v_way.kind);
+        v_next := (v_turn.main_corner, 'turn', v_turn.modifier, v_turn.bearing_before, v_turn.bearing_after, v_way.name, v_way.kind, null, null);
         if v_maneuvers = '{}' then
             v_next := (
-                1, 'depart', null, 0, core.bearing_along(v_points, v_metres, v_turn.last_corner, v_seen_m), v_way.name, v_way.kind);
+                1, 'depart', null, 0, core.bearing_along(v_points, v_metres, v_turn.last_corner, v_seen_m), v_way.name, v_way.kind, null, null);
         elsif v_way.name = v_last.name then
             v_next.type := 'continue';
         end if;
@@ -66,21 +69,24 @@ begin
 
         -- Between this turn and the next, the route goes straight on. Check that part for forks and for changes of
         -- street, which also need an instruction.
-        for v_n in v_turn.last_corner + 1..v_turn.next_corner - 1 loop
-            continue when v_metres[v_n] < v_metres[greatest(v_last.segment, v_turn.last_corner)] + 2 * v_near_m
-                or v_metres[v_n] > v_metres[v_turn.next_corner] - 2 * v_near_m
-                or p_segments[v_n].name = v_last.name
-                or p_segments[v_n].fork_bearings is null and p_segments[v_n].name is null and v_last.name is null;
+        for v_n in v_turn.main_corner + 1..v_turn.next_corner - 1 loop
+            v_behind_m := least(2 * v_near_m, v_metres[v_n] - v_metres[greatest(v_last.segment, v_turn.main_corner)]);
+            v_ahead_m := least(2 * v_near_m, v_metres[v_turn.next_corner] - v_metres[v_n]);
+            -- Near a turn, and on the same street, only a fork gets an instruction.
+            v_may_rename := v_metres[v_n] >= v_metres[v_turn.last_corner] + 2 * v_near_m and least(v_behind_m, v_ahead_m) = 2 * v_near_m
+                and p_segments[v_n].name is distinct from v_last.name;
+            continue when v_n < v_turn.last_corner or least(v_behind_m, v_ahead_m) < v_near_m
+                or p_segments[v_n].fork_bearings is null and not v_may_rename;
             v_way := core.main_way(p_segments, v_metres, v_n, least(v_metres[v_n] + v_sight_m, v_metres[v_turn.next_corner]));
-            continue when v_way.name = v_last.name or v_way.name is distinct from p_segments[v_n].name;
+            continue when v_way.name is distinct from p_segments[v_n].name;
             v_next := (
-                v_n, 'new name', 'straight', core.bearing_along(v_points, v_metres, v_n, -2 * v_near_m),
-                core.bearing_along(v_points, v_metres, v_n, 2 * v_near_m), v_way.name, v_way.kind);
+                v_n, 'new name', 'straight', core.bearing_along(v_points, v_metres, v_n, -v_behind_m),
+                core.bearing_along(v_points, v_metres, v_n, v_ahead_m), v_way.name, v_way.kind, null, null);
             v_side := core.fork_side(p_segments[v_n - 1], p_segments[v_n], v_next.bearing_before, v_next.bearing_after);
             if v_side is not null then
                 v_next.type := 'fork';
                 v_next.modifier := 'slight ' || v_side;
-            elsif v_way.name is not distinct from v_last.name
+            elsif not v_may_rename
                 or v_way.metres < (case when v_way.name is null then v_least_unnamed_m else v_least_named_m end) then
                 continue;
             end if;
@@ -89,12 +95,12 @@ begin
         end loop;
     end loop;
 
-    v_next := (v_count + 1, 'arrive', null, core.bearing_along(v_points, v_metres, v_count + 1, -2 * v_near_m), 0, v_last.name, v_last.kind);
+    v_next := (v_count + 1, 'arrive', null, core.bearing_along(v_points, v_metres, v_count + 1, -2 * v_near_m), 0, v_last.name, v_last.kind, null, null);
     v_angle := core.turn_angle(v_next.bearing_before, core.bearing(v_end.to_at, p_destination));
     if v_end.length_m > 0 and core.metres_apart(v_end.to_at::geometry, p_destination::geometry) >= 5 and abs(v_angle) between 45 and 135 then
         v_next.modifier := case when v_angle < 0 then 'left' else 'right' end;
     end if;
-    return v_maneuvers || v_next;
+    return core.with_notes(v_maneuvers || v_next, p_segments, v_points, v_metres);
 end
 $$;
 

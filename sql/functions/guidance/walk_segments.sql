@@ -8,6 +8,10 @@ declare
     -- A side branch counts as a fork only if it is at least this long. Shorter branches are kerbs, crossings or
     -- doorsteps, on which nobody gets lost.
     v_least_fork_m constant float8 := 25;
+    -- A branch with the walk's own street name counts only if it leads this far away. Otherwise it is the other
+    -- carriageway.
+    v_apart_m constant float8 := 40;
+    v_crossings constant core.road_crossing[] := core.walk_crossings(p_walk.edge_ids, p_walk.from_fractions, p_walk.to_fractions);
     v_utm_srid constant integer := (select c.utm_srid from core.cities as c where c.city_id = p_trip.city_id);
     v_here constant record := core.risk_terms(p_trip.city_id, p_trip.depart_at);
     v_there constant record := core.risk_terms(p_trip.to_city_id, p_trip.depart_at);
@@ -49,10 +53,15 @@ begin
             cross join lateral (
                 select
                     array_agg(o.bearing) as side_bearings,
-                    array_agg(o.bearing) filter (where o.length_m >= v_least_fork_m and o.is_other_street) as fork_bearings
+                    array_agg(o.bearing) filter (where o.length_m >= v_least_fork_m and case
+                        when o.is_other_street then true
+                        when o.is_sidewalk or p.kind = 'sidewalk' then false
+                        else not st_dwithin(o.far_end::geography, (select st_collect(w.geom)::geography from pieces as w), v_apart_m, false)
+                    end) as fork_bearings
                 from (
                     select
                         e.length_m, p.name is null or coalesce(e.name, e.sidewalk_of) is distinct from p.name as is_other_street,
+                        e.is_sidewalk, st_pointn(e.geom, case when e.source = p.vertex_id then -1 else 1 end) as far_end,
                         core.bearing(
                             st_startpoint(p.geom)::point,
                             st_pointn(e.geom, case when e.source = p.vertex_id then 2 else -2 end)::point) as bearing
@@ -79,13 +88,19 @@ begin
                 ) as d
             ) as s
             where s.metres > 0.001
+        ),
+
+        placed as (
+            select s.*, sum(s.metres) over (order by s.piece, s.n) - s.metres as starts_m from segments as s
         )
 
         select (
-            s.from_at, s.to_at, sum(s.metres) over (order by s.piece, s.n) - s.metres, s.metres, s.name, s.kind, s.risk,
-            s.isolation, case when s.n = 1 then s.side_bearings end, case when s.n = 1 then s.fork_bearings end
+            s.from_at, s.to_at, s.starts_m, s.metres, s.name, s.kind, s.risk,
+            s.isolation, case when s.n = 1 then s.side_bearings end, case when s.n = 1 then s.fork_bearings end, c.crossing, c.road
         )::core.walk_segment
-        from segments as s
+        from placed as s
+        -- Allow for rounding errors: a crossing lies at the start of a segment.
+        left join unnest(v_crossings) as c on c.at_m + 0.2 >= s.starts_m and c.at_m + 0.2 < s.starts_m + s.metres
         order by s.piece, s.n
     );
 end

@@ -1,7 +1,7 @@
 -- Tests which bends and junctions of a walk become maneuvers (turn instructions). Each case builds a small map and
 -- walks across it. A "jog" is a short sideways step, after which the walk goes on in the same direction.
 begin;
-select plan(25);
+select plan(32);
 
 select tests.add_town();
 create temporary sequence street_numbers;
@@ -136,6 +136,48 @@ select pg_temp.way('A', 0, 0, 200, 0);
 select is(pg_temp.walk(0, 0, 100, 12), 'Head east on A | You have arrived at your destination, on the left', 'the arrival says that the destination is on the left');
 select pg_temp.way('A', 0, 0, 200, 0);
 select is(pg_temp.walk(200, 0, 100, 12), 'Head west on A | You have arrived at your destination, on the right', 'the arrival says that the destination is on the right');
+
+select pg_temp.way('A', 0, 0, 200, 0, 400, 50);
+select pg_temp.way('A', 200, 0, 400, -50);
+select is(pg_temp.walk(0, 0, 400, -50), 'Head east on A | Keep right on A', 'a fork whose branches have the same name gets an instruction');
+select pg_temp.way('A', 0, 0, 200, 0, 250, 10, 400, 10);
+select pg_temp.way('A', 200, 0, 250, -10, 400, -10);
+select is(pg_temp.walk(0, 0, 400, 10), 'Head east on A', 'a street that divides into two carriageways is no fork');
+select pg_temp.way(null, 0, -200, 0, 0, 0, 100);
+select pg_temp.way(null, 0, 0, 15, 0, 200, 50);
+select pg_temp.way(null, 15, 0, 200, -50);
+select alike(pg_temp.walk(0, -200, 200, 50), '% | Turn right onto the footpath | Keep left on the footpath', 'a fork 15 m after a turn gets an instruction');
+select pg_temp.way(null, 0, -200, 0, 0, 0, 100);
+select pg_temp.way(null, 0, 0, 15, 0, 200, 105);
+select pg_temp.way(null, 15, 0, 200, -105);
+select alike(pg_temp.walk(0, -200, 200, -105), '% | Keep right on the footpath', 'so does a wide fork');
+
+create function pg_temp.make(p_highway text, p_level integer, p_x integer, p_y integer) returns void
+language sql volatile
+as $$
+update core.road_edges set highway = p_highway, level = p_level where st_equals(st_startpoint(geom), tests.town_point(p_x, p_y))
+$$;
+select pg_temp.way(null, 0, 0, 200, 0, 210, 0, 250, 0, 260, 0, 400, 0);
+select
+    pg_temp.make('steps', 0, 200, 0),
+    pg_temp.make('footway', -1, 210, 0),
+    pg_temp.make('steps', 0, 250, 0);
+select is(
+    pg_temp.walk(0, 0, 400, 0), 'Head east on the footpath | Take the steps, then go through the underpass | Take the steps',
+    'short steps and an underpass straight ahead are named'
+);
+select pg_temp.way('A', 0, 0, 200, 0);
+select pg_temp.way(null, 200, 0, 200, 5, 200, 10, 200, 15, 200, 200);
+select
+    pg_temp.make('steps', 0, 200, 0),
+    pg_temp.make('steps', 0, 200, 10);
+select is(
+    pg_temp.walk(0, 0, 200, 200), 'Head east on A | Turn left onto the footpath, then take the steps', 'two flights of steps at a turn join its instruction'
+);
+select pg_temp.way('A', 0, 0, 200, 0);
+select pg_temp.way(null, 200, 0, 200, 50);
+select pg_temp.make('steps', 0, 200, 0);
+select is(pg_temp.walk(0, 0, 200, 50), 'Head east on A | Turn left onto the steps', 'steps are not named twice');
 
 select pg_temp.way('%s <b>&', 0, 0, 200, 0);
 select pg_temp.way('von-Weber-Weg {1}', 200, 0, 200, 200);

@@ -1,0 +1,68 @@
+create or replace function core.with_notes(p_maneuvers core.maneuver[], p_segments core.walk_segment[], p_points point[], p_metres float8[])
+returns core.maneuver[]
+language plpgsql immutable parallel safe security invoker
+set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
+as $$
+declare
+    -- A note this close to a maneuver joins its instruction, because there is no time to speak two.
+    v_near_m constant float8 := 15;
+    -- Flights of steps with a landing of up to this length between them are announced once.
+    v_landing_m constant float8 := 25;
+    v_sight_m constant float8 := 60;
+    v_found core.maneuver[] := p_maneuvers;
+    v_note record;
+    v_way record;
+    v_at integer := 1;
+    v_last core.maneuver;
+    v_next core.maneuver;
+begin
+    for v_note in
+        select k.segment, k.kind, jsonb_build_array(jsonb_build_object('phrase', 'take ' || k.kind)) as note
+        from (
+            select s.ordinality::integer as segment, s.kind,
+                s.starts_m - lag(s.starts_m + s.length_m) over (partition by s.kind order by s.ordinality) as gap_m
+            from unnest(p_segments) with ordinality as s
+            where s.kind in ('steps', 'tunnel') and s.length_m > 0
+        ) as k
+        where k.gap_m is null or k.gap_m > v_landing_m
+        union all
+        select s.ordinality::integer, null, jsonb_build_array(jsonb_build_object('phrase', 'cross', 'road', s.crossed_road))
+        from unnest(p_segments) with ordinality as s
+        where s.crossing is not null
+        order by 1, 2 nulls first
+    loop
+        while v_found[v_at + 1].segment <= v_note.segment loop
+            v_at := v_at + 1;
+        end loop;
+        v_last := v_found[v_at];
+        v_next := v_found[v_at + 1];
+        -- An instruction such as "Turn left onto the steps" needs no note.
+        continue when v_last.type <> 'notification' and v_last.kind = v_note.kind
+                and p_metres[v_note.segment] - p_metres[v_last.segment] <= v_near_m
+            or v_next.type <> 'arrive' and v_next.kind = v_note.kind and p_metres[v_next.segment] - p_metres[v_note.segment] <= v_near_m;
+        if v_note.kind is null and v_note.segment = v_last.segment and v_last.type not in ('depart', 'notification') then
+            v_last.notes_before := coalesce(v_last.notes_before, '[]') || v_note.note;
+            v_found[v_at] := v_last;
+        elsif p_metres[v_note.segment] - p_metres[v_last.segment] <= v_near_m then
+            v_last.notes_after := coalesce(v_last.notes_after, '[]') || v_note.note;
+            v_found[v_at] := v_last;
+        elsif p_metres[v_next.segment] - p_metres[v_note.segment] <= v_near_m and v_next.type <> 'arrive' then
+            v_next.notes_before := coalesce(v_next.notes_before, '[]') || v_note.note;
+            v_found[v_at + 1] := v_next;
+        else
+            v_way := core.main_way(p_segments, p_metres, v_note.segment, least(p_metres[v_note.segment] + v_sight_m, p_metres[v_next.segment]));
+            v_found := v_found[:v_at] || (
+                v_note.segment, 'notification', 'straight', core.bearing_along(p_points, p_metres, v_note.segment, -v_near_m),
+                core.bearing_along(p_points, p_metres, v_note.segment, v_near_m), v_way.name, v_way.kind, null, v_note.note
+            )::core.maneuver || v_found[v_at + 1:];
+        end if;
+    end loop;
+    return v_found;
+end
+$$;
+
+comment on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) is
+'Adds every crossing of a main road, flight of steps and underpass to the maneuvers of a leg. Each becomes a note of a nearby maneuver, or else a maneuver of the type notification. p_points are the points of the leg''s line, and p_metres are their distances along it.';
+revoke all on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) from public;
+grant execute on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) to saferoute_api;

@@ -1,0 +1,85 @@
+create or replace function core.find_road_contacts(p_city_id integer) returns void
+language plpgsql volatile security invoker
+set search_path = core, public, pg_temp
+set jit = off
+set enable_mergejoin = off
+set work_mem = '64MB'
+as $$
+declare
+    -- Lights or markings this close count for a junction, because they are mapped where they stand, not at its centre.
+    v_near_m constant float8 := 30;
+    v_scale constant point := core.metres_per_degree(p_city_id);
+begin
+    perform 'PRAGMA:TABLE: traffic_objects (kind text, name text, geom geometry)';
+    -- An arm is a direction in which a main road leads away from one of its points.
+    with arms as materialized (
+        select st_x(p.geom) as x, st_y(p.geom) as y, o.name, core.bearing(p.geom::point, st_pointn(o.geom, p.path[1] + d)::point) as bearing
+        from traffic_objects as o
+        cross join lateral st_dumppoints(o.geom) as p
+        cross join unnest('{-1,1}'::integer[]) as d
+        where o.kind = 'main road' and p.path[1] + d between 1 and st_npoints(o.geom)
+    ),
+
+    -- Two arms at an angle of 100 degrees or more are a road that passes through the point.
+    roads as materialized (
+        select
+            a.x, a.y, coalesce(a.name, b.name) as name, a.name is not distinct from b.name as has_one_name,
+            b.bearing as bearing, core.turn_angle(b.bearing, a.bearing) as angle
+        from arms as a
+        inner join arms as b on b.x = a.x and b.y = a.y and core.turn_angle(b.bearing, a.bearing) >= 100
+    ),
+
+    points as materialized (
+        select p.edge_id, (p.point).path[1] as n, r.*
+        from (select e.edge_id, st_dumppoints(e.geom) as point from core.road_edges as e where e.city_id = p_city_id) as p
+        inner join roads as r on r.x = st_x((p.point).geom) and r.y = st_y((p.point).geom)
+    ),
+
+    contacts as materialized (
+        select distinct on (p.edge_id, p.n, d)
+            p.edge_id, st_point(p.x, p.y, 4326) as geom, d < 0 as is_before, p.name,
+            case
+                when p.n = 1 then 0
+                when p.n = st_npoints(e.geom) then 1
+                else st_linelocatepoint(st_scale(e.geom, v_scale[0], v_scale[1]), st_point(p.x * v_scale[0], p.y * v_scale[1], 4326))
+            end as fraction,
+            p.bearing + p.angle / 2 + case when w.angle between 0 and p.angle then 0 else 180 end as side
+        from points as p
+        inner join core.road_edges as e on e.edge_id = p.edge_id
+        cross join unnest('{-1,1}'::integer[]) as d
+        cross join lateral (
+            select core.turn_angle(p.bearing, core.bearing(point(p.x, p.y), st_pointn(e.geom, p.n + d)::point)) offset 0
+        ) as w (angle)
+        where p.n + d between 1 and st_npoints(e.geom) and abs(w.angle) > 1 and abs(w.angle - p.angle) > 1
+            -- A main road does not cross itself where it divides into two carriageways, or where its name changes.
+            and (e.highway !~ '^(trunk|primary|secondary)' or p.has_one_name and p.name is distinct from e.name)
+        -- Where several main roads meet, take the one that lies across the edge.
+        order by p.edge_id, p.n, d, p.has_one_name desc, abs(sind(w.angle)) desc, p.name
+    )
+
+    update core.road_edges as e
+    set road_contacts = f.contacts
+    from (
+        select c.edge_id, array_agg((c.fraction, c.is_before, c.side, c.name, m.crossing)::core.road_contact order by c.fraction) as contacts
+        from contacts as c
+        cross join lateral (
+            select case
+                when bool_or(o.kind = 'no crossing' and st_equals(o.geom, c.geom)) then 'forbidden'
+                -- Markings count only on a main road, because those across a side street do not help.
+                when bool_or(o.kind = 'lights' or o.kind = 'markings' and exists (
+                    select from traffic_objects as r where r.kind = 'main road' and st_intersects(r.geom, o.geom))) then 'marked'
+                else 'unmarked'
+            end
+            from traffic_objects as o
+            where o.kind <> 'main road' and o.geom && st_expand(c.geom, v_near_m / v_scale[0], v_near_m / v_scale[1])
+                and core.metres_apart(o.geom, c.geom) <= v_near_m
+        ) as m (crossing)
+        group by c.edge_id
+    ) as f
+    where e.edge_id = f.edge_id;
+end
+$$;
+
+comment on function core.find_road_contacts(integer) is
+'Set core.road_edges.road_contacts for the newly stored edges of a city. The temporary table traffic_objects holds the map''s main roads as lines (kind "main road"), and as points its traffic lights ("lights"), marked crossings ("markings") and places tagged crossing=no ("no crossing").';
+revoke all on function core.find_road_contacts(integer) from public;

@@ -1,0 +1,88 @@
+"""Main roads and their crossings, from the import of an OSM file to walks and their directions."""
+
+from typing import Any
+
+import psycopg
+import pytest
+
+from ops.streets import command as osm
+from tests.support.osm_text import node, way, write_text
+from tests.support.postgres import owners_conninfo
+
+DAY, NIGHT = "2026-06-01 13:00+03", "2026-12-25 23:30+02"
+HOMES = {"highway": "residential", "name": "Homes Street"}
+MAIN = {"highway": "primary", "name": "Main Road"}
+ACROSS = [(400, -200), (400, 0), (400, 200)]
+STRAIGHT = [(0, 0), (400, 0), (800, 0)]
+SCENES: dict[str, list[tuple[list[tuple[int, int]], dict[str, str]]]] = {
+    # Each scene lists ways and tagged nodes, in metres. Its walk leads from (0, 0) to (800, 0).
+    "junction": [(STRAIGHT, HOMES), (ACROSS, MAIN)],
+    "two carriageways, closed to walkers": [
+        ([(0, 0), (400, 0), (420, 0), (800, 0)], HOMES),
+        (ACROSS, {"highway": "trunk", "ref": "A 7", "foot": "no"}),
+        ([(420, 200), (420, 0), (420, -200)], {"highway": "trunk", "ref": "A 7", "foot": "no"}),
+    ],
+    "staggered junction": [
+        ([(0, 0), (400, 0)], HOMES),
+        ([(400, 12), (800, 0)], HOMES),
+        ([(400, -200), (400, 0), (400, 12), (400, 200)], MAIN),
+    ],
+    "same side": [
+        ([(0, 0), (385, 0), (385, 60)], HOMES),
+        ([(415, 60), (415, 0), (800, 0)], HOMES),
+        ([(300, 60), (385, 60), (415, 60), (500, 60)], MAIN),
+    ],
+    "bridge": [(STRAIGHT, HOMES), ([(400, -200), (400, 200)], MAIN | {"bridge": "yes"})],
+    "two main roads": [(STRAIGHT, MAIN | {"name": "Long Road"}), (ACROSS, MAIN)],
+}
+
+
+def position(scene: int, x: int, y: int) -> tuple[float, float]:
+    return round(24 + x / 78_850, 7), round(45 + (y + 2000 * scene) / 111_130, 7)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def imported(shared_database: str, tmp_path_factory: pytest.TempPathFactory) -> None:
+    numbers: dict[tuple[float, float], int] = {}
+    tagged, ways = {}, []
+    for n, scene in enumerate(SCENES.values()):
+        for points, tags in [*scene, ([(0, 0), (-400, 0), (-400, 2000)], HOMES)]:
+            ids = [numbers.setdefault(position(n, *at), len(numbers) + 1) for at in points]
+            if len(ids) > 1:
+                ways.append(way(len(ways) + 1, ids, tags))
+            else:
+                tagged[ids[0]] = tags
+    nodes = (node(number, *at, tagged.get(number)) for at, number in numbers.items())
+    path = write_text(tmp_path_factory.mktemp("traffic") / "scenes.osm", *nodes, *ways)
+    with psycopg.connect(shared_database) as connection:
+        osm.load(owners_conninfo(connection), path, "Scenes")
+
+
+def ask(db: psycopg.Connection, scene: str, at: str, guidance: str = "true") -> Any:
+    number = list(SCENES).index(scene)
+    ends = [*position(number, 0, 0), *position(number, 800, 0)]
+    query = "select api.safe_routes(%s, %s, %s, %s, %s, guidance => %s)"
+    return db.execute(query, [*ends, at, guidance]).fetchone()[0]
+
+
+@pytest.mark.parametrize(
+    ("scene", "expected"),
+    [
+        ("junction", ["Cross Main Road"]),
+        ("two carriageways, closed to walkers", ["Cross A 7"]),
+        ("staggered junction", ["Cross Main Road"]),
+        ("two main roads", ["Cross Main Road"]),
+        ("same side", []),
+        ("bridge", []),
+    ],
+)
+def test_directions_name_each_crossing_of_a_main_road_once(
+    shared_db: psycopg.Connection, scene: str, expected: list[str]
+) -> None:
+    [leg] = ask(shared_db, scene, DAY)["features"][0]["properties"]["guidance"]["legs"]
+    said = [step["maneuver"]["instruction"] for step in leg["steps"]]
+    assert [each for each in said if "cross" in each.lower()] == expected
+    first = leg["steps"][0]
+    for each in expected:
+        assert first["bannerInstructions"][0]["primary"]["text"] == each
+        assert first["voiceInstructions"][-1]["announcement"] == f"{each}."
