@@ -61,7 +61,10 @@ _PAIR = re.compile(f"({_NUMBER}),({_NUMBER})")
 _POLYLINE = re.compile(r"polyline(6?)\(((?:[_-~]{0,6}[?-^])*)\)")
 _POLYLINE_NUMBER = re.compile(r"[_-~]*[?-^]")
 _RESPONSE_FIELDS = ("city", "local_time", "is_dark", "data_until", "notice", "much_safer_walk")
-_WALK_FIELDS = ("label", "risk", "exposure", "covered_share", "isolated_m", "isolated_stretches")
+_WALK_FIELDS = (
+    *("label", "warning", "risk", "exposure", "covered_share"),
+    *("isolated_m", "isolated_stretches"),
+)
 
 
 class Osrm:

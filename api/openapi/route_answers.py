@@ -86,6 +86,7 @@ COMPONENTS: dict[str, Schema] = {
         with_more(
             record(
                 label=nullable(TEXT),
+                warning=nullable(TEXT),
                 aversion=NUMBER,
                 aversions=list_of(NUMBER),
                 best_for=NUMBER,

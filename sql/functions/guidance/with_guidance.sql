@@ -12,6 +12,7 @@ declare
     v_waypoints jsonb;
     v_feature jsonb;
     v_best_for float8;
+    v_notice text := v_answer ->> 'notice';
     v_features jsonb[] := '{}';
 begin
     v_words := (select jsonb_object_agg(p.phrase, p.words) from core.guidance_phrases as p where p.language = p_options ->> 'language');
@@ -39,6 +40,7 @@ begin
         order by w.highest < v_aversion, abs(w.highest - v_aversion), f.n
         limit 1 + (p_options ->> 'alternatives')::integer
     loop
+        v_notice := nullif(concat_ws(' ', v_notice, v_feature #>> '{properties,warning}'), '');
         v_best_for := v_feature #> '{properties,best_for}';
         v_features := v_features || jsonb_set(v_feature, '{properties,guidance}', core.osrm_route(
             p_trip,
@@ -50,11 +52,11 @@ begin
                 'warnings', case when p_trip.is_dark then v_feature #> '{properties,isolated_stretches}' else '[]' end),
             v_words));
     end loop;
-    return v_answer || jsonb_build_object('features', v_features, 'waypoints', v_waypoints);
+    return v_answer || jsonb_build_object('notice', v_notice, 'features', v_features, 'waypoints', v_waypoints);
 end
 $$;
 
 comment on function core.with_guidance(json, core.trip, core.found_walk[], jsonb) is
-'Add OSRM''s waypoints to a response of core.tell_walks, and OSRM''s Route to each walk as the property guidance. If the options (core.guidance_options) name a profile, that profile''s walk comes first.';
+'Add OSRM''s waypoints to a response of core.tell_walks, and OSRM''s Route to each walk as the property guidance. If the options (core.guidance_options) name a profile, that profile''s walk comes first. The warnings of the returned walks are appended to the notice.';
 revoke all on function core.with_guidance(json, core.trip, core.found_walk[], jsonb) from public;
 grant execute on function core.with_guidance(json, core.trip, core.found_walk[], jsonb) to saferoute_api;

@@ -1,5 +1,5 @@
 create or replace function core.isolated_stretches(
-    p_legs core.isolated_leg[], p_total_m float8, out stretches json, out summary text
+    p_legs core.isolated_leg[], p_total_m float8, p_is_dark boolean, out stretches json, out summary text
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -10,7 +10,8 @@ declare
     -- A gap of up to this length does not end a stretch, so that a walk in the woods stays one stretch when it crosses
     -- a road.
     v_gap_m constant float8 := 40;
-    v_named constant integer := 3;
+    -- By day, only a stretch of ten minutes' walk is worth a warning.
+    v_named_m constant float8 := case when p_is_dark then v_listed_m else 800 end;
 begin
     stretches := '[]';
     if p_total_m <= v_listed_m then
@@ -56,21 +57,19 @@ begin
             'reason', s.reason,
             'lon', core.rounded(st_x(s.place), 0.000001),
             'lat', core.rounded(st_y(s.place), 0.000001)) order by s.from_m), '[]'),
-        'is isolated ' || string_agg(
-            concat('for ', 10 * round(s.isolated_m / 10), ' m', ' on ' || s.street,
-                case when s.street is distinct from 'the ' || s.reason then ' (' || s.reason || ')' end),
-            ' and ' order by s.from_m
-        ) filter (where s.rank <= v_named)
-        || case
-            when count(*) <= v_named then ''
-            when count(*) = v_named + 1 then ', and on one shorter stretch'
-            else format(', and on %s shorter stretches', count(*) - v_named) end
+        min(concat('is isolated for ', 10 * round(s.isolated_m / 10), ' m', ' on ' || s.street,
+            case when s.street is distinct from 'the ' || s.reason then ' (' || s.reason || ')' end)
+        ) filter (where s.rank = 1 and s.isolated_m > v_named_m)
+        || case count(*) filter (where s.isolated_m > v_named_m)
+            when 1 then ''
+            when 2 then ', and on one shorter stretch'
+            else format(', and on %s shorter stretches', count(*) filter (where s.isolated_m > v_named_m) - 1) end
     into stretches, summary
     from listed as s;
 end
 $$;
 
-comment on function core.isolated_stretches(core.isolated_leg[], float8) is
-'Returns the stretches of a route that are isolated for more than 100 m, as a JSON array. It also returns a summary of the longest three, as a sentence without its subject, such as "is isolated for 780 m on Valley Trail (woods)". The summary is null if there is no such stretch. p_total_m is the route''s total of isolated metres, which lets the function return early for most routes.';
-revoke all on function core.isolated_stretches(core.isolated_leg[], float8) from public;
-grant execute on function core.isolated_stretches(core.isolated_leg[], float8) to saferoute_api, saferoute_tasks;
+comment on function core.isolated_stretches(core.isolated_leg[], float8, boolean) is
+'Returns the stretches of a route that are isolated for more than 100 m, as a JSON array. It also returns a summary that names the longest, as a sentence without its subject, such as "is isolated for 780 m on Valley Trail (woods)". The summary is null if there is no such stretch or, by day, none of more than 800 m. p_total_m is the route''s total of isolated metres, which lets the function return early for most routes.';
+revoke all on function core.isolated_stretches(core.isolated_leg[], float8, boolean) from public;
+grant execute on function core.isolated_stretches(core.isolated_leg[], float8, boolean) to saferoute_api, saferoute_tasks;

@@ -1,5 +1,5 @@
 create or replace function core.route_feature(
-    p_route core.offered_walk, p_shortest core.offered_walk, p_risky_stretches json, p_isolated_stretches json
+    p_route core.offered_walk, p_shortest core.offered_walk, p_risky_stretches json, p_isolated_stretches json, p_warning text
 ) returns json
 language plpgsql immutable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -11,6 +11,7 @@ begin
         'geometry', st_asgeojson(st_removerepeatedpoints(p_route.line, 1e-9), 6)::json,
         'properties', json_build_object(
             'label', core.route_label(p_route),
+            'warning', p_warning,
             'aversion', p_route.aversions[1],
             'aversions', p_route.aversions,
             'best_for', p_route.best_for,
@@ -35,7 +36,7 @@ begin
 end
 $$;
 
-comment on function core.route_feature(core.offered_walk, core.offered_walk, json, json) is
+comment on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text) is
 'Returns the GeoJSON feature of a route, with coordinates to 6 decimals (0.1 m). length_diff_m and exposure_diff are relative to p_shortest, and null if that is null.';
-revoke all on function core.route_feature(core.offered_walk, core.offered_walk, json, json) from public;
-grant execute on function core.route_feature(core.offered_walk, core.offered_walk, json, json) to saferoute_api;
+revoke all on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text) from public;
+grant execute on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text) to saferoute_api;

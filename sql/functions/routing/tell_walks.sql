@@ -16,6 +16,7 @@ declare
     v_isolated record;
     v_safer json;
     v_notice text;
+    v_warnings text[] := '{}';
     v_is_known boolean;
     v_is_risky boolean;
     v_features json[] := '{}';
@@ -39,9 +40,7 @@ begin
     end loop;
     if v_is_known is not true then
         v_routes := core.routes_without_risk(v_city, v_trip, v_found, p_aversions, p_max_detour);
-        v_notice := 'No source of crime data covers this walk: its risk is unknown' || case
-            when cardinality(v_routes) = 1 then ', so only the shortest is offered.'
-            else '. The cautious walk avoids isolated ways, judging by the map alone.' end;
+        v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
         v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
         if p_max_detour is not null then
@@ -54,17 +53,16 @@ begin
         v_stretches := core.risky_stretches(v_routes);
     end if;
     for v_n in 1..cardinality(v_routes) loop
-        v_isolated := core.isolated_stretches(v_routes[v_n].isolated_legs, v_routes[v_n].isolated_m);
+        v_isolated := core.isolated_stretches(v_routes[v_n].isolated_legs, v_routes[v_n].isolated_m, v_trip.is_dark);
         if v_isolated.summary is not null then
-            v_notice := concat_ws(
-                ' ', v_notice, format('The %s walk %s.', regexp_replace(core.route_label(v_routes[v_n]), '(.*), ', '\1 and '), v_isolated.summary));
+            v_warnings[v_n] := concat_ws(
+                ' ', format('The %s walk %s.', regexp_replace(core.route_label(v_routes[v_n]), '(.*), ', '\1 and '), v_isolated.summary),
+                case when v_trip.is_dark and v_n = cardinality(v_routes) then core.way_round(v_trip, v_found, v_routes[v_n]) end);
         end if;
         v_features[v_n] := core.route_feature(
-            v_routes[v_n], case when v_routes[1].aversions[1] = 0 then v_routes[1] end, coalesce(v_stretches[v_n], '[]'), v_isolated.stretches);
+            v_routes[v_n], case when v_routes[1].aversions[1] = 0 then v_routes[1] end, coalesce(v_stretches[v_n], '[]'),
+            v_isolated.stretches, v_warnings[v_n]);
     end loop;
-    if v_trip.is_dark and v_isolated.summary is not null then
-        v_notice := concat_ws(' ', v_notice, core.way_round(v_trip, v_found, v_routes[cardinality(v_routes)]));
-    end if;
     v_answer := json_build_object(
         'type', 'FeatureCollection',
         'city', v_city.name,
@@ -78,7 +76,8 @@ begin
         'walking_speed_mps', core.walking_speed(),
         'start_distance_m', round(p_trip.from_distance_m::numeric, 1),
         'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
-        'notice', v_notice,
+        -- core.with_guidance chooses the walks to return, and then adds their warnings itself.
+        'notice', case when p_guidance is null then nullif(array_to_string(array_prepend(v_notice, v_warnings), ' '), '') else v_notice end,
         'max_detour', p_max_detour,
         'much_safer_walk', v_safer,
         'features', v_features);

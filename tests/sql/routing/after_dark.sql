@@ -1,7 +1,7 @@
 -- After dark, routing penalises isolated paths, such as those through woods. Also, a walk must not prefer a street just
 -- because it has no crime data.
 begin;
-select plan(25);
+select plan(29);
 
 -- Sunset in Washington on 25 December is at 16:52, and in Sydney on 21 June at 16:54.
 select results_eq(
@@ -52,9 +52,34 @@ select results_eq(
     $$,
     $$values (633::numeric, 633::numeric, 1, 'woods', 0::numeric)$$, 'a walk and its steps report how many of their metres are isolated'
 );
+select is(pg_temp.ask('2020-06-01 13:00+01') -> 'notice', 'null', 'by day an isolated stretch of 630 m gets no warning');
+
+-- The shortest walk takes Long Trail, and the safest goes round it.
+select tests.add_street(20, 'Long Trail', -1500, 1500, -500, 1500);
+select tests.add_street(21, 'Round Road', -1500, 1500, -1000, 1700);
+select tests.add_street(22, 'Round Road', -1000, 1700, -500, 1500);
+update core.road_edges set isolation = 1, isolation_reason = 'woods'
+where name = 'Long Trail';
+update core.road_links set night_penalty = 1
+where edge_id % 1000 = 20;
+create function pg_temp.round_trail(p_at timestamptz, p_guidance json default null) returns jsonb
+language sql stable
+as $$
+select api.safe_routes(st_x(f), st_y(f), st_x(t), st_y(t), p_at, guidance => p_guidance)::jsonb
+from tests.town_point(-1500, 1500) as f, tests.town_point(-500, 1500) as t
+$$;
+select alike(pg_temp.round_trail('2020-06-01 13:00+01') ->> 'notice', '%is isolated for 1000 m on Long Trail (woods).', 'by day a long stretch is named');
 select is(
-    pg_temp.ask('2020-06-01 13:00+01') ->> 'notice', 'The balanced and safest walk is isolated for 630 m on Wood Trail (woods).',
-    'the notice names the isolated stretch'
+    jsonb_path_query_array(pg_temp.round_trail('2020-06-01 23:30+01'), '$.features[*].properties.warning'),
+    '["The shortest walk is isolated for 1000 m on Long Trail (woods).", null]', 'a warning belongs to its walk'
+);
+select is(
+    pg_temp.round_trail('2020-06-01 23:30+01', '{"profile": "safest", "alternatives": false}') -> 'notice', 'null',
+    'the notice does not warn of a walk that is not returned'
+);
+select is(
+    pg_temp.round_trail('2020-06-01 23:30+01', '{"profile": "safest"}') ->> 'notice',
+    'The shortest walk is isolated for 1000 m on Long Trail (woods).', 'the notice has the warning of a returned alternative'
 );
 select is(pg_temp.ask('2020-06-01 23:30+01') -> 'notice', 'null', 'a walk on streets has no notice');
 select is(
