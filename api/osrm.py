@@ -63,7 +63,7 @@ _POLYLINE_NUMBER = re.compile(r"[_-~]*[?-^]")
 _RESPONSE_FIELDS = ("city", "local_time", "is_dark", "data_until", "notice", "much_safer_walk")
 _WALK_FIELDS = (
     *("label", "warning", "risk", "exposure", "covered_share"),
-    *("isolated_m", "isolated_stretches"),
+    *("isolated_m", "isolated_stretches", "fast_road_m", "unmarked_crossings"),
 )
 
 

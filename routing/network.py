@@ -106,7 +106,9 @@ class Network:
     NaN if none is assumed.
     """
     street_density: Floats
+    base_penalty: Floats
     night_penalty: Floats
+    """All that is added to the risk only after dark."""
     hours: dict[int, Hour]
     closures: Closures
     hierarchy: Hierarchy
@@ -146,8 +148,8 @@ class Network:
 
     def costs(self, week_hour: int, aversion: float, *, is_dark: bool = False) -> Floats:
         """Return the cost of each whole link in cost units, by the formula of core.link_cost."""
-        risk = self.risk(week_hour) + (self.night_penalty if is_dark else 0)
-        units = min(_FINEST, _LARGEST / (1 + aversion * (2 if is_dark else 1)))
+        risk = self.risk(week_hour) + self.base_penalty + (self.night_penalty if is_dark else 0)
+        units = min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
         return units * self.length_m * (1 + aversion * risk)
 
     def weights(self, costs: Floats, closed: Sequence[int], gates: Sequence[int]) -> Weights:

@@ -29,6 +29,7 @@ _LINKS = {
     "street_density": ">f8",
 }
 _CAUTIONS = {"night_penalty": ">f8", "assumed_all_density": ">f8", "assumed_street_density": ">f8"}
+_PENALTIES = {"base_penalty": ">f8", "quiet_penalty": ">f8"}
 _CLOSURES = {"month": ">i8", "edge_id": ">i8", "vertex_id": ">i8", "begins": ">i8", "ends": ">i8"}
 
 
@@ -46,6 +47,7 @@ def read(connection: psycopg.Connection, city_id: int) -> Network | None:
             return None
         links = _rows(connection, "links", city_id, _LINKS)
         cautions = _rows(connection, "link_cautions", city_id, _CAUTIONS)
+        penalties = _rows(connection, "link_penalties", city_id, _PENALTIES)
         closures = _rows(connection, "closures", city_id, _CLOSURES)
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
@@ -71,7 +73,8 @@ def read(connection: psycopg.Connection, city_id: int) -> Network | None:
         street_density=np.where(
             is_known, links["street_density"], cautions["assumed_street_density"]
         ),
-        night_penalty=cautions["night_penalty"],
+        base_penalty=penalties["base_penalty"],
+        night_penalty=cautions["night_penalty"] + penalties["quiet_penalty"],
         hours={
             hour: Hour(np.array(every), np.array(street), mean)
             for hour, every, street, mean in hours

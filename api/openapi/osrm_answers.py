@@ -38,6 +38,8 @@ _STEP = with_more(
         driving_side=TEXT,
         risk=nullable(SHARE),
         isolated_m=METRES,
+        fast_road_m=nullable(METRES),
+        unmarked_crossings=nullable(WHOLE),
         geometry=_LINE,
         maneuver=with_more(_MANEUVER, modifier=TEXT),
         intersections=list_of(with_more(_INTERSECTION, **{"in": WHOLE, "out": WHOLE})),

@@ -34,6 +34,7 @@ _ISOLATION: dict[str, Any] = {
     "isolated_m": METRES,
     "isolated_stretches": list_of(ref("IsolatedStretch")),
 }
+_TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
 _ANALYSIS: dict[str, Any] = {
     "analysis_id": ID,
@@ -102,6 +103,7 @@ COMPONENTS: dict[str, Schema] = {
                 unlit_m=METRES,
                 light_unknown_m=METRES,
                 **_ISOLATION,
+                **_TRAFFIC,
                 method=TEXT,
                 steps=list_of(
                     record(
@@ -110,6 +112,7 @@ COMPONENTS: dict[str, Schema] = {
                         metres=METRES,
                         risk=nullable(SHARE),
                         isolated_m=METRES,
+                        **_TRAFFIC,
                     )
                 ),
                 risky_stretches=list_of(

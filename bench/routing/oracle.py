@@ -8,7 +8,8 @@ import psycopg
 # link, at either end. If they are the same link, also try walking straight along it.
 _QUERY = """
 with link as (
-    select l.*, l.length_m * (1 + %(aversion)s * (%(dark)s * l.night_penalty + core.assumed_risk(
+    select l.*, l.length_m * (1 + %(aversion)s * (l.base_penalty
+        + %(dark)s * (l.night_penalty::float8 + l.quiet_penalty) + core.assumed_risk(
         l, t.all_factors, t.street_factors, t.mean_risk))) as cost
     from core.road_links as l cross join core.risk_terms(%(city_id)s, %(at)s) as t
     where l.edge_id in (%(from_edge)s, %(to_edge)s)
@@ -39,7 +40,8 @@ walks as (
                 case when l.walkable_direction = -1 then -1 else l.cost end as cost,
                 case when l.walkable_direction = 1 then -1 else l.cost end as reverse_cost
             from (
-                select l.*, l.length_m * (1 + %%s * (%%s * l.night_penalty + core.assumed_risk(
+                select l.*, l.length_m * (1 + %%s * (l.base_penalty
+                    + %%s * (l.night_penalty::float8 + l.quiet_penalty) + core.assumed_risk(
                     l, t.all_factors, t.street_factors, t.mean_risk))) as cost
                 from core.road_links as l cross join core.risk_terms(%%s, %%L) as t
                 where l.city_id = %%s

@@ -235,10 +235,15 @@ def is_optimal(connection: psycopg.Connection, engine: Engine, trip: Trip, numbe
     [walk] = [each for each in json.loads(answer) if each["aversion"] == aversion]
     row = connection.execute(
         """
-        select (w).length_m + %s * (e.exposure_m + %s * e.penalty_m), cardinality((w).edge_ids)
-        from json_populate_record(null::core.found_walk, %s) as w, core.walk_exposure(w, %s) as e
+        select sum(abs(u.until - u.since) * core.link_cost(
+            l, core.assumed_risk(l, r.all_factors, r.street_factors, r.mean_risk), %s, %s
+        )), count(*)
+        from json_populate_record(null::core.found_walk, %s) as w
+        cross join unnest(w.edge_ids, w.from_fractions, w.to_fractions) as u (edge_id, since, until)
+        inner join core.road_links as l using (edge_id)
+        cross join core.risk_terms(%s, %s) as r
         """,
-        [aversion, int(is_dark), json.dumps(walk), AT],
+        [aversion, is_dark, json.dumps(walk), question["city_id"], AT],
     ).fetchone()
     assert row is not None
     return math.isclose(row[0], best, abs_tol=0.0005 * row[1])

@@ -289,10 +289,12 @@ def _replace(
     connection.execute(
         """
         insert into core.road_links (edge_id, city_id, source, target, walkable_direction,
-            length_m, bounds, source_at, target_at, component, night_penalty)
+            length_m, bounds, source_at, target_at, component, night_penalty, is_fast,
+            base_penalty, quiet_penalty)
         select e.edge_id, e.city_id, e.source, e.target, e.walkable_direction, e.length_m,
             box(m.line), st_startpoint(m.line)::point, st_endpoint(m.line)::point, e.component,
-            core.night_penalty(e)
+            core.night_penalty(e), core.fast_road_penalty(e) > 0, core.base_penalty(e),
+            core.quiet_penalty(e)
         from core.road_edges as e
         cross join lateral (
             select st_transform(e.geom, (select utm_srid from core.cities where city_id = %(city)s))
@@ -355,7 +357,7 @@ def _copy_edges(
     statement = """
         copy core.road_edges (edge_id, city_id, osm_way_id, source, target, highway, name, is_lit,
             walkable_direction, length_m, is_connected, component, geom, level, has_sidewalk,
-            is_sidewalk) from stdin
+            is_sidewalk, speed_kmh) from stdin
     """
     loading = bars.add_task("Loading edges", total=len(streets.first))
     with connection.cursor() as cursor, cursor.copy(statement) as copy:
@@ -399,7 +401,7 @@ def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
         yield (
             *(edge_id, city_id, way.osm_way_id, source, target, way.highway, way.name, way.is_lit),
             *(way.direction, length_m, component == 1, component, geom),
-            *(way.level, way.has_sidewalk, way.is_sidewalk),
+            *(way.level, way.has_sidewalk, way.is_sidewalk, way.speed_kmh),
         )
 
 

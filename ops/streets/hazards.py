@@ -43,7 +43,9 @@ def hazard(tags: Tags, length_m: Callable[[], float]) -> str | None:
         is_fast = highway in _TRUNK or (highway in _MAIN and tags.get("oneway") in ("yes", "-1"))
         if sidewalk is False or is_fast or length_m() > longest_m:
             return CAR_TUNNEL
-    if is_expressway or (highway in _TRUNK and (sidewalk is False or _kmh(tags) >= _EXPRESS_KMH)):
+    if is_expressway or (
+        highway in _TRUNK and (sidewalk is False or speed_kmh(tags) >= _EXPRESS_KMH)
+    ):
         return EXPRESSWAY
     return None
 
@@ -61,7 +63,8 @@ def is_deep_ford(tags: Tags) -> bool:
     )
 
 
-def _kmh(tags: Tags) -> float:
+def speed_kmh(tags: Tags) -> float:
+    """Return the speed limit in km/h, or 0 if the map gives no number."""
     found = _QUANTITY.match(tags.get("maxspeed") or "")
     return _number(found[1]) * (1.609 if found[2] == "mph" else 1) if found else 0
 

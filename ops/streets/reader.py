@@ -36,6 +36,7 @@ class Way(NamedTuple):
     level: int = 0
     has_sidewalk: bool | None = None
     is_sidewalk: bool = False
+    speed_kmh: float | None = None
 
 
 @dataclass(frozen=True)
@@ -279,6 +280,7 @@ def _way(number: int, tags: Tags) -> Way | None:
         walkable.level(tags),
         walkable.has_sidewalk(tags),
         walkable.is_sidewalk(tags),
+        min(hazards.speed_kmh(tags), 999) or None,
     )
 
 

@@ -48,7 +48,9 @@ create table if not exists core.road_edges (
     sidewalk_of text,
     isolation real not null default 0,
     isolation_reason text,
-    road_contacts core.road_contact[]
+    road_contacts core.road_contact[],
+    speed_kmh real,
+    has_shops boolean not null default false
 );
 comment on table core.road_edges is 'Walkable streets, with names and attributes. Ids are city_id * 10^9 + n.';
 comment on column core.road_edges.highway is 'The OSM highway tag.';
@@ -64,6 +66,8 @@ comment on column core.road_edges.sidewalk_of is 'The name of the street that th
 comment on column core.road_edges.isolation is 'The share of the edge''s length that is isolated, 0 to 1. See core.rate_isolation.';
 comment on column core.road_edges.isolation_reason is 'The main reason why the edge is isolated; null if no part of it is.';
 comment on column core.road_edges.road_contacts is 'Where the edge meets a trunk, primary or secondary road; null if nowhere, or if an earlier release imported it.';
+comment on column core.road_edges.speed_kmh is 'The speed limit; null if the map gives no number.';
+comment on column core.road_edges.has_shops is 'Whether shops, bars or restaurants line the edge. It is set for lit edges only.';
 create index if not exists road_edges_geom on core.road_edges using gist (geom);
 create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;
@@ -88,7 +92,10 @@ create table if not exists core.road_links (
     component integer not null default 1,
     night_penalty real not null default 0,
     assumed_all_density float8,
-    assumed_street_density float8
+    assumed_street_density float8,
+    is_fast boolean,
+    base_penalty real not null default 0,
+    quiet_penalty real not null default 0
 ) with (fillfactor = 80);
 comment on table core.road_links is 'The graph that the route search reads: one row for each walkable street in core.road_edges, with its crime densities.';
 comment on column core.road_links.neighbourhood is 'The number of the link''s neighbourhood (see core.neighbourhoods). It is the index, from 1, into the arrays of risk factors that core.risk_terms returns.';
@@ -101,6 +108,9 @@ comment on column core.road_links.component is 'The connected component, as in c
 comment on column core.road_links.night_penalty is 'The amount, 0 to 1, that a route search adds to this link''s risk after dark because the link is isolated. It is computed by core.night_penalty.';
 comment on column core.road_links.assumed_all_density is 'For a link without crime data, the all_density that routing assumes, taken from nearby links that have data; otherwise null. See core.assume_densities.';
 comment on column core.road_links.assumed_street_density is 'Like assumed_all_density, but for street_density.';
+comment on column core.road_links.is_fast is 'Whether the link is a fast road without a mapped sidewalk (core.fast_road_penalty); null if an earlier release imported it, which did not judge traffic.';
+comment on column core.road_links.base_penalty is 'The amount that a route search adds to this link''s risk at every hour, mostly for traffic. It is computed by core.base_penalty.';
+comment on column core.road_links.quiet_penalty is 'The small amount that a route search adds to this link''s risk after dark for a lack of light and shops. It is computed by core.quiet_penalty.';
 create index if not exists road_links_bounds on core.road_links using gist (bounds);
 create index if not exists road_links_city on core.road_links (city_id);
 grant select on core.road_links to saferoute_api;

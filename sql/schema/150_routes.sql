@@ -9,7 +9,8 @@ begin
             risk float8,
             heading float8,
             bend float8,
-            isolated_before_m float8
+            isolated_before_m float8,
+            fast_before_m float8
         );
     end if;
     if to_regtype('core.isolated_leg') is null then
@@ -53,7 +54,9 @@ begin
             turns core.turn[],
             risky_legs core.risky_leg[],
             isolated_m float8,
-            isolated_legs core.isolated_leg[]
+            isolated_legs core.isolated_leg[],
+            fast_m float8,
+            unmarked_crossings core.road_crossing[]
         );
     end if;
 end
@@ -66,6 +69,7 @@ comment on column core.turn.risk is 'Risk, 0 to 1, of the step''s first road lin
 comment on column core.turn.heading is 'Direction in degrees from north, negative to the west; null for a walk of zero length.';
 comment on column core.turn.bend is 'Turn angle in degrees, positive to the right; null at the start.';
 comment on column core.turn.isolated_before_m is 'How many metres of the walk before this point are on isolated streets.';
+comment on column core.turn.fast_before_m is 'How many metres of the walk before this point are on fast roads.';
 comment on type core.isolated_leg is 'A piece of a walk that is wholly or partly isolated.';
 comment on column core.isolated_leg.starts_m is 'Metres from the start of the walk.';
 comment on column core.isolated_leg.street is 'The street name, as in the walk''s steps; null if the map has no way there.';
@@ -87,3 +91,5 @@ comment on column core.offered_walk.unlit_m is 'Metres of the walk along streets
 comment on column core.offered_walk.line is 'The line in walking direction, EPSG:4326.';
 comment on column core.offered_walk.risky_legs is 'The legs with a high risk; null if there are none.';
 comment on column core.offered_walk.isolated_legs is 'The isolated legs in walking order; null if there are none.';
+comment on column core.offered_walk.fast_m is 'Metres of the walk along fast roads; null if the traffic of the map has not been judged.';
+comment on column core.offered_walk.unmarked_crossings is 'The crossings of main roads that have no lights or markings, or are forbidden; null or empty if there are none.';

@@ -25,7 +25,8 @@ begin
             side_bearings float8[],
             fork_bearings float8[],
             crossing text,
-            crossed_road text
+            crossed_road text,
+            is_fast boolean
         );
     end if;
     if to_regtype('core.maneuver') is null then
@@ -54,6 +55,7 @@ comment on column core.walk_segment.side_bearings is 'Bearings of the ways at th
 comment on column core.walk_segment.fork_bearings is 'The subset of side_bearings for ways that a walker could mistake for the walk''s own way. It leaves out very short ways, and ways of the same street that stay beside the walk.';
 comment on column core.walk_segment.crossing is 'As in core.road_contact if the walk crosses a main road at the segment''s start; otherwise null.';
 comment on column core.walk_segment.crossed_road is 'The name of that road.';
+comment on column core.walk_segment.is_fast is 'As in core.road_links.';
 comment on type core.maneuver is 'The action that a walker takes at the start of a step.';
 comment on column core.maneuver.segment is 'Index of the step''s first segment. For an arrival it is one past the last segment.';
 comment on column core.maneuver.type is 'OSRM''s type: depart, turn, continue, fork, new name, notification or arrive.';

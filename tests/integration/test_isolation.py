@@ -181,7 +181,7 @@ def streets(answer, n=0):
         ("Dark Street", "unlit"),
         ("Empty Road", "far from houses"),
         ("Shop Road", None),
-        ("Lit Path", None),
+        ("Lit Path", "away from streets"),
         ("Estate Path", None),
         ("Centre Street 240", None),
         ("Ring Road", "unlit"),

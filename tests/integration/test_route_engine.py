@@ -148,9 +148,14 @@ def test_the_engine_finds_the_cheapest_walk(city: psycopg.Connection, aversion: 
         walks = json.loads(engine.answer(json.dumps(question).encode()))
         query = """
             select cost, (
-                select w.length_m + %(aversion)s * (s.exposure_m + t.is_dark::integer * s.penalty_m)
+                select sum(abs(u.until - u.since) * core.link_cost(
+                    l, core.assumed_risk(l, r.all_factors, r.street_factors, r.mean_risk),
+                    %(aversion)s, t.is_dark))
                 from json_populate_record(null::core.found_walk, %(walk)s) as w
-                cross join lateral core.walk_exposure(w, t.depart_at) as s
+                cross join unnest(w.edge_ids, w.from_fractions, w.to_fractions)
+                    as u (edge_id, since, until)
+                inner join core.road_links as l using (edge_id)
+                cross join core.risk_terms(t.city_id, t.depart_at) as r
             )
             from json_populate_record(null::core.trip, %(trip)s) as t
             cross join lateral core.find_path(t.city_id, t.edge_ids[1], t.fractions[1],

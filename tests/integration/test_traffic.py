@@ -12,6 +12,10 @@ from tests.support.postgres import owners_conninfo
 DAY, NIGHT = "2026-06-01 13:00+03", "2026-12-25 23:30+02"
 HOMES = {"highway": "residential", "name": "Homes Street"}
 MAIN = {"highway": "primary", "name": "Main Road"}
+FAST = MAIN | {"maxspeed": "50 mph"}
+ROUND = [(0, 0), (0, 60), (800, 60), (800, 0)]
+BENT = [(0, 0), (400, 80), (800, 0)]
+OTHER = HOMES | {"name": "Other Street"}
 ACROSS = [(400, -200), (400, 0), (400, 200)]
 STRAIGHT = [(0, 0), (400, 0), (800, 0)]
 SCENES: dict[str, list[tuple[list[tuple[int, int]], dict[str, str]]]] = {
@@ -34,6 +38,31 @@ SCENES: dict[str, list[tuple[list[tuple[int, int]], dict[str, str]]]] = {
     ],
     "bridge": [(STRAIGHT, HOMES), ([(400, -200), (400, 200)], MAIN | {"bridge": "yes"})],
     "two main roads": [(STRAIGHT, MAIN | {"name": "Long Road"}), (ACROSS, MAIN)],
+    "fast road": [(STRAIGHT, FAST), (ROUND, OTHER)],
+    "fast road with a sidewalk": [(STRAIGHT, FAST | {"sidewalk": "both"}), (ROUND, OTHER)],
+    "slip road": [(STRAIGHT, {"highway": "primary_link"}), (ROUND, OTHER)],
+    "only a fast road": [(STRAIGHT, FAST)],
+    "lights": [
+        *((STRAIGHT, HOMES), (BENT, OTHER), ([(400, -200), (400, 0), (400, 80)], MAIN)),
+        ([(400, 80), (400, 200)], MAIN),
+        ([(400, 80)], {"highway": "traffic_signals"}),
+    ],
+    "crossing without markings": [
+        *((STRAIGHT, HOMES), (ACROSS, MAIN)),
+        ([(400, 0)], {"highway": "crossing", "crossing": "unmarked"}),
+    ],
+    "no crossing": [
+        *((STRAIGHT, HOMES), (ACROSS, MAIN), ([(400, 0)], {"crossing": "no"})),
+        ([(0, 0), (400, 300), (800, 0)], OTHER),
+    ],
+    "lit path": [
+        ([(0, 0), (0, -500), (800, -500), (800, 0)], {"highway": "path", "lit": "yes"}),
+        ([(0, 0), (0, 600), (800, 600), (800, 0)], OTHER),
+    ],
+    "bars": [
+        *((STRAIGHT, HOMES | {"lit": "yes"}), (BENT, OTHER | {"lit": "yes"})),
+        *(([(x, 90 - abs(x - 400) // 5)], {"amenity": "bar"}) for x in range(240, 600, 40)),
+    ],
 }
 
 
@@ -86,3 +115,47 @@ def test_directions_name_each_crossing_of_a_main_road_once(
     for each in expected:
         assert first["bannerInstructions"][0]["primary"]["text"] == each
         assert first["voiceInstructions"][-1]["announcement"] == f"{each}."
+
+
+def walks(db: psycopg.Connection, scene: str, at: str) -> list[Any]:
+    return [feature["properties"] for feature in ask(db, scene, at)["features"]]
+
+
+@pytest.mark.parametrize("at", [DAY, NIGHT])
+@pytest.mark.parametrize(
+    ("scene", "fast_m", "crossings", "warning"),
+    [
+        ("fast road", 800, 0, "follows a fast road without a mapped sidewalk for 800 m"),
+        ("slip road", 800, 0, "follows a fast road"),
+        ("lights", 0, 1, ""),
+        ("no crossing", 0, 1, "crosses Main Road where the map says that there is no crossing"),
+    ],
+)
+def test_the_cautious_walk_avoids_the_traffic_that_the_shortest_reports(
+    shared_db: psycopg.Connection, at: str, scene: str, fast_m: int, crossings: int, warning: str
+) -> None:
+    shortest, cautious = walks(shared_db, scene, at)
+    assert warning in (shortest["warning"] or "")
+    for parts in ([shortest], shortest["steps"], shortest["guidance"]["legs"][0]["steps"]):
+        assert sum(part["fast_road_m"] for part in parts) == pytest.approx(fast_m, abs=2)
+        assert sum(part["unmarked_crossings"] for part in parts) == crossings
+    assert cautious["steps"][0]["street"] == "Other Street"
+    assert (cautious["fast_road_m"], cautious["unmarked_crossings"]) == (0, 0)
+
+
+def test_traffic_that_cannot_be_avoided_is_reported(shared_db: psycopg.Connection) -> None:
+    assert "follows a fast road" in ask(shared_db, "only a fast road", DAY)["notice"]
+    [walk] = walks(shared_db, "crossing without markings", DAY)
+    assert walk["unmarked_crossings"] == 1
+
+
+def test_a_road_with_a_sidewalk_is_not_fast(shared_db: psycopg.Connection) -> None:
+    [walk] = walks(shared_db, "fast road with a sidewalk", DAY)
+    assert (walk["fast_road_m"], walk["warning"]) == (0, None)
+
+
+@pytest.mark.parametrize("scene", ["lit path", "bars"])
+def test_after_dark_company_counts_for_more_than_lamps(
+    shared_db: psycopg.Connection, scene: str
+) -> None:
+    assert walks(shared_db, scene, NIGHT)[-1]["steps"][0]["street"] == "Other Street"

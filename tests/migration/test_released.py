@@ -322,6 +322,7 @@ def test_night_routes_avoid_woodland_trails_on_a_map_imported_before_the_migrati
     query = "select api.safe_routes(-77.07173, 38.9247, -77.0523, 38.93414, %s)"
     safest = migrated.execute(query, [night]).fetchone()[0]["features"][-1]["properties"]
     assert not [step for step in safest["steps"] if "Trail" in step["street"]]
+    assert (safest["fast_road_m"], safest["unmarked_crossings"]) == (None, None), "not judged yet"
     rim = migrated.execute("select api.risk_at(-77.0405, 38.9342, %s)", [night]).fetchone()[0]
     assert rim["risk"] is None
     sidewalks = "select count(*) from core.road_edges where sidewalk_of = '6th Street Northeast'"

@@ -12,6 +12,8 @@ const DAY_MS = 86400000;
 const WELL_COVERED = 0.8;
 /** A route's summary mentions isolated stretches only if they add up to at least this many metres. */
 const ISOLATED_M = 100;
+/** A route's summary mentions fast roads from this many metres, as the warning of `safe_routes` does. */
+const FAST_M = 50;
 
 /**
  * @param {{lon: number, lat: number}} from
@@ -81,6 +83,9 @@ function gains(walk, shortest) {
   if (shortest.isolated_m - walk.isolated_m >= ISOLATED_M) {
     found.push(t("avoids_isolated", { distance: distance(shortest.isolated_m - walk.isolated_m) }));
   }
+  if (shortest.fast_road_m - walk.fast_road_m >= FAST_M || shortest.unmarked_crossings > walk.unmarked_crossings) {
+    found.push(t("avoids_traffic"));
+  }
   return found;
 }
 
@@ -97,6 +102,8 @@ export function facts(walk, answer) {
   const bad = [
     riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
     walk.isolated_m >= ISOLATED_M && t("has_isolated", { distance: distance(walk.isolated_m) }),
+    walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
+    walk.unmarked_crossings > 0 && t("has_crossings", { n: number(walk.unmarked_crossings) }),
     walk.risk === null ? t("nothing_known") : unknownMetres >= 10 && t("partly_known", { distance: distance(unknownMetres) }),
   ].filter(Boolean);
   // `data_until` is the first moment without data, in the crime source's time zone. Subtract a day

@@ -33,7 +33,7 @@ begin
         v_own := v_segments[v_leg_start:v_walked];
         if cardinality(v_own) = 0 then
             v_own := array(
-                select (p_stops[v_n], p_stops[v_n], v_walked_m, 0, e.name, e.highway, null, 0, null, null, null, null)::core.walk_segment
+                select (p_stops[v_n], p_stops[v_n], v_walked_m, 0, e.name, e.highway, null, 0, null, null, null, null, false)::core.walk_segment
                 from core.road_edges as e
                 where e.edge_id = p_trip.edge_ids[v_n]);
         end if;

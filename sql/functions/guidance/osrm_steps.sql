@@ -11,7 +11,8 @@ declare
     v_end constant core.walk_segment := p_segments[cardinality(p_segments)];
     -- Append a segment of zero length for the arrival step. The geometry of that step is the last position, repeated.
     v_segments constant core.walk_segment[] := p_segments || (
-        v_end.to_at, v_end.to_at, v_end.starts_m + v_end.length_m, 0, v_end.name, v_end.kind, v_end.risk, 0, null, null, null, null
+        v_end.to_at, v_end.to_at, v_end.starts_m + v_end.length_m, 0, v_end.name, v_end.kind, v_end.risk, 0, null, null, null, null,
+        v_end.is_fast
     )::core.walk_segment;
     v_this core.maneuver;
     v_next core.maneuver;
@@ -37,6 +38,8 @@ begin
         select
             sum(s.length_m * s.risk) / nullif(sum(s.length_m) filter (where s.risk is not null), 0) as risk,
             sum(s.length_m * s.isolation) as isolated_m,
+            sum(s.length_m * s.is_fast::integer) as fast_m,
+            count(*) filter (where s.crossing <> 'marked') as unmarked_crossings,
             jsonb_agg(core.osrm_intersection(
                 s.from_at, core.bearing(v_own[s.ordinality - 1].from_at, s.from_at), core.bearing(s.from_at, s.to_at), s.side_bearings
             )) filter (where s.ordinality > 1 and s.side_bearings is not null) as passed
@@ -52,6 +55,8 @@ begin
             'weight', v_duration,
             'risk', core.rounded(v_sums.risk, 0.0001),
             'isolated_m', core.rounded(v_sums.isolated_m, 0.1),
+            'fast_road_m', core.rounded(v_sums.fast_m, 0.1),
+            'unmarked_crossings', case when v_sums.fast_m is not null then v_sums.unmarked_crossings end,
             'geometry', core.osrm_geometry(core.segments_line(v_own), p_options ->> 'geometries'),
             'maneuver', jsonb_strip_nulls(jsonb_build_object(
                 'type', v_this.type,

@@ -19,7 +19,7 @@ begin
     return array(
         with pieces as materialized (
             select
-                u.piece, e.edge_id, coalesce(e.name, e.sidewalk_of) as name, e.isolation,
+                u.piece, e.edge_id, coalesce(e.name, e.sidewalk_of) as name, e.isolation, l.is_fast,
                 case
                     when e.is_sidewalk then 'sidewalk'
                     when e.level < 0 and e.highway <> 'steps' then 'tunnel'
@@ -96,7 +96,7 @@ begin
 
         select (
             s.from_at, s.to_at, s.starts_m, s.metres, s.name, s.kind, s.risk,
-            s.isolation, case when s.n = 1 then s.side_bearings end, case when s.n = 1 then s.fork_bearings end, c.crossing, c.road
+            s.isolation, case when s.n = 1 then s.side_bearings end, case when s.n = 1 then s.fork_bearings end, c.crossing, c.road, s.is_fast
         )::core.walk_segment
         from placed as s
         -- Allow for rounding errors: a crossing lies at the start of a segment.

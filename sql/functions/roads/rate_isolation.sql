@@ -109,7 +109,8 @@ begin
             when h.xs @> floor(s.x / v_fine_m)::integer and (s.land is null or s.is_street) then null
             when s.land = 'industrial' then 'industrial'
             when s.land is not null and not s.is_street and not s.is_by_street then s.land
-            when s.is_lit then null
+            -- A lamp is no company, so a lit path still needs a street or a building nearby.
+            when s.is_lit and (s.class <> 'path' or s.is_street or s.is_by_street) then null
             when s.class = 'service' then 'service road'
             when b.xs @> floor(s.x / v_fine_m)::integer then null
             when not s.is_street and not s.is_by_street then 'away from streets'
@@ -134,9 +135,29 @@ begin
     set isolation = r.isolation, isolation_reason = r.reason
     from rated as r
     where e.edge_id = r.edge_id;
+
+    -- A lit edge has shops if one is within sight of at least a third of its sample points.
+    with by_shops as materialized (
+        select * from core.cells_within((
+            select st_scale(st_collect(s.geom), v_scale[0], v_scale[1])
+            from core.road_surroundings as s where s.city_id = p_city_id and s.kind = 'shop'), v_fine_m, 25)
+    ),
+
+    lined as (
+        select e.edge_id
+        from core.road_edges as e
+        cross join lateral generate_series(1, ceil(e.length_m / 50)::integer) as i
+        cross join lateral (select st_lineinterpolatepoint(e.geom, (i - 0.5::float8) / ceil(e.length_m / 50)) as geom offset 0) as p
+        left join by_shops as h on h.y = floor(st_y(p.geom) * v_scale[1] / v_fine_m)::integer
+        where v_has_shops and e.city_id = p_city_id and e.is_lit
+        group by e.edge_id
+        having 3 * count(*) filter (where h.xs @> floor(st_x(p.geom) * v_scale[0] / v_fine_m)::integer) >= count(*)
+    )
+
+    update core.road_edges as e set has_shops = true from lined as l where e.edge_id = l.edge_id;
 end
 $$;
 
 comment on function core.rate_isolation(integer) is
-'Set the isolation of the newly stored edges of a city, after core.find_sidewalks. Each edge is sampled every 20 to 50 m. docs/explanations/isolation.md has the rules.';
+'Set isolation and has_shops for the newly stored edges of a city, after core.find_sidewalks. Each edge is sampled every 20 to 50 m. docs/explanations/isolation.md has the rules.';
 revoke all on function core.rate_isolation(integer) from public;

@@ -10,8 +10,8 @@ declare
     -- A gap of up to this length does not end a stretch, so that a walk in the woods stays one stretch when it crosses
     -- a road.
     v_gap_m constant float8 := 40;
-    -- By day, only a stretch of ten minutes' walk is worth a warning.
-    v_named_m constant float8 := case when p_is_dark then v_listed_m else 800 end;
+    -- By day, only a stretch of more than a kilometre is worth a warning.
+    v_named_m constant float8 := case when p_is_dark then v_listed_m else 1000 end;
 begin
     stretches := '[]';
     if p_total_m <= v_listed_m then
@@ -70,6 +70,6 @@ end
 $$;
 
 comment on function core.isolated_stretches(core.isolated_leg[], float8, boolean) is
-'Returns the stretches of a route that are isolated for more than 100 m, as a JSON array. It also returns a summary that names the longest, as a sentence without its subject, such as "is isolated for 780 m on Valley Trail (woods)". The summary is null if there is no such stretch or, by day, none of more than 800 m. p_total_m is the route''s total of isolated metres, which lets the function return early for most routes.';
+'Returns the stretches of a route that are isolated for more than 100 m, as a JSON array. It also returns a summary that names the longest, as a sentence without its subject, such as "is isolated for 780 m on Valley Trail (woods)". The summary is null if there is no such stretch or, by day, none of more than 1,000 m. p_total_m is the route''s total of isolated metres, which lets the function return early for most routes.';
 revoke all on function core.isolated_stretches(core.isolated_leg[], float8, boolean) from public;
 grant execute on function core.isolated_stretches(core.isolated_leg[], float8, boolean) to saferoute_api, saferoute_tasks;

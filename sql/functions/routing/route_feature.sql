@@ -30,7 +30,9 @@ begin
             'light_unknown_m', core.rounded(p_route.length_m - p_route.lit_m - p_route.unlit_m, 0.1),
             'isolated_m', core.rounded(p_route.isolated_m, 0.1),
             'isolated_stretches', p_isolated_stretches,
-            'method', 'least sum of length * (1 + aversion * (risk + a penalty for isolation after dark)): what Dijkstra''s algorithm finds over the whole city',
+            'fast_road_m', core.rounded(p_route.fast_m, 0.1),
+            'unmarked_crossings', case when p_route.fast_m is not null then coalesce(cardinality(p_route.unmarked_crossings), 0) end,
+            'method', 'least sum of length * (1 + aversion * (risk + penalties for traffic, and for isolation after dark)): what Dijkstra''s algorithm finds over the whole city',
             'steps', core.route_steps(p_route),
             'risky_stretches', p_risky_stretches));
 end

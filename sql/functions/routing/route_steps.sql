@@ -9,7 +9,8 @@ begin
             select t.*,
                 lead(t.starts_m, 1, p_route.length_m) over walked as ends_m,
                 lead(t.exposed_m, 1, p_route.exposure_m) over walked - t.exposed_m as exposure_m,
-                lead(t.isolated_before_m, 1, p_route.isolated_m) over walked as isolated_after_m
+                lead(t.isolated_before_m, 1, p_route.isolated_m) over walked as isolated_after_m,
+                lead(t.fast_before_m, 1, p_route.fast_m) over walked - t.fast_before_m as fast_m
             from unnest(p_route.turns) with ordinality as t
             window walked as (order by t.ordinality)
         )
@@ -27,7 +28,15 @@ begin
                 case when core.has_known_risk(p_route) then
                     core.rounded(greatest(0, coalesce(s.exposure_m / nullif(s.ends_m - s.starts_m, 0), s.risk)), 0.0001)
                 end as risk,
-                core.rounded(greatest(0, s.isolated_after_m - s.isolated_before_m), 0.1) as isolated_m
+                core.rounded(greatest(0, s.isolated_after_m - s.isolated_before_m), 0.1) as isolated_m,
+                case when p_route.fast_m > 0 then core.rounded(abs(s.fast_m), 0.1) when p_route.fast_m = 0 then 0 end as fast_road_m,
+                case
+                    -- A crossing at a turn belongs to the step that begins there. 0.2 m allows for rounding errors.
+                    when p_route.unmarked_crossings <> '{}' then (
+                        select count(*) from unnest(p_route.unmarked_crossings) as c
+                        where c.at_m + 0.2 >= s.starts_m and c.at_m + 0.2 < s.ends_m)
+                    when p_route.fast_m is not null then 0
+                end as unmarked_crossings
             from steps as s
             order by s.ordinality -- The rows are already in this order, so this costs no sort.
         ) as t
@@ -35,6 +44,6 @@ begin
 end
 $$;
 
-comment on function core.route_steps(core.offered_walk) is 'Returns the steps of a route: {instruction, street, metres, risk, isolated_m} for each turn.';
+comment on function core.route_steps(core.offered_walk) is 'Returns the steps of a route: {instruction, street, metres, risk, isolated_m, fast_road_m, unmarked_crossings} for each turn.';
 revoke all on function core.route_steps(core.offered_walk) from public;
 grant execute on function core.route_steps(core.offered_walk) to saferoute_api;

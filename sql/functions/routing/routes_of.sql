@@ -33,7 +33,7 @@ begin
             with legs as (
                 select
                     u.leg, l.city_id, core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.is_lit,
-                    e.isolation, e.isolation_reason,
+                    e.isolation, e.isolation_reason, l.is_fast, l.base_penalty > 0 and e.road_contacts is not null as meets_traffic,
                     abs(u.to_fraction - u.from_fraction) * e.length_m as length_m, l.all_density is not null as is_known,
                     case
                         when l.city_id = v_city_id then core.assumed_risk(l, v_here.all_factors, v_here.street_factors, v_here.mean_risk)
@@ -64,6 +64,8 @@ begin
                     sum(d.length_m) over walked - d.length_m as starts_m,
                     sum(d.length_m * d.risk) over walked - d.length_m * d.risk as exposed_m,
                     sum(d.length_m * d.isolation) over walked - d.length_m * d.isolation as isolated_before_m,
+                    coalesce(sum(d.length_m) filter (where d.is_fast) over walked, 0)
+                    - case when d.is_fast then d.length_m else 0 end as fast_before_m,
                     d.street is distinct from lag(d.street) over walked as is_elsewhere,
                     lag(case
                         when st_npoints(d.geom) = 2 then d.sets_out
@@ -89,13 +91,19 @@ begin
                 st_makeline(array_agg(b.geom)),
                 array_agg((
                     b.street, b.starts_m, b.exposed_m, b.risk,
-                    case when b.length_m > 0 then core.bend(point(0, 1), b.sets_out, v_narrow) end, b.bend, b.isolated_before_m
+                    case when b.length_m > 0 then core.bend(point(0, 1), b.sets_out, v_narrow) end, b.bend, b.isolated_before_m,
+                    b.fast_before_m
                 )::core.turn) filter (where b.is_elsewhere or abs(b.bend) > 60),
                 array_agg((b.leg, b.city_id, b.starts_m, b.length_m, b.risk, b.geom)::core.risky_leg)
                 filter (where b.is_known and b.risk >= 0.5),
                 sum(b.length_m * b.isolation),
                 array_agg((b.starts_m, b.length_m, b.length_m * b.isolation, b.street, b.isolation_reason, b.geom)::core.isolated_leg)
-                filter (where b.isolation > 0)
+                filter (where b.isolation > 0),
+                sum(b.length_m * b.is_fast::integer),
+                -- Most walks meet no unmarked crossing, and are spared the second pass over their edges.
+                case when bool_or(b.meets_traffic) then array(
+                    select c from unnest(core.walk_crossings(w.edge_ids, w.from_fractions, w.to_fractions)) as c where c.crossing <> 'marked'
+                ) end
             )::core.offered_walk as route
             from turned as b
         ) as r

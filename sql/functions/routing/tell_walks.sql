@@ -54,10 +54,9 @@ begin
     end if;
     for v_n in 1..cardinality(v_routes) loop
         v_isolated := core.isolated_stretches(v_routes[v_n].isolated_legs, v_routes[v_n].isolated_m, v_trip.is_dark);
-        if v_isolated.summary is not null then
-            v_warnings[v_n] := concat_ws(
-                ' ', format('The %s walk %s.', regexp_replace(core.route_label(v_routes[v_n]), '(.*), ', '\1 and '), v_isolated.summary),
-                case when v_trip.is_dark and v_n = cardinality(v_routes) then core.way_round(v_trip, v_found, v_routes[v_n]) end);
+        v_warnings[v_n] := core.walk_warning(v_routes[v_n], v_isolated.summary);
+        if v_trip.is_dark and v_n = cardinality(v_routes) and v_isolated.summary is not null then
+            v_warnings[v_n] := concat_ws(' ', v_warnings[v_n], core.way_round(v_trip, v_found, v_routes[v_n]));
         end if;
         v_features[v_n] := core.route_feature(
             v_routes[v_n], case when v_routes[1].aversions[1] = 0 then v_routes[1] end, coalesce(v_stretches[v_n], '[]'),

@@ -1,7 +1,7 @@
 -- After dark, routing penalises isolated paths, such as those through woods. Also, a walk must not prefer a street just
 -- because it has no crime data.
 begin;
-select plan(29);
+select plan(30);
 
 -- Sunset in Washington on 25 December is at 16:52, and in Sydney on 21 June at 16:54.
 select results_eq(
@@ -55,9 +55,9 @@ select results_eq(
 select is(pg_temp.ask('2020-06-01 13:00+01') -> 'notice', 'null', 'by day an isolated stretch of 630 m gets no warning');
 
 -- The shortest walk takes Long Trail, and the safest goes round it.
-select tests.add_street(20, 'Long Trail', -1500, 1500, -500, 1500);
+select tests.add_street(20, 'Long Trail', -1500, 1500, -300, 1500);
 select tests.add_street(21, 'Round Road', -1500, 1500, -1000, 1700);
-select tests.add_street(22, 'Round Road', -1000, 1700, -500, 1500);
+select tests.add_street(22, 'Round Road', -1000, 1700, -300, 1500);
 update core.road_edges set isolation = 1, isolation_reason = 'woods'
 where name = 'Long Trail';
 update core.road_links set night_penalty = 1
@@ -66,12 +66,12 @@ create function pg_temp.round_trail(p_at timestamptz, p_guidance json default nu
 language sql stable
 as $$
 select api.safe_routes(st_x(f), st_y(f), st_x(t), st_y(t), p_at, guidance => p_guidance)::jsonb
-from tests.town_point(-1500, 1500) as f, tests.town_point(-500, 1500) as t
+from tests.town_point(-1500, 1500) as f, tests.town_point(-300, 1500) as t
 $$;
-select alike(pg_temp.round_trail('2020-06-01 13:00+01') ->> 'notice', '%is isolated for 1000 m on Long Trail (woods).', 'by day a long stretch is named');
+select alike(pg_temp.round_trail('2020-06-01 13:00+01') ->> 'notice', '%is isolated for 1200 m on Long Trail (woods).', 'by day a long stretch is named');
 select is(
     jsonb_path_query_array(pg_temp.round_trail('2020-06-01 23:30+01'), '$.features[*].properties.warning'),
-    '["The shortest walk is isolated for 1000 m on Long Trail (woods).", null]', 'a warning belongs to its walk'
+    '["The shortest walk is isolated for 1200 m on Long Trail (woods).", null]', 'a warning belongs to its walk'
 );
 select is(
     pg_temp.round_trail('2020-06-01 23:30+01', '{"profile": "safest", "alternatives": false}') -> 'notice', 'null',
@@ -79,12 +79,27 @@ select is(
 );
 select is(
     pg_temp.round_trail('2020-06-01 23:30+01', '{"profile": "safest"}') ->> 'notice',
-    'The shortest walk is isolated for 1000 m on Long Trail (woods).', 'the notice has the warning of a returned alternative'
+    'The shortest walk is isolated for 1200 m on Long Trail (woods).', 'the notice has the warning of a returned alternative'
 );
 select is(pg_temp.ask('2020-06-01 23:30+01') -> 'notice', 'null', 'a walk on streets has no notice');
 select is(
     pg_temp.ask('2020-06-01 13:00+01', 0) -> 'much_safer_walk', 'null', 'a more isolated walk is not suggested as much_safer_walk'
 );
+
+-- The alley has 5 % less crime than the street, and is hardly longer.
+select tests.add_street(30, 'Front Street', -1900, 600, -1300, 600, 0.2);
+select tests.add_street(31, 'Back Alley', -1900, 600, -1600, 630, 0.19);
+select tests.add_street(32, 'Back Alley', -1600, 630, -1300, 600, 0.19);
+update core.road_edges set isolation = 1, isolation_reason = 'service road'
+where name = 'Back Alley';
+update core.road_links as l set base_penalty = core.base_penalty(e) from core.road_edges as e
+where e.edge_id = l.edge_id;
+select
+    is(
+        api.safe_routes(st_x(f), st_y(f), st_x(t), st_y(t), '2020-06-01 13:00+01') #>> '{features,-1,properties,steps,0,street}', 'Front Street',
+        'by day a little less exposure does not buy a long alley'
+    )
+from tests.town_point(-1900, 600) as f, tests.town_point(-1300, 600) as t;
 
 -- The straight line from start to destination would take 8 minutes, but the only possible walk takes 53.
 select tests.add_street(5, 'Long Street', 0, -1900, 1800, -1900);

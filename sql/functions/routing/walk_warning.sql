@@ -1,0 +1,29 @@
+create or replace function core.walk_warning(p_route core.offered_walk, p_isolation text) returns text
+language plpgsql immutable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- A shorter piece of a fast road is usually the way across it.
+    v_least_fast_m constant float8 := 50;
+    v_crossing core.road_crossing;
+    v_forbidden text;
+    v_clauses text;
+begin
+    foreach v_crossing in array coalesce(p_route.unmarked_crossings, '{}') loop
+        if v_crossing.crossing = 'forbidden' then
+            v_forbidden := format('crosses %s where the map says that there is no crossing', coalesce(v_crossing.road, 'a main road'));
+        end if;
+    end loop;
+    v_clauses := concat_ws(', and it ', v_forbidden, case when p_route.fast_m >= v_least_fast_m then
+        format('follows a fast road without a mapped sidewalk for %s m', 10 * round(p_route.fast_m / 10)) end, p_isolation);
+    if v_clauses = '' then
+        return null;
+    end if;
+    return format('The %s walk %s.', regexp_replace(core.route_label(p_route), '(.*), ', '\1 and '), v_clauses);
+end
+$$;
+
+comment on function core.walk_warning(core.offered_walk, text) is
+'Returns a sentence about the forbidden crossings, fast roads and isolation of a walk, or null if there is nothing to warn of. p_isolation is the summary from core.isolated_stretches.';
+revoke all on function core.walk_warning(core.offered_walk, text) from public;
+grant execute on function core.walk_warning(core.offered_walk, text) to saferoute_api;
