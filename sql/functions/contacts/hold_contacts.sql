@@ -7,7 +7,8 @@ declare
 begin
     perform core.lock_walker(p_user_id);
     with held as (
-        update core.alerts as a set holds_contacts = true, shown_holds_contacts = a.shown_ended_at is null
+        update core.alerts as a set
+            holds_contacts = true, shown_holds_contacts = exists (select from core.shown_open_alerts as o where o.alert_id = a.alert_id)
         where a.user_id = p_user_id and a.ended_at is null and not a.is_drill and not a.holds_contacts
             and exists (select from core.alert_settings as s where s.user_id = p_user_id and s.code_salt is not null)
         returning a.alert_id

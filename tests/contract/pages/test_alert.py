@@ -238,7 +238,7 @@ async def test_one_contact_cannot_close_a_duress_alarm(town: Town, page: Page) -
         await page.get_by_role("button", name="Yes, close the alarm").click()
         await expect(page.get_by_role("status")).to_contain_text(outcome)
     await expect(page.get_by_role("heading", level=1)).to_have_text("Zoë needs help")
-    await expect(page.get_by_role("button", name=SAFE)).to_be_hidden()
+    await expect(page.get_by_role("button", name=SAFE)).to_be_visible()
     await Phone(page, town.api.url).check("alert-4-duress")
 
 
