@@ -1,31 +1,36 @@
 """Measure the walks that api.safe_routes returns by default on a Friday at 23:30.
 
-Three figures are reported together, because each can be improved at the cost of the others: the
-number of crimes near the walk, its length, and its metres on isolated ways (see yardstick.py).
+Several figures are reported together, because each can be improved at the cost of the others: the
+number of crimes near the walk, its length, its metres on isolated ways (see yardstick.py), and the
+traffic that it meets (see street_map.py). The same trips at 13:00 show how often an answer warns.
 """
 
 import csv
 import json
 from collections.abc import Callable, Sequence
 from itertools import islice
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 import psycopg
 import shapely
-from rich.progress import track
 
 from bench.report import Result
+from bench.risk import answers, checkouts
+from bench.risk.answers import BALTIMORE, DAY, NIGHT, PORTO, WASHINGTON, Answer, City, Pair
 from bench.risk.detours import Network
-from bench.risk.washington import SHARED, STREETS, import_crimes, know_until, midnight
+from bench.risk.street_map import StreetMap, projected
+from bench.risk.washington import SHARED, midnight
 from bench.risk.yardstick import Yardstick
-from ops.streets import command as osm
 
-Pair = tuple[float, float, float, float]
+BASELINE = "9f1e343"
+"""The last commit whose walks ignore traffic."""
+SHORTEST = "the shortest walk"
 PAIRS = SHARED / "reviews" / "night-walks" / "pairs.csv"
-PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
-CENTRE_OF_PORTO = (-8.69, 41.14, -8.56, 41.185)
-NIGHT_IN_WASHINGTON, NIGHT_IN_PORTO = "2026-12-25T23:30-05:00", "2026-12-25T23:30+00:00"
+# The centre of Porto, and the whole map of Baltimore.
+BOXES = {PORTO: (-8.69, 41.14, -8.56, 41.185), BALTIMORE: (-77, 39.1, -76, 39.5)}
+# The goals for length and for isolated metres, as ratios to the shortest walk.
+SHAPE_GOALS = {WASHINGTON: (1.15, 0.5), PORTO: (1.04, 0.4), BALTIMORE: (1.15, 0.5)}
 APART_M = (800, 3000)
 REACH_M = 50
 DETOURS = 3
@@ -57,17 +62,22 @@ class Walks(NamedTuple):
 
 
 def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
-    """Measure walks in Washington with the crimes up to 2016, and in Porto without crime data."""
-    osm.load(conninfo, STREETS, "Washington")
-    import_crimes(connection, conninfo, "Washington", lambda _: True)
-    know_until(connection, midnight(2017, 1))
-    connection.execute("analyze")
-    walks = ask(connection, washington_pairs(), NIGHT_IN_WASHINGTON, 32618)
-    results = crime_passed(connection, walks)
-    results += shape_of(walks, Yardstick(connection, "Washington", STREETS), "safest", 1.17, 0.6)
-    osm.load(conninfo, PORTO, "Porto")
-    walks = ask(connection, random_pairs(connection, CENTRE_OF_PORTO), NIGHT_IN_PORTO, 32629)
-    return results + shape_of(walks, Yardstick(connection, "Porto", PORTO), "cautious", 1.04, 0.4)
+    """Measure walks in Washington with the crimes up to 2016, and in two cities without crimes."""
+    results, pairs, now = [], {}, {}
+    for city in (WASHINGTON, PORTO, BALTIMORE):
+        answers.load(connection, conninfo, city)
+        pairs[city] = random_pairs(connection, BOXES[city]) if city in BOXES else washington_pairs()
+        now[city] = answers.ask(connection, city, pairs[city])
+        walks = walks_of(now[city][NIGHT], city)
+        if city == WASHINGTON:
+            results += crime_passed(connection, walks)
+        results += shape_of(walks, Yardstick(connection, city.name, city.osm_file), city)
+    before = baseline_answers(pairs)
+    for city, ours in now.items():
+        theirs = before[city.name]
+        results += ways_taken(walks_of(ours[NIGHT], city), walks_of(theirs[NIGHT], city), city)
+        results.append(warnings_by_day(ours[DAY], theirs[DAY], city))
+    return results
 
 
 def washington_pairs() -> list[Pair]:
@@ -89,20 +99,23 @@ def random_pairs(
     return pairs
 
 
-def ask(connection: psycopg.Connection, pairs: Sequence[Pair], at: str, srid: int) -> list[Walks]:
-    """Call api.safe_routes for each pair at the time `at`, with default options."""
+def baseline_answers(pairs: dict[City, list[Pair]]) -> dict[str, dict[str, list[Answer]]]:
+    """Return the answers of BASELINE for the same pairs, by the city's name and local time."""
+    with checkouts.unpacked(BASELINE) as old, checkouts.start("answers.py", old) as process:
+        output, _ = process.communicate(json.dumps(list(pairs.items())))
+    if process.returncode:
+        raise RuntimeError(f"Could not get the walks of commit {BASELINE}. See the error above.")
+    return json.loads(output)
 
-    def line(feature: dict[str, Any]) -> shapely.LineString:
-        query = "select st_asbinary(st_transform(st_geomfromgeojson(%s::text), %s::integer))"
-        (wkb,) = connection.execute(query, [json.dumps(feature["geometry"]), srid]).fetchone()
-        return shapely.from_wkb(wkb)
 
-    found = []
-    for pair in track(pairs, "Walking"):
-        query = "select api.safe_routes(%s, %s, %s, %s, %s)"
-        (answer,) = connection.execute(query, [*pair, at]).fetchone()
-        found.append(Walks(line(answer["features"][0]), line(answer["features"][-1])))
-    return found
+def walks_of(found: Sequence[Answer], city: City) -> list[Walks]:
+    """Return the first and the last walk of each answer."""
+
+    def lines(index: int) -> Sequence[shapely.LineString]:
+        shapes = [shapely.geometry.shape(each["features"][index]["geometry"]) for each in found]
+        return projected(shapes, city.srid)
+
+    return list(map(Walks, lines(0), lines(-1)))
 
 
 def crime_passed(connection: psycopg.Connection, walks: Sequence[Walks]) -> list[Result]:
@@ -125,29 +138,61 @@ def crime_passed(connection: psycopg.Connection, walks: Sequence[Walks]) -> list
             with_detours.append((float(np.mean(detours)), passed(walk.safest)))
     measure = f"later street violence within {REACH_M} m of the safest walk"
     return [
-        *compared(measure, "crimes/walk", "the shortest walk", _both(walks, passed), 0.7),
+        *compared(measure, "crimes/walk", SHORTEST, _both(walks, passed), 0.66),
         *compared(measure, "crimes/walk", "random detours of equal length", with_detours, 1),
     ]
 
 
-def shape_of(
-    walks: Sequence[Walks], yardstick: Yardstick, label: str, longest: float, most_isolated: float
-) -> list[Result]:
+def shape_of(walks: Sequence[Walks], yardstick: Yardstick, city: City) -> list[Result]:
     """Compare the safest walks with the shortest walks, by length and by isolated metres."""
-    isolated, peer = _both(walks, yardstick.isolated_m), "the shortest walk"
+    longest, most_isolated = SHAPE_GOALS[city]
+    isolated, walk = _both(walks, yardstick.isolated_m), _last_walk(city)
     before, after = 100 * (np.array(isolated) > 500).mean(axis=0)
     return [
-        *compared(f"length of the {label} walk", "m", peer, _both(walks, shapely.length), longest),
-        *compared(f"isolated metres of the {label} walk", "m", peer, isolated, most_isolated),
+        *compared(f"length of {walk}", "m", SHORTEST, _both(walks, shapely.length), longest),
+        *compared(f"isolated metres of {walk}", "m", SHORTEST, isolated, most_isolated),
         Result(
-            f"{label} walks with more than 500 isolated metres",
+            f"trips with more than 500 isolated metres on {walk}",
             after,
             "%",
-            f"{peer}: {before:.1f} %",
+            f"{SHORTEST}: {before:.1f} %",
             goal="<= 4",
             rounds=len(walks),
         ),
     ]
+
+
+def ways_taken(walks: Sequence[Walks], old_walks: Sequence[Walks], city: City) -> list[Result]:
+    """Compare the safest walks with the shortest and with those of BASELINE, by the map's tags."""
+    street_map, walk = StreetMap(city.osm_file, city.srid), _last_walk(city)
+    ours = [street_map.examine(each.safest) for each in walks]
+    shortest = [street_map.examine(each.shortest) for each in walks]
+    old = [street_map.examine(each.safest) for each in old_walks]
+    results = []
+    for peer, theirs, most_fast, most_crossings in (
+        (f"commit {BASELINE}", old, 0.4, 0.55),
+        (SHORTEST, shortest, 1, 1),
+    ):
+        both = list(zip(theirs, ours, strict=True))
+        fast = [(a.fast_m, b.fast_m) for a, b in both]
+        crossings = [(len(a.unmarked_crossings), len(b.unmarked_crossings)) for a, b in both]
+        results += compared(f"metres of fast road on {walk}", "m", peer, fast, most_fast)
+        results += compared(
+            f"unmarked crossings on {walk}", "crossings/walk", peer, crossings, most_crossings
+        )
+    off_street = [(a.off_street_m, b.off_street_m) for a, b in zip(shortest, ours, strict=True)]
+    return results + compared(f"off-street metres of {walk}", "m", SHORTEST, off_street, 0.5)
+
+
+def warnings_by_day(ours: Sequence[Answer], theirs: Sequence[Answer], city: City) -> Result:
+    """Return the share of answers whose notice says that any of their walks is isolated."""
+    now, before = (
+        100 * np.mean(["is isolated" in (answer["notice"] or "") for answer in each])
+        for each in (ours, theirs)
+    )
+    measure = f"answers at 13:00 with a warning of isolation in {city.name}"
+    peer = f"commit {BASELINE}: {before:.1f} %"
+    return Result(measure, now, "%", peer, goal="<= 10", rounds=len(ours))
 
 
 def compared(
@@ -156,17 +201,24 @@ def compared(
     """Return the ratio of our mean to the peer's mean, and its 95 % confidence interval.
 
     `figures` holds one (peer's value, our value) pair per walk. The interval comes from a paired
-    bootstrap.
+    bootstrap. It omits the resamples in which the peer's sum is zero, because they have no ratio.
     """
     table = np.array(figures, float)
     theirs, ours = table.mean(axis=0)
     drawn = table[np.random.default_rng(0).integers(len(table), size=(RESAMPLES, len(table)))]
-    low, high = np.percentile(drawn[..., 1].sum(axis=1) / drawn[..., 0].sum(axis=1), [2.5, 97.5])
+    sums = drawn.sum(axis=1)
+    sums = sums[sums[:, 0] > 0]
+    low, high = np.percentile(sums[:, 1] / sums[:, 0], [2.5, 97.5])
+    interval = f"upper end of the 95 % interval: {measure}, against {peer}"
     against = f"{peer}: {theirs:,.0f}" if theirs > 10 else f"{peer}: {theirs:.2f}"
     return [
         Result(measure, ours, unit, against, ours / theirs, f"<= {most}", len(table)),
-        Result(f"95 % interval of that ratio: {low:.2f} to", high, "times", rounds=RESAMPLES),
+        Result(interval, high, "times", f"lower end: {low:.2f}", rounds=len(sums)),
     ]
+
+
+def _last_walk(city: City) -> str:
+    return f"the {'safest' if city == WASHINGTON else 'cautious'} walk in {city.name}"
 
 
 def _both(

@@ -4,19 +4,15 @@ The baseline is the last commit without that feature.
 """
 
 import json
-import os
-import shutil
-import subprocess
-import sys
-import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from statistics import median
 
 from bench.report import REPOSITORY, Result
-from bench.risk.night_walks import NIGHT_IN_WASHINGTON, PORTO, washington_pairs
-from bench.risk.washington import SHARED
+from bench.risk import checkouts
+from bench.risk.answers import NIGHT, PORTO, WASHINGTON
+from bench.risk.night_walks import washington_pairs
 
 BASELINE = "6ff6b81"
 ROUNDS = 3
@@ -26,14 +22,7 @@ Probe = Callable[..., float]
 @contextmanager
 def probe(checkout: Path) -> Iterator[Probe]:
     """Run probe.py with the code of a checkout. Yields a function that sends it a request."""
-    with subprocess.Popen(
-        [sys.executable, "-P", Path(__file__).with_name("probe.py")],
-        cwd=checkout,
-        env=os.environ | {"PYTHONPATH": str(checkout), "SAFEROUTE_SHARED": str(SHARED.resolve())},
-        stdin=subprocess.PIPE,
-        stdout=subprocess.PIPE,
-        text=True,
-    ) as process:
+    with checkouts.start("probe.py", checkout) as process:
 
         def ask(**request: object) -> float:
             print(json.dumps(request), file=process.stdin, flush=True)
@@ -44,19 +33,15 @@ def probe(checkout: Path) -> Iterator[Probe]:
 
 def run() -> list[Result]:
     """Compare this checkout with BASELINE."""
-    with tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder:
-        files = subprocess.check_output(["git", "archive", BASELINE], cwd=REPOSITORY)
-        subprocess.run(["tar", "-x"], input=files, cwd=folder, check=True)
-        # Give the baseline our cluster.py, so that both PostgreSQL servers get the same settings.
-        shutil.copy(REPOSITORY / "bench" / "cluster.py", Path(folder, "bench"))
-        with probe(Path(folder)) as before, probe(REPOSITORY) as now:
-            return [*walks(before, now), *imports(before, now)]
+    with checkouts.unpacked(BASELINE) as old, probe(old) as before, probe(REPOSITORY) as now:
+        return [*walks(before, now), *imports(before, now)]
 
 
 def walks(before: Probe, now: Probe) -> list[Result]:
     """Time each trip alternately on both checkouts. The first pass is an uncounted warm-up."""
     names, pairs = ("from_lon", "from_lat", "to_lon", "to_lat"), washington_pairs()
-    trips = [dict(zip(names, pair, strict=True), depart_at=NIGHT_IN_WASHINGTON) for pair in pairs]
+    night = NIGHT + WASHINGTON.utc_offset
+    trips = [dict(zip(names, pair, strict=True), depart_at=night) for pair in pairs]
     times = [(before(**trip), now(**trip)) for trip in trips * (1 + ROUNDS)][len(trips) :]
     theirs, ours = (1000 * median(each) for each in zip(*times, strict=True))
     peer = f"commit {BASELINE}: {theirs:.2f} ms"
@@ -71,7 +56,8 @@ def imports(before: Probe, now: Probe) -> list[Result]:
     includes places.
     """
     turns = [(before, {}), (now, {"streets_only": True}), (now, {})]
-    times = [[ask(file=str(PORTO), options=each) for ask, each in turns] for _ in range(ROUNDS)]
+    file = str(PORTO.osm_file)
+    times = [[ask(file=file, options=each) for ask, each in turns] for _ in range(ROUNDS)]
     theirs, streets, everything = (median(each) for each in zip(*times, strict=True))
     peer = f"commit {BASELINE}: {theirs:.1f} s"
     return [

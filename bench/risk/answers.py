@@ -1,0 +1,84 @@
+"""Import a city and collect the answers of api.safe_routes, here or at an earlier commit.
+
+As a program, it reads a list of cities with their pairs as JSON, and prints their answers. It uses
+whichever checkout is on PYTHONPATH, so it must also work with the code of commit 9f1e343.
+"""
+
+import json
+import sys
+from collections.abc import Sequence
+from contextlib import redirect_stdout
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import psycopg
+from rich.progress import track
+
+from bench.cluster import bench_server
+from bench.risk.washington import SHARED, import_crimes, know_until, midnight
+from ops.streets import command as osm
+
+Pair = tuple[float, float, float, float]
+Answer = dict[str, Any]
+NIGHT, DAY = "2026-12-25T23:30", "2026-12-22T13:00"
+
+
+class City(NamedTuple):
+    """A city of the benchmark. `utc_offset` is that of December, and `srid` is its UTM zone."""
+
+    name: str
+    file_name: str
+    utc_offset: str
+    srid: int
+
+    @property
+    def osm_file(self) -> Path:
+        """The path of the city's map."""
+        return SHARED / "data" / "osm" / self.file_name
+
+
+WASHINGTON = City("Washington", "washington-dc-nw.osm.pbf", "-05:00", 32618)
+PORTO = City("Porto", "porto.osm.pbf", "+00:00", 32629)
+BALTIMORE = City("Baltimore", "baltimore.osm.pbf", "-05:00", 32618)
+
+
+def load(connection: psycopg.Connection, conninfo: str, city: City) -> None:
+    """Import a city's map. Washington also gets its crimes up to the end of 2016."""
+    osm.load(conninfo, city.osm_file, city.name)
+    if city == WASHINGTON:
+        import_crimes(connection, conninfo, city.name, lambda _: True)
+        know_until(connection, midnight(2017, 1))
+    connection.execute("analyze")
+
+
+def ask(
+    connection: psycopg.Connection, city: City, pairs: Sequence[Pair]
+) -> dict[str, list[Answer]]:
+    """Call api.safe_routes with its defaults for each pair. Returns the answers by local time."""
+    query = "select api.safe_routes(%s, %s, %s, %s, %s)"
+    return {
+        time: [
+            connection.execute(query, [*pair, time + city.utc_offset]).fetchone()[0]
+            for pair in track(pairs, f"Walking in {city.name}")
+        ]
+        for time in (NIGHT, DAY)
+    }
+
+
+def main() -> None:
+    answers = {}
+    with (
+        redirect_stdout(sys.stderr),
+        bench_server() as server,
+        psycopg.connect(server.conninfo(), autocommit=True) as connection,
+    ):
+        connection.execute("set timezone = 'UTC'")
+        for fields, pairs in json.load(sys.stdin):
+            city = City(*fields)
+            load(connection, server.conninfo("saferoute_owner"), city)
+            answers[city.name] = ask(connection, city, pairs)
+    json.dump(answers, sys.stdout)
+
+
+if __name__ == "__main__":
+    main()
