@@ -79,7 +79,7 @@ from (
     ('active', 'called_again', 'walker', null, '{updated,lapse}', '{}', null, 'joined'),
     ('countdown active acknowledged', 'called', 'walker', 'active', '{tier,lapse}', '{tier,updated,acknowledged,reminder,no_news}', 'called_again', 'joined'),
     -- The walker sees a new alert. The contacts of her hidden one, who may since have been removed, are warned again.
-    ('duress duress_acknowledged', 'called', 'walker', 'duress', '{duress,lapse}', '{tier,acknowledged,reminder,no_news}', 'duress', 'joined'),
+    ('duress duress_acknowledged', 'called', 'walker', 'duress', '{duress,lapse}', '{tier,acknowledged,reminder,no_news}', 'duress', 'called_while_hidden'),
     ('active', 'acknowledged', 'contact', 'acknowledged', '{acknowledged,reminder,no_news,lapse}', '{tier,updated}', null, 'acknowledged'),
     ('duress', 'acknowledged', 'contact', 'duress_acknowledged', '{acknowledged,reminder,no_news,lapse}', '{tier}', null, 'acknowledged'),
     ('acknowledged duress_acknowledged', 'acknowledged', 'contact', null, '{reminder,no_news,lapse}', '{}', null, 'acknowledged'),

@@ -6,7 +6,7 @@ select coalesce(json_agg(m order by m.at), '[]')
 from (
     select min(least((e.content ->> 'pressed_at')::timestamptz, e.at)) as at, e.content ->> 'message' as text
     from core.alert_events as e
-    where e.alert_id = p_alert_id and e.event in ('raised', 'joined', 'replied') and e.content ->> 'message' is not null
+    where e.alert_id = p_alert_id and e.event in ('raised', 'joined', 'called_while_hidden', 'replied') and e.content ->> 'message' is not null
     group by 2
     order by min(e.number)
     limit 100

@@ -53,6 +53,10 @@ begin
     p_alert.state := case v_step.next_state when 'duress' then 'active' when 'duress_acknowledged' then 'acknowledged' else v_step.next_state end;
     p_alert.is_duress := p_alert.is_duress is true or p_event = 'duress_code';
     p_alert.tier := coalesce((p_content ->> 'tier')::smallint, p_alert.tier, 0);
+    if p_event = 'acknowledged' then
+        -- A contact who offers help takes back an earlier "she is safe".
+        p_alert.closed_by := array_remove(p_alert.closed_by, v_contact_id);
+    end if;
     if v_ends then
         p_alert.ended_at := v_now;
         p_alert.ended_by := v_contact_id;

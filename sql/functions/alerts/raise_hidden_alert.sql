@@ -6,18 +6,21 @@ declare
     v_call core.alerts;
     v_read record;
 begin
-    if exists (select from core.alerts as a where a.user_id = p_user_id and a.ended_at is null and a.is_duress and not a.is_drill) then
+    perform core.enqueue_task('alarm', 'escalate', '[]');
+    perform core.apply_alert_event(a, 'called', 'walker')
+    from core.alerts as a
+    where a.user_id = p_user_id and a.ended_at is null and a.is_duress and not a.is_drill;
+    if found then
         return;
     end if;
     select core.uuid_v7(), p_user_id, p_journey_id, 'sos', true, false, clock_timestamp()
     into v_call.alert_id, v_call.user_id, v_call.journey_id, v_call.cause, v_call.is_silent, v_call.is_drill, v_call.raised_at;
     select r.* into v_read from core.read_call(v_call, null, null, '{}') as r;
     perform core.open_alert(v_read.call, 'duress_code', v_read.position_from, '{}');
-    perform core.enqueue_task('alarm', 'escalate', '[]');
 end
 $$;
 
 comment on function core.raise_hidden_alert(uuid, uuid) is
-'Opens a duress alert for a walker who has entered the duress code, unless she already has one. A worker sends its messages, so that the call takes about as long as with the cancel code.';
+'Opens a duress alert for a walker who has entered the duress code. If she already has one, its contacts are warned again. A worker sends its messages, so that the call takes about as long as with the cancel code.';
 revoke all on function core.raise_hidden_alert(uuid, uuid) from public;
 grant execute on function core.raise_hidden_alert(uuid, uuid) to saferoute_api;

@@ -36,7 +36,7 @@ begin
         v_link := case when found then core.make_alert_link(v_warned) else v_link end;
     end if;
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case
-        when v_warned.alert_id is not null then 'duress_goes_on'
+        when v_warned.alert_id is not null then 'no_all_clear'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by_name' is not null then 'resolved_by_name'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact' then 'resolved_by_contact'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'operator' then 'resolved_by_operator'

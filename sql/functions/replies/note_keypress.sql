@@ -12,14 +12,21 @@ begin
     if found then
         return core.reply_answer(jsonb_build_object('result', case
             when p_digits is distinct from '1' then 'not_understood'
+            -- A repeated callback, or a call from before the duress code, says nothing about the alert as it is now.
+            when (
+                select a.ended_at is null and (d.state = 'acknowledged' or d.kind <> core.alert_kind(a))
+                from core.lock_alert(v_delivery.alert_id) as a, core.alert_deliveries as d
+                where d.delivery_id = p_delivery_id
+            ) then 'acknowledged'
             when core.acknowledge(v_delivery.alert_id, v_delivery.contact_id, 'voice') then 'acknowledged'
             else 'ended'
         end), array[p_delivery_id]);
     end if;
     -- The link of a warning is made just before its messages.
-    select l as link, m.language into v_warning
+    select l as link, m.language, w.checked_in_at > m.created_at as is_answered into v_warning
     from core.outbound_messages as m
     inner join core.check_in_links as l on m.user_id = l.user_id and l.made_at <= m.created_at
+    left join core.watches as w on l.journey_id = w.journey_id and w.state not in ('alarm', 'ended')
     where m.message_id = p_delivery_id and m.channel = 'voice' and l.expires_at > clock_timestamp()
     order by l.made_at desc
     limit 1;
@@ -27,6 +34,7 @@ begin
         return json_build_object('result', 'unknown');
     end if;
     return core.reply_answer(jsonb_build_object('language', v_warning.language) || case
+        when p_digits = '1' and v_warning.is_answered then '{"result": "checked_in"}'
         when p_digits = '1' then jsonb_build_object('result', core.answer_warning(v_warning.link))
         else '{"result": "not_understood", "template": "reply_press_one"}'
     end, null);

@@ -92,6 +92,11 @@ begin
         )
         from core.alert_deliveries as d
         where d.delivery_id = any(v_alerts.delivery_ids);
+        -- The sender may have an open alert of her own, whose contacts these words could be meant for.
+        perform core.append_alert_event(a.alert_id, 'replied', null, jsonb_build_object('message', left(p_text, 1000), 'pressed_at', p_at))
+        from core.users as u
+        inner join core.alerts as a using (user_id)
+        where u.phone = any(core.sender_numbers(p_from)) and a.ended_at is null and not a.is_drill and btrim(p_text) <> '';
     end if;
     update core.taken_replies as r set answer = v_answer - '{link,template}'::text [], delivery_ids = v_alerts.delivery_ids
     where r.provider = p_provider and r.reply_id = p_reply_id;
@@ -100,6 +105,6 @@ end
 $$;
 
 comment on function core.note_reply(text, text, text, text, text, timestamptz) is
-'Processes an SMS that the number p_from (E.164) sent to our number p_to, and returns our answer, or null if none should be sent. core.withdraw_by_reply handles words such as STOP, and core.answer_walker the answer to a warning. A contact''s yes acknowledges the alerts of one walker, and we ask if it could mean several. p_at is given only for an SMS that was found later by polling the provider, and is the time when it arrived. A known p_reply_id changes nothing: a repeated callback gets the same answer, and a poll gets none. A contact''s text is not stored.';
+'Processes an SMS that the number p_from (E.164) sent to our number p_to, and returns our answer, or null if none should be sent. core.withdraw_by_reply handles words such as STOP, and core.answer_walker the answer to a warning. A contact''s yes acknowledges the alerts of one walker, and we ask if it could mean several. p_at is given only for an SMS that was found later by polling the provider, and is the time when it arrived. A known p_reply_id changes nothing: a repeated callback gets the same answer, and a poll gets none. A contact''s text is not stored, unless she has an open alert of her own.';
 revoke all on function core.note_reply(text, text, text, text, text, timestamptz) from public;
 grant execute on function core.note_reply(text, text, text, text, text, timestamptz) to saferoute_tasks;

@@ -90,7 +90,9 @@ async def test_a_queued_end_with_a_wrong_code_brings_the_walk_back(
     await expect(page.locator("#watch-state")).to_contain_text("we alert Mum.")
 
     await phone.tap("I’ve arrived")
-    await phone.tap("End without the code")
+    # The page shows the end before its queue has sent it.
+    async with page.expect_response("**/end_journey"):
+        await phone.tap("End without the code")
     await expect(page.locator("#ended")).to_contain_text("You arrived at")
     assert of_watch(town, phone, "state") == "ended"
 

@@ -81,15 +81,19 @@ async def test_a_locked_phone_arrives_without_an_alarm(town: Town, phone: Phone)
     for minutes in (0, 11, 17, 23):
         sweep(town, minutes)
         assert of_watch(town, phone, "state") == "active"
-    # Only seconds have really passed, so the server would take the move home for a GPS error.
-    earlier = "delete from core.journey_points where journey_id = %s"
-    town.database.execute(earlier, [of_watch(town, phone, "journey_id")])
     await phone.move(*HOME)
-    async with phone.page.expect_response("**/record_points"):
+    async with phone.page.expect_response(
+        lambda sent: "record_points" in sent.url and str(HOME[0]) in (sent.request.post_data or "")
+    ):
         await phone.page.goto(f"{phone.url}/walk")
+    # Only seconds have really passed, so the server would take the move home for a GPS error.
+    # Delete the start only now, because the page's queue may have kept it until the reload.
+    earlier = "delete from core.journey_points where journey_id = %s and st_x(geom) <> %s"
+    town.database.execute(earlier, [of_watch(town, phone, "journey_id"), HOME[0]])
     await expect(phone.page.locator("#turn")).to_contain_text("You are at your destination")
     await phone.check("locked-2-at-the-door")
-    await phone.tap("I’ve arrived")
+    async with phone.page.expect_response("**/end_journey"):
+        await phone.tap("I’ve arrived")
     await expect(phone.page.locator("#ended")).to_contain_text("You arrived at")
     for minutes in (30, 40, 50):
         sweep(town, minutes)

@@ -1,6 +1,6 @@
 -- What the walker does after the duress code still reaches her contacts, and nothing tells them that she is safe.
 begin;
-select plan(16);
+select plan(21);
 create function pg_temp.id(n integer) returns uuid language sql as $$
 select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
 $$;
@@ -29,13 +29,37 @@ select is(pg_temp.bens_news(), '{ben drill_cancelled,ben duress}', 'a drill besi
 select api.raise_sos(pg_temp.id(3));
 select tests.work();
 select api.resolve_by_link(tests.link('+442079460123'));
-select is(pg_temp.bens_news(), '{ben duress_goes_on}', 'the end of a second alert is no all-clear');
+select is(pg_temp.bens_news(), '{ben no_all_clear}', 'the end of a second alert is no all-clear');
+select is(tests.last_message('+442079460123') ->> 'template', 'no_all_clear', 'the contact who ended it learns that too');
 select ok(pg_temp.seen() @> '{"duress": true, "state": "active"}', 'its link leads to the hidden alert');
 select pg_temp.start_over();
 
 -- The duress code when nothing is open.
 select api.end_all_alerts('9999');
 select is(pg_temp.bens_news(), '{ben duress}', 'the duress code warns the contacts although no alert was open');
+select api.resolve_by_link(tests.link('ben@mail.example'));
+select api.end_all_alerts('9999');
+select tests.pass('61 seconds');
+select is(pg_temp.bens_news(), '{ben duress}', 'a second duress code warns them again');
+select is(pg_temp.seen() ->> 'closed_by_you', 'false', 'an earlier "she is safe" no longer counts');
+select pg_temp.start_over();
+
+-- A key press that belongs to an earlier call.
+select api.raise_sos(pg_temp.id(7));
+select tests.work();
+select tests.pass('61 seconds');
+select tests.work();
+reset role;
+create temp table mums_call as
+select delivery_id from core.alert_deliveries where alert_id = pg_temp.id(7) and channel = 'voice' and attempts > 0 and address like '%23';
+select is((select tasks.note_keypress(delivery_id, '1') ->> 'result' from mums_call), 'acknowledged', 'key 1 acknowledges the alert');
+select tests.zoe();
+select api.cancel_sos(pg_temp.id(7), '9999');
+select tests.work();
+reset role;
+select tasks.note_keypress(delivery_id, '1') from mums_call;
+select tests.zoe();
+select is(pg_temp.seen() ->> 'state', 'active', 'a repeat of that callback does not pause the duress alert');
 select pg_temp.start_over();
 select api.start_journey(pg_temp.id(4), -77.03, 38.9, -77.03, 38.95);
 select api.end_journey(pg_temp.id(4));
