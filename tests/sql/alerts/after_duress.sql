@@ -51,7 +51,8 @@ select tests.pass('61 seconds');
 select tests.work();
 reset role;
 create temp table mums_call as
-select delivery_id from core.alert_deliveries where alert_id = pg_temp.id(7) and channel = 'voice' and attempts > 0 and address like '%23';
+select delivery_id from core.alert_deliveries
+where alert_id = pg_temp.id(7) and channel = 'voice' and attempts > 0 and address like '%23';
 select is((select tasks.note_keypress(delivery_id, '1') ->> 'result' from mums_call), 'acknowledged', 'key 1 acknowledges the alert');
 select tests.zoe();
 select api.cancel_sos(pg_temp.id(7), '9999');
