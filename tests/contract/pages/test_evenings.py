@@ -21,6 +21,14 @@ from tests.support.served_town import Town, sign_up, somebody_agrees
 from tests.support.waiting import eventually
 
 
+def position_at(lon: float):
+    """Return a predicate for the response to the upload of a position with this longitude."""
+    return lambda sent: (
+        sent.url.endswith("/record_points")
+        and any(abs(point["lon"] - lon) < 1e-5 for point in sent.request.post_data_json["points"])
+    )
+
+
 async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone: Phone) -> None:
     page = phone.page
     await phone.move(*START)
@@ -82,9 +90,7 @@ async def test_a_locked_phone_arrives_without_an_alarm(town: Town, phone: Phone)
         sweep(town, minutes)
         assert of_watch(town, phone, "state") == "active"
     await phone.move(*HOME)
-    async with phone.page.expect_response(
-        lambda sent: "record_points" in sent.url and str(HOME[0]) in (sent.request.post_data or "")
-    ):
+    async with phone.page.expect_response(position_at(HOME[0])):
         await phone.page.goto(f"{phone.url}/walk")
     # Only seconds have really passed, so the server would take the move home for a GPS error.
     # Delete the start only now, because the page's queue may have kept it until the reload.
@@ -245,7 +251,8 @@ async def test_rerouting_replaces_the_route_that_the_server_monitors(
     corners = ((-77.034, 38.907), (-77.027, 38.9), (-77.031, 38.904))
     lon, lat = max(corners, key=lambda corner: town.one(far, line, *corner))
     for step in (0, 0.0002):
-        async with phone.page.expect_response("**/record_points"):
+        # Wait for this very position, or the browser may report the two moves as one.
+        async with phone.page.expect_response(position_at(lon + step)):
             await phone.move(lon + step, lat)
     await expect(phone.page.locator("#turn")).to_contain_text("You have left the route")
     await phone.check("detour-1-off-route")
