@@ -97,6 +97,8 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     await expect(dialog.get_by_role("heading")).to_have_text("Mum will help you")
     await friend.close()
     await dialog.get_by_role("button", name="I am safe").click()
+    # The response opens the dialog to show the outcome, so close it only afterwards.
+    await expect(page.locator("#help")).to_have_attribute("data-state", "resolved")
     await dialog.get_by_role("button", name="Close").click()
     await page.get_by_role("button", name="I’ve arrived").click()
     await expect(page.get_by_role("heading", name="Where to?")).to_be_focused()
