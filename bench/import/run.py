@@ -29,6 +29,7 @@ from ops.crimes import loading as crime_import
 from ops.schema import sources
 from ops.streets import command as osm
 from ops.streets.network import cut, read
+from ops.streets.tables import edge_rows
 
 ROUNDS = 3
 GOAL_SECONDS = 10
@@ -60,7 +61,7 @@ def main() -> None:
 
 def costs() -> list[Result]:
     """Measure the CPU time of a map import."""
-    rows = list(osm.edge_rows(1, cut(read(PORTO))))
+    rows = list(edge_rows(1, cut(read(PORTO))))
     # Autovacuum would run during some rounds and not others, and distort the CPU time.
     with bench_server({"autovacuum": "off"}) as server:
         ceilings, imports = [], []
