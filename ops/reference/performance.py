@@ -12,6 +12,8 @@ from ops.reference.markdown import table
 
 Entry = Mapping[str, Any]
 TOLERANCE = 0.1
+_SPEED_UNITS = {"s", "ms", "µs", "us", "1/s", "rows/s"}
+"""The units of times and rates. Only these vary between runs, so only they have a `TOLERANCE`."""
 _UNKNOWN = "not recorded"
 _PAGE = """\
 # Performance
@@ -26,8 +28,8 @@ the peer's, and every peer that was measured is listed.
 {headlines}
 ## Missed goals
 
-This table lists every missed goal of every benchmark. The project accepts a miss of up to 10 % as
-measurement noise, but still lists it.
+This table lists every missed goal of every benchmark. For times and rates, the project accepts a
+miss of up to 10 % as measurement noise, but still lists it.
 
 {misses}
 ## Machines and commits
@@ -45,7 +47,11 @@ HEADLINES = {
         "later street violence": "later street violence near the safest walk of a default call",
         "length of the safest walk": "length of that walk",
         "isolated metres of the safest walk": "isolated metres of that walk",
+        "unmarked crossings on the safest walk": "unmarked crossings of main roads on that walk",
+        "metres of fast road on the cautious walk in Baltimore": "metres of fast road on the "
+        "cautious walk, in Baltimore",
         "isolated metres of the cautious walk": "isolated metres of the cautious walk, in Porto",
+        "safe_routes after dark": "route call after dark without HTTP, in Washington, p50",
         "CPU of an import of Porto, with places": "CPU to import Porto's map",
         "CPU of a refresh after 100 new crimes": "CPU to update risk after 100 new crimes",
     },
@@ -200,11 +206,11 @@ def _goal(entry: Entry) -> str:
     miss = _miss(entry)
     if not miss:
         return goal
-    # A goal of zero or of 100 % is about correctness, not speed, so a miss is never excused as
-    # measurement noise (`TOLERANCE`).
+    # A goal of zero or of 100 % is either met or not, so the size of the miss is left out.
     if math.isinf(miss) or (goal, entry["unit"]) == (">= 100", "%"):
         return f"{goal}: **missed**"
-    noise = ", within the tolerance" if miss <= TOLERANCE else ""
+    is_noise = miss <= TOLERANCE and entry["unit"] in _SPEED_UNITS
+    noise = ", within the tolerance" if is_noise else ""
     return f"{goal}: **missed** by {_short(float(f'{100 * miss:.2g}'))} %{noise}"
 
 

@@ -36,6 +36,8 @@ def test_every_missed_goal_is_listed_even_if_it_is_not_a_headline_result(tmp_pat
         Result("far", 5, "1/s", goal=">= 10"),
         Result("lost", 1, "calls", goal="<= 0"),
         Result("answered", 99, "%", goal=">= 100"),
+        Result("counted", 9, "m", "peer", 1.05, "<= 1"),
+        Result("rate", 95, "rows/s", goal=">= 100"),
     )
     misses = performance.page(tmp_path).partition("## Missed goals")[2]
     assert "|met|" not in misses
@@ -43,6 +45,8 @@ def test_every_missed_goal_is_listed_even_if_it_is_not_a_headline_result(tmp_pat
     assert "|>= 10: **missed** by 50 %|" in row(misses, "far")
     assert "|<= 0: **missed**|" in row(misses, "lost")
     assert "|>= 100: **missed**|" in row(misses, "answered")
+    assert "|<= 1 ×: **missed** by 5 %|" in row(misses, "counted")
+    assert "within the tolerance" in row(misses, "rate")
 
 
 def test_a_result_shows_its_date_and_its_age_in_commits(tmp_path):
