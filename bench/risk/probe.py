@@ -1,7 +1,7 @@
 """A helper process for speed.py, which times map imports and route searches.
 
 It reads one JSON request per line, and prints the seconds that the request took. It uses whichever
-checkout is on PYTHONPATH, so it must also work with the code of the baseline, commit 6ff6b81.
+checkout is on PYTHONPATH, so it must also work with the code of commits 6ff6b81 and 9f1e343.
 """
 
 import json

@@ -17,7 +17,16 @@ def main() -> None:
         action="store_true",
         help="measure only what does not need an idle machine, and keep the recorded times",
     )
-    untimed = parser.parse_args().untimed
+    parser.add_argument(
+        "--speed",
+        action="store_true",
+        help="time only route calls and imports, and keep the other recorded figures",
+    )
+    arguments = parser.parse_args()
+    if arguments.speed:
+        update_result(Path(__file__).parent, "Risk", speed.run())
+        return
+    untimed = arguments.untimed
     results: list[Result] = []
     for part in (hold_out, night_walks) if untimed else (hold_out, night_walks, cost):
         with (

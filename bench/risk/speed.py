@@ -1,20 +1,18 @@
-"""Measure how much the avoidance of isolated ways slows down route searches and map imports.
-
-The baseline is the last commit without that feature.
-"""
+"""Measure how much the avoidance of traffic and isolated ways slows down searches and imports."""
 
 import json
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from statistics import median
+from statistics import median, median_low
 
 from bench.report import REPOSITORY, Result
 from bench.risk import checkouts
 from bench.risk.answers import NIGHT, PORTO, WASHINGTON
-from bench.risk.night_walks import washington_pairs
+from bench.risk.night_walks import BASELINE, washington_pairs
 
-BASELINE = "6ff6b81"
+WITHOUT_ISOLATION = "6ff6b81"
+"""The last commit whose import reads streets only. Imports are compared with it."""
 ROUNDS = 3
 Probe = Callable[..., float]
 
@@ -32,21 +30,31 @@ def probe(checkout: Path) -> Iterator[Probe]:
 
 
 def run() -> list[Result]:
-    """Compare this checkout with BASELINE."""
-    with checkouts.unpacked(BASELINE) as old, probe(old) as before, probe(REPOSITORY) as now:
-        return [*walks(before, now), *imports(before, now)]
+    """Compare this checkout with each of the earlier commits."""
+    with probe(REPOSITORY) as now:
+        with checkouts.unpacked(BASELINE) as old, probe(old) as before:
+            results = walks(before, now)
+        with checkouts.unpacked(WITHOUT_ISOLATION) as old, probe(old) as before:
+            return [*results, *imports(before, now)]
 
 
 def walks(before: Probe, now: Probe) -> list[Result]:
-    """Time each trip alternately on both checkouts. The first pass is an uncounted warm-up."""
+    """Time each trip alternately on both checkouts, and return the round with the median ratio.
+
+    The first round is an uncounted warm-up.
+    """
     names, pairs = ("from_lon", "from_lat", "to_lon", "to_lat"), washington_pairs()
     night = NIGHT + WASHINGTON.utc_offset
     trips = [dict(zip(names, pair, strict=True), depart_at=night) for pair in pairs]
-    times = [(before(**trip), now(**trip)) for trip in trips * (1 + ROUNDS)][len(trips) :]
-    theirs, ours = (1000 * median(each) for each in zip(*times, strict=True))
+    rounds = []
+    for _ in range(1 + ROUNDS):
+        times = [(before(**trip), now(**trip)) for trip in trips]
+        theirs, ours = (1000 * median(each) for each in zip(*times, strict=True))
+        rounds.append((ours / theirs, ours, theirs))
+    ratio, ours, theirs = median_low(rounds[1:])
     peer = f"commit {BASELINE}: {theirs:.2f} ms"
     measure = "safe_routes after dark, without HTTP, p50"
-    return [Result(measure, ours, "ms", peer, ours / theirs, "<= 1.15", ROUNDS)]
+    return [Result(measure, ours, "ms", peer, ratio, "<= 1.1", ROUNDS)]
 
 
 def imports(before: Probe, now: Probe) -> list[Result]:
@@ -59,7 +67,7 @@ def imports(before: Probe, now: Probe) -> list[Result]:
     file = str(PORTO.osm_file)
     times = [[ask(file=file, options=each) for ask, each in turns] for _ in range(ROUNDS)]
     theirs, streets, everything = (median(each) for each in zip(*times, strict=True))
-    peer = f"commit {BASELINE}: {theirs:.1f} s"
+    peer = f"commit {WITHOUT_ISOLATION}: {theirs:.1f} s"
     return [
         Result(
             f"CPU of an import of Porto, {what}", ours, "s", peer, ours / theirs, "<= 1.4", ROUNDS
