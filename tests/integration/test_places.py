@@ -200,9 +200,11 @@ def test_an_alert_does_not_wait_for_a_locked_map(shared_db: psycopg.Connection) 
         assert ask(shared_db, words, LON, LAT) is None
 
 
-def test_libphonenumber_knows_every_emergency_number(shared_db: psycopg.Connection) -> None:
+def test_emergency_numbers_agree_with_libphonenumber(shared_db: psycopg.Connection) -> None:
     query = "select emergency_number, country from core.countries where emergency_number <> ''"
     rows = shared_db.execute(query).fetchall()
-    assert len(rows) > 200
+    assert len(rows) > 230
     assert {("113", "BT"), ("917", "FJ"), ("191", "GH")} <= set(rows), "numbers of the police"
-    assert [row for row in rows if not shortnumberinfo.is_emergency_number(*row)] == []
+    only_android_knows = {"HN", "IO", "LS", "LY", "MR", "PG", "RS", "UZ", "VU"}
+    unknown = {row[1] for row in rows if not shortnumberinfo.is_emergency_number(*row)}
+    assert unknown <= only_android_knows
