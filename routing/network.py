@@ -107,6 +107,7 @@ class Network:
     """
     street_density: Floats
     base_penalty: Floats
+    crossing_penalty: Floats
     night_penalty: Floats
     """All that is added to the risk only after dark."""
     hours: dict[int, Hour]
@@ -148,7 +149,8 @@ class Network:
 
     def costs(self, week_hour: int, aversion: float, *, is_dark: bool = False) -> Floats:
         """Return the cost of each whole link in cost units, by the formula of core.link_cost."""
-        risk = self.risk(week_hour) + self.base_penalty + (self.night_penalty if is_dark else 0)
+        risk = self.risk(week_hour) * (1 + 8 * self.crossing_penalty) + self.crossing_penalty
+        risk += self.base_penalty + (self.night_penalty if is_dark else 0)
         units = min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
         return units * self.length_m * (1 + aversion * risk)
 

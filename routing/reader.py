@@ -30,6 +30,7 @@ _LINKS = {
 }
 _CAUTIONS = {"night_penalty": ">f8", "assumed_all_density": ">f8", "assumed_street_density": ">f8"}
 _PENALTIES = {"base_penalty": ">f8", "quiet_penalty": ">f8"}
+_CROSSINGS = {"crossing_penalty": ">f8"}
 _CLOSURES = {"month": ">i8", "edge_id": ">i8", "vertex_id": ">i8", "begins": ">i8", "ends": ">i8"}
 
 
@@ -48,6 +49,7 @@ def read(connection: psycopg.Connection, city_id: int) -> Network | None:
         links = _rows(connection, "links", city_id, _LINKS)
         cautions = _rows(connection, "link_cautions", city_id, _CAUTIONS)
         penalties = _rows(connection, "link_penalties", city_id, _PENALTIES)
+        crossings = _rows(connection, "link_crossings", city_id, _CROSSINGS)
         closures = _rows(connection, "closures", city_id, _CLOSURES)
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
@@ -74,6 +76,7 @@ def read(connection: psycopg.Connection, city_id: int) -> Network | None:
             is_known, links["street_density"], cautions["assumed_street_density"]
         ),
         base_penalty=penalties["base_penalty"],
+        crossing_penalty=crossings["crossing_penalty"],
         night_penalty=cautions["night_penalty"] + penalties["quiet_penalty"],
         hours={
             hour: Hour(np.array(every), np.array(street), mean)

@@ -8,8 +8,9 @@ import psycopg
 # link, at either end. If they are the same link, also try walking straight along it.
 _QUERY = """
 with link as (
-    select l.*, l.length_m * (1 + %(aversion)s * (l.base_penalty
-        + %(dark)s * (l.night_penalty::float8 + l.quiet_penalty) + core.assumed_risk(
+    select l.*, l.length_m * (1 + %(aversion)s * (l.base_penalty::float8 + l.crossing_penalty
+        + %(dark)s * (l.night_penalty::float8 + l.quiet_penalty)
+        + (1 + 8 * l.crossing_penalty::float8) * core.assumed_risk(
         l, t.all_factors, t.street_factors, t.mean_risk))) as cost
     from core.road_links as l cross join core.risk_terms(%(city_id)s, %(at)s) as t
     where l.edge_id in (%(from_edge)s, %(to_edge)s)
@@ -40,8 +41,9 @@ walks as (
                 case when l.walkable_direction = -1 then -1 else l.cost end as cost,
                 case when l.walkable_direction = 1 then -1 else l.cost end as reverse_cost
             from (
-                select l.*, l.length_m * (1 + %%s * (l.base_penalty
-                    + %%s * (l.night_penalty::float8 + l.quiet_penalty) + core.assumed_risk(
+                select l.*, l.length_m * (1 + %%s * (l.base_penalty::float8 + l.crossing_penalty
+                    + %%s * (l.night_penalty::float8 + l.quiet_penalty)
+                    + (1 + 8 * l.crossing_penalty::float8) * core.assumed_risk(
                     l, t.all_factors, t.street_factors, t.mean_risk))) as cost
                 from core.road_links as l cross join core.risk_terms(%%s, %%L) as t
                 where l.city_id = %%s

@@ -45,11 +45,11 @@ def replace(
         """
         insert into core.road_links (edge_id, city_id, source, target, walkable_direction,
             length_m, bounds, source_at, target_at, component, night_penalty, is_fast,
-            base_penalty, quiet_penalty)
+            base_penalty, quiet_penalty, crossing_penalty)
         select e.edge_id, e.city_id, e.source, e.target, e.walkable_direction, e.length_m,
             box(m.line), st_startpoint(m.line)::point, st_endpoint(m.line)::point, e.component,
             core.night_penalty(e), core.fast_road_penalty(e) > 0, core.base_penalty(e),
-            core.quiet_penalty(e)
+            core.quiet_penalty(e), core.crossing_penalty(e)
         from core.road_edges as e
         cross join lateral (
             select st_transform(e.geom, (select utm_srid from core.cities where city_id = %(city)s))

@@ -50,7 +50,8 @@ create table if not exists core.road_edges (
     isolation_reason text,
     road_contacts core.road_contact[],
     speed_kmh real,
-    has_shops boolean not null default false
+    has_shops boolean not null default false,
+    crossing_share real not null default 0
 );
 comment on table core.road_edges is 'Walkable streets, with names and attributes. Ids are city_id * 10^9 + n.';
 comment on column core.road_edges.highway is 'The OSM highway tag.';
@@ -68,6 +69,7 @@ comment on column core.road_edges.isolation_reason is 'The main reason why the e
 comment on column core.road_edges.road_contacts is 'Where the edge meets a trunk, primary or secondary road; null if nowhere, or if an earlier release imported it.';
 comment on column core.road_edges.speed_kmh is 'The speed limit; null if the map gives no number.';
 comment on column core.road_edges.has_shops is 'Whether shops, bars or restaurants line the edge. It is set for lit edges only.';
+comment on column core.road_edges.crossing_share is 'The number of unmarked crossings of main roads that the edge pays for: usually 0.5 for each side of a road that it meets. See core.find_road_contacts.';
 create index if not exists road_edges_geom on core.road_edges using gist (geom);
 create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;
@@ -95,7 +97,8 @@ create table if not exists core.road_links (
     assumed_street_density float8,
     is_fast boolean,
     base_penalty real not null default 0,
-    quiet_penalty real not null default 0
+    quiet_penalty real not null default 0,
+    crossing_penalty real not null default 0
 ) with (fillfactor = 80);
 comment on table core.road_links is 'The graph that the route search reads: one row for each walkable street in core.road_edges, with its crime densities.';
 comment on column core.road_links.neighbourhood is 'The number of the link''s neighbourhood (see core.neighbourhoods). It is the index, from 1, into the arrays of risk factors that core.risk_terms returns.';
@@ -111,6 +114,7 @@ comment on column core.road_links.assumed_street_density is 'Like assumed_all_de
 comment on column core.road_links.is_fast is 'Whether the link is a fast road without a mapped sidewalk (core.fast_road_penalty); null if an earlier release imported it, which did not judge traffic.';
 comment on column core.road_links.base_penalty is 'The amount that a route search adds to this link''s risk at every hour, mostly for traffic. It is computed by core.base_penalty.';
 comment on column core.road_links.quiet_penalty is 'The small amount that a route search adds to this link''s risk after dark for a lack of light and shops. It is computed by core.quiet_penalty.';
+comment on column core.road_links.crossing_penalty is 'The amount that a route search adds to this link''s risk for unmarked crossings of main roads, if the risk is 0. It is computed by core.crossing_penalty.';
 create index if not exists road_links_bounds on core.road_links using gist (bounds);
 create index if not exists road_links_city on core.road_links (city_id);
 grant select on core.road_links to saferoute_api;

@@ -55,6 +55,25 @@ SCENES: dict[str, list[tuple[list[tuple[int, int]], dict[str, str]]]] = {
         *((STRAIGHT, HOMES), (ACROSS, MAIN), ([(400, 0)], {"crossing": "no"})),
         ([(0, 0), (400, 300), (800, 0)], OTHER),
     ],
+    "lights beyond two carriageways": [
+        ([(0, 0), (400, 0), (420, 0), (800, 0)], HOMES),
+        ([(0, 0), (400, 390), (420, 390), (800, 0)], OTHER),
+        *(([(x, -200), (x, 0), (x, 390), (x, 500)], MAIN | {"foot": "no"}) for x in (400, 420)),
+        ([(400, 390)], {"highway": "traffic_signals"}),
+    ],
+    "mouth of a slip road": [
+        *((STRAIGHT, HOMES), (BENT, OTHER)),
+        ([(300, -100), (400, 0)], {"highway": "primary_link"}),
+    ],
+    "ramp or unlit street": [
+        *(([(0, 0), (270, 0)], HOMES), ([(530, 0), (800, 0)], HOMES)),
+        ([(270, 0), (530, 0)], {"highway": "primary_link"}),
+        ([(0, 0), (0, 60), (800, 60), (800, 0)], OTHER | {"lit": "no"}),
+    ],
+    "path behind buildings": [
+        *((STRAIGHT, {"highway": "path"}), ([(0, 0), (0, 90), (800, 90), (800, 0)], OTHER)),
+        *(([(x, -10)], {"addr:housenumber": "1"}) for x in range(0, 801, 20)),
+    ],
     "lit path": [
         ([(0, 0), (0, -500), (800, -500), (800, 0)], {"highway": "path", "lit": "yes"}),
         ([(0, 0), (0, 600), (800, 600), (800, 0)], OTHER),
@@ -154,7 +173,38 @@ def test_a_road_with_a_sidewalk_is_not_fast(shared_db: psycopg.Connection) -> No
     assert (walk["fast_road_m"], walk["warning"]) == (0, None)
 
 
-@pytest.mark.parametrize("scene", ["lit path", "bars"])
+def test_two_carriageways_are_not_worth_twice_the_detour(shared_db: psycopg.Connection) -> None:
+    # The lights cost 330 m more. One road is worth 240 m, and two carriageways 300 m.
+    [walk] = walks(shared_db, "lights beyond two carriageways", DAY)
+    assert walk["unmarked_crossings"] == 1
+
+
+def test_the_mouth_of_a_slip_road_is_avoided_but_not_called_a_crossing(
+    shared_db: psycopg.Connection,
+) -> None:
+    shortest, cautious = walks(shared_db, "mouth of a slip road", NIGHT)
+    assert (shortest["unmarked_crossings"], cautious["steps"][0]["street"]) == (0, "Other Street")
+
+
+def test_a_long_slip_road_is_worse_than_an_isolated_street(shared_db: psycopg.Connection) -> None:
+    assert walks(shared_db, "ramp or unlit street", NIGHT)[-1]["fast_road_m"] == 0
+
+
+def test_a_crossing_is_worth_a_similar_detour_whatever_the_risk(
+    shared_db: psycopg.Connection,
+) -> None:
+    query = """
+        select (core.link_cost(l, %(risk)s, 12, false) - l.length_m * per_m) / per_m
+        from core.road_links as l inner join core.road_edges as e using (edge_id)
+        cross join lateral (select 1 + 12 * %(risk)s) as p (per_m)
+        where e.highway = 'residential' and (e.road_contacts[1]).crossing = 'unmarked'
+        order by edge_id limit 1
+    """
+    calm, risky = (shared_db.execute(query, {"risk": risk}).fetchone()[0] for risk in (0.0, 0.5))
+    assert 0.6 * calm < risky <= calm
+
+
+@pytest.mark.parametrize("scene", ["lit path", "bars", "path behind buildings"])
 def test_after_dark_company_counts_for_more_than_lamps(
     shared_db: psycopg.Connection, scene: str
 ) -> None:

@@ -8,6 +8,7 @@ as $$
 declare
     -- Lights or markings this close count for a junction, because they are mapped where they stand, not at its centre.
     v_near_m constant float8 := 30;
+    v_median_m constant float8 := 30;
     v_scale constant point := core.metres_per_degree(p_city_id);
 begin
     perform 'PRAGMA:TABLE: traffic_objects (kind text, name text, geom geometry)';
@@ -29,10 +30,17 @@ begin
         inner join arms as b on b.x = a.x and b.y = a.y and core.turn_angle(b.bearing, a.bearing) >= 100
     ),
 
+    touches as materialized (
+        select p.edge_id, p.highway, (p.point).path[1] as n, p.last_n, m.x, m.y
+        from (
+            select e.edge_id, e.highway, st_npoints(e.geom) as last_n, st_dumppoints(e.geom) as point
+            from core.road_edges as e where e.city_id = p_city_id
+        ) as p
+        inner join (select distinct a.x, a.y from arms as a) as m on m.x = st_x((p.point).geom) and m.y = st_y((p.point).geom)
+    ),
+
     points as materialized (
-        select p.edge_id, (p.point).path[1] as n, r.*
-        from (select e.edge_id, st_dumppoints(e.geom) as point from core.road_edges as e where e.city_id = p_city_id) as p
-        inner join roads as r on r.x = st_x((p.point).geom) and r.y = st_y((p.point).geom)
+        select t.edge_id, t.n, r.* from touches as t inner join roads as r on r.x = t.x and r.y = t.y
     ),
 
     contacts as materialized (
@@ -55,13 +63,42 @@ begin
             and (e.highway !~ '^(trunk|primary|secondary)' or p.has_one_name and p.name is distinct from e.name)
         -- Where several main roads meet, take the one that lies across the edge.
         order by p.edge_id, p.n, d, p.has_one_name desc, abs(sind(w.angle)) desc, p.name
+    ),
+
+    -- A mouth is a point at which a main road or a slip road ends in a lesser street. Its cars turn across one of that
+    -- street's sidewalks.
+    mouths as (
+        select t.edge_id, st_point(t.x, t.y, 4326) as geom, case when t.n in (1, t.last_n) then 1 else 2 end as parts
+        from touches as t
+        where t.highway !~ '^(trunk|primary|secondary)' and not exists (select from roads as r where r.x = t.x and r.y = t.y)
+    ),
+
+    -- A search knows the costs of edges only, so the edges on the two sides of a road share the cost of crossing it.
+    shares as (
+        select c.edge_id, c.geom, c.fraction, c.is_before, c.side, c.name, case
+            -- The two carriageways of a road have a refuge between them, and count as little more than one road.
+            when exists (
+                select from traffic_objects as r
+                where r.kind = 'main road' and r.name = c.name and st_intersects(r.geom, st_makeline(
+                    st_translate(c.geom, sind(c.side) / v_scale[0], cosd(c.side) / v_scale[1]),
+                    st_translate(c.geom, v_median_m * sind(c.side) / v_scale[0], v_median_m * cosd(c.side) / v_scale[1])))
+            ) then 0.125
+            else 0.5
+        end as share
+        from contacts as c
+        union all
+        -- A walk past a mouth pays for half a crossing, because the map does not say which sidewalk it takes.
+        select m.edge_id, m.geom, null, null, null, null, 0.25 * m.parts from mouths as m
     )
 
     update core.road_edges as e
-    set road_contacts = f.contacts
+    set road_contacts = f.contacts, crossing_share = f.share
     from (
-        select c.edge_id, array_agg((c.fraction, c.is_before, c.side, c.name, m.crossing)::core.road_contact order by c.fraction) as contacts
-        from contacts as c
+        select
+            c.edge_id, coalesce(sum(c.share) filter (where m.crossing = 'unmarked'), 0) as share,
+            array_agg((c.fraction, c.is_before, c.side, c.name, m.crossing)::core.road_contact order by c.fraction)
+            filter (where c.side is not null) as contacts
+        from shares as c
         cross join lateral (
             select case
                 when bool_or(o.kind = 'no crossing' and st_equals(o.geom, c.geom)) then 'forbidden'
@@ -81,5 +118,5 @@ end
 $$;
 
 comment on function core.find_road_contacts(integer) is
-'Set core.road_edges.road_contacts for the newly stored edges of a city. The temporary table traffic_objects holds the map''s main roads as lines (kind "main road"), and as points its traffic lights ("lights"), marked crossings ("markings") and places tagged crossing=no ("no crossing").';
+'Set road_contacts and crossing_share for the newly stored edges of a city. The temporary table traffic_objects holds the map''s main roads as lines (kind "main road"), and as points its traffic lights ("lights"), marked crossings ("markings") and places tagged crossing=no ("no crossing").';
 revoke all on function core.find_road_contacts(integer) from public;

@@ -5,7 +5,13 @@ select (
     p_edge.isolation
     -- Halve the penalty for the milder kinds of isolation. The other kinds keep the full penalty, so that after dark a
     -- trail in the woods never costs less than the street with the most crime.
-    * case when p_edge.isolation_reason in ('service road', 'far from houses', 'unlit', 'no sidewalk') then 0.5 else 1 end
+    * case
+        -- A main road far from houses, such as a parkway, seldom has a sidewalk unless one is mapped.
+        when p_edge.isolation_reason = 'far from houses' and p_edge.highway in ('trunk', 'primary', 'secondary')
+            and p_edge.has_sidewalk is not true then 1
+        when p_edge.isolation_reason in ('service road', 'far from houses', 'unlit', 'no sidewalk') then 0.5
+        else 1
+    end
     * case when p_edge.is_lit then 0.6 else 1 end
 )::real
 $$;

@@ -1,8 +1,12 @@
 create or replace function core.link_cost(p_link core.road_links, p_risk float8, p_aversion float8, p_is_dark boolean) returns float8
 language sql immutable parallel safe security invoker
 as $$
+-- Every metre of a detour costs more where the risk is high. A crossing must do so too, or it would be worth only a
+-- quarter of the detour in a city with crime data. p_risk occurs once, because a costly argument that is used twice
+-- prevents inlining.
 select p_link.length_m * (1 + p_aversion * (
-    p_risk + p_link.base_penalty + case when p_is_dark then p_link.night_penalty::float8 + p_link.quiet_penalty else 0 end))
+    p_risk * (1 + 8 * p_link.crossing_penalty::float8) + p_link.crossing_penalty + p_link.base_penalty
+    + case when p_is_dark then p_link.night_penalty::float8 + p_link.quiet_penalty else 0 end))
 $$;
 
 comment on function core.link_cost(core.road_links, float8, float8, boolean) is

@@ -33,7 +33,8 @@ begin
             with legs as (
                 select
                     u.leg, l.city_id, core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.is_lit,
-                    e.isolation, e.isolation_reason, l.is_fast, l.base_penalty > 0 and e.road_contacts is not null as meets_traffic,
+                    e.isolation, e.isolation_reason, l.is_fast,
+                    l.base_penalty + l.crossing_penalty > 0 and e.road_contacts is not null as meets_traffic,
                     abs(u.to_fraction - u.from_fraction) * e.length_m as length_m, l.all_density is not null as is_known,
                     case
                         when l.city_id = v_city_id then core.assumed_risk(l, v_here.all_factors, v_here.street_factors, v_here.mean_risk)
