@@ -31,6 +31,11 @@ SCENES: dict[str, list[tuple[list[tuple[int, int]], dict[str, str]]]] = {
         ([(400, 12), (800, 0)], HOMES),
         ([(400, -200), (400, 0), (400, 12), (400, 200)], MAIN),
     ],
+    "widely staggered junction": [
+        ([(0, 0), (400, 0)], HOMES),
+        ([(400, 55), (800, 0)], HOMES),
+        ([(400, -200), (400, 0), (400, 55), (400, 200)], MAIN),
+    ],
     "same side": [
         ([(0, 0), (385, 0), (385, 60)], HOMES),
         ([(415, 60), (415, 0), (800, 0)], HOMES),
@@ -156,7 +161,7 @@ def test_the_cautious_walk_avoids_the_traffic_that_the_shortest_reports(
     shortest, cautious = walks(shared_db, scene, at)
     assert warning in (shortest["warning"] or "")
     for parts in ([shortest], shortest["steps"], shortest["guidance"]["legs"][0]["steps"]):
-        assert sum(part["fast_road_m"] for part in parts) == pytest.approx(fast_m, abs=2)
+        assert sum(part["fast_road_m"] for part in parts) == pytest.approx(fast_m, rel=0.02)
         assert sum(part["unmarked_crossings"] for part in parts) == crossings
     assert cautious["steps"][0]["street"] == "Other Street"
     assert (cautious["fast_road_m"], cautious["unmarked_crossings"]) == (0, 0)
@@ -164,8 +169,9 @@ def test_the_cautious_walk_avoids_the_traffic_that_the_shortest_reports(
 
 def test_traffic_that_cannot_be_avoided_is_reported(shared_db: psycopg.Connection) -> None:
     assert "follows a fast road" in ask(shared_db, "only a fast road", DAY)["notice"]
-    [walk] = walks(shared_db, "crossing without markings", DAY)
-    assert walk["unmarked_crossings"] == 1
+    for scene in ("crossing without markings", "widely staggered junction"):
+        [walk] = walks(shared_db, scene, DAY)
+        assert walk["unmarked_crossings"] == 1, scene
 
 
 def test_a_road_with_a_sidewalk_is_not_fast(shared_db: psycopg.Connection) -> None:

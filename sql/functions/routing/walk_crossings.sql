@@ -8,6 +8,8 @@ as $$
 declare
     -- A staggered junction, or both carriageways of a road, are one crossing if they lie within this distance.
     v_width_m constant float8 := 40;
+    -- If neither junction has a marked crossing within 30 m, there is none on this much of the road between them.
+    v_unmarked_width_m constant float8 := 60;
     v_worse constant text[] := '{marked,unmarked,forbidden}';
     v_this record;
     v_arrived_m float8;
@@ -38,7 +40,8 @@ begin
             continue;
         end if;
         -- The walk crosses the road if it leaves it soon after arriving, and on the other side.
-        if v_this.at_m - v_arrived_m <= v_width_m and cosd(v_this.side - v_side) < -0.5 then
+        if cosd(v_this.side - v_side) < -0.5 and v_this.at_m - v_arrived_m
+            <= (case when 'marked' in (v_crossing, v_this.crossing) then v_width_m else v_unmarked_width_m end) then
             if v_arrived_m - v_crossed_m <= v_width_m and coalesce(v_this.road = v_last.road, true) then
                 v_found := trim_array(v_found, 1);
             else
