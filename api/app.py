@@ -48,6 +48,7 @@ class Application:
             backend.limits,
             backend.signing,
             backend.tokens,
+            backend.publications,
         )
         description = Description(backend.servers, backend.catalogue, backend.admission)
         reports = Reports(backend.admission, backend.dispatcher)

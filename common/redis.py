@@ -68,6 +68,11 @@ def sessions_key(user_id: object) -> str:
     return f"sessions:{{{user_id}}}"
 
 
+def last_key(topic: str) -> str:
+    """Return the key that holds a journey's newest position."""
+    return f"last:{{{topic}}}"
+
+
 class Redis(RedisCluster):
     """The client for the configured Redis. Create one per process, and close it with `aclose`."""
 

@@ -26,6 +26,7 @@ from ops.install import checks
 from ops.install.findings import Finding, Level
 from ops.local import environment, public, service
 from ops.local.profile import Profile, find_profile
+from ops.people import expiry
 
 Verdicts = Iterator[tuple[Level, str]]
 _TIMEOUT_S = 10
@@ -50,9 +51,9 @@ def check(as_json: console.AsJson = False) -> None:
     """Run the go-live checklist. It changes nothing, and exits with 1 if there is a problem.
 
     It checks secrets, the public address and its certificate, a provider for each channel, backups,
-    the age of the crime data, emergency numbers, pg_dump, Redis and the route engine. A warning
-    points out a limitation that you may choose to accept. The command sends no messages, so test
-    the providers with a drill (a rehearsal of a call for help).
+    retention, the age of the crime data, emergency numbers, pg_dump, Redis and the route engine. A
+    warning points out a limitation that you may choose to accept. The command sends no messages, so
+    test the providers with a drill (a rehearsal of a call for help).
     """
     found = findings()
     problems = sum(finding.level == "problem" for finding in found)
@@ -77,6 +78,7 @@ def findings() -> list[Finding]:
         "e-mail": _email,
         "push": _push,
         "backups": _backups,
+        "retention": _retention,
         "crime data": _crime_data,
         "emergency": _emergency_numbers,
         "availability": _availability,
@@ -254,6 +256,18 @@ def _backups(values: Settings) -> Verdicts:
         newest = health.facts["newest backup ended"]
         place = f", at {profile.destination.url}" if profile else ""
         yield "ok", f"the newest is of {newest:%Y-%m-%d %H:%M} UTC{place}"
+
+
+def _retention(_: Settings) -> Verdicts:
+    with upkeep.connect() as connection:
+        positions = expiry.rules(connection)["positions"]
+    if positions.waits_for_choice:
+        how = "`saferoute retention set --archive-days N --dry-run`, with 0 for no archives"
+        yield "problem", f"positions, walks and alerts are kept for ever until you decide: {how}"
+    elif positions.kept_for is None:
+        yield "warning", "positions are kept for ever: set a retention in partman.part_config"
+    else:
+        yield "ok", f"positions are deleted after {positions.kept_for} (`saferoute retention show`)"
 
 
 def _crime_data(_: Settings) -> Verdicts:

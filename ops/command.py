@@ -41,6 +41,7 @@ from ops.local import command as stack
 from ops.local import restore as restore_to
 from ops.partitions import command as partitions
 from ops.people import command as users
+from ops.people import expiry
 from ops.plan import command as plan
 from ops.reference import command as reference
 from ops.schema import command as migrate
@@ -71,7 +72,7 @@ READS = frozenset(
         *("partitions regions suggest", "pooler", "reference", "replicas status", "token"),
         *("plan traffic", "plan cost", "plan compare", "plan sensitivity", "plan explain"),
         *("plan inputs", "plan limits", "plan optimise", "plan charts"),
-        *("users receipt", "export", "check"),
+        *("users find", "users receipt", "retention show", "export", "check"),
     }
 )
 """Read-only commands. They may run without --on even if the machine has several installations."""
@@ -96,6 +97,7 @@ app.add_typer(plan.app, name="plan")
 app.add_typer(partitions.app, name="partitions")
 app.add_typer(replicas.app, name="replicas")
 app.add_typer(users.app, name="users")
+app.add_typer(expiry.app, name="retention")
 app.add_typer(alerts.app, name="alerts")
 app.add_typer(ai.app, name="ai")
 app.add_typer(backup.app, name="backup")

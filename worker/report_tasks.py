@@ -64,7 +64,7 @@ def export(report_id: str) -> None:
 
 @app.task(name="sweep_reports")
 def sweep_reports() -> None:
-    """Delete expired reports, and requeue those that no worker is generating."""
+    """Requeue the reports that no worker is generating."""
     database.call("sweep_reports")
 
 

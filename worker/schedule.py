@@ -32,6 +32,9 @@ ENTRIES = {
     "tidy": _entry("tidy", "default", crontab(minute="*/10"), 600),
     "sweep_reports": _entry("sweep_reports", "default", crontab(), 60),
     "spread_masters": _entry("spread_masters", "default", crontab(), 60),
+    "rewrite_redis_files": _entry(
+        "rewrite_redis_files", "default", crontab(hour=4, minute=10), 12 * 3600
+    ),
     "refresh_risk": _entry("refresh_risk", "bulk", crontab(minute=40), 3600),
     # Run every minute, so that maps show new crimes soon, however they were inserted.
     "show_new_crimes": _entry("show_new_crimes", "bulk", crontab(), 60),

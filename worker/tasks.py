@@ -19,7 +19,7 @@ import psycopg
 
 from common.redis import RedisGoneError
 from common.settings import settings
-from worker import command, database, masters, relay
+from worker import command, database, masters, redis_files, relay
 from worker.app import app
 from worker.channels import (
     BlockedError,
@@ -115,6 +115,14 @@ def spread_masters() -> None:
     else:
         if moved:
             _LOG.info("redis %s takes its master's place", moved)
+
+
+@app.task(name="rewrite_redis_files")
+def rewrite_redis_files() -> None:
+    """Remove deleted and expired data from the files of Redis, unless somebody else runs it."""
+    if not settings().own_servers:
+        for problem in redis_files.rewrite(settings()):
+            _LOG.warning("Deleted data stays in the files of Redis until tomorrow: %s", problem)
 
 
 @app.task(name="refresh_risk", time_limit=3600)

@@ -78,7 +78,9 @@ class AccountRoutes(AuthRoutes):
         else:
             await self._admit(request, user_id)
             self._check_recent_sign_in(caller)
-        await self._sql(request, "select auth.delete_account($1)", user_id)
+        statement = "select auth.delete_account($1), current_setting('response.publications', true)"
+        _, erased = await self._sql(request, statement, user_id)
+        self._publications.publish_all(f"[{erased or ''}]")
         answer_at = time.monotonic() + _DELETION_S
         # Errors in the next two steps, which end the sessions and delete the user's data, are
         # ignored. The account itself is already deleted, so its sessions cannot be refreshed, and

@@ -17,6 +17,7 @@ from api.callers.tokens import ANONYMOUS, Caller, Tokens
 from api.database.servers import Servers
 from api.errors import RequestError
 from api.rpc.catalogue import Catalogue
+from api.rpc.publications import Publications
 from common.redis import Redis, RedisGoneError
 from common.settings import Settings
 
@@ -38,6 +39,7 @@ class AuthRoutes:
         limits: Limits,
         signing: Signing,
         tokens: Tokens,
+        publications: Publications,
     ) -> None:
         """Store the shared services. If no session secret is configured, there is no session store,
         so nobody can sign in.
@@ -47,6 +49,7 @@ class AuthRoutes:
         self._limits = limits
         self._signing = signing
         self._tokens = tokens
+        self._publications = publications
         self._passwords = Passwords()
         secret = settings.session_secret
         self._session_store = (

@@ -17,8 +17,8 @@ from api.live.hub import NOT_YET, Hub, Subscription, Topic, Watcher, topic_id
 from api.live.ledger import Ledger
 from api.live.subscriber import Subscriber
 from api.rpc.catalogue import Catalogue
-from api.rpc.publications import channel, last_key
-from common.redis import Redis, RedisGoneError
+from api.rpc.publications import channel
+from common.redis import Redis, RedisGoneError, last_key
 
 MAX_PER_USER = 10
 """The maximum number of connections of one user to this process. At this limit, a new connection

@@ -5,6 +5,7 @@ Requests therefore never wait for Redis. Messages that it does not accept are dr
 
 - Channel `live:{<topic>}`, where a topic is `user:<id>` or `journey:<id>`.
 - Key `last:{journey:<id>}`: the newest position of a journey, which expires after `KEPT_S` seconds.
+  A message of type `erased` deletes it, and is not published.
 """
 
 import asyncio
@@ -20,12 +21,12 @@ from redis.exceptions import NoScriptError, RedisError
 
 from api.metrics import PUBLICATIONS
 from api.redis_pipeline import RedisPipeline
-from common.redis import Redis, RedisGoneError
+from common.redis import Redis, RedisGoneError, last_key
 
 KEPT_S = 600
 """The TTL of a journey's newest position in Redis, in seconds. It must exceed the lag of any
-standby that serves reads. It must also stay short, because erasing an account does not delete the
-position from Redis.
+standby that serves reads. It must also stay short, because the deletion of a walk or an account
+removes the position only if Redis is up. `core.retentions` states it.
 """
 _MAX_IN_FLIGHT = 2048  # the most publications in flight; further ones are dropped
 
@@ -48,11 +49,6 @@ def channel(topic: str) -> str:
     on the same node as the topic's `last_key`.
     """
     return f"live:{{{topic}}}"
-
-
-def last_key(topic: str) -> str:
-    """Return the key that holds a journey's newest position."""
-    return f"last:{{{topic}}}"
 
 
 class Publications:
@@ -78,6 +74,8 @@ class Publications:
                 self._send(
                     key, ("EVALSHA", _PUBLISH_POSITION_SHA, 2, key, name, message["seq"], payload)
                 )
+            elif message.get("type") == "erased":
+                self._send(last_key(topic), ("DEL", last_key(topic)))
             else:
                 self._send(name, ("SPUBLISH", name, payload))
 

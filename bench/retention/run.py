@@ -45,6 +45,8 @@ class Bench:
     def __init__(self, servers: Trio, archive: str) -> None:
         self.servers = servers
         self.environment = servers.environment() | {"SAFEROUTE_ARCHIVE_DIRECTORY": archive}
+        with psycopg.connect(servers.primary.conninfo("saferoute_owner")) as session:
+            session.execute("select core.choose_retention(365)")
         self.age = 31
 
     def settle_in(self) -> None:

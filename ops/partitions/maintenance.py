@@ -8,7 +8,7 @@ import psycopg
 from ops import console, quarantine, risk, upkeep
 from ops.errors import OperatorError
 from ops.partitions import adoption, detaching, regions, retention
-from ops.people import deletions
+from ops.people import deletions, expiry
 from ops.upkeep import PartitionSet
 
 
@@ -32,9 +32,9 @@ def maintain(
     """Run the daily maintenance of partitions.
 
     It creates the upcoming time partitions, stores the positions that were quarantined because
-    their partition did not exist, and archives and drops expired partitions. It also deletes the
-    consent records of contacts removed three years ago, and finishes erasing the accounts and walks
-    that people have deleted. Run it at least once a day. If maintenance fails for one partitioned
+    their partition did not exist, and retires expired partitions. It also finishes erasing the
+    accounts and walks that people have deleted, and deletes the archives and other personal data
+    whose retention has passed. Run it at least once a day. If maintenance fails for one partitioned
     table, the others are still processed, and the exit code is 2.
     """
     with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
@@ -47,9 +47,9 @@ def maintain(
             runs = [maintain_set(connection, entry, patience) for entry in entries]
             steps = (
                 ("risk", risk.refresh),
-                ("consents", _delete_old_consents),
-                ("answers", _delete_idempotency_keys),
+                ("archives", retention.delete_expired_archives),
                 ("deletions", deletions.finish),
+                ("retention", expiry.apply_rules),
             )
             for what, step in steps:
                 try:
@@ -122,7 +122,7 @@ def maintain_set(
 
     for step in (premake, adopt, replay):
         attempt(step)
-    # Run pg_partman's bookkeeping only if all expired time partitions were archived and dropped.
+    # Run pg_partman's bookkeeping only if all expired time partitions were dropped.
     # pg_partman would otherwise detach the remaining ones itself, and block all inserts while doing
     # so.
     if attempt(retire_due):
@@ -144,16 +144,6 @@ def _premake(connection: psycopg.Connection, entry: PartitionSet) -> int:
         return int(row[0])
 
     return upkeep.patiently(connection, f"no period of {entry.name} could be made", attempt)
-
-
-def _delete_old_consents(connection: psycopg.Connection) -> None:
-    connection.execute("select core.forget_consents()")
-
-
-def _delete_idempotency_keys(connection: psycopg.Connection) -> None:
-    """Delete expired idempotency keys, 1,000 per transaction."""
-    while connection.execute("select core.forget_idempotency_keys()").fetchone() != (0,):
-        pass
 
 
 def _dry_run(connection: psycopg.Connection, entry: PartitionSet) -> Run:

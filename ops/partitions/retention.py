@@ -1,9 +1,9 @@
-"""`saferoute partitions retire`: archive, detach and drop expired time partitions.
+"""`saferoute partitions retire`: detach and drop expired time partitions, and expire archives.
 
-Archiving comes first, so that nothing is changed if the disk is full. The partition is then
-detached without blocking reads or writes. Finally, one transaction checks that its rows still match
-the archive, and drops it. If a run is killed, the next run finds out where to resume from
-PostgreSQL's catalogue and `core.partition_archives`.
+If a partition needs an archive, archiving comes first, so that nothing is changed if the disk is
+full. The partition is then detached without blocking reads or writes. Finally, one transaction
+checks that its rows still match the archive, and drops it. If a run is killed, the next run finds
+out where to resume from PostgreSQL's catalogue and `core.partition_archives`.
 """
 
 from dataclasses import asdict, dataclass
@@ -16,7 +16,7 @@ from psycopg.rows import class_row
 
 from ops import console, risk, upkeep
 from ops.errors import OperatorError
-from ops.partitions import archive, detaching
+from ops.partitions import archive, archive_files, detaching
 from ops.partitions.archive import Archive, Watch
 from ops.progress import bar
 from ops.upkeep import PartitionSet
@@ -44,7 +44,7 @@ class Period:
 
 @dataclass(frozen=True)
 class Retired:
-    """The result of archiving and dropping a time partition, or of a dry run."""
+    """The result of retiring a time partition, or of a dry run."""
 
     set: str
     period: str
@@ -70,10 +70,11 @@ def retire(
     as_json: console.AsJson = False,
     patience: Patience = detaching.PATIENCE,
 ) -> None:
-    """Archive and drop the time partitions (periods) whose retention has expired.
+    """Drop the time partitions (periods) whose retention has expired.
 
-    If you name a period, only that period is retired. A period that was restored with --beside is
-    dropped without being archived again, and its existing archive stays.
+    Crimes are archived first. Positions are deleted for good, unless you keep archives of them (see
+    `saferoute retention`). If you name a period, only that period is retired. A period that was
+    restored with --beside is dropped without being archived again, and its existing archive stays.
     """
     with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
         entries = [upkeep.find_set(connection, name)] if name else None
@@ -109,12 +110,16 @@ def retire_period(
     period: Period,
     patience: float = detaching.PATIENCE,
 ) -> Retired:
-    """Archive, detach and drop a time partition, resuming where an earlier run stopped."""
+    """Archive a time partition if it needs that, and drop it. Resume where a killed run stopped."""
     label = upkeep.label(entry, period.lower_bound)
     if period.state == "beside":
         return _drop_beside(connection, entry, period)
     table = period.period
     assert table is not None
+    question = "select core.needs_archive(%s::regclass, %s, %s)"
+    bounds = [entry.parent, period.lower_bound, period.upper_bound]
+    if connection.execute(question, bounds).fetchone() == (False,):
+        return _delete(connection, entry, period, patience)
     with bar(f"Archiving {entry.name} {label}") as watch:
         kept = archive.current(connection, entry.parent, period.lower_bound, table)
         kept = kept or _archive(connection, entry, period, watch)
@@ -128,6 +133,30 @@ def retire_period(
                 )
             kept = _archive(connection, entry, period, watch)
     raise OperatorError(f"{table} is being written to though it is detached; it was not dropped")
+
+
+def expired_archives(connection: psycopg.Connection) -> list[tuple[datetime, list[str]]]:
+    """Return the days whose archives of positions have expired, each with its file names."""
+    return connection.execute(
+        "select lower_bound, array_agg(file_name) from core.partition_archives"
+        " where core.is_past_keeping(parent, lower_bound, upper_bound) group by lower_bound"
+        " having not bool_or(restored_as is not null and superseded_by is null) order by 1"
+    ).fetchall()
+
+
+def delete_expired_archives(connection: psycopg.Connection) -> None:
+    """Delete the expired archives of positions. `connection` must come from `upkeep.exclusive`."""
+    for _, names in expired_archives(connection):
+        # Delete the files first. If we were killed in between, a file without a row would stay for
+        # ever, and no erasure would find it.
+        for name in names:
+            try:
+                archive_files.discard(name)
+            except OSError as error:
+                raise OperatorError(
+                    f"the expired archive {name} cannot be deleted: {error.strerror}"
+                ) from error
+        connection.execute("delete from core.partition_archives where file_name = any(%s)", [names])
 
 
 def periods(connection: psycopg.Connection, entry: PartitionSet) -> list[Period]:
@@ -196,6 +225,32 @@ def _archive(
     return archive.write(
         connection, entry.parent, period.lower_bound, period.upper_bound, period.period, watch
     )
+
+
+def _delete(
+    connection: psycopg.Connection, entry: PartitionSet, period: Period, patience: float
+) -> Retired:
+    """Detach and drop a day of positions without an archive."""
+    table = period.period
+    assert table is not None
+    ((rows,),) = connection.execute(f"select count(*) from {table}").fetchall()  # noqa: S608
+    connection.execute("select core.note_periods(%s::regclass)", [entry.parent])
+    if period.state == "attached":
+        detaching.detach(connection, entry, table, patience)
+    detaching.free(connection, table)
+
+    def drop() -> None:
+        connection.execute("select core.drop_positions(%s::regclass)", [table])
+
+    def premake() -> None:
+        connection.execute("select core.premake(%s::regclass)", [entry.parent])
+
+    upkeep.patiently(connection, f"{table} could not be dropped", drop)
+    if not period.is_due:
+        # Phones may still upload positions of this day, so it needs an empty partition.
+        upkeep.patiently(connection, f"{table} could not be created again", premake)
+    label = upkeep.label(entry, period.lower_bound)
+    return Retired(entry.name, label, "deleted", rows, period.bytes or 0, None)
 
 
 def _drop(connection: psycopg.Connection, kept: Archive, table: str) -> bool:

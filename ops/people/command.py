@@ -1,7 +1,8 @@
-"""`saferoute users`: export or erase a person's data on their request."""
+"""`saferoute users`: find a person, sign them out, and export or erase their data."""
 
 import json
 import os
+import re
 import sys
 from contextlib import suppress
 from pathlib import Path
@@ -10,13 +11,15 @@ from uuid import UUID
 
 import psycopg
 import typer
+from psycopg.rows import dict_row
 
+from common.redis import RedisGoneError
 from ops import console, upkeep
 from ops.errors import OperatorError
-from ops.people import deletions, erasure
+from ops.people import deletions, erasure, sessions
 from ops.people.export import export as write_export
 
-app = typer.Typer(help="Erase a person, or export their data.", no_args_is_help=True)
+app = typer.Typer(help="Find, sign out, export or erase a person.", no_args_is_help=True)
 
 User = Annotated[
     str,
@@ -26,6 +29,64 @@ User = Annotated[
         "history. A receipt file names a person whom an old backup has brought back.",
     ),
 ]
+
+
+@app.command()
+def find(
+    address: Annotated[
+        str,
+        typer.Argument(
+            metavar="ADDRESS",
+            help="A phone number with its country code, or an e-mail address. `-` reads it from "
+            "standard input, to keep it out of the shell's history.",
+        ),
+    ],
+    as_json: console.AsJson = False,
+) -> None:
+    """Print the id of the account that has a phone number or e-mail address.
+
+    The address is read as at sign-up, so spaces, brackets and capitals do not matter. A person who
+    signs in with an OpenID Connect provider has no address here: ask the provider for their id.
+    """
+    text = sys.stdin.readline() if address == "-" else address
+    # Mail programs copy an address as `Name <address>` or `mailto:address`.
+    text = re.sub(r"(?is)^.*<(.*)>$|^mailto:(.*)$", r"\1\2", text.strip())
+    normalise = "select coalesce(core.phone_number(%(text)s), core.mailbox(%(text)s))"
+    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+        printable = text.encode(errors="replace").decode().replace("\0", "?")
+        ((plain,),) = connection.execute(normalise, {"text": printable}).fetchall()
+        if plain is None:
+            raise OperatorError(
+                "this is neither an e-mail address nor a phone number with its country code; "
+                "write a number as +44 20 7946 0018"
+            )
+        found = cursor.execute("select * from core.find_people(%s)", [plain]).fetchall()
+        if not found:
+            query = "select count(distinct user_id) from core.contacts where address = %s"
+            ((walkers,),) = connection.execute(query, [plain]).fetchall()
+            more = (
+                f"; walkers who have it as an emergency contact: {walkers}. "
+                "A contact withdraws by the link in the invitation, or by replying STOP"
+            )
+            raise OperatorError(f"no account has this address{more if walkers else ''}")
+    console.show(found, as_json)
+
+
+@app.command()
+def sign_out(user: User) -> None:
+    """End all sessions of a person.
+
+    Nobody can refresh a token of theirs afterwards. An access token that was already issued works
+    for up to 15 more minutes. Whoever knows the password can sign in again.
+    """
+    user_id = _known_user_id(user)
+    try:
+        ended = sessions.end_all(user_id)
+    except RedisGoneError as error:
+        raise OperatorError(
+            f"Redis, where the sessions are, cannot be asked: {error}. Run it again once it can"
+        ) from error
+    typer.echo(f"Sessions ended: {ended}.")
 
 
 @app.command()
@@ -43,9 +104,9 @@ def erase(
     hold their data are rewritten without it. Then their positions, quarantined rows and journeys
     are removed, in small steps that do not block other users. To prove that nothing is left, every
     table with personal data is then scanned on the primary and the replicas. If the command is
-    interrupted, run it again.
+    interrupted, run it again. An id that was never known is refused.
     """
-    user_id = _user_id(user)
+    user_id = _known_user_id(user)
     if dry_run:
         with upkeep.connect() as connection:
             console.show(erasure.count(connection, user_id), as_json)
@@ -138,13 +199,31 @@ def receipt(
     typer.secho("This receipt is genuine.", err=True)
 
 
+def _known_user_id(text: str) -> UUID:
+    user_id = _user_id(text)
+    with upkeep.connect() as connection:
+        try:
+            row = connection.execute("select core.was_ever_known(%s)", [user_id]).fetchone()
+        except psycopg.errors.InsufficientPrivilege:
+            # Somebody's copy of the positions cannot be read. The erasure explains what to do.
+            return user_id
+    if row != (True,):
+        raise OperatorError(
+            "nobody with this id is known, or was ever erased; nothing was changed. "
+            "`saferoute users find ADDRESS` prints a person's id"
+        )
+    return user_id
+
+
 def _user_id(text: str) -> UUID:
     word = sys.stdin.readline().strip() if text == "-" else text
     with suppress(ValueError):
         return UUID(word)
     if Path(word).is_file():
         return _person_of(_read(Path(word)))
-    raise OperatorError("the person is named by a UUID; nothing was changed")
+    raise OperatorError(
+        "the person is named by a UUID, which `saferoute users find` prints; nothing was changed"
+    )
 
 
 def _person_of(copy: dict[str, Any]) -> UUID:

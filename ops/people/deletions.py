@@ -21,10 +21,6 @@ _JOURNEYS = """
 select journey_id from core.removed_journeys
 where erased_at is null and not core.alerts_need_journey(journey_id)
 """
-_DELETE_OLD_RECORDS = """
-delete from core.removed_journeys where erased_at < now() - interval '30 days';
-delete from core.deleted_accounts where erased_at < now() - interval '1 day'
-"""
 
 
 def due(connection: psycopg.Connection) -> tuple[list[UUID], list[UUID]]:
@@ -60,6 +56,5 @@ def finish(connection: psycopg.Connection) -> None:
             # respond, and every further erasure would wait for the same timeout.
             problems.append(str(error))
             break
-    connection.execute(_DELETE_OLD_RECORDS)
     if problems:
         raise OperatorError("; ".join(dict.fromkeys(problems)))

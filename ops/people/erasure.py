@@ -1,30 +1,23 @@
 """Erase a person: rewrite the archives, delete rows in small batches, and verify the result."""
 
-import asyncio
 from typing import Any
 from uuid import UUID
 
 import psycopg
 from psycopg import sql
 from psycopg.types.json import Jsonb
-from tenacity import AsyncRetrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
-from common.redis import Redis, RedisGoneError, sessions_key
-from common.settings import settings
+from common.redis import RedisGoneError
 from ops import upkeep
 from ops.errors import OperatorError
 from ops.partitions import archive, repartition
 from ops.people import archives as person_archives
-from ops.people import proof
+from ops.people import proof, sessions
 from ops.progress import bar
 
 STEP_ROWS = 5000
 """The number of rows deleted per transaction. Such a transaction takes 20 to 50 ms."""
 _ROUNDS = 3
-_PATIENCE_S = 5
-"""Seconds for which deleting the person's sessions from Redis is retried. A single attempt times
-out after 50 ms, which is too short on a busy machine.
-"""
 _STEP = "select leaf::text, removed from core.erase_user(%s, %s)"
 
 Receipt = dict[str, Any]
@@ -45,6 +38,8 @@ def erase(
     archive.tidy(connection)
     repartition.abandon_unfinished(connection)
     out_of_reach: list[str] = []
+    query = "select journey_id from core.live_positions where user_id = %s"
+    watched = [journey_id for (journey_id,) in connection.execute(query, [user_id])]
     for _ in range(_ROUNDS):
         erasure_id = _begin(connection, user_id)
         with bar("Archives, rows read") as advance:
@@ -64,7 +59,7 @@ def erase(
             f"nothing is left of this person on the primary, but {'; '.join(problems)}: "
             "run it again to prove it there"
         )
-    _end_sessions(user_id)
+    _clear_redis(user_id, watched)
     statement = "select core.finish_erasure(%s, %s, %s)"
     values = [erasure_id, lsn, Jsonb({"primary": 0, **proven})]
     (receipt,) = connection.execute(statement, values).fetchone()  # type: ignore[misc]
@@ -157,24 +152,9 @@ def _remove_leftovers(connection: psycopg.Connection, user_id: UUID) -> bool:
     return bool(found)
 
 
-def _end_sessions(user_id: UUID) -> None:
-    async def end() -> None:
-        redis = Redis(settings())
-        try:
-            await redis.warm()
-            async for attempt in AsyncRetrying(
-                retry=retry_if_exception_type(RedisGoneError),
-                stop=stop_after_delay(_PATIENCE_S),
-                wait=wait_fixed(0.1),
-                reraise=True,
-            ):
-                with attempt:
-                    await redis.delete(sessions_key(user_id))
-        finally:
-            await redis.aclose()
-
+def _clear_redis(user_id: UUID, journey_ids: list[UUID]) -> None:
     try:
-        asyncio.run(end())
+        sessions.end_all(user_id, journey_ids)
     except RedisGoneError as error:
         raise OperatorError(
             "nothing is left of this person in the database, but Redis, where their sessions are, "

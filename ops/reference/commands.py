@@ -26,7 +26,7 @@ TASKS = {
     ),
     "Operate the database": ("migrate", "backup", "restore", "partitions", "replicas", "pooler"),
     "Operate a cluster": ("ha",),
-    "People, keys and alerts": ("users", "api-keys", "keys", "token", "alerts"),
+    "People, keys and alerts": ("users", "retention", "api-keys", "keys", "token", "alerts"),
     "Serve analysts": ("export", "refresh-analytics"),
     "Plan and limit costs": ("plan", "ai"),
     "Develop": ("reference",),

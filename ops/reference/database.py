@@ -5,7 +5,7 @@ from collections.abc import Callable
 import psycopg
 
 from ops.analysts import dictionary
-from ops.reference import life_cycles
+from ops.reference import life_cycles, retention
 from ops.reference.markdown import table
 
 _ERRORS = """\
@@ -237,6 +237,7 @@ PAGES: dict[str, Callable[[psycopg.Connection], str]] = {
     "endpoints": endpoints,
     "tables": tables,
     "life-cycles": life_cycles.page,
+    "retention": retention.page,
     "analytics": dictionary.page,
 }
 

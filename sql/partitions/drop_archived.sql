@@ -21,6 +21,7 @@ begin
     if v_is_archived is not true then
         return false;
     end if;
+    perform core.give_alerts_their_positions(p_period);
     delete from core.known_periods as k where k.period = p_period;
     execute format('drop table %s', p_period);
     update core.partition_archives set dropped_at = now() where archive_id = p_archive_id;

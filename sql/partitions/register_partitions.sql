@@ -30,12 +30,13 @@ begin
     end if;
     execute format('select partman.create_parent(p_parent_table := $1, p_control := $2, %s)', v_arguments)
     using v_name, v_set.control, v_interval, case v_set.unit when 'day' then 7 else 2 end;
-    -- Always set retention_keep_table, so that running pg_partman by hand only detaches old time partitions and never
-    -- drops rows that have no archive.
+    -- Set retention_keep_table for a table that is archived, so that running pg_partman by hand only detaches old time
+    -- partitions and never drops rows that have no archive.
     update partman.part_config set
         infinite_time_partitions = true,
         automatic_maintenance = 'off',
-        retention_keep_table = true,
+        retention_keep_table = v_name <> 'core.journey_points'
+            or not exists (select from core.retention_choice as c where c.archive_days = 0),
         retention = case v_set.unit when 'day' then '30 days' end
     where parent_table = v_name;
     return true;

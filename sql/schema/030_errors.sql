@@ -60,6 +60,7 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR080', 422, 'This Idempotency-Key was used for another request.', 'Make a new key for each request.'),
 ('SR081', 400, 'The Idempotency-Key cannot be used.', 'Sign in, and send 1 to 200 printable characters.'),
 ('SR082', 400, 'The X-Consistency-Token cannot be read.', 'Send the token of an earlier response unchanged, or none.'),
+('SR083', 410, 'The walk or place of this request has been deleted since.', 'Do not send the request again.'),
 ('SR090', 404, 'You have no such alert.', null),
 ('SR091', 409, 'This alert id belongs to another alert.', 'Make a new UUID for each alert.'),
 ('SR092', 409, 'The alert has ended.', null),

@@ -29,7 +29,7 @@ create table if not exists core.partition_archives (
     superseded_by bigint references core.partition_archives on delete set null,
     content_digest numeric
 );
-comment on table core.partition_archives is 'Archive files of time partitions (periods). A period is never dropped before its archive is recorded here.';
+comment on table core.partition_archives is 'Archive files of time partitions (periods). A period that needs an archive (core.needs_archive) is never dropped before it is recorded here.';
 comment on column core.partition_archives.file_name is 'Name of the file in the archive directory. It is a pg_dump -Fc of all leaf partitions of the period.';
 comment on column core.partition_archives.file_digest is 'SHA-256 of the file, in lower-case hexadecimal. It is checked before the file is read again.';
 comment on column core.partition_archives.leaf_rows is 'Row count of each leaf partition, by table name. The counts were taken from the archive file and verified against the tables.';

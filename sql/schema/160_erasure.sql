@@ -1,5 +1,5 @@
--- The registry of personal data, and the receipts of erasures. Every new table with a user column needs a row in
--- core.user_data, so that erasure and export include it. A test finds tables that have none.
+-- The registry of personal data, and the receipts of erasures. A table needs a row of its own in
+-- core.user_data only if the defaults of 970_retentions.sql do not suit it. A test finds tables that have none.
 create table if not exists core.user_data (
     relation regclass primary key,
     user_column text not null,
@@ -18,7 +18,7 @@ comment on column core.user_data.shown_as is 'The name of a view in schema core 
 comment on column core.user_data.description is 'A description of the data, written for the user who receives an export.';
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description) values
-('core.journey_points', 'user_id', 10, 'erase_points', 'Positions that your phone sent while you walked. Kept 30 days, then in archives.'),
+('core.journey_points', 'user_id', 10, 'erase_points', 'Positions that your phone sent while you walked.'),
 ('core.point_quarantine', 'user_id', 20, null, 'Positions that could not be stored with your walks, as they were sent, and why.'),
 ('core.journeys', 'user_id', 90, null, 'Your walks: where and when each began and ended.')
 on conflict (relation) do update set

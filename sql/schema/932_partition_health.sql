@@ -263,7 +263,7 @@ problems as (
             (
                 1, f.detached <> '{}',
                 format(
-                    'Detached periods stand beside the set (%s, the first is %s). Run saferoute partitions maintain: what is due is archived and dropped.',
+                    'Detached periods stand beside the set (%s, the first is %s). Run saferoute partitions maintain: what is due is retired.',
                     cardinality(f.detached), to_char(f.detached[1] at time zone 'UTC', f.written)
                 )
             ),

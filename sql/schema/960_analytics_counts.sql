@@ -109,7 +109,7 @@ create or replace trigger _100_count_removed
 after delete on core.counted_people
 referencing old table as changed
 for each statement execute function core.tg_counted_people__count();
--- Only an erasure updates user_id, so this trigger does not slow down other changes to an alert.
+-- Only erasure and expiry update user_id, so this trigger does not slow down other changes to an alert.
 create or replace trigger _900_regroup
 after update of user_id on core.alerts
 for each row when (new.user_id is null) execute function core.tg_alerts__regroup();

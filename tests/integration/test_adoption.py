@@ -1,5 +1,5 @@
-"""Tests that running pg_partman's maintenance by hand loses no rows, and that our own maintenance
-repairs the partitions that it leaves.
+"""Tests that running pg_partman's maintenance by hand loses no rows that need an archive, and that
+our own maintenance repairs the partitions that it leaves.
 """
 
 import itertools
@@ -15,7 +15,7 @@ from ops.errors import OperatorError
 from ops.partitions import adoption
 from tests.support.command import owners_environment
 from tests.support.postgres import conninfo
-from tests.support.upkeep import interrupted_detach
+from tests.support.upkeep import interrupted_detach, keep_archives
 
 INSERT = """
 insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom)
@@ -31,6 +31,7 @@ inner join pg_class as c on c.oid = p.period where c.relkind = 'r'"""
 def owner(db: psycopg.Connection) -> Iterator[psycopg.Connection]:
     """Connect as the owner, like our maintenance does."""
     owners_environment(db)
+    keep_archives(db)
     login = {"user": "saferoute_owner", "password": "owner", "options": "-c timezone=UTC"}
     with psycopg.connect(conninfo(db), autocommit=True, **login) as connection:
         yield connection

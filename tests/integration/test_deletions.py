@@ -55,6 +55,7 @@ def test_deleted_walks_are_not_exported_and_maintenance_removes_them_from_archiv
     assert len(points) == 3 * POINTS_A_DAY
     assert [place["properties"]["name"] for place in places] == ["Home"]
 
+    town.db.execute("select ops.expire(100)")  # Maintenance would delete these rows too.
     left = town.left()
     done = saferoute_here("partitions", "maintain", "crime_data")
     assert done.returncode == 0, done.stderr

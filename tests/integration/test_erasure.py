@@ -10,7 +10,6 @@ import psycopg
 import pytest
 
 from ops.partitions import archive_files
-from ops.people import erasure
 from tests.support.command import saferoute_killed
 from tests.support.people import (
     ANNA,
@@ -144,14 +143,16 @@ def test_a_killed_erasure_completes_when_it_is_run_again(
     assert len(list(town.archives.iterdir())) == 3
 
 
-def test_erasing_again_or_an_unknown_person_removes_nothing(town: Town) -> None:
+def test_erasing_again_removes_nothing_and_an_unknown_id_is_refused(town: Town) -> None:
     first = town.erase()
     second = town.erase()
     assert second["erasure_id"] != first["erasure_id"]
     assert set(second["removed"].values()) == {0}
     assert second["archives"] == {}
-    done = town.run("erase", "00000000-0000-4000-8000-00000000dead", "--yes", "--json")
-    assert set(json.loads(done.stdout)["removed"].values()) == {0}
+    for option in ("--yes", "--dry-run"):
+        done = town.run("erase", "00000000-0000-4000-8000-00000000dead", option)
+        assert_refused(done, "nobody with this id", "users find")
+    assert len(town.receipts()) == 2
 
 
 def test_erasure_stops_the_persons_concurrent_uploads_and_leaves_no_points(town: Town) -> None:
@@ -229,7 +230,7 @@ def test_erasure_ends_sessions_and_stays_unfinished_while_redis_is_unreachable(
     with redis_cluster.master_of(sessions).connect(redis_cluster.password) as redis:
         redis.hset(sessions, "her phone", "{}")
         with monkeypatch.context() as patch:
-            patch.setattr(erasure, "_PATIENCE_S", 0)
+            patch.setattr("ops.people.sessions._PATIENCE_S", 0)
             done = town.run("erase", ANNA, "--yes", SAFEROUTE_REDIS_HOSTS="127.0.0.1:1")
         assert_refused(done, "sessions", "Run it again")
         assert town.left() == 0

@@ -233,7 +233,11 @@ def test_a_migrated_release_equals_a_new_installation(
         # Drop pg_stat_statements before comparing, because `stack up` adds it and sql/ does not.
         connection.execute("drop extension if exists pg_stat_statements")
         tables = [f"--table={name}" for name in installed.keys() - {"schema", "roles"}]
+        # Only the choice about retention differs: a migration leaves it to the operator.
+        assert connection.execute("table core.retention_choice").fetchall() == [(True, None)]
+        connection.execute("select core.choose_retention(0)")
         found = reference_rows(connection, *tables)
+        connection.execute("select core.choose_retention(null)")
         found |= {"schema": schema_text(connection, "--create"), "roles": roles(connection)}
         assert connection.execute(SYNONYMS).fetchall() == from_sources.execute(WORDS).fetchall()
     differences = [

@@ -32,8 +32,10 @@ where datname = current_database() and query ~* '^alter table .* detach partitio
 def upkeep_of(db: psycopg.Connection, archive: Path) -> Iterator[dict[str, str]]:
     """Point `upkeep.connect()` at this database and archive folder until the `with` block ends.
 
-    Yield the environment variables that do the same for a `saferoute` child process.
+    Yield the environment variables that do the same for a `saferoute` child process. The database
+    keeps archives of positions, because most of these tests are about them.
     """
+    keep_archives(db)
     environment = {**owners_environment(db), "SAFEROUTE_ARCHIVE_DIRECTORY": str(archive)}
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SAFEROUTE_ENV_FILE", "/dev/null")
@@ -42,6 +44,12 @@ def upkeep_of(db: psycopg.Connection, archive: Path) -> Iterator[dict[str, str]]
         settings.cache_clear()
         yield environment
     settings.cache_clear()
+
+
+def keep_archives(db: psycopg.Connection) -> None:
+    """Choose archives of positions that outlast every test."""
+    with psycopg.connect(conninfo(db)) as session:
+        session.execute("select core.choose_retention(36500)")
 
 
 def day(ago: int) -> datetime:

@@ -19,9 +19,6 @@ begin
         v_template := 'no_account';
         v_parameters := v_parameters - 'code';
     end if;
-    delete from core.codes as c where c.code_id = any(array(
-        select e.code_id from core.codes as e where e.expires_at < now() - interval '1 hour' limit 20 for update skip locked
-    ));
     insert into core.codes (purpose, address, code_id, channel, user_id, digest, expires_at)
     values (
         p_purpose, p_address, v_code_id, p_channel, p_user_id, core.code_digest(v_code_id, v_code), v_expires_at

@@ -6,7 +6,10 @@ as $$
 declare
     v_month constant date := date_trunc('month', old.raised_at);
 begin
-    if exists (select from core.alert_groups as g where g.month = v_month) then
+    -- A month whose alerts have begun to expire cannot be computed again, so its anonymous figures stay.
+    if exists (select from core.alert_groups as g where g.month = v_month)
+        and not exists (select from ops.retentions as r where r.name = 'alerts' and v_month < now() - r.kept_for)
+    then
         perform core.group_alerts(v_month);
         perform core.redraw_groups('-infinity');
     end if;

@@ -3,6 +3,10 @@ language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
+    -- A row that has expired stays in the counts, which are anonymous.
+    if current_setting('saferoute.is_expiring', true) = 'on' then
+        return null;
+    end if;
     insert into core.people_groups as g (cell, period, week_part, people)
     select c.cell, c.period, c.week_part, case tg_op when 'INSERT' then count(*) else -count(*) end
     from changed as c

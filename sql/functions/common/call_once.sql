@@ -43,7 +43,9 @@ begin
     from core.idempotency_keys as k
     where k.caller_id = v_caller_id and k.idempotency_key = p_key and k.created_at > now() - interval '24 hours';
     if found then
-        if v_known.endpoint <> p_endpoint or v_known.digest <> v_digest then
+        if v_known.endpoint = p_endpoint and v_known.digest = '' then
+            perform core.fail('SR083');
+        elsif v_known.endpoint <> p_endpoint or v_known.digest <> v_digest then
             perform core.fail('SR080');
         end if;
         body := v_known.body;
@@ -63,20 +65,25 @@ begin
     -- a secret detect repeated requests themselves.
     if coalesce(status, '200') < '400' and current_setting('response.is_secret', true) is distinct from 'on' then
         perform set_config('role', 'none', true);
-        insert into core.idempotency_keys as k (caller_id, idempotency_key, endpoint, digest, body, status, headers)
-        values (v_caller_id, p_key, p_endpoint, v_digest, body, status, headers)
+        insert into core.idempotency_keys as k (caller_id, idempotency_key, endpoint, digest, body, status, headers, subject_id)
+        values (
+            v_caller_id, p_key, p_endpoint, v_digest, body, status, headers,
+            -- A pattern is used, because parsing a large upload again is slow, and fails on some valid JSON.
+            substring(p_arguments::text from '"(?:journey|place)_id"\s*:\s*"((?:[0-9a-fA-F]{4}-?){7}[0-9a-fA-F]{4})"')::uuid
+        )
         on conflict (caller_id, idempotency_key) do update set -- Overwrite an expired row with this key.
             endpoint = excluded.endpoint,
             digest = excluded.digest,
             body = excluded.body,
             status = excluded.status,
             headers = excluded.headers,
-            created_at = excluded.created_at;
+            created_at = excluded.created_at,
+            subject_id = excluded.subject_id;
     end if;
 end
 $$;
 
 comment on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) is
-'Runs core.call for a request with an Idempotency-Key. The first successful request is stored with its response in the same transaction. A repeat gets the stored response, with the header Idempotency-Replayed. Raises SR080 if the key was used for another request, and SR081 if the key is malformed or the caller is anonymous. Nothing is stored if the call fails or is refused, or if the function sets response.is_secret.';
+'Runs core.call for a request with an Idempotency-Key. The first successful request is stored with its response in the same transaction. A repeat gets the stored response, with the header Idempotency-Replayed. Raises SR080 if the key was used for another request, SR083 if its walk or place has been deleted, and SR081 if the key is malformed or the caller is anonymous. Nothing is stored if the call fails or is refused, or if the function sets response.is_secret.';
 revoke all on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) from public;
 grant execute on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) to authenticator;

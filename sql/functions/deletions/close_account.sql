@@ -11,6 +11,7 @@ begin
         perform core.fail('SR231');
     end if;
     v_erasure_id := core.begin_erasure(p_user_id);
+    perform core.publish('journey:' || l.journey_id, '{"type": "erased"}') from core.live_positions as l where l.user_id = p_user_id;
     insert into core.deleted_accounts as a (id_digest, person_id, addresses, walked)
     select
         sha256(uuid_send(p_user_id)), p_user_id, array(select core.user_addresses(p_user_id)),

@@ -24,6 +24,8 @@ begin
         when v_journey.points_from is null then 'empty' else tstzrange(v_journey.points_from, v_journey.points_until)
     end);
     perform ops.erase_removed_journey(p_journey_id);
+    perform ops.forget_responses(p_user_id, p_journey_id);
+    perform core.publish('journey:' || p_journey_id, '{"type": "erased"}');
 end
 $$;
 

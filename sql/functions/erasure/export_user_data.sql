@@ -29,14 +29,19 @@ begin
         select from core.user_data as d where d.relation = p_table and a.attname = any(d.secrets)
     );
     return query execute format(
-        'select %s from (select %s, $2 as archive from %s as x where x.%I = $1 %s) as t',
+        'select %s from (select %s, $2 as archive from %s as x where x.%I = $1 %s%s) as t',
         case when v_geometry is null then 'row_to_json(t)::text' else format('st_asgeojson(t, %L, 9)', v_geometry) end,
         v_columns, v_source, p_user_column,
         -- Filter out removed walks, which can still be in an archive or be kept for an alert that was cancelled under
         -- duress. Their alerts are still exported.
         case when p_table <> all('{core.alerts, core.inbox_entries, core.removed_journeys}'::regclass[]) and exists (
             select from pg_catalog.pg_attribute as a where a.attrelid = p_table and a.attname = 'journey_id'
-        ) then 'and not exists (select from core.removed_journeys as r where r.journey_id = x.journey_id)' end
+        ) then 'and not exists (select from core.removed_journeys as r where r.journey_id = x.journey_id) ' end,
+        -- Also filter out an expired walk that is kept for such an alert. While the user is being erased, all their
+        -- walks are hidden in the same way, and an operator may still export them.
+        case when p_table = 'core.journeys'::regclass and not exists (
+            select from core.erasures as e where e.user_digest = core.user_digest(p_user_id) and e.finished_at is null
+        ) then 'and x.erasing_since is null' end
     ) using p_user_id, p_archive;
 end
 $$;

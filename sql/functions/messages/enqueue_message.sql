@@ -53,15 +53,6 @@ begin
         coalesce((p_parameters ->> 'expires_at')::timestamptz, v_now + interval '1 day'), p_endpoint_id
     );
     perform core.enqueue_task(core.message_queue(p_parameters), 'send_message', jsonb_build_array(v_message.message_id));
-    if p_purpose <> 'warnings' then
-        -- Delete a few expired rows while the lock is held, so that no nightly cleanup is needed.
-        delete from core.outbound_messages as m
-        where m.message_id in (
-            select o.message_id from core.outbound_messages as o where o.created_at < now() - interval '30 days' limit 20
-        );
-        delete from core.message_counts as n
-        where n.ctid = any(array(select e.ctid from core.message_counts as e where e.expires_at <= v_now limit 20));
-    end if;
     return 'queued';
 end
 $$;

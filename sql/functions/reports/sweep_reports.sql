@@ -6,17 +6,14 @@ declare
     v_waiting constant interval := '1 minute';
     v_nudged integer;
 begin
-    delete from core.reports as r
-    where r.ctid = any(array(
-        select o.ctid from core.reports as o where o.expires_at <= clock_timestamp() limit 1000 for update skip locked
-    ));
     with nudged as (
         update core.reports as r
         set nudged_at = clock_timestamp()
         where r.report_id = any(array(
             select o.report_id
             from core.reports as o
-            where o.state in ('queued', 'running') and o.nudged_at <= clock_timestamp() - v_waiting
+            where o.state in ('queued', 'running') and o.expires_at > clock_timestamp()
+                and o.nudged_at <= clock_timestamp() - v_waiting
                 and coalesce(o.claimed_until, '-infinity') <= clock_timestamp()
             order by o.nudged_at
             limit 1000
@@ -31,6 +28,6 @@ end
 $$;
 
 comment on function core.sweep_reports() is
-'Delete expired reports, and enqueue again the unfinished ones whose task or worker was lost. Returns the number enqueued.';
+'Enqueue again the unfinished reports whose task or worker was lost. Returns the number enqueued.';
 revoke all on function core.sweep_reports() from public;
 grant execute on function core.sweep_reports() to saferoute_tasks;

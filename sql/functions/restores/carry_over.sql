@@ -66,6 +66,14 @@ begin
         a.archive_id = k.archive_id and a.superseded_by is null and k.superseded_by is not null
         and exists (select from core.partition_archives as later where later.archive_id = k.superseded_by);
 
+    -- Keep the operator's latest choice, and forget the archives that have expired since, whose files are gone.
+    if p_kept ->> 'archive_days' is not null then
+        perform core.choose_retention((p_kept ->> 'archive_days')::integer);
+        delete from core.partition_archives as a
+        where core.is_past_keeping(a.parent, a.lower_bound, a.upper_bound) and a.restored_as is null
+            and not p_kept -> 'archives' @> jsonb_build_array(jsonb_build_object('archive_id', a.archive_id));
+    end if;
+
     insert into core.contact_consents
     select k.*
     from jsonb_populate_recordset(null::core.contact_consents, p_kept -> 'consents') as k

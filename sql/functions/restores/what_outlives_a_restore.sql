@@ -6,6 +6,7 @@ select jsonb_build_object(
     'erasures', (
         select coalesce(jsonb_agg(to_jsonb(e) order by e.began_at), '[]') from core.erasures as e
     ),
+    'archive_days', (select c.archive_days from core.retention_choice as c),
     'archives', (
         select coalesce(jsonb_agg(to_jsonb(a) order by a.archive_id), '[]') from core.partition_archives as a
     ),
@@ -67,5 +68,5 @@ select jsonb_build_object(
 $$;
 
 comment on function core.what_outlives_a_restore(timestamptz) is
-'Returns the state that must survive a restore of the database to p_since. It covers erasures, removed walks, archives, contacts who refused or were removed, revoked keys and links, withdrawn incident reports, and the current sequence values. The result contains user ids, so protect it like the database and delete it after the restore. Pass it to core.carry_over.';
+'Returns the state that must survive a restore of the database to p_since. It covers erasures, removed walks, archives and the choice about them, contacts who refused or were removed, revoked keys and links, withdrawn incident reports, and the current sequence values. The result contains user ids, so protect it like the database and delete it after the restore. Pass it to core.carry_over.';
 revoke all on function core.what_outlives_a_restore(timestamptz) from public;

@@ -6,7 +6,7 @@ select core.sweep_reports()
 $$;
 
 comment on function tasks.sweep_reports() is
-'Deletes expired reports, and queues a task for each report that no worker is generating. Returns the number of queued tasks.';
+'Queues a task for each report that no worker is generating. Returns the number of queued tasks.';
 alter function tasks.sweep_reports() owner to saferoute_tasks;
 revoke all on function tasks.sweep_reports() from public;
 grant execute on function tasks.sweep_reports() to worker;

@@ -12,9 +12,6 @@ update core.trackers as t set
             and exists (select from core.alerts as a where a.user_id = p_user_id and a.ended_at is null)
     )
 where t.tracker_id = p_tracker_id and t.user_id = p_user_id and t.revoked_at is null;
--- Delete trackers that were revoked over 90 days ago. Until then, the row is needed to revoke the key again if a backup
--- that contains it is restored.
-delete from core.trackers as t where t.user_id = p_user_id and t.revoked_at < now() - interval '90 days';
 $$;
 
 comment on function core.remove_tracker(uuid, uuid) is

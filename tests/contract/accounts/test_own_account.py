@@ -2,12 +2,18 @@
 
 import time
 import uuid
+from datetime import UTC, datetime
 
 import httpx
+import pytest
+import redis
 
+from common.redis import last_key
 from tests.contract.accounts.person import OTHER_PASSWORD, PASSWORD, Person, signed
 from tests.support.answers import assert_error
+from tests.support.redis_cluster import TestCluster
 from tests.support.serving import bearer
+from tests.support.waiting import wait_for
 
 ROWS = "select sum(core.count_user_rows(leaf, user_column, %s)) from core.user_tables()"
 
@@ -63,6 +69,28 @@ def test_a_deleted_account_leaves_no_row(client, person: Person, database) -> No
     assert_error(person.refresh(tokens["refresh_token"]), 401, "SR041")
     assert_error(person.sign_in(), 401, "SR040")
     assert person.sign_up()["user_id"] != tokens["user_id"]
+
+
+@pytest.mark.parametrize("what", ["walk", "account"])
+def test_a_deletion_takes_the_last_position_out_of_redis(
+    client, person: Person, redis_cluster: TestCluster, what: str
+) -> None:
+    me, walk = signed(person.sign_up()), {"journey_id": str(uuid.uuid4())}
+    start = {**walk, "from_lon": -77, "from_lat": 38}
+    point = {"recorded_at": datetime.now(UTC).isoformat(), "lon": -77, "lat": 38}
+    assert client.post("/rpc/start_journey", json=start, headers=me).is_success
+    assert client.post("/rpc/share_journey", json=walk, headers=me).is_success
+    assert client.post(
+        "/rpc/record_points", json={**walk, "points": [point]}, headers=me
+    ).is_success
+    key = last_key(f"journey:{walk['journey_id']}")
+    with redis.Redis(port=redis_cluster.master_of(key).port, password=redis_cluster.password) as r:
+        wait_for(lambda: r.exists(key), "the position in Redis")
+        if what == "walk":
+            assert client.post("/rpc/remove_journey", json=walk, headers=me).is_success
+        else:
+            assert delete(client, me, password=PASSWORD).status_code == 204
+        wait_for(lambda: not r.exists(key), "the deletion of the position")
 
 
 def test_an_external_providers_user_needs_a_recent_sign_in_to_delete_the_account(client) -> None:

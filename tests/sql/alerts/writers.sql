@@ -18,7 +18,7 @@ $$;
 
 select set_eq(
     $$select pg_temp.writers('alerts', 'state|ended_at|is_duress|shown_state|shown_ended_at|tier|tier_offset|acknowledged_at|closed_by')$$,
-    '{core.apply_alert_event,core.erase_alerts}'::text[], 'only one function, and erasure, write the state of an alert'
+    '{core.apply_alert_event,core.erase_alerts,core.expire_alerts}'::text[], 'only one function, erasure and expiry write the state of an alert'
 );
 select set_eq(
     $$select pg_temp.writers('watches', 'state|reason|state_since|ended_at|is_alarm_due|alert_id')$$,
@@ -26,11 +26,12 @@ select set_eq(
 );
 select set_eq(
     $$select name from sources where source ~ '(insert into|delete from) core\.owed_messages'$$,
-    '{core.apply_alert_event,core.send_owed,core.erase_alerts}'::text[], 'only a transition, sending and erasure add or remove an owed message'
+    '{core.apply_alert_event,core.send_owed,core.erase_alerts,core.expire_alerts}'::text[],
+    'only a transition, sending, erasure and expiry add or remove an owed message'
 );
 select set_eq(
     $$select name from sources where source ~ 'shown_ended_at|shown_state'$$,
-    '{core.apply_alert_event,core.delivery_message}'::text[], 'no reader on the walker''s side has to hide duress itself'
+    '{core.apply_alert_event,core.delivery_message,core.expire_alerts}'::text[], 'no reader on the walker''s side has to hide duress itself'
 );
 select set_eq(
     $$select name from sources where source ~ 'core\.alert_code_digest'$$,

@@ -1,6 +1,9 @@
 -- Response times of alerts, without revealing any individual.
 begin;
 select plan(11);
+-- The figures of a month are computed again only until its alerts begin to expire.
+update core.retentions set kept_for = '10 years'
+where name = 'alerts';
 
 insert into core.cities (city_id, name, time_zone, utm_srid, walkable_bounds) overriding system value
 values (9001, 'Washington', 'America/New_York', 32618, st_makeenvelope(-77.1, 38.8, -77.0, 38.9, 4326));

@@ -30,8 +30,8 @@ select is_empty(
       or has_function_privilege(r, 'core.call_once(text, text, text, boolean, text, text, text, text, text, text, json)', 'execute')$$,
     'no other role has access'
 );
-select is(core.forget_idempotency_keys(2), 2::bigint, 'rows older than a day are deleted in batches');
-select is(core.forget_idempotency_keys(2), 1::bigint, 'the last batch deletes the rest');
+select is(ops.expire(2, 'idempotency_keys'), 2, 'rows older than a day are deleted in batches');
+select is(ops.expire(2, 'idempotency_keys'), 1, 'the last batch deletes the rest');
 select results_eq('select body from core.idempotency_keys order by 1', $$values ('1'), ('2')$$, 'rows younger than a day are kept');
 
 select * from finish();

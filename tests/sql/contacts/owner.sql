@@ -26,13 +26,13 @@ from (
 ) as l (contact_id, address, event, ago);
 
 set local role saferoute_owner;
-select is(core.forget_consents(), 2::bigint, 'consents of contacts removed over three years ago are deleted');
+select is(ops.expire(100, 'consents'), 2, 'consents of contacts removed over three years ago are deleted');
 select is(
     (select json_agg(concat_ws(' ', right(c.contact_id::text, 1), c.event) order by c.contact_id, c.event) from core.contact_consents as c)::jsonb,
     '["1 given", "2 given", "2 removed", "3 given"]',
     'consents of current contacts and of more recently removed contacts are kept'
 );
-select is(core.forget_consents(), 0::bigint, 'a second cleanup deletes nothing');
+select is(ops.expire(100, 'consents'), 0, 'a second cleanup deletes nothing');
 
 select * from finish();
 rollback;

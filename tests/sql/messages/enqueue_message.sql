@@ -68,7 +68,8 @@ where address = '+442079460002';
 set local role saferoute_api;
 select is(core.enqueue_message(null, 'email', 'd@e.example', 'code', 'en', '{}'), 'queued', 'another message is queued');
 reset role;
-select is_empty($$select from core.outbound_messages where address = '+442079460002'$$, 'queueing a message deletes messages that are 31 days old');
+select ops.expire(100);
+select is_empty($$select from core.outbound_messages where address = '+442079460002'$$, 'the cleanup deletes messages that are 31 days old');
 
 select * from finish();
 rollback;

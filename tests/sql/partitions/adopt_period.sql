@@ -86,12 +86,13 @@ select core.partman_bookkeeping('core.journey_points');
 select is((select count(*) from core.periods('core.journey_points')), 37::bigint, 'partman_bookkeeping detaches nothing');
 select is_empty('select pg_temp.plain()', 'partman_bookkeeping creates no plain table');
 
+select core.choose_retention(365);
 select partman.run_maintenance(p_parent_table := 'core.journey_points');
 select is(
     (
         select count(*) from ops.partition_periods
         where parent = 'core.journey_points'::regclass and state = 'detached'
-    ), 19::bigint, 'running pg_partman''s maintenance by hand detaches the expired partitions and drops none'
+    ), 19::bigint, 'with archives, running pg_partman''s maintenance by hand detaches the expired partitions and drops none'
 );
 select is(core.premake('core.journey_points'), 0, 'core.premake does not recreate the detached partitions');
 

@@ -34,8 +34,8 @@ select is_empty(
 select results_eq(
     $$select parent_table, retention, retention_keep_table, infinite_time_partitions
       from partman.part_config order by 1$$,
-    $$values ('core.crime_data', null, true, true), ('core.journey_points', '30 days', true, true)$$,
-    'pg_partman manages both partitioned tables, and is configured never to drop a partition'
+    $$values ('core.crime_data', null, true, true), ('core.journey_points', '30 days', false, true)$$,
+    'pg_partman manages both partitioned tables, and drops only positions'
 );
 select is(core.ensure_partitions(), 0, 'a second run of ensure_partitions creates nothing');
 select is(core.register_partitions('core.crime_data'), false, 'registering again changes nothing');

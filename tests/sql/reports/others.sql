@@ -1,6 +1,6 @@
 -- Other users, anonymous callers and workers cannot access a walker's reports.
 begin;
-select plan(19);
+select plan(20);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.start_journey('00000000-0000-7000-8000-000000000001', -77.03, 38.9);
@@ -51,9 +51,9 @@ set local role worker;
 select throws_ok($$select content from core.reports$$, '42501', null, 'a worker cannot read core.reports directly');
 select is(tasks.claim_report('00000000-0000-7000-8000-000000000101')::text, null, 'a finished report cannot be claimed');
 select is(tasks.report_facts(gen_random_uuid())::text, null, 'report_facts returns null for an unknown claim');
-select tasks.sweep_reports();
+select is(tasks.tidy(100), 1, 'the cleanup finds the expired report');
 reset role;
-select is((select array_agg(kind) from core.reports), '{gpx}', 'sweep_reports deletes expired reports');
+select is((select array_agg(kind) from core.reports), '{gpx}', 'the cleanup deletes expired reports');
 
 -- Exports omit the content of reports. An export is itself a report, so each export would otherwise contain all earlier
 -- ones.

@@ -185,9 +185,9 @@ select pg_temp.post(pg_temp.point(1, 70));
 select is(pg_temp.shown(), '70 0', 'a walk started at 0,0 accepts positions anywhere');
 select lives_ok($$select api.start_journey(pg_temp.walk(), 0, 0)$$, 'retrying start_journey with 0,0 succeeds even after real positions have arrived');
 
-select is(core.tidy_live_positions(100), 0, 'recent live positions are kept');
+select is(ops.expire(100, 'live_positions'), 0, 'recent live positions are kept');
 update core.live_positions set recorded_at = recorded_at - interval '1 day' where journey_id = pg_temp.walk();
-select is(core.tidy_live_positions(100), 1, 'live positions are deleted after a day');
+select is(ops.expire(100, 'live_positions'), 1, 'live positions are deleted after a day');
 
 select * from finish();
 rollback;

@@ -1,0 +1,24 @@
+create or replace function core.drop_positions(p_period regclass) returns void
+language plpgsql volatile strict parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_period core.known_periods;
+begin
+    select k.* into strict v_period from core.known_periods as k where k.period = p_period;
+    if exists (select from pg_catalog.pg_inherits as i where i.inhrelid = p_period) then
+        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('%s has not been detached', p_period);
+    elsif core.needs_archive(v_period.parent, v_period.lower_bound, v_period.upper_bound) then
+        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('%s must be archived first', p_period);
+    end if;
+    perform core.give_alerts_their_positions(p_period);
+    update core.partition_archives as a set dropped_at = coalesce(a.dropped_at, now()), restored_at = null, keep_until = null
+    where a.parent = v_period.parent and a.lower_bound = v_period.lower_bound and a.restored_as is null;
+    delete from core.known_periods as k where k.period = p_period;
+    execute format('drop table %s', p_period);
+end
+$$;
+
+comment on function core.drop_positions(regclass) is
+'Drops a detached day of positions without an archive. Raises an error if core.needs_archive says that the period needs one.';
+revoke all on function core.drop_positions(regclass) from public;

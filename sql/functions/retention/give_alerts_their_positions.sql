@@ -1,0 +1,28 @@
+create or replace function core.give_alerts_their_positions(p_period regclass) returns void
+language plpgsql volatile strict parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_alert record;
+begin
+    for v_alert in
+        select a.alert_id, a.user_id, a.journey_id
+        from core.alerts as a
+        inner join core.journeys as j on j.journey_id = a.journey_id
+        inner join core.known_periods as k on k.period = p_period and k.parent = 'core.journey_points'::regclass
+        where a.ended_at is null and j.points_from < k.upper_bound and j.points_until > k.lower_bound
+        order by a.user_id
+    loop
+        perform core.lock_walker(v_alert.user_id);
+        execute format(
+            'insert into core.alert_positions (alert_id, recorded_at, user_id, geom, accuracy_m, battery_pct, received_at) '
+            'select $1, recorded_at, user_id, geom, accuracy_m, battery_pct, recorded_at from %s where journey_id = $2 '
+            'on conflict do nothing', p_period
+        ) using v_alert.alert_id, v_alert.journey_id;
+    end loop;
+end
+$$;
+
+comment on function core.give_alerts_their_positions(regclass) is
+'Copies the positions of walks with an open alert from a day that is about to be dropped to core.alert_positions. Keeping the day instead would keep everybody''s positions, and would show the walker that a hidden alert is open.';
+revoke all on function core.give_alerts_their_positions(regclass) from public;
