@@ -51,7 +51,7 @@ comment on column core.outbound_messages.parts is 'The number of parts (SMS segm
 create index if not exists outbound_messages_old on core.outbound_messages (created_at);
 create index if not exists outbound_messages_user on core.outbound_messages (user_id);
 create index if not exists outbound_messages_address on core.outbound_messages (address);
-grant insert, delete, select (message_id, created_at) on core.outbound_messages to saferoute_api, saferoute_auth;
+grant insert on core.outbound_messages to saferoute_api, saferoute_auth;
 
 create table if not exists core.message_costs (
     channel text not null check (channel in ('sms', 'email', 'voice')),
@@ -80,7 +80,7 @@ comment on column core.alert_charges.country is 'Calling code of the number, as 
 comment on column core.alert_charges.parts is 'How many parts the provider bills, as in core.outbound_messages.';
 comment on column core.alert_charges.cost is 'The estimated cost of all parts, as in core.outbound_messages.';
 create index if not exists alert_charges_old on core.alert_charges (charged_at);
-grant select, insert, update, delete on core.alert_charges to saferoute_tasks;
+grant select, insert, update on core.alert_charges to saferoute_tasks;
 
 create table if not exists core.message_limits (
     channel text not null check (channel in ('sms', 'email', 'voice')),
@@ -119,8 +119,8 @@ comment on column core.message_counts.expires_at is 'When the bucket stops count
 create index if not exists message_counts_expired on core.message_counts (expires_at);
 
 grant select on core.message_costs, core.message_limits to saferoute_api, saferoute_auth, saferoute_tasks;
-grant select, insert, update, delete on core.message_counts to saferoute_api, saferoute_auth, saferoute_tasks;
-grant insert, delete on core.outbound_messages to saferoute_tasks;
+grant select, insert, update on core.message_counts to saferoute_api, saferoute_auth, saferoute_tasks;
+grant insert on core.outbound_messages to saferoute_tasks;
 
 -- These are defaults that a DBA may change. Reinstalling keeps existing rows.
 insert into core.message_costs (channel, country, cost) values

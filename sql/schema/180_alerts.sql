@@ -275,10 +275,10 @@ grant select, insert, update on core.alerts, core.alert_deliveries, core.alert_a
 to saferoute_api, saferoute_tasks;
 grant select, insert on core.alert_events to saferoute_api, saferoute_tasks;
 grant select, insert on core.inbox_entries to saferoute_api;
-grant select, insert, delete on core.inbox_entries to saferoute_tasks;
+grant select, insert on core.inbox_entries to saferoute_tasks;
 grant select on core.inboxes, core.inbox_entries to saferoute_live;
 grant select on core.alert_links to saferoute_api;
-grant select, insert, delete on core.alert_links to saferoute_tasks;
+grant select, insert on core.alert_links to saferoute_tasks;
 grant select, insert, update on core.alert_settings to saferoute_api;
 grant select on core.alert_settings to saferoute_tasks;
 -- Workers need these tables, because their periodic check of watched walks can raise an alert, which reads them.

@@ -20,7 +20,7 @@ comment on column core.alert_positions.received_at is 'When the server received 
 create index if not exists alert_positions_user on core.alert_positions (user_id);
 grant select, insert on core.alert_positions to saferoute_api;
 grant insert on core.alert_positions to saferoute_ingest;
-grant select, insert, delete on core.alert_positions to saferoute_tasks;
+grant select, insert on core.alert_positions to saferoute_tasks;
 grant select (ended_at, position_at) on core.alerts to saferoute_ingest;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, shown_as) values

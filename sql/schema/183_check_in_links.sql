@@ -15,7 +15,7 @@ comment on column core.check_in_links.expires_at is 'When the link expires, half
 create index if not exists check_in_links_user on core.check_in_links (user_id);
 create index if not exists check_in_links_expired on core.check_in_links (expires_at);
 grant select on core.check_in_links to saferoute_api;
-grant select, insert, delete on core.check_in_links to saferoute_tasks;
+grant select, insert on core.check_in_links to saferoute_tasks;
 -- Workers need these columns to send warnings to the walker's own phone number and e-mail address.
 grant select (user_id, phone, email, language) on core.users to saferoute_tasks;
 

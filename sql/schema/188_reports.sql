@@ -41,7 +41,7 @@ create index if not exists reports_user on core.reports (user_id, asked_at);
 create index if not exists reports_open on core.reports (nudged_at) where state in ('queued', 'running');
 create index if not exists reports_expired on core.reports (expires_at);
 grant select, insert, delete on core.reports to saferoute_api;
-grant select, update, delete on core.reports to saferoute_tasks;
+grant select, update on core.reports to saferoute_tasks;
 
 -- Generating the report of a walk reads these tables.
 grant select on core.cities, core.road_edges, core.road_links, core.risk_factors, core.crime_coverage to saferoute_tasks;

@@ -81,7 +81,6 @@ create index if not exists incident_reports_geom on core.incident_reports using 
 create index if not exists incident_reports_note on core.incident_reports (note_digest) where note_digest is not null;
 create index if not exists incident_reports_expired on core.incident_reports (expires_at);
 grant select, insert, update on core.incident_reports to saferoute_api;
-grant select (report_id, expires_at), delete on core.incident_reports to saferoute_tasks;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values
 (

@@ -155,7 +155,7 @@ grant select (city_id, refreshed_at, absent_periods) on core.city_risk to safero
 -- reported a crime.
 grant select (source, occurred_at, time_precision, category, cell, geom) on core.crime_data to saferoute_tasks;
 grant select on core.crime_categories to saferoute_tasks;
-grant select, delete on core.route_analyses to saferoute_tasks;
+grant select on core.route_analyses to saferoute_tasks;
 grant select, insert, delete on core.text_batches to saferoute_tasks;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description) values

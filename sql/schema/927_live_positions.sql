@@ -22,7 +22,7 @@ create index if not exists live_positions_user on core.live_positions (user_id);
 
 grant select, insert, update, delete on core.live_positions to saferoute_api;
 grant select, insert, update on core.live_positions to saferoute_ingest;
-grant select, delete on core.live_positions to saferoute_tasks;
+grant select on core.live_positions to saferoute_tasks;
 alter table core.live_positions enable row level security;
 drop policy if exists own_rows on core.live_positions;
 create policy own_rows on core.live_positions to saferoute_api using (user_id = (select core.current_user_id()));

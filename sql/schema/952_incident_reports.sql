@@ -4,8 +4,6 @@ alter table core.incident_reports enable row level security;
 drop policy if exists own_rows on core.incident_reports;
 create policy own_rows on core.incident_reports to saferoute_api
 using (user_id = (select core.current_user_id()));
-drop policy if exists every_row on core.incident_reports;
-create policy every_row on core.incident_reports to saferoute_tasks using (true);
 
 create or replace view ops.incident_reports as
 with clustered as (

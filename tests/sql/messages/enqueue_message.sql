@@ -38,7 +38,7 @@ select is(
     core.enqueue_message(null, 'email', 'a@b.example', 'code', 'en', '{}'), 'queued', 'an e-mail is still queued when the SMS limits have been reached'
 );
 select throws_ok($$select * from core.outbound_messages$$, '42501', null, 'the API role cannot read the contents of messages');
-select is_empty($$select message_id from core.outbound_messages$$, 'the API role sees no message ids');
+select throws_ok($$select message_id from core.outbound_messages$$, '42501', null, 'the API cannot list messages');
 select throws_ok(
     $$select core.enqueue_message('00000000-0000-4000-8000-000000000001', 'email', 'a@c.example', 'code', 'en', '{}')$$,
     '42501', null, 'a message cannot be queued in another user''s name'
