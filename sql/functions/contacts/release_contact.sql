@@ -2,13 +2,23 @@ create or replace function core.release_contact(p_user_id uuid, p_contact_id uui
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_code constant text := core.try_code(p_user_id, p_code);
 begin
-    if core.try_code(p_user_id, p_code) = 'right' then
-        perform core.copy_contacts(
-            array(select a.alert_id from core.alerts as a where a.user_id = p_user_id and a.ended_at is null and a.holds_contacts),
-            p_user_id, p_contact_id
-        );
-    end if;
+    perform core.copy_contacts(
+        array(
+            select a.alert_id from core.alerts as a
+            where a.user_id = p_user_id and a.ended_at is null and a.holds_contacts and (
+                v_code = 'right'
+                -- A hidden alert keeps the real contacts, so a visible one can behave as it would with the cancel code.
+                -- Otherwise the answer of a contact who seems removed would give the duress code away.
+                or v_code = 'duress' and not a.is_duress and exists (
+                    select from core.alerts as h where h.user_id = p_user_id and h.ended_at is null and h.is_duress and not h.is_drill
+                )
+            )
+        ),
+        p_user_id, p_contact_id
+    );
 end
 $$;
 
