@@ -1,6 +1,6 @@
 -- Tests phone numbers, email addresses and names in the forms that people type and phones paste.
 begin;
-select plan(83);
+select plan(100);
 
 -- Clear the consent ledger, because otherwise repeated invitations to one address would be rejected.
 create function pg_temp.forget() returns void language sql security definer set search_path = core, public as $$
@@ -95,14 +95,17 @@ select throws_ok(
 );
 
 select is(pg_temp.added('email', 'a@mail.example', n.name) ->> 'from_name', n.name, n.name || ' is a name')
-from unnest('{S.Kumar,Md.Rahim,St.John,J. Smith,Dr.Ng,A.De,J.R.R.Tolkien,S.Kim,J.Black,Dr.House,Mary.Jane,Zoë 2,Ph.D. Rao,O''Neil Jr.}'::text[]) as n (name);
+from unnest('{S.Kumar,Md.Rahim,St.John,J. Smith,Dr.Ng,A.De,J.R.R.Tolkien,S.Kim,J.Black,Dr.House,Mary.Jane,Zoë 2,Ph.D. Rao,O''Neil Jr.}'::text[] || array[
+    'María José de la Cruz García López', 'Your daughter Ana', 'You Na Kim', 'Ana from next door', 'Prof. Ana Dias', 'Dot Smith', 'Ana!'
+]) as n (name);
 select
     throws_ok(
         format('select pg_temp.added(''email'', ''a@mail.example'', %L)', n.name), 'SR018', null, n.name || ' is refused'
     )
 from unnest(array[
     'evil.com', 'Evil.Com', 'Bit.Ly', 'a.de', 'A.DE', 'S.Kumar.Com', 'Bank evil.co.uk', 'J.Top', 'evil。com', U&'evil.\200Bcom',
-    'Call 0800 123 456', '٠٨٠٠١٢٣', 'пример.рф', 'a.xn--p1ai', 'Zoe@home'
+    'Call 0800 123 456', '٠٨٠٠١٢٣', 'пример.рф', 'a.xn--p1ai', 'Zoe@home', 'ｅｖｉｌ．ｃｏｍ', '𝐞𝐯𝐢𝐥.𝐜𝐨𝐦', 'evil[.]com', 'evil .com', 'evil dot com',
+    'ｈｔｔｐ：／／evil', 'I know where you live. I am outside', 'I will find you', 'Ich finde dich', 'Scared yet?'
 ]) as n (name);
 
 -- A value stored before a validation rule existed survives changes to other fields.
