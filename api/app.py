@@ -51,7 +51,7 @@ class Application:
             backend.publications,
         )
         description = Description(backend.servers, backend.catalogue, backend.admission)
-        reports = Reports(backend.admission, backend.dispatcher)
+        reports = Reports(backend.admission, backend.dispatcher, backend.servers)
         callbacks = Callbacks(settings, backend.servers, backend.catalogue)
         self._outside = Outside(settings, backend.servers)
         style = settings.map_style_url

@@ -6,8 +6,8 @@ Referer, and an app that fetches a link preview triggers no action. The page's s
 token in a header or a request body. Each of these pages is a single response: `web/skeleton.html`
 with its content, script and texts.
 
-`/walk`, `/contacts`, `/report`, `/settings` and `/operate` are the console. Each is rendered into
-`web/console.html` with its texts, and loads its scripts and styles from `/web/`.
+`/walk`, `/contacts`, `/report`, `/settings`, `/safety` and `/operate` are the console. Each is
+rendered into `web/console.html` with its texts, and loads its files from `/web/`.
 """
 
 import json
@@ -25,7 +25,7 @@ from starlette.routing import Route
 from api.web_files import FOLDER, WebFiles
 
 NAMES = ("contact", "alert", "watch", "check-in")
-CONSOLE = ("walk", "contacts", "report", "settings", "operate")
+CONSOLE = ("walk", "contacts", "report", "settings", "safety", "operate")
 _WITH_MAP = ("alert", "watch", "walk", "report", "operate")
 
 _CSP = (

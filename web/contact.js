@@ -13,9 +13,9 @@ function ask(name) {
       element("banner").className = isAccepted ? "banner good" : "banner";
       link("connect", isAccepted ? words.connect : "", "contacts#connect=" + token);
       put("statement", answer.statement);
-      put("outcome", words[answer.state] || "");
+      put("outcome", answer.is_asked_again ? words.asked_again : words[answer.state] || "");
       put("blocked", answer.text_start_to ? fill(words.blocked, { number: answer.text_start_to }) : "");
-      offer(BUTTONS[answer.state]);
+      offer(answer.is_asked_again ? ["confirm", "withdraw"] : BUTTONS[answer.state]);
     } else if (answer.code === "SR054") {
       put("outcome", words.gone);
       offer([]);
@@ -26,7 +26,7 @@ function ask(name) {
   });
 }
 
-element("accept").onclick = function () {
+element("accept").onclick = element("confirm").onclick = function () {
   ask("accept_contact");
 };
 element("decline").onclick = function () {

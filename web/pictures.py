@@ -102,6 +102,11 @@ class Scene:
         await self._signed_in(page, "contacts")
         await page.locator("#people > li").first.wait_for()
 
+    async def safety(self, page: Page) -> None:
+        """Open the safety check, and ask to remove everything."""
+        await self._signed_in(page, "safety")
+        await page.locator("#end-all").click()
+
     async def report(self, page: Page) -> None:
         """Fill in an incident report."""
         await self._signed_in(page, "report")
@@ -155,6 +160,7 @@ async def _take_all(scene: Scene, folder: Path | None) -> None:
         scene.sos,
         scene.watch,
         scene.contacts,
+        scene.safety,
         scene.report,
         scene.operate,
     )

@@ -30,6 +30,7 @@ ENTRIES = {
     "prepare_texts": _entry("prepare_texts", "bulk", crontab(hour=23, minute=10), 1800),
     "fetch_texts": _entry("fetch_texts", "bulk", crontab(minute="*/10"), 600),
     "tidy": _entry("tidy", "default", crontab(minute="*/10"), 600),
+    "sweep_access": _entry("sweep_access", "default", crontab(), 60),
     "sweep_reports": _entry("sweep_reports", "default", crontab(), 60),
     "spread_masters": _entry("spread_masters", "default", crontab(), 60),
     "rewrite_redis_files": _entry(

@@ -98,6 +98,12 @@ def escalate() -> None:
     database.call("escalate")
 
 
+@app.task(name="sweep_access")
+def sweep_access() -> None:
+    """Send the notices about access that have waited, reset codes, and ask contacts to confirm."""
+    database.call("sweep_access")
+
+
 @app.task(name="tidy")
 def tidy() -> None:
     """Delete rows whose retention period has ended."""

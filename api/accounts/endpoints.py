@@ -6,28 +6,28 @@ and e-mail addresses, password hashing, sessions and tokens. No response reveals
 address has an account, unless the caller has the verification code or the password.
 """
 
+import contextlib
 from collections.abc import Sequence
-from datetime import UTC, datetime
 
 import orjson
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import BaseRoute, Route
 
+from api.accounts.access import AccessRoutes
 from api.accounts.addresses import Address
 from api.accounts.form import ADDRESS, Form
 from api.accounts.own_account import AccountRoutes
-from api.accounts.routes import TIMEOUT, json_response, session_of
-from api.accounts.sessions import Sessions
+from api.accounts.routes import REMOVE_DEVICES, TIMEOUT, json_response
 from api.callers.signing import ROLE
 from api.callers.tokens import Caller
-from common.signing_keys import TOKEN_LIFETIME
+from api.errors import RequestError
 
 _PURPOSES = ("sign_up", "reset_password", "verify")
 _SENT = {"expires_in": 600}
 
 
-class Auth(AccountRoutes):
+class Auth(AccountRoutes, AccessRoutes):
     """The routes of `/auth`."""
 
     def routes(self) -> Sequence[BaseRoute]:
@@ -39,10 +39,8 @@ class Auth(AccountRoutes):
             Route("/auth/sign-out", self._answering(self._sign_out), methods=["POST"]),
             Route("/auth/reset-password", self._answering(self._reset_password), methods=["POST"]),
             Route("/auth/verify", self._answering(self._verify), methods=["POST"]),
-            Route("/auth/sessions", self._answering(self._list), methods=["GET"]),
-            Route("/auth/sessions", self._answering(self._end_others), methods=["DELETE"]),
-            Route("/auth/sessions/{id}", self._answering(self._end), methods=["DELETE"]),
-            *super().routes(),
+            *AccountRoutes.routes(self),
+            *AccessRoutes.routes(self),
             Route("/.well-known/jwks.json", self._key_set, methods=["GET"]),
         ]
 
@@ -74,7 +72,8 @@ class Auth(AccountRoutes):
         )
         if row["refusal"]:
             raise self._refusal(row["refusal"])
-        return await self._signed_in(sessions, str(row["user_id"]), device, 201)
+        user_id = str(row["user_id"])
+        return self._tokens_of(user_id, *await sessions.begin(user_id, device), 201)
 
     async def _sign_in(self, request: Request) -> Response:
         given = await self._given(request, *ADDRESS, "password", "device")
@@ -86,11 +85,18 @@ class Auth(AccountRoutes):
         if not await self._passwords.verify(known, password):
             raise self._refusal("SR040")
         assert known is not None
+        user_id = str(row["user_id"])
+        session_id, refresh_token = await sessions.begin(user_id, device)
+        # This also notices a reset that ended all sessions while the password was being checked.
+        statement = "select auth.note_sign_in($1, $2)"
+        if not (await self._sql(request, statement, address.text, known))[0]:
+            await sessions.end(user_id, session_id)
+            raise self._refusal("SR040")
         if self._passwords.is_outdated(known):
             newer = await self._passwords.hash(password)
             statement = "select auth.replace_password_hash($1, $2, $3)"
             await self._sql(request, statement, row["user_id"], known, newer)
-        return await self._signed_in(sessions, str(row["user_id"]), device, 200)
+        return self._tokens_of(user_id, session_id, refresh_token, 200)
 
     async def _refresh(self, request: Request) -> Response:
         given = await self._given(request, "refresh_token")
@@ -104,7 +110,7 @@ class Auth(AccountRoutes):
             await sessions.end_all(token.user_id)
             raise self._refusal("SR041")
         token, successor = await sessions.refresh(text)
-        return self._answer(token.user_id, token.session_id, successor, 200)
+        return self._tokens_of(token.user_id, token.session_id, successor, 200)
 
     async def _sign_out(self, request: Request) -> Response:
         given = await self._given(request, "refresh_token")
@@ -112,29 +118,28 @@ class Auth(AccountRoutes):
         token = sessions.read(given.text("refresh_token"))
         await self._admit(request, caller=_person(token.user_id))
         await sessions.end(token.user_id, token.session_id)
+        # Signing out must work while the primary is down. The safety check then lists the device.
+        with contextlib.suppress(RequestError):
+            await self._sql(request, REMOVE_DEVICES, token.user_id, token.session_id, None)
         return Response(status_code=204)
 
     async def _reset_password(self, request: Request) -> Response:
         given = await self._given(request, *ADDRESS, "code", "password")
         address, password = given.address(), given.new_password()
-        sessions = self._sessions()
         await self._admit(request, address.text)
         code = await self._checked_code(request, "reset_password", address, given)
         found = await self._sql(request, "select * from auth.find_sign_in($1)", address.text)
-        if found:
-            # End the sessions first, so that the password stays unchanged if Redis is down. They
-            # are ended again below, because somebody could sign in with the old password in
-            # between.
-            await sessions.end_all(str(found["user_id"]))
-        row = await self._sql(
-            request,
-            "select * from auth.reset_password($1, $2, $3)",
-            *(address.text, code, await self._passwords.hash(password)),
-        )
-        if row["refusal"]:
-            raise self._refusal(row["refusal"])
-        await sessions.end_all(str(row["user_id"]))
-        return Response(status_code=204)
+        if not found:
+            raise self._refusal("SR042")
+        async with self._ending_sessions(str(found["user_id"])):
+            row = await self._sql(
+                request,
+                "select * from auth.reset_password($1, $2, $3)",
+                *(address.text, code, await self._passwords.hash(password)),
+            )
+            if row["refusal"]:
+                raise self._refusal(row["refusal"])
+        return await self._changed()
 
     async def _verify(self, request: Request) -> Response:
         user_id = await self._person(request)
@@ -149,60 +154,12 @@ class Auth(AccountRoutes):
         )
         if row["refusal"]:
             raise self._refusal(row["refusal"])
-        return Response(status_code=204)
-
-    async def _list(self, request: Request) -> Response:
-        caller = await self._caller(request)
-        await self._admit(request, caller=caller)
-        current = session_of(caller)
-        sessions = [
-            {
-                "session_id": session.session_id,
-                "device": session.device,
-                "created_at": _time(session.created_at),
-                "used_at": _time(session.used_at),
-                "is_current": session.session_id == current,
-            }
-            for session in await self._sessions().of(caller.user_id or "")
-        ]
-        return json_response(sessions, 200)
-
-    async def _end_others(self, request: Request) -> Response:
-        caller = await self._caller(request)
-        await self._admit(request, caller=caller)
-        await self._sessions().end_all(caller.user_id or "", but=session_of(caller))
-        return Response(status_code=204)
-
-    async def _end(self, request: Request) -> Response:
-        caller = await self._caller(request)
-        await self._admit(request, caller=caller)
-        if not await self._sessions().end(caller.user_id or "", request.path_params["id"]):
-            raise self._refusal("SR049")
-        return Response(status_code=204)
+        return await self._changed()
 
     async def _key_set(self, _request: Request) -> Response:
         headers = {"cache-control": "public, max-age=300"}
         body = orjson.dumps(self._signing.key_set())
         return Response(body, media_type="application/jwk-set+json", headers=headers)
-
-    async def _signed_in(
-        self, sessions: Sessions, user_id: str, device: str, status: int
-    ) -> Response:
-        session_id, refresh_token = await sessions.begin(user_id, device)
-        return self._answer(user_id, session_id, refresh_token, status)
-
-    def _answer(self, user_id: str, session_id: str, refresh_token: str, status: int) -> Response:
-        access_token = self._signing.token(user_id, session_id)
-        if access_token is None:
-            raise self._refusal("SR047")
-        answer = {
-            "access_token": access_token,
-            "token_type": "bearer",
-            "expires_in": TOKEN_LIFETIME,
-            "refresh_token": refresh_token,
-            "user_id": user_id,
-        }
-        return json_response(answer, status)
 
     async def _has_account(self, request: Request, user_id: str) -> bool:
         """Return whether the account exists.
@@ -233,7 +190,3 @@ def _person(user_id: str) -> Caller:
     that user's rate limit.
     """
     return Caller(ROLE, "", True, 0.0, user_id)
-
-
-def _time(seconds: float) -> str:
-    return datetime.fromtimestamp(seconds, UTC).isoformat(timespec="seconds")

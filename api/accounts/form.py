@@ -1,6 +1,9 @@
 """The request body of `/auth` routes: a JSON object of strings, each validated on access."""
 
+import contextlib
 import re
+from typing import Any
+from uuid import UUID
 
 from starlette.requests import Request
 
@@ -15,13 +18,16 @@ ADDRESS = ("phone", "email")
 """The two fields that can identify an account. A request must have exactly one of them."""
 _CODE = re.compile(r"[0-9]{6}")
 _LANGUAGE = re.compile(r"[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8}){0,3}")
+_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
 _DEVICE_LENGTH = 100
+_LISTS = ("keep_contacts",)
+"""The only arguments that are not strings."""
 
 
 class Form:
     """The arguments of one request. Accessors raise RequestError for invalid values."""
 
-    def __init__(self, values: dict[str, str], contents: Contents) -> None:
+    def __init__(self, values: dict[str, Any], contents: Contents) -> None:
         """Wrap the parsed `values`. `contents` is the catalogue snapshot that error messages are
         taken from.
         """
@@ -37,22 +43,41 @@ class Form:
         values = named_arguments(body or b"{}")
         if not values.keys() <= set(names):
             raise contents.error("SR018", f"The arguments are {', '.join(names)}.")
-        if not all(isinstance(value, str | None) for value in values.values()):
+        if not all(name in _LISTS or isinstance(one, str | None) for name, one in values.items()):
             raise contents.error("SR018", "Every argument is a text.")
         known = {name: value for name, value in values.items() if value is not None}
         return cls(known, contents)
+
+    def has(self, *names: str) -> bool:
+        """Return whether any of these arguments was sent."""
+        return not self._values.keys().isdisjoint(names)
+
+    def ids(self, name: str) -> list[UUID]:
+        """Return an optional list of ids."""
+        value = self._values.get(name, [])
+        with contextlib.suppress(ValueError):
+            if isinstance(value, list):
+                return [UUID(str(one)) for one in value]
+        raise self._contents.error("SR018", f"{name} is a list of UUIDs.")
+
+    def token(self) -> str:
+        """Return the token of an undo link, checking only its format."""
+        token = self.text("token")
+        if not _TOKEN.fullmatch(token):
+            raise self._contents.error("SR240", "The link is not complete.")
+        return token
 
     def text(self, name: str) -> str:
         """Return a required argument."""
         if name not in self._values:
             raise self._contents.error("SR018", f"{name} is missing.")
-        return self._values[name]
+        return str(self._values[name])
 
     def one_of(self, name: str, choices: tuple[str, ...]) -> str:
         """Return an argument that must be one of `choices`."""
         if self._values.get(name) not in choices:
             raise self._contents.error("SR018", f"{name} is one of {', '.join(choices)}.")
-        return self._values[name]
+        return str(self._values[name])
 
     def address(self) -> Address:
         """Return the normalized phone number or e-mail address."""
@@ -85,14 +110,14 @@ class Form:
 
     def language(self) -> str:
         """Return the language for messages to this person. The default is English."""
-        language = self._values.get("language", "en")
+        language: str = self._values.get("language", "en")
         if not _LANGUAGE.fullmatch(language):
             raise self._contents.error("SR018", "language is one of BCP 47, as en or pt-BR.")
         return language
 
     def device(self) -> str:
         """Return the device name that is shown in the list of sessions."""
-        device = self._values.get("device", "")
+        device: str = self._values.get("device", "")
         if len(device) > _DEVICE_LENGTH or not device.isprintable():
             limit = f"device is at most {_DEVICE_LENGTH} printable characters."
             raise self._contents.error("SR018", limit)

@@ -11,15 +11,10 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import BaseRoute, Route
 
-from api.accounts.routes import AuthRoutes, json_response, session_of
-from api.callers.tokens import Caller
+from api.accounts.routes import REMOVE_DEVICES, AuthRoutes, json_response
 from api.errors import RequestError
 from common.redis import RedisGoneError
 
-_RECENT_S = 300
-"""A person who has no password with us may delete their account only if they signed in at their
-external token issuer within this many seconds.
-"""
 _DELETION_S = 1.0
 """The response to an account deletion is delayed by at least this many seconds, so that its timing
 reveals nothing.
@@ -58,26 +53,19 @@ class AccountRoutes(AuthRoutes):
         user_id = caller.user_id or ""
         given = await self._given(request, "password", "new_password")
         password, new_password = given.text("password"), given.new_password("new_password")
-        sessions = self._sessions()
         old_hash = await self._check_password(request, user_id, password)
-        # End the other sessions first, so that the password stays unchanged if Redis is down. They
-        # are ended again below, because somebody could sign in with the old password in between.
-        await sessions.end_all(user_id, but=session_of(caller))
-        new_hash = await self._passwords.hash(new_password)
-        statement = "select auth.change_password($1, $2, $3)"
-        await self._sql(request, statement, user_id, old_hash, new_hash)
-        await sessions.end_all(user_id, but=session_of(caller))
-        return Response(status_code=204)
+        async with self._ending_sessions(user_id, but=caller.session_id):
+            new_hash = await self._passwords.hash(new_password)
+            await self._sql(request, REMOVE_DEVICES, user_id, None, caller.session_id)
+            statement = "select auth.change_password($1, $2, $3)"
+            await self._sql(request, statement, user_id, old_hash, new_hash)
+        return await self._changed()
 
     async def _delete(self, request: Request) -> Response:
         caller = await self._caller(request)
         user_id = caller.user_id or ""
         given = await self._given(request, "password")
-        if (await self._sql(request, "select auth.has_account($1)", user_id))[0]:
-            await self._check_password(request, user_id, given.text("password"))
-        else:
-            await self._admit(request, user_id)
-            self._check_recent_sign_in(caller)
+        await self._confirm(request, caller, given)
         statement = "select auth.delete_account($1), current_setting('response.publications', true)"
         _, erased = await self._sql(request, statement, user_id)
         self._publications.publish_all(f"[{erased or ''}]")
@@ -91,14 +79,3 @@ class AccountRoutes(AuthRoutes):
             await self._sql(request, "select auth.empty_account($1)", user_id)
         await asyncio.sleep(answer_at - time.monotonic())
         return Response(status_code=204)
-
-    def _check_recent_sign_in(self, caller: Caller) -> None:
-        """Raise unless the token shows a sign-in at an external issuer within the last `_RECENT_S`
-        seconds. This replaces the password check for people who have no password with us.
-        """
-        claims = orjson.loads(caller.claims)
-        if claims.get("iss") == self._signing.issuer:
-            raise self._refusal("SR230")
-        signed_in_at = claims.get("auth_time")
-        if not isinstance(signed_in_at, int | float) or abs(time.time() - signed_in_at) > _RECENT_S:
-            raise self._refusal("SR232")

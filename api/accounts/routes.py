@@ -1,6 +1,8 @@
 """Code shared by the `/auth` routes: the caller, rate limits, SQL, sessions and passwords."""
 
-from collections.abc import Awaitable, Callable
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
 from functools import wraps
 from typing import Any
 
@@ -11,18 +13,26 @@ from starlette.responses import Response
 from api.accounts.form import Form
 from api.accounts.passwords import Passwords, TooManyHashesError
 from api.accounts.sessions import NotASessionError, Sessions
+from api.callers import sessions
 from api.callers.limits import Limits
 from api.callers.signing import Signing
 from api.callers.tokens import ANONYMOUS, Caller, Tokens
+from api.database import consistency
 from api.database.servers import Servers
 from api.errors import RequestError
 from api.rpc.catalogue import Catalogue
 from api.rpc.publications import Publications
 from common.redis import Redis, RedisGoneError
 from common.settings import Settings
+from common.signing_keys import TOKEN_LIFETIME
 
 TIMEOUT = 5.0
 """Seconds that one statement may take."""
+REMOVE_DEVICES = "select auth.remove_devices($1, $2, $3)"
+_RECENT_S = 300
+"""For a person who has no password with us, a sign-in at their external token issuer within this
+many seconds replaces the password.
+"""
 
 Handler = Callable[[Request], Awaitable[Response]]
 
@@ -46,6 +56,7 @@ class AuthRoutes:
         """
         self._servers = servers
         self._catalogue = catalogue
+        self._redis = redis
         self._limits = limits
         self._signing = signing
         self._tokens = tokens
@@ -112,11 +123,26 @@ class AuthRoutes:
         client = request.client.host if request.client else ""
         request.state.limits = await self._limits.admit(self._class(request), caller, client, named)
 
-    async def _caller(self, request: Request) -> Caller:
+    async def _token_holder(self, request: Request) -> Caller:
+        """Return the person whose token this is, even if its session has ended."""
         authorization = request.headers.get("authorization")
         caller = await self._tokens.caller(authorization.encode() if authorization else None)
         if caller.user_id is None:
             raise self._refusal("SR001")
+        return caller
+
+    async def _caller(self, request: Request) -> Caller:
+        """Return the signed-in person. Raises SR041 if the token's session has ended.
+
+        If Redis is down, the session cannot be checked, and only reading is allowed.
+        """
+        caller = await self._token_holder(request)
+        has_ended = await sessions.has_ended(self._redis, caller)
+        if has_ended:
+            exists = (await self._sql(request, "select auth.has_account($1)", caller.user_id))[0]
+            raise self._refusal("SR041" if exists else "SR230")
+        if has_ended is None and request.method != "GET":
+            raise self._refusal("SR047")
         return caller
 
     async def _person(self, request: Request) -> str:
@@ -146,11 +172,56 @@ class AuthRoutes:
             raise self._refusal("SR040")
         return known
 
+    async def _confirm(self, request: Request, caller: Caller, given: Form) -> str | None:
+        """Make sure that the caller is the owner, and not just somebody who holds her phone.
 
-def session_of(caller: Caller) -> str | None:
-    """Return the session id in the caller's token, or None for a token of another issuer."""
-    session: str | None = orjson.loads(caller.claims).get("sid")
-    return session
+        Check the `password` argument, and return the stored hash. For a person who has no password
+        with us, require a recent sign-in at the external issuer, and return None.
+        """
+        user_id = caller.user_id or ""
+        if (await self._sql(request, "select auth.has_account($1)", user_id))[0]:
+            return await self._check_password(request, user_id, given.text("password"))
+        await self._admit(request, user_id)
+        claims = orjson.loads(caller.claims)
+        if claims.get("iss") == self._signing.issuer:
+            raise self._refusal("SR230")
+        signed_in_at = claims.get("auth_time")
+        if not isinstance(signed_in_at, int | float) or abs(time.time() - signed_in_at) > _RECENT_S:
+            raise self._refusal("SR232")
+        return None
+
+    @asynccontextmanager
+    async def _ending_sessions(self, user_id: str, but: str | None = None) -> AsyncIterator[None]:
+        """End a person's sessions, except `but`, before and after a change of the password.
+
+        The first time ensures that the password stays unchanged if Redis is down. The second time
+        ends a session that was begun with the old password in between.
+        """
+        await self._sessions().end_all(user_id, but)
+        yield
+        await self._sessions().end_all(user_id, but)
+
+    async def _changed(self, response: Response | None = None) -> Response:
+        """Return `response`, or else 204, with the token that lets the next read see the change."""
+        response = response or Response(status_code=204)
+        if (position := await self._servers.position()) is not None:
+            response.raw_headers.append((consistency.HEADER, str(position).encode()))
+        return response
+
+    def _tokens_of(
+        self, user_id: str, session_id: str, refresh_token: str, status: int
+    ) -> Response:
+        access_token = self._signing.token(user_id, session_id)
+        if access_token is None:
+            raise self._refusal("SR047")
+        answer = {
+            "access_token": access_token,
+            "token_type": "bearer",
+            "expires_in": TOKEN_LIFETIME,
+            "refresh_token": refresh_token,
+            "user_id": user_id,
+        }
+        return json_response(answer, status)
 
 
 def json_response(body: object, status: int) -> Response:

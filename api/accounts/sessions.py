@@ -25,16 +25,11 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
 
-import orjson
-
+from api.callers.sessions import IDLE, LIFETIME
 from common.redis import Redis, sessions_key
 
 RETRY_WITHIN = 10
 """For this many seconds a used token is accepted again, in case its response was lost."""
-IDLE = 30 * 24 * 3600
-"""Seconds after which a session that is not refreshed ends."""
-LIFETIME = 90 * 24 * 3600
-"""The maximum lifetime of a session, in seconds."""
 MOST = 20
 """The maximum number of sessions per person. At this limit, creating a session ends the least
 recently used session.
@@ -125,18 +120,8 @@ class RefreshToken:
     secret: bytes
 
 
-@dataclass(frozen=True, slots=True)
-class Session:
-    """A session as shown to its owner. Times are Unix times."""
-
-    session_id: str
-    device: str
-    created_at: float
-    used_at: float
-
-
 class Sessions:
-    """Begins, renews, lists and ends sessions. Every method can raise RedisGoneError."""
+    """Begins, renews and ends sessions. Every method can raise RedisGoneError."""
 
     def __init__(self, redis: Redis, secret: bytes) -> None:
         """Derive two HMAC keys from `secret`: the first signs refresh tokens, and the second
@@ -187,18 +172,6 @@ class Sessions:
         if not hmac.compare_digest(tag, self._tag(token)):
             raise NotASessionError
         return token
-
-    async def of(self, user_id: str) -> list[Session]:
-        """Return a person's sessions, the most recently used first."""
-        found: Any = await self._redis.hgetall(sessions_key(user_id))
-        now = time.time()
-        sessions = []
-        for session_id, text in found.items():
-            state = orjson.loads(text)
-            if now < min(state["used_at"] + IDLE, state["created_at"] + LIFETIME):
-                times = (float(state["created_at"]), float(state["used_at"]))
-                sessions.append(Session(session_id.decode(), state["device"], *times))
-        return sorted(sessions, key=lambda session: session.used_at, reverse=True)
 
     async def end(self, user_id: str, session_id: str) -> bool:
         """End a session, and return whether it existed."""

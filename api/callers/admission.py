@@ -1,16 +1,20 @@
 """Identify the caller of a request, and decide whether the request may run now."""
 
+import contextlib
 from collections.abc import Mapping
+from dataclasses import replace
 
+import orjson
 from starlette.requests import Request
 
+from api.callers import sessions
 from api.callers.api_keys import HEADER, ApiKeys
 from api.callers.limits import Limits
 from api.callers.overload import Overload
 from api.callers.tokens import ANONYMOUS, Caller, Tokens, invalid
 from api.errors import Headers, RequestError
 from api.rpc.catalogue import Catalogue
-from common.redis import Redis, RedisGoneError, sessions_key
+from common.redis import Redis, RedisGoneError
 
 
 class Admission:
@@ -57,25 +61,32 @@ class Admission:
         if key is not None:
             return await self._api_keys.caller(key, authorization)
         caller = await self._tokens.caller(authorization, is_urgent=is_urgent, grace_s=grace_s)
-        if caller.is_expired and await self._has_session_ended(caller):
+        # If Redis is down the session counts as valid, because the app cannot renew its token then.
+        if caller.is_expired and await sessions.has_ended(self._redis, caller):
             raise invalid("PGRST303", "JWT expired")
         if caller is ANONYMOUS and not self._catalogue.contents.is_open:
             headers = {"www-authenticate": "Bearer"}
             raise RequestError(401, "PGRST302", "Anonymous access is disabled", headers=headers)
         return caller
 
-    async def _has_session_ended(self, caller: Caller) -> bool:
-        """Return whether the session of the caller's token is known to have ended.
-
-        If Redis does not answer, the session counts as valid, because that is also when the app
-        cannot renew its token.
+    async def with_session(self, caller: Caller, rule: str) -> Caller:
+        """Look up the token's session as `core.session_rule` demands, and add the result to the
+        caller's claims, where SQL reads it. Raises SR047 if the rule requires Redis and it is down.
         """
-        if caller.session_id is None or caller.user_id is None:
-            return False
-        try:
-            return not await self._redis.hexists(sessions_key(caller.user_id), caller.session_id)
-        except RedisGoneError:
-            return False
+        if rule == "none" or caller.user_id is None:
+            return caller
+        found: dict[str, object] = {}
+        has_ended = await sessions.has_ended(self._redis, caller)
+        if has_ended:
+            found["has_session_ended"] = True
+        elif has_ended is None and rule == "require":
+            raise self._catalogue.contents.error("SR047")
+        elif rule == "list":
+            with contextlib.suppress(RedisGoneError):
+                found["own_sessions"] = await sessions.listed(self._redis, caller)
+        if not found:
+            return caller
+        return replace(caller, claims=orjson.dumps(orjson.loads(caller.claims) | found).decode())
 
     def check_load(self, endpoint_class: str, function: str) -> None:
         """Raise OverloadedError if load shedding refuses this call."""

@@ -1,19 +1,28 @@
 """Authentication of watchers, and checks of their access to topics."""
 
+import asyncio
+import contextlib
 import hashlib
+import time
 from dataclasses import dataclass
 from uuid import UUID
 
+import asyncpg
 import orjson
 
+from api.callers import sessions
 from api.callers.signing import ROLE
 from api.callers.tokens import Caller, Tokens
 from api.database.servers import Servers
 from api.errors import RequestError
 from api.live.codes import BAD_TOKEN, NO_SHARE, NOT_ALLOWED, ClosedError
 from api.live.hub import GRIDS
+from common.redis import Redis
 
 _TIMEOUT = 5.0
+_SESSION_CHECK_S = 15
+"""A connection is closed at most this many seconds after its session has ended."""
+_OPENED = "select tasks.note_access_used('link', $1)"
 _SHARE = "select live.open_share($1)"
 _SHARE_END = "select live.share_end($1)"
 _MAY_WATCH = "select live.may_watch($1, $2)"
@@ -53,9 +62,11 @@ class Guest:
 class Access:
     """Verifies tokens and decides who may watch a walk."""
 
-    def __init__(self, servers: Servers, tokens: Tokens) -> None:
+    def __init__(self, servers: Servers, tokens: Tokens, redis: Redis) -> None:
         self._servers = servers
         self._tokens = tokens
+        self._redis = redis
+        self._writes: dict[str, asyncio.Task[None]] = {}
 
     async def guest(self, authorization: bytes) -> Guest:
         """Authenticate a bearer token, which is a JWT or a share token. Raises ClosedError."""
@@ -77,7 +88,10 @@ class Access:
             user_id = None
         if caller.role != ROLE or user_id is None:
             raise ClosedError(NOT_ALLOWED)
-        return Guest(authorization, user_id, None, caller.valid_until)
+        if await sessions.has_ended(self._redis, caller):
+            raise ClosedError(BAD_TOKEN, "The session has ended.")
+        until = time.time() + _SESSION_CHECK_S if caller.session_id else caller.valid_until
+        return Guest(authorization, user_id, None, min(until, caller.valid_until))
 
     async def check(self, guest: Guest, kind: str, topic_id: UUID) -> tuple[int, float] | None:
         """Check the guest's access to a topic. Return None if it is denied.
@@ -101,6 +115,8 @@ class Access:
             why = await self._servers.find(_SHARE_END, (digest,), _TIMEOUT)
             raise ClosedError(NO_SHARE, details=why)
         share = orjson.loads(found)
+        if not share["is_use_recorded"] and share["share_id"] not in self._writes:
+            self._writes[share["share_id"]] = asyncio.create_task(self._record(share["share_id"]))
         return Share(
             share["share_id"],
             share["journey_id"],
@@ -109,3 +125,11 @@ class Access:
             share["precision"],
             share["show_route"],
         )
+
+    async def _record(self, share_id: str) -> None:
+        """Record that a link was opened. A watcher never waits for this, and it may fail."""
+        try:
+            with contextlib.suppress(RequestError, asyncpg.PostgresError, OSError):
+                await self._servers.write(_OPENED, (UUID(share_id),), _TIMEOUT)
+        finally:
+            del self._writes[share_id]

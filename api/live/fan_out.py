@@ -43,7 +43,7 @@ class FanOut:
         self._catalogue = catalogue
         self._redis = redis
         self.hub = Hub()
-        self.access = Access(servers, tokens)
+        self.access = Access(servers, tokens, redis)
         self._ledger = Ledger(servers, self.hub, self._shares, self._walks)
         self._subscriber = Subscriber(redis, self.hub.published, self._on_subscribed)
         self._by_subject: defaultdict[str, list[Watcher]] = defaultdict(list)

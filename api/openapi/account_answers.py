@@ -28,6 +28,7 @@ _CODE = {**TEXT, "description": "The six-digit code from the message."}
 _NEW_PASSWORD = {**TEXT, "minLength": 10, "maxLength": 256}
 _LANGUAGE = {**TEXT, "description": "The language of messages, in BCP 47.", "examples": ["pt-BR"]}
 _DEVICE = {**TEXT, "maxLength": 100, "description": "The name of the session in lists."}
+_LINK_TOKEN = {**TEXT, "description": "The part of the undo link after the #."}
 _TOKENS, _ACCOUNT = as_json(ref("Tokens")), as_json(ref("Account"))
 _DONE: dict[int, dict[str, Schema]] = {204: {}}
 
@@ -48,6 +49,18 @@ COMPONENTS: dict[str, Schema] = {
         password_changed_at=TIME,
     ),
     "Session": record(session_id=ID, device=TEXT, created_at=TIME, used_at=TIME, is_current=FLAG),
+    "Access": record(
+        kind=one_of(
+            "session", "address", "contact", "link", "tracker", "device", "webhook", "export"
+        ),
+        id=TEXT,
+        name=TEXT,
+        detail=nullable(TEXT),
+        added_at=TIME,
+        used_at=nullable(TIME),
+        is_current=FLAG,
+        noticed=one_of("told", "at_once", "later"),
+    ),
     "Walker": record(
         contact_id=ID,
         from_name=TEXT,
@@ -64,9 +77,19 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "save_place": ref("SavedPlace"),
         "my_places": list_of(ref("SavedPlace")),
         "remove_place": {},
+        "safety_check": record(
+            items=list_of(ref("Access")),
+            sessions_known=FLAG,
+            has_password=FLAG,
+            alert_settings=ref("AlertSettings"),
+        ),
     },
     "Journeys": {"remove_journey": {}},
-    "Calls for help": {"my_alerts": list_of(ref("Alert"))},
+    "Calls for help": {
+        "my_alerts": list_of(ref("Alert")),
+        "start_code_reset": ref("AlertSettings"),
+        "stop_code_reset": ref("AlertSettings"),
+    },
     "Emergency contacts": {"my_walkers": list_of(ref("Walker")), "leave_walker": {}},
 }
 
@@ -169,6 +192,59 @@ PATHS: dict[str, dict[str, Operation]] = {
             _DONE,
             body=_body({}, password=TEXT),
             needs_token=True,
+        )
+    },
+    "/auth/address": {
+        "delete": _route(
+            "remove_address",
+            "Remove your phone number or your e-mail address. One of them must stay.",
+            _DONE,
+            body=_body({"password": TEXT}, **_ADDRESS),
+            needs_token=True,
+        )
+    },
+    "/auth/access": {
+        "delete": _route(
+            "end_all_access",
+            "End everything that safety_check lists, except this session, the address that you "
+            "send, and keep_contacts. An open alert goes on. Send your password; if you sign in "
+            "with another service, sign in again instead.",
+            _DONE,
+            body=_body(
+                {},
+                password=TEXT,
+                new_password=_NEW_PASSWORD,
+                keep_contacts=list_of(ID),
+                **_ADDRESS,
+            ),
+            needs_token=True,
+        )
+    },
+    "/auth/undo-preview": {
+        "post": _route(
+            "preview_undo",
+            "Read what an undo link is about, and which addresses it would leave on the account.",
+            {
+                200: as_json(
+                    record(
+                        event=TEXT,
+                        happened_at=TIME,
+                        expires_at=TIME,
+                        phone=nullable(TEXT),
+                        email=nullable(TEXT),
+                    )
+                )
+            },
+            body=_body({"token": _LINK_TOKEN}),
+        )
+    },
+    "/auth/undo": {
+        "post": _route(
+            "undo_change",
+            "Undo a change of an address or the password. This sets a new password, ends every "
+            "session, and begins a new one.",
+            {200: _TOKENS},
+            body=_body({"token": _LINK_TOKEN, "password": _NEW_PASSWORD}, device=_DEVICE),
         )
     },
     "/auth/sessions": {

@@ -140,7 +140,7 @@ COMPONENTS: dict[str, Schema] = {
         act_before=TIME,
     ),
     "ContactNews": record(type={"const": "contact"}, **_EVENT_FIELDS, contact_id=ID, name=TEXT),
-    "AlertSettings": record(countdown_s=WHOLE, has_code=FLAG),
+    "AlertSettings": record(countdown_s=WHOLE, has_code=FLAG, reset_due_at=nullable(TIME)),
     "Contact": record(
         contact_id=ID,
         name=TEXT,
@@ -154,6 +154,7 @@ COMPONENTS: dict[str, Schema] = {
         answered_at=nullable(TIME),
         texts_blocked=FLAG,
         text_start_to=nullable(TEXT),
+        is_asked_again=FLAG,
     ),
     "Invitation": record(
         from_name=TEXT,
@@ -162,6 +163,7 @@ COMPONENTS: dict[str, Schema] = {
         statement=TEXT,
         wording_version=WHOLE,
         text_start_to=nullable(TEXT),
+        is_asked_again=FLAG,
     ),
 }
 
@@ -184,6 +186,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         ),
         "who_can_see_me": record(
             shares=list_of(ref("Share")),
+            sessions=nullable(list_of(ref("Session"))),
             alerts=list_of(
                 record(
                     alert_id=ID,

@@ -80,6 +80,7 @@ select
     e.class as endpoint_class,
     coalesce(e.is_repeatable, false) as is_repeatable,
     e.code_arguments,
+    core.session_rule(p.proname, e.class) as session_rule,
     extract(epoch from e.expired_token_grace)::float8 as expired_token_grace_s
 from pg_proc as p
 inner join pg_namespace as n on n.oid = p.pronamespace

@@ -122,6 +122,8 @@ class Rpc(BareEndpoint):
         if method == "OPTIONS":
             return 200, [(b"allow", _allowed(endpoint)), *headers], b""
         asked = asked or await read(method, received, receive, query, endpoint, contents)
+        # Look up the session only now, so that a slowly sent body cannot outlast it.
+        caller = await self._admission.with_session(caller, endpoint.session_rule)
         if any(asked.named.get(name) for name in endpoint.code_arguments):
             asked.shape = _unshaped(asked.shape, contents)
         found = plan(endpoint, asked) or await self._plan_again(endpoint, asked, caller)

@@ -195,6 +195,8 @@ class Endpoint:
     """The arguments that carry a secret code, according to `core.endpoints`."""
     expired_token_grace_s: float = 0
     """For how many seconds after its expiry a token is still accepted."""
+    session_rule: str = "check"
+    """What to do if the token's session has ended. `core.session_rule` documents the values."""
     cost: Cost | None = None
     body_limit: int | None = None
     """The maximum size of the request body in bytes, or None if the general limit applies."""
@@ -224,6 +226,7 @@ class Endpoint:
             is_paged_list=any(function.is_paged_list for function in found),
             code_arguments=frozenset(row.get("code_arguments") or ()),
             expired_token_grace_s=row.get("expired_token_grace_s") or 0,
+            session_rule=row.get("session_rule") or "check",
         )
 
     def taking(self, names: frozenset[str]) -> Function | None:

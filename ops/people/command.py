@@ -74,10 +74,10 @@ def find(
 
 @app.command()
 def sign_out(user: User) -> None:
-    """End all sessions of a person.
+    """End all sessions of a person, and remove their browsers and apps.
 
-    Nobody can refresh a token of theirs afterwards. An access token that was already issued works
-    for up to 15 more minutes. Whoever knows the password can sign in again.
+    An access token that was already issued can only send an SOS and positions, for up to 15 more
+    minutes. Whoever knows the password can sign in again.
     """
     user_id = _known_user_id(user)
     try:
@@ -86,6 +86,8 @@ def sign_out(user: User) -> None:
         raise OperatorError(
             f"Redis, where the sessions are, cannot be asked: {error}. Run it again once it can"
         ) from error
+    with upkeep.connect() as connection:
+        connection.execute("select core.remove_devices(%s, null, null)", [user_id])
     typer.echo(f"Sessions ended: {ended}.")
 
 

@@ -84,7 +84,9 @@ grant select, insert, update on core.alert_charges to saferoute_tasks;
 
 create table if not exists core.message_limits (
     channel text not null check (channel in ('sms', 'email', 'voice')),
-    scope text not null check (scope in ('number', 'prefix', 'country', 'spend', 'invitations', 'warnings', 'arrivals')),
+    scope text not null check (
+        scope in ('number', 'prefix', 'country', 'spend', 'invitations', 'warnings', 'arrivals', 'notices', 'recoveries')
+    ),
     subject text not null default '*',
     period interval not null check (period between '1 minute' and '30 days'),
     amount numeric not null check (amount >= 0),
@@ -93,7 +95,7 @@ create table if not exists core.message_limits (
 );
 comment on table core.message_limits is 'Limits on the number and cost of messages. A message must stay within every limit that matches it. If a prefix or country has rows of its own, they apply instead of the default rows, whose subject is *.';
 comment on column core.message_limits.channel is 'sms, email or voice.';
-comment on column core.message_limits.scope is 'What the limit counts. "number": the messages to one phone number or e-mail address. "prefix": the messages to all numbers that differ only in the last four digits, or to one e-mail domain. "country": the messages to one calling code. "spend": the total cost of one-time codes, invitations and arrival messages. "invitations", "warnings", "arrivals": one account''s messages of that kind.';
+comment on column core.message_limits.scope is 'What the limit counts. "number": the messages to one phone number or e-mail address. "prefix": the messages to all numbers that differ only in the last four digits, or to one e-mail domain. "country": the messages to one calling code. "spend": the total cost of all messages except alerts and warnings. "invitations", "warnings", "arrivals": one account''s messages of that kind. "notices": its notices about new access. "recoveries": its notices with an undo link or about a reset of the cancel code.';
 comment on column core.message_limits.subject is 'The prefix (+4420794600, @example.com) or country (44). * is the default for all that have no rows of their own.';
 comment on column core.message_limits.period is 'The length of the sliding window in which the limit applies.';
 comment on column core.message_limits.amount is 'The maximum number of messages or, for spend, their maximum cost. 0 blocks all messages in this scope.';
@@ -161,10 +163,14 @@ insert into core.message_limits (channel, scope, subject, period, amount) values
 ('sms', 'invitations', '*', '1 day', 20),
 ('sms', 'warnings', '*', '1 day', 30),
 ('sms', 'arrivals', '*', '1 day', 30),
+('sms', 'notices', '*', '1 day', 8),
+('sms', 'recoveries', '*', '1 day', 8),
 ('voice', 'warnings', '*', '1 day', 10),
 ('email', 'invitations', '*', '1 day', 20),
 ('email', 'warnings', '*', '1 day', 200),
 ('email', 'arrivals', '*', '1 day', 100),
+('email', 'notices', '*', '1 day', 20),
+('email', 'recoveries', '*', '1 day', 20),
 ('email', 'number', '*', '1 hour', 5),
 ('email', 'number', '*', '1 day', 10),
 ('email', 'prefix', '*', '1 hour', 1000),

@@ -9,6 +9,9 @@ create table if not exists core.users (
     language text not null check (language ~ '^[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8}){0,3}$'),
     created_at timestamptz not null default now(),
     password_changed_at timestamptz not null default now(),
+    phone_used_at timestamptz,
+    email_used_at timestamptz,
+    changed_at timestamptz,
     check (phone is not null or email is not null),
     check ((phone is null) = (phone_verified_at is null)),
     check ((email is null) = (email_verified_at is null))
@@ -23,6 +26,9 @@ comment on column core.users.email_verified_at is 'When the e-mail address was v
 comment on column core.users.language is 'Language of messages to the person, BCP 47.';
 comment on column core.users.created_at is 'When the account was created.';
 comment on column core.users.password_changed_at is 'When the password was last set.';
+comment on column core.users.phone_used_at is 'When somebody last signed in with the phone number; null if nobody has.';
+comment on column core.users.email_used_at is 'When somebody last signed in with the e-mail address; null if nobody has.';
+comment on column core.users.changed_at is 'When an address or the password was last changed, so that a restore can keep the change; null if never.';
 grant select, insert, update on core.users to saferoute_auth;
 
 create table if not exists core.codes (

@@ -53,6 +53,8 @@ create table if not exists core.contacts (
     code_tries smallint not null default 0,
     contact_user_id uuid,
     blocked_by text,
+    ask_again_at timestamptz not null default now() + interval '1 year',
+    times_asked smallint not null default 0,
     constraint contacts_address unique (user_id, channel, address)
 );
 comment on table core.contacts is 'Emergency contacts of walkers. Only those who have accepted are ever alerted.';
@@ -73,6 +75,9 @@ comment on column core.contacts.code_expires_at is 'When the code expires.';
 comment on column core.contacts.code_tries is 'The number of wrong attempts since the last invitation. After five, the code is invalid.';
 comment on column core.contacts.contact_user_id is 'The contact''s own account, once they have opened their link while signed in; null until then.';
 comment on column core.contacts.blocked_by is 'The phone number from which we send SMS, if the contact has blocked it; otherwise null. The provider rejects our SMS until the contact sends START to that number. If we do not know the number, this holds the id of the provider''s messaging service instead.';
+comment on column core.contacts.ask_again_at is 'When a contact who has accepted is next asked to confirm. See core.ask_contacts_again.';
+comment on column core.contacts.times_asked is 'The number of steps that core.ask_contacts_again has taken since the contact''s last answer.';
+create index if not exists contacts_to_ask on core.contacts (ask_again_at) where state = 'accepted';
 create index if not exists contacts_reached on core.contacts (address);
 create index if not exists contacts_account on core.contacts (contact_user_id);
 grant select, insert, update, delete on core.contacts to saferoute_api;
@@ -119,7 +124,8 @@ create index if not exists contact_consents_contact on core.contact_consents (co
 create index if not exists contact_consents_removed on core.contact_consents (recorded_at) where event = 'removed';
 grant select, insert on core.contact_consents to saferoute_api;
 -- Processing an SMS reply needs these privileges.
-grant update (state, answered_at, code_digest, code_expires_at, code_tries, blocked_by) on core.contacts to saferoute_tasks;
+grant update (state, answered_at, code_digest, code_expires_at, code_tries, blocked_by, ask_again_at, times_asked)
+on core.contacts to saferoute_tasks;
 grant insert on core.contact_consents to saferoute_tasks;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values

@@ -254,6 +254,8 @@ create table if not exists core.alert_settings (
     kept_cancel_digest bytea,
     kept_duress_digest bytea,
     kept_guesses smallint not null default 0,
+    reset_due_at timestamptz,
+    is_reset_held boolean not null default false,
     check (code_salt is not null or cancel_code_digest is null),
     check (cancel_code_digest is not null or duress_code_digest is null)
 );
@@ -270,6 +272,9 @@ comment on column core.alert_settings.kept_countdown_s is 'The countdown from be
 comment on column core.alert_settings.kept_cancel_digest is 'The real cancel code, if the duress code has changed the settings; otherwise null. While it is set, every other accepted code counts as the duress code. Entering the real code restores the kept settings.';
 comment on column core.alert_settings.kept_duress_digest is 'The duress code from before it changed the settings.';
 comment on column core.alert_settings.kept_guesses is 'How many cancel codes have been set since the real settings were kept. Only the first five can restore them by being the real code.';
+comment on column core.alert_settings.reset_due_at is 'When the codes and the countdown will be removed; null if no reset was requested.';
+comment on column core.alert_settings.is_reset_held is 'Whether a reset has removed the codes only from the walker''s side, because a hidden alert is open.';
+create index if not exists alert_settings_resets on core.alert_settings (reset_due_at) where reset_due_at is not null or is_reset_held;
 
 grant select, insert, update on core.alerts, core.alert_deliveries, core.alert_aliases, core.alert_chains, core.inboxes
 to saferoute_api, saferoute_tasks;
@@ -307,7 +312,7 @@ insert into core.user_data (relation, user_column, erase_order, erase_with, desc
 ),
 (
     'core.alert_settings', 'user_id', 66, null, 'How you want your calls for help handled.',
-    '{code_salt,cancel_code_digest,duress_code_digest,kept_countdown_s,kept_cancel_digest,kept_duress_digest,kept_guesses}'
+    '{code_salt,cancel_code_digest,duress_code_digest,kept_countdown_s,kept_cancel_digest,kept_duress_digest,kept_guesses,is_reset_held}'
 )
 on conflict (relation) do update set
     user_column = excluded.user_column,

@@ -8,6 +8,8 @@ create table if not exists core.notification_endpoints (
     auth text,
     secret text,
     added_at timestamptz not null default now(),
+    session_id text,
+    used_at timestamptz,
     constraint notification_endpoints_url unique (user_id, url),
     check ((channel = 'web_push') = (p256dh is not null and auth is not null)),
     check ((channel = 'webhook') = (secret is not null))
@@ -21,9 +23,12 @@ comment on column core.notification_endpoints.p256dh is 'Public key of the brows
 comment on column core.notification_endpoints.auth is 'Secret of the browser for its messages, base64url; null for the other channels.';
 comment on column core.notification_endpoints.secret is 'The key that signs requests to a webhook. It is shown once. Signing needs the key itself, so it cannot be stored as a digest. Only workers can read it.';
 comment on column core.notification_endpoints.added_at is 'When it was added.';
-grant insert, delete, select (endpoint_id, user_id, channel, url, p256dh, auth, added_at)
+comment on column core.notification_endpoints.session_id is 'The session that last registered it; null if that is unknown. A browser or app is removed when somebody ends its session.';
+comment on column core.notification_endpoints.used_at is 'When it was last sent a message; null if it has not been.';
+grant insert, delete, update (session_id), select (endpoint_id, user_id, channel, url, p256dh, auth, added_at, session_id, used_at)
 on core.notification_endpoints to saferoute_api;
-grant select, delete on core.notification_endpoints to saferoute_tasks;
+grant select, update (used_at), delete on core.notification_endpoints to saferoute_tasks;
+grant select (user_id, channel, session_id), delete on core.notification_endpoints to saferoute_auth;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values
 (

@@ -134,7 +134,8 @@ create table if not exists core.journey_shares (
     created_at timestamptz not null,
     expires_at timestamptz not null,
     revoked_at timestamptz,
-    show_route boolean not null default false
+    show_route boolean not null default false,
+    opened_at timestamptz
 );
 comment on table core.journey_shares is 'Links with which others can watch a walk without an account. A link shows the path only from the time when it was created.';
 comment on column core.journey_shares.share_id is 'UUIDv7.';
@@ -146,6 +147,7 @@ comment on column core.journey_shares.created_at is 'When the link was created.'
 comment on column core.journey_shares.expires_at is 'When the link expires.';
 comment on column core.journey_shares.revoked_at is 'When the walker revoked the link; null if they have not.';
 comment on column core.journey_shares.show_route is 'Whether the link also shows the destination and, if its precision is exact, the planned route.';
+comment on column core.journey_shares.opened_at is 'When the link was last opened, to within five minutes; null if it has not been.';
 create index if not exists journey_shares_journey on core.journey_shares (journey_id);
 create index if not exists journey_shares_user on core.journey_shares (user_id);
 
@@ -180,6 +182,7 @@ create index if not exists geofences_user on core.geofences (user_id);
 grant select, insert, update on core.watches to saferoute_api, saferoute_tasks;
 grant select, insert on core.journey_events to saferoute_api, saferoute_tasks;
 grant select, insert, update on core.journey_shares to saferoute_api;
+grant select (share_id), update (opened_at) on core.journey_shares to saferoute_tasks;
 grant select, insert, update, delete on core.geofences to saferoute_api;
 grant select, update on core.geofences to saferoute_tasks;
 grant select on core.journeys, core.journey_points to saferoute_tasks;

@@ -17,6 +17,7 @@ create table if not exists core.reports (
     claim_id uuid,
     claimed_until timestamptz,
     nudged_at timestamptz not null default clock_timestamp(),
+    downloaded_at timestamptz,
     check ((content is not null) = (state = 'ready') and (media_type is not null) = (state = 'ready'))
 );
 comment on table core.reports is 'Requested reports and their content, deleted after 7 days. This table is the authoritative queue, and a task in the message broker only wakes a worker.';
@@ -37,6 +38,7 @@ comment on column core.reports.attempts is 'How many times a worker has started 
 comment on column core.reports.claim_id is 'The id of the current lease. Only its holder may report the outcome.';
 comment on column core.reports.claimed_until is 'When the current worker''s lease ends or, for a queued report, the earliest time at which it may start.';
 comment on column core.reports.nudged_at is 'When a task to generate the report was last queued. If the report is unfinished and unclaimed a minute later, another task is queued.';
+comment on column core.reports.downloaded_at is 'When the file was last downloaded from /reports; null if it has not been.';
 create index if not exists reports_user on core.reports (user_id, asked_at);
 create index if not exists reports_open on core.reports (nudged_at) where state in ('queued', 'running');
 create index if not exists reports_expired on core.reports (expires_at);

@@ -5,6 +5,10 @@ where not needs_choice;
 
 -- Workers delete these rows. due_when should use an index.
 insert into core.retentions (name, relations, description, kept_for, counted, due_when) values
+(
+    'access_notices', '{core.access_notices}', 'Notices about access to an account, with its earlier addresses', '7 days',
+    'after they were sent', 'sent_at < $1 or sent_at is null and happened_at < $1'
+),
 ('alert_charges', '{core.alert_charges}', 'The cost and country of each message about an alert', '31 days', 'after it was sent', 'charged_at < $1'),
 ('alert_links', '{core.alert_links}', 'Links that contacts were sent about an alert', '30 days', 'after they were sent', 'made_at < $1'),
 (

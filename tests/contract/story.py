@@ -221,6 +221,8 @@ class Story:
         robin, sam = self.robin, self.sam
         robin.call("set_alert_settings", countdown_s=0)
         robin.call("my_alert_settings")
+        sam.call("start_code_reset")
+        sam.call("stop_code_reset")
         first, second, drill = ({"alert_id": new_id()} for _ in range(3))
         raised = robin.call("raise_sos", **first, **self.journey, message="by the river", speed=9)
         # The SOS is merged into the alert that was already raised automatically for Robin's
@@ -229,6 +231,7 @@ class Story:
         robin.call("raise_sos", alert_id=new_id(), lon=LON, lat=LAT, accuracy_m=12, speed=9)
         robin.call("share_journey", **self.journey)
         robin.call("who_can_see_me")
+        robin.call("safety_check")
         sam.call("alert_status", **first)
         token = new_id()
         self.database.execute(

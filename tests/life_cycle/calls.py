@@ -13,7 +13,7 @@ from random import Random
 from typing import Any
 
 from tests.life_cycle.town import Town
-from tests.life_cycle.walker import CONTACTS, LAT, LON, ROUTE, TRIP, Walker
+from tests.life_cycle.walker import CONTACTS, LAT, LON, ROUTE, TRIP, Walker, password_hash
 
 OTHER_ROUTE = json.dumps({"type": "LineString", "coordinates": [[LON, LAT], [LON, LAT + 0.01]]})
 NEW_CODES = ("3333", "4444")
@@ -240,7 +240,8 @@ _PHONE: dict[str, Arguments] = {
     **dict.fromkeys(("api.alerts_since", "api.my_alerts", "api.my_alert_settings"), _nothing),
     **dict.fromkeys(("api.my_contacts", "api.my_walkers", "api.who_can_see_me"), _nothing),
     **dict.fromkeys(("api.my_journeys", "api.my_trackers", "api.my_endpoints"), _nothing),
-    "api.my_reports": _nothing,
+    **dict.fromkeys(("api.my_reports", "api.safety_check"), _nothing),
+    **dict.fromkeys(("api.start_code_reset", "api.stop_code_reset"), _nothing),
     "POST /track": _tracked,
     "POST /callbacks/twilio/sms": _text_from_her_phone,
     "GET /live/events": lambda w, d: {"topic": f"journey:{w.walk}", "once": "true"},
@@ -257,6 +258,10 @@ _PHONE: dict[str, Arguments] = {
     "GET /auth/sessions": _nothing,
     "DELETE /auth/sessions": _nothing,
     "DELETE /auth/sessions/{id}": lambda w, d: {"id": w.newest("session_id")},
+    "DELETE /auth/address": lambda w, d: {"email": w.address("Other"), "password": w.password},
+    "DELETE /auth/access": lambda w, d: {"phone": w.phone, "password": w.password},
+    "POST /auth/undo-preview": lambda w, d: {"token": w.undo_link()},
+    "POST /auth/undo": lambda w, d: {"token": w.undo_link(), "password": w.password},
     "DELETE /auth/account": lambda w, d: {"password": w.password},
 }
 _CONTACT: dict[str, Arguments] = {
@@ -281,6 +286,8 @@ _SERVER: dict[str, Arguments] = {
     "tasks.sound_alarm": lambda w, d: {"p_now": _in_minutes(w, 1)},
     "tasks.nudge": lambda w, d: {"p_limit": 100},
     "tasks.tidy": lambda w, d: {"p_limit": 100},
+    "tasks.sweep_access": lambda w, d: {"p_now": _in_minutes(w, 600_000)},
+    "tasks.note_access_used": lambda w, d: {"p_kind": "link", "p_id": w.newest("share_id")},
     "tasks.claim_delivery": lambda w, d: {"p_delivery_id": w.newest("due_delivery_id")},
     "tasks.keep_claims": lambda w, d: {"p_claim_ids": [w.newest("claim_id")]},
     "tasks.note_sent": lambda w, d: _success(w, "claim_id"),
@@ -312,6 +319,13 @@ _SERVER: dict[str, Arguments] = {
         w, p_alert={"alert_id": w.newest("alert_id"), "told": 3}
     ),
     "auth.delete_account": lambda w, d: {"p_user_id": w.user_id},
+    "auth.end_all_access": lambda w, d: {
+        **dict.fromkeys(("p_session_id", "p_new_hash", "p_keep_address")),
+        "p_user_id": w.user_id,
+        "p_old_hash": password_hash(),
+        "p_keep_contacts": "{}",
+    },
+    "auth.note_sign_in": lambda w, d: {"p_address": w.phone, "p_password_hash": password_hash()},
     "ops.resolve_alert": lambda w, d: dict.fromkeys(
         ("alert_id", "p_alert_id"), w.newest("alert_id")
     ),

@@ -44,7 +44,7 @@ class Phone:
 
     def __init__(self, client: httpx.Client, walker: Walker) -> None:
         self.client, self.walker = client, walker
-        self._token = bearer(sub=walker.user_id)
+        self._token = self._lasting_token = bearer(sub=walker.user_id)
 
     def send(self, call: Call, arguments: dict[str, Any], manner: str = "plain") -> tuple[int, Any]:
         """Return the status and the body. A status of 500 or more fails the test."""
@@ -52,6 +52,10 @@ class Phone:
             response = self._route(*call.name.split(), arguments)
         else:
             response = self._rpc(call.name, arguments, MANNERS[manner])
+        if '"SR041"' in response.text and self._token is not self._lasting_token:
+            # Assume the worst: the holder always has a session that has not ended.
+            self._token = self._lasting_token
+            return self.send(call, arguments, manner)
         assert response.status_code < 500, (call.name, arguments, manner, response.text)
         assert "PGRST202" not in response.text, f"calls.py has wrong arguments for {call.name}"
         is_json = "json" in response.headers.get("content-type", "") and response.content

@@ -90,7 +90,8 @@ def play_to_the_end(town: Town, walkers: dict[str, Walker]) -> dict[str, list[st
     town.wait(365 * 86400)
     town.call("tasks.tidy", p_limit=1000)
     town.work()
-    faults["a year later"] = [message["template"] for message in town.sent[sent:]]
+    later = [message["template"] for message in town.sent[sent:]]
+    faults["a year later"] = [template for template in later if template != "contact_confirmation"]
     if town.column("select to_regclass('core.owed_messages')") != [None]:
         faults["still owed"] = town.column("select o::text from core.owed_messages as o")
     return faults

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from datetime import timedelta
 from random import Random
 
 import httpx
@@ -94,6 +95,19 @@ def test_the_lapse_of_a_hidden_alert_does_not_show(open_worlds):
     worlds.look()
 
 
+def test_a_reset_of_the_codes_looks_the_same(town: Town, open_worlds):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    status, _ = worlds.play(Step(named(town, "api.start_code_reset"), seconds=61, looks=True))
+    assert status == 200
+    town.call("tasks.sweep_access", p_now=town.now + timedelta(hours=25))
+    assert not any(walker.call("my_alert_settings")["has_code"] for walker in worlds.walkers)
+    for name in ("api.end_all_alerts", "api.raise_sos", "api.cancel_sos"):
+        worlds.play(Step(named(town, name), codes=[None], seconds=None))
+    town.wait(61)
+    worlds.look()
+
+
 def test_deleting_the_account_looks_the_same(town: Town, open_worlds):
     worlds = open_worlds(openings.sos)
     worlds.play(giving("api.cancel_sos"))
@@ -142,6 +156,19 @@ def test_removing_a_contact_looks_the_same(town: Town, open_worlds):
     worlds = open_worlds(openings.sos)
     worlds.play(giving("api.cancel_sos"))
     worlds.play(Step(named(town, "api.remove_contact"), codes=[GIVEN_CODE], looks=True))
+
+
+def test_a_contact_who_seems_removed_cannot_answer_a_visible_alert(town: Town, open_worlds):
+    worlds = open_worlds(openings.sos)
+    worlds.play(giving("api.cancel_sos"))
+    worlds.play(Step(named(town, "api.raise_sos"), seed=1, seconds=61))
+
+    def mum(walker, _dice):
+        return {"contact_id": walker.contacts["Mum"], "code": GIVEN_CODE}
+
+    worlds.play(Step(Call("phone", "api.remove_contact", mum)))
+    answer = next(one for one in calls_of(town, "contact") if one.name == "api.acknowledge_alert")
+    worlds.play(Step(answer, looks=True))
 
 
 def test_wrong_codes_lock_both_worlds_alike(town: Town, open_worlds):

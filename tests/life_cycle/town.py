@@ -123,6 +123,8 @@ class Town:
         while self.call("tasks.sound_alarm", p_now=self.now):
             pass
         self.call("tasks.escalate")
+        if "tasks.sweep_access" in self.functions:
+            self.call("tasks.sweep_access", p_now=self.now)
         for (claim, note), due in _DUE.items():
             for key in self.column(due):
                 [message] = self.column(f"select {claim}(%s)", key)

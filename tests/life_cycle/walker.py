@@ -24,7 +24,7 @@ _numbers = count(1)
 
 
 @cache
-def _password_hash() -> str:
+def password_hash() -> str:
     return PasswordHasher(time_cost=2, memory_cost=19 * 1024, parallelism=1).hash(PASSWORD)
 
 
@@ -47,7 +47,7 @@ class Walker:
         town.database.execute(
             "insert into core.users (user_id, phone, phone_verified_at, password_hash, language)"
             " values (%s, %s, now(), %s, 'en')",
-            [self.user_id, self.phone, _password_hash()],
+            [self.user_id, self.phone, password_hash()],
         )
         self.contacts = {name: self.new_id() for name in (*CONTACTS, "Invited", "Holder")}
         self.invitations = {name: self._invite(name) for name in (*CONTACTS, "Invited")}
@@ -65,6 +65,9 @@ class Walker:
         started_at = (town.began - timedelta(minutes=5)).isoformat()
         self.call("start_journey", journey_id=self.walk, **TRIP, started_at=started_at)
         self.call("share_journey", journey_id=self.walk, show_route=True)
+        if "tasks.note_access_used" in town.functions:
+            # The gateway records the first use in the background, at no predictable moment.
+            town.call("tasks.note_access_used", p_kind="link", p_id=self.ids["share_id"])
         self.call("record_points", journey_id=self.walk, points=[self.position(), self.position()])
 
     def new_id(self) -> str:
@@ -125,6 +128,11 @@ class Walker:
             if page in link and alert_id in (None, message["event"].get("alert_id")):
                 return link.partition("#")[2]
         return "none"
+
+    def undo_link(self) -> str:
+        """Return the token of the last undo link that her phone got."""
+        links = [one["parameters"].get("link") or "" for one in self.town.sent_to(self.phone)]
+        return next((link[-43:] for link in links[::-1] if "/safety#" in link), "none")
 
     def delivery(self, name: str, channel: str) -> str:
         """Return the id of the last message or call that somebody got on this channel."""

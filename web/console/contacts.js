@@ -79,6 +79,7 @@ function contactRow(contact, i) {
       make("strong", {}, name),
       make("span", { class: "soft" }, address),
       make("span", { class: `tag ${state}` }, t(`state_${state}`)),
+      contact.is_asked_again ? make("span", { class: "soft" }, t("state_asked_again")) : null,
       contact.texts_blocked ? make("span", { class: "urgent" }, t("blocked", { number: contact.text_start_to ?? "" })) : null,
     ),
     people.length > 1 ? orderButtons(name, i) : null,

@@ -11,16 +11,19 @@ const EXPORT_POLL_MS = 1500;
 const authorization = async () => ({ Authorization: `Bearer ${await token()}` });
 
 /** @param {string} method @param {string} path @param {object} [given] */
-async function request(method, path, given) {
+export async function accountRequest(method, path, given) {
   const headers = { ...(await authorization()), "Content-Type": "application/json" };
   return ask(path, { method, headers, body: JSON.stringify(given) });
 }
 
-export const myAccount = () => request("GET", "/auth/me");
+/** Return a phone number or e-mail address as the argument that /auth expects. @param {string} text */
+export const addressArgument = (text) => (text.includes("@") ? { email: text } : { phone: text });
+
+export const myAccount = () => accountRequest("GET", "/auth/me");
 /** Set the language of the messages that the person gets. @param {string} language */
-export const setMessageLanguage = (language) => request("PATCH", "/auth/me", { language });
+export const setMessageLanguage = (language) => accountRequest("PATCH", "/auth/me", { language });
 /** @param {string} password */
-export const deleteAccount = (password) => request("DELETE", "/auth/account", { password });
+export const deleteAccount = (password) => accountRequest("DELETE", "/auth/account", { password });
 
 /** Ask the server to export the person's data, wait until the export is ready, and resolve to the ZIP file. */
 export async function exportData() {

@@ -1,5 +1,6 @@
 // Who is signed in. A refresh token is good once, so pages and the service worker take turns.
 
+import { device } from "./device.js";
 import { ask } from "./http.js";
 import { read, remove, write } from "./store.js";
 
@@ -17,10 +18,12 @@ function keep(tokens) {
 
 export const person = async () => (await read("session"))?.person ?? null;
 export const askCode = (address, purpose, language) => post("/auth/codes", { ...address, purpose, language });
-export const signIn = (address, password) => post("/auth/sign-in", { ...address, password }).then(keep);
+export const signIn = (address, password) => post("/auth/sign-in", { ...address, password, device }).then(keep);
 export const signUp = (address, code, password, language) =>
-  post("/auth/sign-up", { ...address, code, password, language }).then(keep);
+  post("/auth/sign-up", { ...address, code, password, language, device }).then(keep);
 export const resetPassword = (address, code, password) => post("/auth/reset-password", { ...address, code, password });
+export const previewUndo = (token) => post("/auth/undo-preview", { token });
+export const undoChange = (token, password) => post("/auth/undo", { token, password, device }).then(keep);
 
 export async function signOut() {
   const session = await read("session");

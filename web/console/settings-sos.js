@@ -8,12 +8,12 @@ import { attempt, onSubmit } from "./forms.js";
 import { refreshHelp } from "./help.js";
 import { Refusal } from "./http.js";
 import { preference, setPreference } from "./preferences.js";
-import { t } from "./words.js";
+import { clock, t } from "./words.js";
 
 const COUNTDOWNS_S = [0, 5, 10, 20, 30, 60];
 const CODE = /^\d{4,8}$/;
 
-let settings = { countdown_s: 0, has_code: false };
+let settings = { countdown_s: 0, has_code: false, reset_due_at: null };
 
 /**
  * Draw the choices for the length of the SOS countdown. Other apps can store a countdown on the account. The server uses the account's or
@@ -31,7 +31,10 @@ function drawCountdown() {
 
 function draw() {
   drawCountdown();
-  say(byId("codes-state"), t(settings.has_code ? "codes_on" : "codes_off"));
+  say(
+    byId("codes-state"),
+    settings.reset_due_at ? t("codes_reset_due", { time: clock(settings.reset_due_at) }) : t(settings.has_code ? "codes_on" : "codes_off"),
+  );
   say(byId("codes-open"), t(settings.has_code ? "codes_change" : "codes_set"));
   for (const id of ["current-code-field", "codes-keep", "duress-remove", "codes-remove"]) {
     byId(id).hidden = !settings.has_code;

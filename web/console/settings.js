@@ -12,7 +12,7 @@ import { person } from "./session.js";
 import { showPlaces } from "./settings-places.js";
 import { showSos } from "./settings-sos.js";
 import { setUpTracker } from "./tracker-setup.js";
-import { ago, language, t, units } from "./words.js";
+import { ago, language, list, t, units } from "./words.js";
 
 function trackerRow({ tracker_id, name, last_heard_at: heardAt, last_result: result }) {
   const remove = async () => {
@@ -37,7 +37,7 @@ async function showTrackers() {
 
 async function showAccount() {
   const { phone, email } = await myAccount();
-  say(byId("signed-in-as"), t("signed_in_as", { address: phone ?? email }));
+  say(byId("signed-in-as"), t("signed_in_as", { address: list([phone, email].filter(Boolean)) }));
 }
 
 async function download() {
@@ -66,6 +66,7 @@ async function changeLanguage() {
 
 begin();
 byId("enter").onclick = () => signedIn("");
+byId("safety-open").onclick = () => location.replace("/safety");
 byId("notifications").append(pushPanel());
 byId("add-tracker").onclick = () => attempt("trackers-trouble", () => setUpTracker().then(showTrackers));
 

@@ -1,6 +1,8 @@
 // The dialog to sign in, sign up, or take another password.
 
-import { byId, say } from "./dom.js";
+import { showDialog } from "./dialog.js";
+import { byId, make, say } from "./dom.js";
+import { addressArgument } from "./own-account.js";
 import { showCallingCode, withCallingCode } from "./phone.js";
 import { askCode, resetPassword, signIn, signUp } from "./session.js";
 import { language, reason, t } from "./words.js";
@@ -11,10 +13,7 @@ const dialog = byId("sign-in");
 let form = "sign_in";
 let isCodeSent = false;
 
-const address = async () => {
-  const text = await withCallingCode(byId("address").value);
-  return text.includes("@") ? { email: text } : { phone: text };
-};
+const address = async () => addressArgument(await withCallingCode(byId("address").value));
 
 function show(name) {
   form = name;
@@ -55,6 +54,13 @@ async function go() {
   return true;
 }
 
+async function offerSafetyCheck() {
+  const buttons = [{ label: t("safety_check"), value: "open", isMain: true }, { label: t("not_now") }];
+  if (await showDialog(t("reset_done"), make("p", {}, t("reset_remains")), buttons)) {
+    location.replace("/safety");
+  }
+}
+
 // Resolves to whether somebody has signed in.
 export function signInDialog(why) {
   show("sign_in");
@@ -65,6 +71,10 @@ export function signInDialog(why) {
     dialog.onclose = () => {
       byId("password").value = byId("code").value = "";
       resolve(dialog.returnValue === "done");
+      // Do not interrupt somebody who signed in for a reason, such as an SOS.
+      if (dialog.returnValue === "done" && form === "reset_password" && !why && location.pathname !== "/safety") {
+        offerSafetyCheck();
+      }
     };
   });
 }

@@ -8,6 +8,11 @@ select json_build_object(
         from core.journey_shares as s
         where s.user_id = p_user_id and s.expires_at > now() and core.share_closes_at(s) > now()
     ),
+    'sessions', (
+        select coalesce(json_agg(s.value), '[]') from json_array_elements(core.request_sessions()) as s
+        where not (s.value ->> 'is_current')::boolean
+        having core.request_sessions() is not null
+    ),
     'alerts', (
         select coalesce(json_agg(json_build_object(
             'alert_id', a.alert_id, 'journey_id', a.journey_id, 'cause', a.cause, 'drill', a.is_drill,
@@ -23,6 +28,6 @@ select json_build_object(
 )
 $$;
 comment on function core.who_can_see_me(uuid) is
-'Lists the share links and open alerts through which others can see a user''s position, with the contacts who get links to those alerts. An attacker may be holding the phone, so it omits silent alerts, and lists only contacts that my_contacts also shows.';
+'Lists the share links, other sessions and open alerts through which others can see a user''s position, with the contacts who get links to those alerts. An attacker may be holding the phone, so it omits silent alerts, and lists only contacts that my_contacts also shows.';
 revoke all on function core.who_can_see_me(uuid) from public;
 grant execute on function core.who_can_see_me(uuid) to saferoute_api;

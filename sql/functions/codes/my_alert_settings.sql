@@ -4,7 +4,8 @@ set search_path = core, public, pg_temp
 as $$
 select json_build_object(
     'countdown_s', coalesce(max(s.countdown_s), 0),
-    'has_code', coalesce(bool_or(s.cancel_code_digest is not null), false)
+    'has_code', coalesce(bool_or(s.cancel_code_digest is not null), false),
+    'reset_due_at', max(s.reset_due_at)
 )
 from core.alert_settings as s
 where s.user_id = p_user_id

@@ -60,13 +60,14 @@ begin
         countdown_s = coalesce(p_countdown_s, s.countdown_s), changed_at = now(), code_salt = v_new.code_salt,
         cancel_code_digest = v_new.cancel_code_digest, duress_code_digest = v_new.duress_code_digest,
         kept_countdown_s = v_new.kept_countdown_s, kept_cancel_digest = v_new.kept_cancel_digest,
-        kept_duress_digest = v_new.kept_duress_digest, kept_guesses = v_new.kept_guesses
+        kept_duress_digest = v_new.kept_duress_digest, kept_guesses = v_new.kept_guesses,
+        reset_due_at = case when p_cancel_code is null then s.reset_due_at end
     where s.user_id = p_user_id;
     return core.my_alert_settings(p_user_id);
 end
 $$;
 
 comment on function core.set_alert_settings(uuid, integer, text, text, text) is
-'Changes a user''s SOS settings and returns them. A null argument leaves its setting unchanged. An empty p_duress_code removes that code, and an empty p_cancel_code removes both. If a cancel code is set, p_current_code must be accepted (core.try_code). The duress code changes the settings in the same way, but keeps the real ones until the real code is entered anywhere.';
+'Changes a user''s SOS settings and returns them. A null argument leaves its setting unchanged. An empty p_duress_code removes that code, and an empty p_cancel_code removes both. Any p_cancel_code cancels a scheduled reset. If a cancel code is set, p_current_code must be accepted (core.try_code). The duress code changes the settings in the same way, but keeps the real ones until the real code is entered anywhere.';
 revoke all on function core.set_alert_settings(uuid, integer, text, text, text) from public;
 grant execute on function core.set_alert_settings(uuid, integer, text, text, text) to saferoute_api;

@@ -9,11 +9,13 @@ begin
         perform core.fail('SR001');
     elsif core.is_deleted(v_user_id) then
         perform core.fail('SR230');
+    elsif current_setting('request.jwt.claims')::json ->> 'has_session_ended' = 'true' then
+        perform core.fail('SR041');
     end if;
     return v_user_id;
 end
 $$;
 
-comment on function core.require_user() is 'Returns the caller''s user id. Raises SR001 if nobody is signed in, and SR230 if they have deleted their account.';
+comment on function core.require_user() is 'Returns the caller''s user id. Raises SR001 if nobody is signed in, SR230 if they have deleted their account, and SR041 if the API found that their session has ended (see core.session_rule).';
 revoke all on function core.require_user() from public;
 grant execute on function core.require_user() to saferoute_api;

@@ -64,6 +64,7 @@ begin
         perform core.fail('SR051', format('contact %s', p_contact_id));
     end if;
     v_contact := core.invite_contact(v_contact);
+    perform ops.report_access(p_user_id, 'new_contact');
     perform core.release_contact(p_user_id, p_contact_id, p_code);
     return core.contact_summary(v_contact);
 end

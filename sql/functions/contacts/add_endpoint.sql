@@ -8,6 +8,8 @@ declare
     c_most constant integer := 10;
     v_url text := case p_channel when 'fcm' then p_url else core.checked_url(p_url, p_channel = 'webhook') end;
     v_secret text := case p_channel when 'webhook' then core.random_token() end;
+    v_session_id constant text := core.current_session_id();
+    v_is_renewal boolean;
 begin
     if p_endpoint_id is null then
         perform core.fail('SR018', 'endpoint_id is null');
@@ -19,25 +21,31 @@ begin
         perform core.fail('SR018', 'token is an FCM registration token of at most 2,000 characters');
     end if;
     perform pg_advisory_xact_lock(hashtextextended('saferoute endpoints of ' || p_user_id, 0));
-    if exists (
-        select from core.notification_endpoints as e
-        where e.user_id = p_user_id and e.endpoint_id = p_endpoint_id and e.channel = p_channel and e.url = v_url
-    ) then
+    -- A device that has signed in again now belongs to its new session.
+    update core.notification_endpoints as e set session_id = v_session_id
+    where e.user_id = p_user_id and e.endpoint_id = p_endpoint_id and e.channel = p_channel and e.url = v_url;
+    if found then
         return core.endpoint_summary(p_endpoint_id);
     end if;
-    -- A browser that subscribes again keeps its URL but may send a new endpoint id, so delete the old entry.
-    delete from core.notification_endpoints as e where e.user_id = p_user_id and e.url = v_url and e.endpoint_id <> p_endpoint_id;
-    -- Replace a native app's earlier entry, because the app sends a renewed FCM token under its old endpoint id.
-    delete from core.notification_endpoints as e
-    where e.user_id = p_user_id and e.endpoint_id = p_endpoint_id and e.channel = 'fcm' and p_channel = 'fcm';
+    -- A browser that subscribes again keeps its URL but may send a new endpoint id. A native app sends a renewed FCM
+    -- token under its old endpoint id. Both replace their old entry, which is only news if another session does it.
+    with replaced as (
+        delete from core.notification_endpoints as e
+        where e.user_id = p_user_id and (e.url = v_url or e.endpoint_id = p_endpoint_id and e.channel = 'fcm' and p_channel = 'fcm')
+        returning e.session_id
+    )
+    select coalesce(bool_and(r.session_id = v_session_id), false) into v_is_renewal from replaced as r;
     if c_most <= (select count(*) from core.notification_endpoints as e where e.user_id = p_user_id) then
         perform core.fail('SR097');
     end if;
-    insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth, secret)
-    values (p_endpoint_id, p_user_id, p_channel, v_url, p_p256dh, p_auth, v_secret)
+    insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth, secret, session_id)
+    values (p_endpoint_id, p_user_id, p_channel, v_url, p_p256dh, p_auth, v_secret, v_session_id)
     on conflict do nothing;
     if not found then
         perform core.fail('SR018', 'this endpoint_id is another''s');
+    end if;
+    if not v_is_renewal then
+        perform ops.report_access(p_user_id, case p_channel when 'webhook' then 'new_webhook' else 'new_device' end);
     end if;
     return core.endpoint_summary(p_endpoint_id)::jsonb
         || case when v_secret is null then '{}' else jsonb_build_object('secret', v_secret) end;

@@ -17,7 +17,7 @@ begin
     if not found then
         perform core.fail('SR054');
     end if;
-    if p_agrees and v_contact.state <> 'accepted' then
+    if p_agrees and (v_contact.state <> 'accepted' or v_contact.times_asked > 0) then
         v_contact := core.answer_invitation(v_contact, 'accepted', 'link');
     elsif not p_agrees and v_contact.state in ('invited', 'accepted') then
         v_contact := core.answer_invitation(
@@ -29,6 +29,6 @@ end
 $$;
 
 comment on function core.answer_by_link(text, boolean) is
-'Records a contact''s yes or no, given through their link without an account. A no always applies, whatever they answered before, and a later yes restores consent. Repeating an answer changes nothing.';
+'Records a contact''s yes or no, given through their link without an account. A no always applies, whatever they answered before, and a later yes restores consent. Repeating an answer changes nothing, unless the contact has been asked to confirm since.';
 revoke all on function core.answer_by_link(text, boolean) from public;
 grant execute on function core.answer_by_link(text, boolean) to saferoute_api;

@@ -9,6 +9,8 @@ begin
     update core.contacts as c set
         state = p_state,
         answered_at = now(),
+        ask_again_at = now() + interval '1 year',
+        times_asked = 0,
         code_digest = null,
         code_expires_at = null,
         code_tries = 0

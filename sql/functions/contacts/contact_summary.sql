@@ -11,6 +11,7 @@ select json_build_object(
     'language', p_contact.language,
     'priority', p_contact.priority,
     'state', p_contact.state,
+    'is_asked_again', coalesce(p_contact.state = 'accepted' and p_contact.times_asked > 0, false),
     'invited_at', p_contact.invited_at,
     'answered_at', p_contact.answered_at,
     'texts_blocked', p_contact.blocked_by is not null,

@@ -5,6 +5,7 @@ as $$
 select json_build_object(
     'from_name', core.plain_name(p_contact.from_name),
     'state', p_contact.state,
+    'is_asked_again', coalesce(p_contact.state = 'accepted' and p_contact.times_asked > 0, false),
     'language', p_contact.language,
     'statement', replace(w.statement, '{from_name}', core.plain_name(p_contact.from_name)),
     'wording_version', w.version,

@@ -44,6 +44,7 @@ begin
         where c.contact_id = p_contact_id
         returning c.* into v_new;
         v_new := core.invite_contact(v_new);
+        perform ops.report_access(p_user_id, 'new_contact');
     end if;
     perform core.release_contact(p_user_id, p_contact_id, p_code);
     return core.contact_summary(v_new);

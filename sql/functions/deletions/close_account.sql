@@ -35,7 +35,7 @@ begin
         inner join pg_catalog.pg_class as c on c.oid = d.relation
         where c.relname in (
             'trackers', 'journey_shares', 'watches', 'check_in_links', 'notification_endpoints', 'inbox_entries', 'inboxes',
-            'saved_places', 'users'
+            'saved_places', 'access_notices', 'users'
         )
         order by d.erase_order
     loop

@@ -22,6 +22,9 @@ begin
     perform core.append_alert_event(v_delivery.alert_id, 'sent', v_delivery.delivery_id, jsonb_build_object(
         'channel', v_delivery.channel, 'provider', p_provider, 'attempt', v_delivery.attempts
     ));
+    if v_delivery.endpoint_id is not null then
+        perform core.note_access_used('endpoint', v_delivery.endpoint_id);
+    end if;
     return true;
 end
 $$;

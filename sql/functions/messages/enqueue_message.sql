@@ -24,10 +24,8 @@ begin
     v_message.prefix := case when p_endpoint_id is null then core.message_prefix(p_channel, p_address) else '' end;
     v_message.parts := core.message_parts(p_channel, p_template, p_language, p_parameters);
     v_message.cost := v_message.parts * core.message_price(p_channel, v_message.country);
-    -- Take one lock for all the limits that users share. Locking the counter rows one by one could deadlock two
-    -- transactions that each send two messages.
     if p_purpose <> 'warnings' then
-        perform pg_advisory_xact_lock(hashtextextended('saferoute messages', 0));
+        perform core.lock_messages();
     end if;
     v_now := clock_timestamp();
     for v_limit in select * from core.limits_of_message(v_message, p_purpose) loop

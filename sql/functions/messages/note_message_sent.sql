@@ -2,12 +2,18 @@ create or replace function core.note_message_sent(p_claim_id uuid, p_provider te
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_endpoint_id uuid;
 begin
     update core.outbound_messages as m set
         status = 'sent', sent_at = clock_timestamp(), provider = p_provider, provider_id = p_provider_id,
         parameters = '{}', claimed_until = null, error = null
-    where m.claim_id = p_claim_id and m.status = 'claimed';
-    return found or exists (select from core.outbound_messages as m where m.claim_id = p_claim_id);
+    where m.claim_id = p_claim_id and m.status = 'claimed'
+    returning m.endpoint_id into v_endpoint_id;
+    if v_endpoint_id is not null then
+        perform core.note_access_used('endpoint', v_endpoint_id);
+    end if;
+    return exists (select from core.outbound_messages as m where m.claim_id = p_claim_id);
 end
 $$;
 

@@ -5,6 +5,7 @@ as $$
 declare
     v_digests text[];
     v_sequence record;
+    v_user core.users;
 begin
     select coalesce(array_agg(distinct k.user_digest), '{}') into v_digests
     from jsonb_populate_recordset(null::core.erasures, p_kept -> 'erasures') as k
@@ -108,6 +109,27 @@ begin
     update core.trackers as t set digest = null, revoked_at = k.value::timestamptz
     from jsonb_each_text(p_kept -> 'revoked_trackers') as k
     where t.tracker_id = k.key::uuid and t.revoked_at is null;
+
+    -- A restore must not let in an intruder whom the owner has shut out since. If an address has moved between two
+    -- accounts, the restored holder keeps it.
+    for v_user in select k.* from jsonb_populate_recordset(null::core.users, p_kept -> 'accounts') as k loop
+        update core.users as u set password_hash = v_user.password_hash, password_changed_at = v_user.password_changed_at, changed_at = v_user.changed_at
+        where u.user_id = v_user.user_id;
+        update core.users as u set
+            phone = v_user.phone, phone_verified_at = v_user.phone_verified_at, phone_used_at = v_user.phone_used_at,
+            email = v_user.email, email_verified_at = v_user.email_verified_at, email_used_at = v_user.email_used_at
+        where u.user_id = v_user.user_id and not exists (
+            select from core.users as o where o.user_id <> u.user_id and (o.phone = v_user.phone or o.email = v_user.email)
+        );
+    end loop;
+    delete from core.notification_endpoints as e
+    where p_kept ? 'endpoints' and not exists (
+        select from jsonb_array_elements_text(p_kept -> 'endpoints') as k (id) where k.id::uuid = e.endpoint_id
+    );
+    delete from core.access_notices as n
+    where p_kept ? 'open_notices' and not exists (
+        select from jsonb_array_elements_text(p_kept -> 'open_notices') as k (id) where k.id::uuid = n.notice_id
+    );
 
     -- Advance the inbox sequence numbers so that none is reused, because apps request only the entries after the last
     -- number that they saw.

@@ -53,6 +53,12 @@ select jsonb_build_object(
         from core.trackers as t
         where t.revoked_at > p_since - interval '1 hour'
     ),
+    'accounts', (
+        select coalesce(jsonb_agg(to_jsonb(u) order by u.changed_at), '[]') from core.users as u where u.changed_at > p_since - interval '1 hour'
+    ),
+    -- Removed devices and void undo links leave no row, so list those that are still there.
+    'endpoints', (select coalesce(jsonb_agg(e.endpoint_id), '[]') from core.notification_endpoints as e),
+    'open_notices', (select coalesce(jsonb_agg(n.notice_id), '[]') from core.access_notices as n where n.undone_at is null),
     'withdrawn_incidents', (
         select coalesce(jsonb_agg(r.report_id), '[]')
         from core.incident_reports as r
@@ -68,5 +74,5 @@ select jsonb_build_object(
 $$;
 
 comment on function core.what_outlives_a_restore(timestamptz) is
-'Returns the state that must survive a restore of the database to p_since. It covers erasures, removed walks, archives and the choice about them, contacts who refused or were removed, revoked keys and links, withdrawn incident reports, and the current sequence values. The result contains user ids, so protect it like the database and delete it after the restore. Pass it to core.carry_over.';
+'Returns the state that must survive a restore of the database to p_since. It covers erasures, removed walks, archives and the choice about them, contacts who refused or were removed, revoked keys and links, changed addresses and passwords, removed devices, withdrawn incident reports, and the current sequence values. The result contains user ids, addresses and password hashes, so protect it like the database and delete it after the restore. Pass it to core.carry_over.';
 revoke all on function core.what_outlives_a_restore(timestamptz) from public;

@@ -28,6 +28,7 @@ begin
     if not found then
         perform core.fail('SR018', 'this tracker_id has been used before');
     end if;
+    perform ops.report_access(p_user_id, 'new_tracker');
     -- This stops core.call_once from storing the response, which contains the key.
     perform set_config('response.is_secret', 'on', true);
     return core.tracker_summary(v_tracker)::jsonb

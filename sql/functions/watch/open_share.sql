@@ -8,7 +8,8 @@ select json_build_object(
     'precision', s.precision,
     'show_route', s.show_route,
     'since_seq', core.microseconds(s.created_at),
-    'expires_at', c.closes_at
+    'expires_at', c.closes_at,
+    'is_use_recorded', coalesce(s.opened_at > now() - interval '5 minutes', false)
 )
 from core.journey_shares as s
 cross join lateral (select core.share_closes_at(s) as closes_at) as c

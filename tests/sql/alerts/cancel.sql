@@ -20,7 +20,7 @@ $$;
 
 select tests.name_contacts();
 select tests.zoe();
-select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": false}', 'by default there is no countdown and no cancel code');
+select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": false, "reset_due_at": null}', 'by default there is no countdown and no cancel code');
 select throws_ok($$select api.set_alert_settings(countdown_s => 61)$$, 'SR018', null, 'a countdown is a minute at most');
 select throws_ok($$select api.set_alert_settings(cancel_code => '12a4')$$, 'SR018', null, 'a cancel code must consist of digits');
 select is(api.set_alert_settings(duress_code => '1234') ->> 'code', 'SR018', 'a duress code requires a cancel code');
@@ -95,7 +95,7 @@ select tests.escalate();
 
 -- The cancel code and the duress code.
 select api.set_alert_settings(countdown_s => 0, cancel_code => '2580', duress_code => '1470');
-select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": true}', 'the settings do not reveal whether there is a duress code');
+select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": true, "reset_due_at": null}', 'the settings do not reveal whether there is a duress code');
 select is(
     api.set_alert_settings(cancel_code => '', current_code => '1111') ->> 'code', 'SR093', 'the cancel code cannot be changed if the current code is given wrongly'
 );

@@ -29,10 +29,10 @@ select is(array[pg_temp.cancels('8888'), pg_temp.cancels('2222')], '{duress,canc
 
 -- Changes under duress.
 select api.set_alert_settings(9, '', null, '8888');
-select is(api.my_alert_settings()::jsonb, '{"countdown_s": 9, "has_code": false}', 'the settings keep showing a change made under duress');
+select is(api.my_alert_settings()::jsonb, '{"countdown_s": 9, "has_code": false, "reset_due_at": null}', 'the settings keep showing a change made under duress');
 select is(pg_temp.cancels(null), 'duress', 'a cancellation without a code is under duress if the duress code removed the codes');
 select is(pg_temp.cancels('2222'), 'cancelled', 'the real code still works');
-select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": true}', 'the real code restores the settings');
+select is(api.my_alert_settings()::jsonb, '{"countdown_s": 0, "has_code": true, "reset_due_at": null}', 'the real code restores the settings');
 select api.set_alert_settings(cancel_code => '', current_code => '8888');
 select api.set_alert_settings(cancel_code => '2222');
 select is(array[pg_temp.cancels('8888'), pg_temp.cancels('2222')], '{duress,cancelled}', 'setting the real code again also restores both codes');

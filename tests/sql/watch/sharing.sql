@@ -64,7 +64,7 @@ select is_empty(
 select is(
     (select pg_temp.opened(s.exact ->> 'link')::jsonb - 'share_id' from shares as s),
     jsonb_build_object(
-        'journey_id', pg_temp.walk(), 'precision', 'exact', 'show_route', false, 'since_seq', core.microseconds(now()),
+        'journey_id', pg_temp.walk(), 'precision', 'exact', 'show_route', false, 'is_use_recorded', false, 'since_seq', core.microseconds(now()),
         'expires_at', now() + interval '8 hours'
     ),
     'open_share returns the walk, precision and expiry of the link'

@@ -1,0 +1,23 @@
+create or replace function core.note_sign_in(p_address text, p_password_hash text) returns boolean
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_user_id uuid;
+begin
+    update core.users as u set
+        phone_used_at = case when u.phone = p_address then now() else u.phone_used_at end,
+        email_used_at = case when u.email = p_address then now() else u.email_used_at end
+    where (u.phone = p_address or u.email = p_address) and u.password_hash = p_password_hash
+    returning u.user_id into v_user_id;
+    if v_user_id is not null then
+        perform ops.report_access(v_user_id, 'new_sign_in');
+    end if;
+    return v_user_id is not null;
+end
+$$;
+
+comment on function core.note_sign_in(text, text) is
+'Records a sign-in with this address, and tells the account''s addresses. p_password_hash is the hash that the password was checked against. Returns false if that hash or the address has been replaced since.';
+revoke all on function core.note_sign_in(text, text) from public;
+grant execute on function core.note_sign_in(text, text) to saferoute_auth;

@@ -1,0 +1,42 @@
+create or replace function core.send_access_notices(p_user_id uuid, p_now timestamptz) returns integer
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_due constant uuid [] := case
+        when p_user_id is null
+            then array(select n.notice_id from core.access_notices as n where n.sent_at is null and n.due_at <= p_now order by n.due_at limit 50)
+        else array(select n.notice_id from core.access_notices as n where n.user_id = p_user_id and n.sent_at is null and n.due_at <= p_now)
+    end;
+    v_notice core.access_notices;
+    v_token text;
+begin
+    if v_due = '{}' then
+        return 0;
+    end if;
+    -- Take this lock before the rows, so that no holder of it has to wait for a row that is locked here.
+    perform core.lock_messages();
+    for v_notice in
+        select n.* from core.access_notices as n where n.notice_id = any(v_due) and n.sent_at is null
+        order by n.happened_at, n.address for update skip locked
+    loop
+        v_token := case when v_notice.main_address is not null then core.random_token() end;
+        if 'queued' = core.enqueue_message(
+            v_notice.user_id, case when v_notice.address like '%@%' then 'email' else 'sms' end, v_notice.address, v_notice.event,
+            coalesce((select lower(split_part(u.language, '-', 1)) from core.users as u where u.user_id = v_notice.user_id), 'en'),
+            jsonb_build_object('link', (select s.public_url from core.site as s) || '/safety' || coalesce('#' || v_token, '')),
+            case when v_token is not null or v_notice.event in ('code_reset_started', 'codes_removed') then 'recoveries' else 'notices' end
+        ) then
+            update core.access_notices as n set sent_at = p_now, digest = sha256(convert_to(v_token, 'UTF8'))
+            where n.notice_id = v_notice.notice_id;
+        else
+            update core.access_notices as n set due_at = p_now + interval '15 minutes' where n.notice_id = v_notice.notice_id;
+        end if;
+    end loop;
+    return cardinality(v_due);
+end
+$$;
+
+comment on function core.send_access_notices(uuid, timestamptz) is
+'Queues the messages of the due notices of one account, or of up to 50 notices if p_user_id is null. A notice that a sending limit rejects is tried again after 15 minutes. Returns the number of due notices.';
+revoke all on function core.send_access_notices(uuid, timestamptz) from public;

@@ -1,0 +1,12 @@
+create or replace function auth.remove_address(p_user_id uuid, p_password_hash text, p_address text) returns void
+language sql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+select core.remove_address(p_user_id, p_password_hash, p_address)
+$$;
+
+comment on function auth.remove_address(uuid, text, text) is
+'Removes an address, for DELETE /auth/address. See core.remove_address.';
+alter function auth.remove_address(uuid, text, text) owner to saferoute_auth;
+revoke all on function auth.remove_address(uuid, text, text) from public;
+grant execute on function auth.remove_address(uuid, text, text) to authenticator;

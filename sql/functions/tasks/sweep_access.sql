@@ -1,0 +1,12 @@
+create or replace function tasks.sweep_access(p_now timestamptz default null) returns void
+language sql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+select ops.sweep_access(coalesce(p_now, now()))
+$$;
+
+comment on function tasks.sweep_access(timestamptz) is
+'Does the timed work about access to accounts (see ops.sweep_access). Workers call it every minute. Tests can override the time with p_now.';
+alter function tasks.sweep_access(timestamptz) owner to saferoute_tasks;
+revoke all on function tasks.sweep_access(timestamptz) from public;
+grant execute on function tasks.sweep_access(timestamptz) to worker;
