@@ -25,13 +25,16 @@ class Mail:
         self._folder = folder
 
     def wait(self, address: str, since: float) -> str:
-        """Wait for a message to this address that was written after `since`, and return it."""
+        """Wait for a message to this address that was written after `since`, and return it.
+
+        Notices about access are skipped, because that of a sign-in may arrive at any moment.
+        """
         deadline = time.monotonic() + _MAIL_TIMEOUT_S
         while time.monotonic() < deadline:
             for path in sorted(self._folder.glob("[!.]*.txt")):
                 if path.stat().st_mtime >= since - 0.01:
                     text = path.read_text()
-                    if text.startswith(f"To: {address}\n"):
+                    if text.startswith(f"To: {address}\n") and "/safety" not in text:
                         return text
             time.sleep(0.05)
         raise OperatorError(f"no message came to {self._folder}: do the workers run? `make status`")

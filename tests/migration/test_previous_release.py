@@ -68,10 +68,13 @@ class Platform:
         return response.json() if response.content else None
 
     def take_message(self, address: str) -> str:
-        """Wait until a worker has sent a message to the address, and remove it from the outbox."""
+        """Wait until a worker has sent a message to the address, and remove it from the outbox.
+
+        Notices about access are skipped.
+        """
 
         def find() -> Path | None:
-            paths = self.outbox.glob("[!.]*.txt")
+            paths = (p for p in self.outbox.glob("[!.]*.txt") if "/safety" not in p.read_text())
             return next((p for p in paths if p.read_text().startswith(f"To: {address}\n")), None)
 
         path = wait_for(find, f"a message to {address}", pause_s=0.02)
