@@ -73,20 +73,30 @@ begin
         ) as a on a.x = s.x and a.y = s.y
     ),
 
-    lonely as materialized (
-        select s.*, count(*) over (partition by s.part) < 4 or s.around < (
-            select min(r.around) / 50
+    thin as materialized (
+        select s.*, k.is_apart or s.around < u.usual / 50 as is_very_thin,
+            k.is_apart or s.around < u.usual / 15 or s.around <= least(3, u.usual / 4) as is_thin
+        from (select q.*, count(*) over (partition by q.part) as squares from squares as q) as s
+        cross join lateral (select s.squares < 4) as k (is_apart)
+        cross join (
+            select min(r.around)
             from (select o.around, sum(o.crimes) over (order by o.around) as below, sum(o.crimes) over () as total from squares as o) as r
             where r.below >= r.total / 2
-        ) as is_lonely
-        from squares as s
+        ) as u (usual)
     ),
 
-    -- If more than 2 % of the crimes are lonely, the source reports on countryside. Its crimes then form one area.
-    -- Otherwise each group that is more than 2 km from the others is an area of its own.
+    -- Thin squares are stray only if they hold few of the crimes. If they hold more, the source has quiet districts,
+    -- and only the very thin squares are stray. If those hold many too, it reports on countryside, and its crimes form
+    -- one area. Otherwise each group that is more than 2 km from the others is an area of its own.
     towns as (
-        select l.*, coalesce(sum(l.crimes) filter (where l.is_lonely) over (), 0) <= 0.02 * sum(l.crimes) over () as is_town
-        from lonely as l
+        select t.*, case when k.are_thin_few then t.is_thin else t.is_very_thin end as is_lonely, k.are_thin_few or k.are_very_thin_few as is_town
+        from thin as t
+        cross join (
+            select
+                coalesce(sum(o.crimes) filter (where o.is_thin), 0) <= 0.03 * sum(o.crimes) as are_thin_few,
+                coalesce(sum(o.crimes) filter (where o.is_very_thin), 0) <= 0.02 * sum(o.crimes) as are_very_thin_few
+            from thin as o
+        ) as k
     )
 
     select n.area, n.district, n.crimes, n.geom, j.is_stray

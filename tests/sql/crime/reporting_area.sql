@@ -1,5 +1,5 @@
 begin;
-select plan(15);
+select plan(17);
 
 create function pg_temp.place(p_area text, p_east float8, p_north float8) returns void
 language sql volatile
@@ -72,6 +72,15 @@ delete from core.crime_candidates;
 select pg_temp.town(null, 0, 500, 8);
 select count(pg_temp.place(null, x, y)) from generate_series(-9000, 9000, 1500) as x, generate_series(-9000, 9000, 900) as y;
 select is(pg_temp.covered(5000), '{t}', 'without area names, thinly settled countryside is covered');
+
+delete from core.crime_candidates;
+select pg_temp.town(null, 0, 1500, 16);
+select count(pg_temp.place(null, x, y)) from generate_series(1800, 4800, 250) as x, generate_series(0, 1000, 200) as y;
+select is(pg_temp.covered(1400, 2500, 4000), '{t,f,f}', 'without area names, a thin spread of rows beyond the border covers nothing');
+delete from core.crime_candidates;
+select pg_temp.town(null, 0, 2900, 1);
+select count(pg_temp.place(null, x, x % 1000)) from generate_series(3900, 6000, 350) as x;
+select is(pg_temp.covered(2800, 3500, 4600), '{t,f,f}', 'in a small file, single rows beyond the border cover nothing');
 
 select * from finish();
 rollback;
