@@ -1,7 +1,8 @@
 -- Time zones are from zone.tab of the IANA time zone database (public domain). Each emergency number is checked against
 -- libphonenumber by tests/integration/test_places.py. If a country has several numbers, this is the one for the police,
 -- according to Android's table of emergency numbers (ecc/input/eccdata.txt). Panama keeps 911, because libphonenumber
--- does not confirm that table's 104. A few numbers are in Android's table only, and the test lists them.
+-- does not confirm that table's 104. The test lists the few numbers that libphonenumber lacks. In both Congos, 118 is
+-- the fire brigade, so they have the number that other lists give for the police.
 create table if not exists core.countries (
     country text primary key check (country ~ '^[A-Z]{2}$'),
     emergency_number text,
@@ -51,9 +52,9 @@ insert into core.countries (country, emergency_number, time_zones) values
 ('BZ', '911', '{America/Belize}'),
 ('CA', '911', '{America/Atikokan,America/Blanc-Sablon,America/Cambridge_Bay,America/Creston,America/Dawson,America/Dawson_Creek,America/Edmonton,America/Fort_Nelson,America/Glace_Bay,America/Goose_Bay,America/Halifax,America/Inuvik,America/Iqaluit,America/Moncton,America/Rankin_Inlet,America/Regina,America/Resolute,America/St_Johns,America/Swift_Current,America/Toronto,America/Vancouver,America/Whitehorse,America/Winnipeg}'),
 ('CC', '000', '{Indian/Cocos}'),
-('CD', '118', '{Africa/Kinshasa,Africa/Lubumbashi}'),
+('CD', '112', '{Africa/Kinshasa,Africa/Lubumbashi}'),
 ('CF', '117', '{Africa/Bangui}'),
-('CG', '118', '{Africa/Brazzaville}'),
+('CG', '117', '{Africa/Brazzaville}'),
 ('CH', '112', '{Europe/Zurich}'),
 ('CI', '170', '{Africa/Abidjan}'),
 ('CK', '999', '{Pacific/Rarotonga}'),

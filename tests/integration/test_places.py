@@ -204,7 +204,7 @@ def test_emergency_numbers_agree_with_libphonenumber(shared_db: psycopg.Connecti
     query = "select emergency_number, country from core.countries where emergency_number <> ''"
     rows = shared_db.execute(query).fetchall()
     assert len(rows) > 230
-    assert {("113", "BT"), ("917", "FJ"), ("191", "GH")} <= set(rows), "numbers of the police"
-    only_android_knows = {"HN", "IO", "LS", "LY", "MR", "PG", "RS", "UZ", "VU"}
+    assert {("113", "BT"), ("917", "FJ"), ("112", "CD")} <= set(rows), "numbers of the police"
+    from_other_sources = {"CD", "HN", "IO", "LS", "LY", "MR", "PG", "RS", "UZ", "VU"}
     unknown = {row[1] for row in rows if not shortnumberinfo.is_emergency_number(*row)}
-    assert unknown <= only_android_knows
+    assert unknown <= from_other_sources
