@@ -39,7 +39,10 @@ COMPONENTS: dict[str, Schema] = {
         **nullables(TEXT, "emergency_number", "notice"),
         places=list_of(
             record(
-                kind=one_of("police", "hospital", "pharmacy", "station", "shop", "bar"),
+                kind=one_of(
+                    *("police", "hospital", "pharmacy", "station", "shop", "bar"),
+                    *("restaurant", "hotel"),
+                ),
                 lon=LON,
                 lat=LAT,
                 status=one_of("open", "unknown"),

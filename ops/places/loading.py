@@ -18,7 +18,7 @@ from ops.places.sea import sea
 from ops.streets.files import not_whole, open_map
 from ops.streets.schedule import Clock
 
-READER = 2
+READER = 3
 """The version of the code that reads places. Increase it if a change yields different places from
 the same file, so that the next import reads the file again.
 """

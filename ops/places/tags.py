@@ -45,6 +45,12 @@ _HELP = {
     "bar": "bar",
     "pub": "bar",
 }
+_HELP_WITH_HOURS = {
+    **dict.fromkeys(("restaurant", "fast_food", "cafe"), "restaurant"),
+    **dict.fromkeys(("hotel", "hostel"), "hotel"),
+}
+"""These kinds are so many that they count only if the map gives their hours."""
+_UNATTENDED_SHOPS = {"laundry", "storage_rental", "vending_machine"}
 _AREAS = {
     ("natural", "water"): ("water", "water"),
     ("waterway", "riverbank"): ("water", "water"),
@@ -134,8 +140,13 @@ def help_kind(tags: Tags, kind: str) -> str | None:
         or "no" in (tags.get("staffed"), tags.get("supervised"))
         or "yes" in (tags.get("disused"), tags.get("abandoned"), tags.get("automated"))
         or tags.get("self_service") == "only"
+        or tags.get("shop") in _UNATTENDED_SHOPS
+        or tags.get("vending")
+        or (kind == "hospital" and tags.get("emergency") == "no")
     ):
         return None
+    if kind in _HELP_WITH_HOURS and tags.get("opening_hours"):
+        return _HELP_WITH_HOURS[kind]
     return _HELP.get(kind) or ("shop" if tags.get("shop", "no") not in ("no", "vacant") else None)
 
 

@@ -104,7 +104,7 @@ export class PlaceField {
   /** @param {any} place A result of search_places. @param {number} i */
   #option(place, i) {
     const missing = place.missing_house_number && t("no_house_number", { number: place.missing_house_number });
-    const details = [missing || place.address, place.city_name, place.distance_m !== null && distance(place.distance_m)];
+    const details = [place.address, missing || place.notice, place.city_name, place.distance_m !== null && distance(place.distance_m)];
     // Without preventDefault, the input would lose the focus and close the list before the click.
     const events = { onmousedown: (event) => event.preventDefault(), onclick: () => this.#choose(place) };
     return make(
@@ -146,7 +146,10 @@ export class PlaceField {
       this.#input.setAttribute("aria-activedescendant", option.id);
     } else if (event.key === "Enter") {
       event.preventDefault();
-      if (count) {
+      if (count && this.#active < 0 && this.#found[0].notice) {
+        // The first result is not quite what was typed, so select it and let the person confirm it.
+        this.#key(new KeyboardEvent("keydown", { key: "ArrowDown" }));
+      } else if (count) {
         this.#choose(this.#found[Math.max(0, this.#active)]);
       }
     } else if (event.key === "Escape") {

@@ -35,7 +35,11 @@ begin
                 row_number() over (partition by n.open_min is null order by n.metres) as nearest,
                 row_number() over (partition by n.help_kind order by n.metres) as nearest_of_kind
             from near as n
-            where n.open_min is null or n.open_min * 60 > n.metres / core.walking_speed()
+            where case
+                when n.open_min is not null then n.open_min * 60 > n.metres / core.walking_speed()
+                -- At night, a florist without hours is as good as closed.
+                else n.help_kind <> 'shop' or n.kind in ('convenience', 'fuel') or extract(hour from v_local) between 7 and 20
+            end
         )
 
         -- Keep only the nine most useful places, because each one costs a route search.

@@ -7,6 +7,7 @@ declare
     v_entry core.search_entries;
     v_number integer;
     v_typed text;
+    v_other_street text;
     v_neighbour geometry;
     v_streets integer := 0;
     v_missing core.found_place[] := '{}';
@@ -26,8 +27,17 @@ begin
         -- The whole house number as it was typed, such as "14b", "14 b" at the end of the address, or "12/3".
         v_typed := coalesce(
             substring(p_query from '(?<![0-9])' || v_number
-                || '(?!st|nd|rd|th|er)(?:[a-zа-я][a-zа-я0-9]*|[-/之][0-9]+[a-z]?| [a-zа-я](?=,|$))?(?![0-9])'),
+                || '(?!st|nd|rd|th|er)(?:[a-zа-я][a-zа-я0-9]*|[-/弄][0-9]+[a-z]?| [a-zа-я](?=,|$))?(?![0-9])'),
             v_match.number_words[1]);
+        -- A letter or "bis" before the street's name belongs to the number, unless it may be a point of the compass.
+        if v_match.number_words[2] = any(v_match.other_words) and v_match.number_words[2] ~ '^([a-df-mo-rt-vx-z]|bis|ter|quater)$'
+            and p_query ~ ('(?<![0-9])' || v_number || ' ' || v_match.number_words[2]) then
+            v_typed := v_number || ' ' || v_match.number_words[2];
+        end if;
+        -- A word such as "Close" was typed in place of a word of the name, such as "Road".
+        v_other_street := case when not v_match.is_whole_name and v_match.other_words is not null and exists (
+            select from core.search_synonyms as y where y.word = any(v_match.other_words) and length(y.word) > 1 and y.spellings <> '{}'
+        ) then format('No street of that exact name was found. This is %s.', v_entry.name) end;
         return query
         with houses as materialized (
             select
@@ -37,7 +47,8 @@ begin
                 case
                     when n.plain = core.plain_house_number(array_to_string(v_match.number_words[:3], ' '))
                         and cardinality(v_match.number_words) > 1 then 3
-                    when n.plain = core.plain_house_number(v_match.number_words[1] || ' ' || v_match.number_words[2]) then 2
+                    when v_match.number_words[2] ~ '^[a-z0-9]'
+                        and n.plain = core.plain_house_number(v_match.number_words[1] || ' ' || v_match.number_words[2]) then 2
                     when n.plain = core.plain_house_number(v_typed) then 1
                     when v_typed = v_number::text and a.house_number ~ '^[0-9]+ ?[-–] ?[0-9]+$' then 0.8
                     else 0.7
@@ -56,11 +67,14 @@ begin
 
         select
             h.city_id, core.address_text(h.street collate "default", h.house_number, (core.city_facts(c)).country), 'address',
-            st_x(h.geom), st_y(h.geom), null, m.missing,
-            'House number ' || m.missing || ' is not on the map. This is number ' || h.house_number || '.',
-            v_match.score + v_match.number_score * h.fit
+            st_x(h.geom), st_y(h.geom), coalesce(s.instead, s.typed), m.missing,
+            nullif(concat_ws(' ',
+                v_other_street, 'House number ' || m.missing || ' is not on the map. This is number ' || h.house_number || '.',
+                'This house is nearer to ' || s.instead || ' than to ' || s.typed || '.'), ''),
+            v_match.score + v_match.number_score * h.fit + case when s.typed is not null and s.instead is null then 0.15 else 0 end
         from houses as h
         inner join core.cities as c on c.city_id = h.city_id
+        cross join lateral core.typed_settlement(h.geom, v_match.other_words) as s
         cross join (select case when max(o.fit) <= 0.7 then v_typed end from houses as o) as m (missing)
         order by h.fit desc, h.house_number
         limit 20;
@@ -87,6 +101,6 @@ end
 $$;
 
 comment on function core.named_places(text, float8, float8) is
-'Returns the streets, addresses and places that match a query. If the map has the house number only with another letter or suffix, that address is returned with a notice. If it lacks the number, the street is returned with a notice, at the closest known number if there is one within 100.';
+'Returns the streets, addresses and places that match a query. If the map has the house number only with another letter or suffix, that address is returned with a notice. If it lacks the number, the street is returned with a notice, at the closest known number if there is one within 100. An address also has a notice if its street or its village is not the one that was typed.';
 revoke all on function core.named_places(text, float8, float8) from public;
 grant execute on function core.named_places(text, float8, float8) to saferoute_api;

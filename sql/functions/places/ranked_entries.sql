@@ -1,5 +1,7 @@
 create or replace function core.ranked_entries(p_query text, p_only tsquery, p_lon float8, p_lat float8)
-returns table (entry core.search_entries, score float8, number_words text[], number_score float8, is_exact boolean)
+returns table (
+    entry core.search_entries, score float8, number_words text[], number_score float8, is_exact boolean, other_words text[],
+    is_whole_name boolean)
 language plpgsql stable parallel safe security invoker rows 30
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -50,7 +52,7 @@ begin
                     - case when e.kind = 'street' and e.street_number is null and h.weight = 0 then 0.03 else 0 end
             end as score,
             case when h.weight > 0 then v_words[m.number_at:] end as number_words,
-            m.is_exact
+            m.is_exact, m.other_words, m.in_name >= e.weight as is_whole_name
         from (select distinct on (f.entry_id) f.* from unnest(v_found) as f) as e
         cross join lateral (
             select
@@ -60,6 +62,7 @@ begin
                 bool_and(q.as_kind > 0 or t.weight < 0.5) and bool_or(q.as_kind > 0) as is_kind,
                 min(q.as_kind) filter (where q.as_kind > 0) as kind_quality,
                 bool_and(q.in_name > 0.75) as is_exact,
+                array_agg(t.word) filter (where greatest(q.in_name, q.in_context) = 0 and t.word !~ '^[0-9]') as other_words,
                 min(t.ordinality::integer) filter (where t.may_be_house_number and q.in_name = 0) as number_at
             from terms as t
             cross join lateral (
@@ -85,7 +88,7 @@ begin
                 e.plain_name = v_plain or coalesce(core.flat_distance(p_lon, p_lat, e.lon, e.lat) < 50000, true)))
     )
 
-    select s.e, s.score::float8, s.number_words, 0.75 * 0.2 / v_total, s.is_exact
+    select s.e, s.score::float8, s.number_words, 0.75 * 0.2 / v_total, s.is_exact, s.other_words, s.is_whole_name
     from scored as s
     order by s.score - core.distance_penalty(core.flat_distance(p_lon, p_lat, (s.e).lon, (s.e).lat)) desc
     limit 30;
@@ -93,6 +96,6 @@ end
 $$;
 
 comment on function core.ranked_entries(text, tsquery, float8, float8) is
-'Returns the 30 best search entries for a query. If p_only is given, only entries with those tags are considered. A perfect match scores about 1, before core.distance_penalty is subtracted. For a street, number_words are the words of the query from the house number onwards, and number_score is the bonus to add if that house number exists. is_exact means that every word matched without a spelling correction.';
+'Returns the 30 best search entries for a query. If p_only is given, only entries with those tags are considered. A perfect match scores about 1, before core.distance_penalty is subtracted. For a street, number_words are the words of the query from the house number onwards, and number_score is the bonus to add if that house number exists. is_exact means that every word matched without a spelling correction. other_words are the words, apart from numbers, that are neither in the entry''s name nor in its address or city. is_whole_name means that the query has every word of the name.';
 revoke all on function core.ranked_entries(text, tsquery, float8, float8) from public;
 grant execute on function core.ranked_entries(text, tsquery, float8, float8) to saferoute_api;

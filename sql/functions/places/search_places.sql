@@ -45,6 +45,20 @@ begin
         end loop;
         v_shown := v_shown || v_place;
     end loop;
+    -- Tell houses with the same address apart. The postcode is not stored, so it cannot choose between them.
+    for v_n in 1..cardinality(v_shown) loop
+        v_place := v_shown[v_n];
+        continue when v_place.kind <> 'address' or v_place.notice is not null;
+        foreach v_earlier in array v_shown loop
+            continue when (v_earlier.name, v_earlier.kind, v_earlier.city_id) <> (v_place.name, v_place.kind, v_place.city_id)
+                or v_earlier.score < v_place.score - 0.1
+                or core.flat_distance(v_earlier.lon, v_earlier.lat, v_place.lon, v_place.lat) < 300;
+            v_place.address := (core.settlement_at(st_point(v_place.lon, v_place.lat, 4326), '')).area;
+            v_place.notice := 'The map has this address in more than one place.';
+            v_shown[v_n] := v_place;
+            exit;
+        end loop;
+    end loop;
     return (
         with cities as materialized (
             select c.city_id, c.name, (core.city_facts(c)).display_name

@@ -12,8 +12,7 @@ begin
     select left(p.name, 60), case when p.kind in ('town', 'village') then left(p.name, 60) end into area, town
     from core.places as p
     cross join lateral (
-        select core.metres_apart(p_position, p.geom)
-            / case p.kind when 'town' then 2000 when 'suburb' then 1200 when 'village' then 800 else 600 end
+        select core.metres_apart(p_position, p.geom) / core.settlement_radius(p.kind)
     ) as d (share)
     where p.kind in ('town', 'village', 'hamlet', 'suburb', 'quarter', 'neighbourhood')
         and p.geom && v_box and d.share < 1 and p.name <> p_city_name

@@ -4,14 +4,14 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_flat constant text := 'flat|apt|apartment|unit|suite|ste|room|floor|apartamento|apto|piso|depto|dpto|appartement|appt'
-        '|wohnung|whg|квартира|кв|офис|फ्लैट';
+        '|wohnung|whg|квартира|кв|офис|подъезд|этаж|फ्लैट';
     -- A Chinese character that can be part of the name of a province, a city or a district.
     v_han constant text := '(?:(?![省市縣县區区鎮镇鄉乡路街])[\u3400-\u9fff])';
     v_text text := lower(normalize(p_query, nfkc));
 begin
     v_text := regexp_replace(v_text, format(
-        '(?<![^\s,])(?:(?:%s)(?:[.\s#]*(?:no\.? ?)?[a-z]?[0-9]+[a-z]?|\.? [a-z])|[0-9]+(?:st|nd|rd|th) floor)(?![^\s,/-])[\s,/-]*'
-        '|^#[0-9]+[a-z]?[\s,-]+(?=[0-9])|^[0-9]+[a-z]?, *(?=[0-9]+[a-z]? )|(?<=[號号])\s*[0-9]+[樓楼室f].*', v_flat), '', 'g');
+        '(?<![^\s,])(?:(?:%s)(?:[.\s#]*(?:no\.? ?)?[a-z]?[0-9]+[a-z]?|\.? [a-z])|[0-9]+(?:st|nd|rd|th) floor|[0-9]+(?:er|e|ème) étage)(?![^\s,/-])[\s,/-]*'
+        '|^#[0-9]+[a-z]?[\s,-]+(?=[0-9])|^(?:[0-9]+[a-z]?,|[0-9]/[0-9][, ]) *(?=[0-9]+[a-z]? )|(?<=[號号])\s*[0-9]+[樓楼室栋棟幢单單f].*', v_flat), '', 'g');
     if octet_length(v_text) > length(v_text) then
         -- Russian and Chinese addresses begin with the region. Move the city to the end, where it is optional.
         v_text := regexp_replace(
@@ -20,6 +20,7 @@ begin
         v_text := regexp_replace(v_text, format(
             '^[0-9\s]*(?:中国|[台臺]灣)?(?:%1$s{2,3}省)?(%1$s{2,3}[市縣县])?\s*(?:%1$s{1,3}[區区鎮镇鄉乡市])?\s*(?:%1$s{2}里(?:[0-9]+鄰)?)?'
             '([\u3400-\u9fff]{2,}[路街道巷].*)$', v_han), '\2, \1');
+        v_text := regexp_replace(v_text, '(?<=[0-9])(?:[號号]?)之(?=[0-9])', '-', 'g');
         -- Write "дом 34, корпус 1" as the map does: "34к1".
         v_text := regexp_replace(v_text, '(?<![а-я])(?:дом|д)[.\s]*(?=[0-9])', '', 'g');
         v_text := regexp_replace(v_text, '(?<=[0-9])[\s,]*(?:(к)(?:орпус|орп)?|(с)(?:троение|тр)?)[.\s]*(?=[0-9])', '\1\2', 'g');

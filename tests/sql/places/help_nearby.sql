@@ -1,6 +1,6 @@
 -- Tests the search for nearby open places where a walker can get help. 1 June 2020 is a Monday.
 begin;
-select plan(10);
+select plan(11);
 
 select tests.add_streets();
 create function pg_temp.help(p_at timestamptz) returns json language sql as $$
@@ -47,6 +47,12 @@ select is(round((pg_temp.help('2020-06-01 12:00+01') #>> '{places,0,length_m}'):
 select throws_ok($$select api.help_nearby(100, 10)$$, 'SR014', null, 'a position outside every city is refused');
 
 reset role;
+update core.places set kind = 'florist', open_minutes = null
+where name = 'Day Shop';
+select results_eq(
+    $$select 'Day Shop unknown' = any(pg_temp.listed(t)) from unnest('{2020-06-01 12:00+01,2020-06-01 03:00+01}'::timestamptz[]) as t$$,
+    '{t,f}'::boolean[], 'an ordinary shop without hours is listed by day only'
+);
 delete from core.places
 where name <> 'Police';
 select alike(pg_temp.help('2020-06-01 12:00+01') ->> 'notice', 'No place within 2 km is known to be open%', 'the notice does not count a place with unknown hours as open');

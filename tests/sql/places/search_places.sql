@@ -1,6 +1,6 @@
 -- Tests the search for addresses, street crossings, named places and categories of place such as "pharmacy".
 begin;
-select plan(39);
+select plan(45);
 
 select tests.add_streets();
 select tests.add_street(20, 'Rua Vinte e Cinco de Abril', 0, 900, 300, 900);
@@ -18,7 +18,8 @@ from
         values
         ('High Street', '14', 50), ('High Street', '14 B', 190), ('High Street', '21-25', 500), ('Cross Yard', '2', 900),
         ('High Street', '2', 10), ('High Street', '3/14', 20), ('Липовая улица', '34к1', 10), ('Липовая улица', '34', 300),
-        ('Липовая улица', '36 корпус 2', 500), ('楓林路', '16號', 10), ('市民大道', '5', 10)
+        ('Липовая улица', '36 корпус 2', 500), ('楓林路', '16號', 10), ('楓林路', '16-1', 200),
+        ('Cross Yard', '2', 2400), ('Cross Yard', '9', 2400), ('市民大道', '5', 10)
     ) as a (street, tag, x),
     core.house_numbers(a.tag) as h;
 insert into core.places (city_id, kind, name, other_names, street, geom)
@@ -36,6 +37,8 @@ from
         ('pharmacy', 'Green Cross', '{}', null, 100),
         ('pharmacy', 'Far Pharmacy', '{}', null, 1500),
         ('station', 'Old Market', '{Altmarkt}', null, 300),
+        ('village', 'Westby', '{}', null, 800),
+        ('village', 'Eastby', '{}', null, 2500),
         ('bar', 'Room 39', '{}', null, 700),
         ('cafe', 'Old Market', '{}', null, 10),
         ('cafe', 'Beans', '{}', 'Hill Lane', 200),
@@ -81,16 +84,26 @@ select is(pg_temp.best('high st 99 14'), 'street: High Street', 'the number of a
 select is_empty(
     $$select q from unnest(array[
         'Flat 2, 14 High Street', 'Apt 2 14 High St', 'Unit 2/14 High St', '#2 14 High St', '2nd floor, 14 High St', '14 High St, Apt. 2B',
-        '2, 14 High Street', '2/14 High Street', '2-14 High Street'
+        '2, 14 High Street', '2/14 High Street', '2-14 High Street', '1/2 14 High Street', '3e étage, 14 High Street'
     ]) as q where pg_temp.best(q) is distinct from 'address: High Street 14'$$,
     'the number of a flat may come first'
 );
 select is(pg_temp.search('2/14 High St') -> 0 ->> 'notice', 'This was read as flat 2 of house 14.', 'an ambiguous pair of numbers gets a notice');
 select is(pg_temp.best('3/14 High St'), 'address: High Street 3/14', 'a pair of numbers is a house number if the map has it');
 select is_empty(
-    $$select q from unnest(array['14c High St', 'High St 14 c', '2/99 High St', 'High St 2/7', '3 High St', 'Липовая улица 34к2']) as q
+    $$select q from unnest(array['14c High St', 'High St 14 c', '2/99 High St', 'High St 2/7', '3 High St', 'Липовая улица 34к2',
+        '14 c High St', '2 bis High Street', '楓林路16弄3號']) as q
     where pg_temp.search(q) -> 0 ->> 'missing_house_number' is null$$,
     'another house is never returned without a notice'
+);
+select is(pg_temp.search('14 High Close') -> 0 ->> 'notice', 'No street of that exact name was found. This is High Street.', 'another kind of street gets a notice');
+select is(pg_temp.search('2 Cross Yard Eastby') -> 0 ->> 'address', 'Eastby', 'a typed village chooses between two houses of one address');
+select is(pg_temp.search('9 Cross Yard, Westby') -> 0 ->> 'notice', 'This house is nearer to Eastby than to Westby.', 'a house in another village gets a notice');
+select is(pg_temp.search('2 Cross Yard WA2 2BB') -> 0 ->> 'notice', 'The map has this address in more than one place.', 'a repeated address gets a notice');
+select results_eq(
+    $$select pg_temp.best(q) from unnest(array['楓林路16之1號', '楓林路16號3栋2单元', 'Липовая д.34 подъезд 1 этаж 5']) as q$$,
+    $$values ('address: 楓林路 16-1'), ('address: 楓林路 16號'), ('address: Липовая улица 34')$$,
+    'a subdivided number is kept, and a building, an entrance and a floor are dropped'
 );
 select is(pg_temp.best('Flat 2, High Street'), 'street: High Street', 'a flat without a house number gives the street');
 select is(pg_temp.best('room 39'), 'bar: Room 39', 'a name that looks like a flat is found');
@@ -126,9 +139,18 @@ select is_empty(
         U&'\200e53.0015, -2.5955', 'I am here: https://maps.google.com/?q=53.0015%2C-2.5955', 'https://maps.apple.com/?ll=53.0015,-2.5955&q=Pin',
         'https://www.google.com/maps/place/Home/@53.1,-2.6,17z/data=' || repeat('!4m6', 60) || '!3d53.0015!4d-2.5955',
         'https://www.openstreetmap.org/?mlat=53.0015&mlon=-2.5955#map=17/53.1/-2.6', 'https://www.openstreetmap.org/#map=17/53.0015/-2.5955',
+        'https://www.google.com/maps/dir/53.1,-2.6/53.0015,-2.5955/@53.2,-2.7,15z',
+        'https://www.openstreetmap.org/directions?route=53.1%2C-2.6%3B53.0015%2C-2.5955#map=15/53.2/-2.7',
         'https://yandex.ru/maps/?ll=-2.5955%2C53.0015&z=17'
     ]) as q where pg_temp.best(q) is distinct from 'coordinates: 53.00150, -2.59550'$$,
     'a position is found as map apps share it'
+);
+select is_empty(
+    $$select q from unnest(array[
+        'https://www.google.com/maps/search/14+High+Street/@53.2,-2.7,14z', 'https://maps.apple.com/?sll=53.2,-2.7&q=14+High+Street',
+        'https://www.google.com/maps/dir/53.1,-2.6/Home/@53.2,-2.7,15z'
+    ]) as q where pg_temp.search(q)::text <> '[]'$$,
+    'the centre of the view is not taken for the place that a link searches for'
 );
 select is(pg_temp.search('https://maps.example/high-street')::text, '[]', 'a link without a position finds nothing');
 select throws_ok($$select pg_temp.search('95.5, 200.5')$$, 'SR010', null, 'coordinates out of range are rejected');
