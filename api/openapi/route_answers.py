@@ -104,6 +104,7 @@ COMPONENTS: dict[str, Schema] = {
                 light_unknown_m=METRES,
                 **_ISOLATION,
                 **_TRAFFIC,
+                forbidden_crossings=nullable(WHOLE),
                 method=TEXT,
                 steps=list_of(
                     record(
@@ -216,6 +217,7 @@ COMPONENTS: dict[str, Schema] = {
         covered_share=SHARE,
         length_m=METRES,
         **_ISOLATION,
+        fast_road_m=nullable(METRES),
         notice=nullable(TEXT),
         city=TEXT,
         local_time=LOCAL,

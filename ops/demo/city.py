@@ -204,7 +204,7 @@ class _City:
         if len(run) < 2:
             return
         if arterial is not None:
-            tags = {"highway": arterial, "lit": "yes"}
+            tags = {"highway": arterial, "lit": "yes", "maxspeed": "30 mph"}
         elif place[0] > HILL[0] and place[1] > HILL[1] and self.rng.random() < 0.3:
             tags = {"highway": "steps"}
         else:

@@ -29,7 +29,7 @@ from ops.streets.files import MOST_DEGREES, too_wide
 from ops.streets.network import Streets, cut, read
 from ops.streets.schedule import Clock
 
-READER = 5
+READER = 6
 """The version of the code that reads streets. Increase it if a change yields different streets from
 the same file, so that the next import reads the file again.
 """

@@ -18,6 +18,18 @@ the road is fast or tagged as having no sidewalk. Such short tunnels are underpa
 a sidewalk that nobody has mapped.
 """
 _EXPRESS_KMH = 80
+_LIMIT_KEYS = ("maxspeed", "maxspeed:forward", "maxspeed:backward")
+_ZONE_KEYS = ("maxspeed:type", "source:maxspeed", "zone:maxspeed", "zone:traffic")
+_IMPLIED_KMH = {
+    **{"rural": 80, "trunk": 80, "motorroad": 80, "expressway": 80},
+    **{"national": 97, "nsl_single": 97, "nsl_dual": 113, "none": 130},
+}
+"""The limits that are written as words, as in "DE:rural".
+
+Rural limits differ between countries, but nearly all are 80 km/h or more.
+"""
+_WIDE_ROAD_KMH = 60
+"""The speed that is assumed for four or more lanes without a sidewalk and without a limit."""
 _DEEPEST_M = 0.2
 _QUANTITY = re.compile(r"(\d*[.,]?\d+)\s*(cm|mph|ft|feet|in|'|\")?")
 _METRES = {"cm": 0.01, "ft": 0.3048, "feet": 0.3048, "'": 0.3048, "in": 0.0254, '"': 0.0254}
@@ -43,11 +55,11 @@ def hazard(tags: Tags, length_m: Callable[[], float]) -> str | None:
         is_fast = highway in _TRUNK or (highway in _MAIN and tags.get("oneway") in ("yes", "-1"))
         if sidewalk is False or is_fast or length_m() > longest_m:
             return CAR_TUNNEL
-    if is_expressway or (
-        highway in _TRUNK and (sidewalk is False or speed_kmh(tags) >= _EXPRESS_KMH)
-    ):
-        return EXPRESSWAY
-    return None
+    # An ordinary two-way trunk road stays walkable at any speed, because it may be a village's only
+    # road. Walks avoid it and warn of it.
+    is_divided = highway == "trunk_link" or tags.get("oneway") in ("yes", "-1") or _is_wide(tags)
+    is_hostile = highway in _TRUNK and (sidewalk is False or speed_kmh(tags) >= _EXPRESS_KMH)
+    return EXPRESSWAY if is_expressway or (is_divided and is_hostile) else None
 
 
 def is_deep_ford(tags: Tags) -> bool:
@@ -64,9 +76,23 @@ def is_deep_ford(tags: Tags) -> bool:
 
 
 def speed_kmh(tags: Tags) -> float:
-    """Return the speed limit in km/h, or 0 if the map gives no number."""
-    found = _QUANTITY.match(tags.get("maxspeed") or "")
-    return _number(found[1]) * (1.609 if found[2] == "mph" else 1) if found else 0
+    """Return the highest speed limit in km/h that the tags give or imply, or 0 if they do not."""
+    limits = [part for key in _LIMIT_KEYS for part in (tags.get(key) or "").split(";") if part]
+    if limits:
+        return max(map(_limit_kmh, limits))
+    implied = (_IMPLIED_KMH.get((tags.get(key) or "").partition(":")[2], 0) for key in _ZONE_KEYS)
+    return max(implied) or (_WIDE_ROAD_KMH if _is_wide(tags) and has_sidewalk(tags) is False else 0)
+
+
+def _limit_kmh(text: str) -> float:
+    if found := _QUANTITY.match(text.strip()):
+        return _number(found[1]) * (1.609 if found[2] == "mph" else 1)
+    return _IMPLIED_KMH.get(text.rpartition(":")[2].strip(), 0)
+
+
+def _is_wide(tags: Tags) -> bool:
+    lanes = _QUANTITY.match(tags.get("lanes") or "")
+    return lanes is not None and _number(lanes[1]) >= 4
 
 
 def _number(text: str) -> float:

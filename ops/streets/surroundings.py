@@ -55,7 +55,7 @@ _PUBLIC_ROADS = {
     *("trunk", "primary", "secondary", "tertiary", "unclassified", "residential", "living_street"),
     *("primary_link", "secondary_link", "tertiary_link", "busway"),
 }
-_MAIN_ROADS = {"trunk", "primary", "secondary"}
+_MAIN_ROADS = {"motorway", "trunk", "primary", "secondary"}
 CROSSINGS = ("lights", "markings", "no crossing")
 _TRAFFIC = ("main road", *CROSSINGS)
 """The kinds that only the import needs. They are not stored in core.road_surroundings."""
@@ -99,7 +99,7 @@ def is_public_road(tags: Tags) -> bool:
 
 
 def is_main_road(tags: Tags) -> bool:
-    """Return whether a way is a trunk, primary or secondary road, or a slip road of one."""
+    """Return whether a way is a secondary or more important road, or a slip road of one."""
     return (tags.get("highway") or "").removesuffix("_link") in _MAIN_ROADS
 
 

@@ -30,6 +30,11 @@ def replace(
     _insert_vertices(connection, city_id, streets)
     _copy_edges(connection, city_id, streets, bars)
     _copy_closures(connection, city_id, closed)
+    has_traffic_tags = any(way.speed_kmh or way.has_sidewalk is not None for way in streets.ways)
+    connection.execute(
+        "update core.cities set has_traffic_tags = %s where city_id = %s",
+        [has_traffic_tags, city_id],
+    )
     surroundings.store(connection, city_id, streets.surroundings)
     # Analyze with a quarter of the usual sample, which is faster and is enough to plan the queries
     # below. Autovacuum takes a full sample later.

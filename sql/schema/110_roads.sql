@@ -67,7 +67,7 @@ comment on column core.road_edges.sidewalk_of is 'The name of the street that th
 comment on column core.road_edges.isolation is 'The share of the edge''s length that is isolated, 0 to 1. See core.rate_isolation.';
 comment on column core.road_edges.isolation_reason is 'The main reason why the edge is isolated; null if no part of it is.';
 comment on column core.road_edges.road_contacts is 'Where the edge meets a trunk, primary or secondary road; null if nowhere, or if an earlier release imported it.';
-comment on column core.road_edges.speed_kmh is 'The speed limit; null if the map gives no number.';
+comment on column core.road_edges.speed_kmh is 'The speed limit that the map gives or implies; null if it does not.';
 comment on column core.road_edges.has_shops is 'Whether shops, bars or restaurants line the edge. It is set for lit edges only.';
 comment on column core.road_edges.crossing_share is 'The number of unmarked crossings of main roads that the edge pays for: usually 0.5 for each side of a road that it meets. See core.find_road_contacts.';
 create index if not exists road_edges_geom on core.road_edges using gist (geom);

@@ -39,6 +39,11 @@ from (
 
     -- Notes on what lies ahead. The argument of "cross" is a road's name, or else the phrase "main road".
     ('cross', array['cross %s', 'cruza %s', 'traversez %s', '%s überqueren', 'atravesse %s', '%s पार करें']),
+    ('cross without a crossing', array[
+        'cross %s (the map says that there is no crossing here)', 'cruza %s (según el mapa, aquí no hay paso de peatones)',
+        'traversez %s (selon la carte, il n’y a pas de passage ici)', '%s überqueren (laut Karte gibt es hier keinen Übergang)',
+        'atravesse %s (segundo o mapa, não há travessia aqui)', '%s पार करें (नक्शे के अनुसार यहाँ कोई क्रॉसिंग नहीं है)'
+    ]),
     ('main road', array['the main road', 'la vía principal', 'la route principale', 'die Hauptstraße', 'a via principal', 'मुख्य सड़क']),
     ('take steps', array['take the steps', 'toma las escaleras', 'prenez l’escalier', 'die Treppe nehmen', 'use a escada', 'सीढ़ियों से जाएँ']),
     ('take tunnel', array[

@@ -1,5 +1,6 @@
 """Main roads and their crossings, from the import of an OSM file to walks and their directions."""
 
+import json
 from typing import Any
 
 import psycopg
@@ -47,6 +48,12 @@ SCENES: dict[str, list[tuple[list[tuple[int, int]], dict[str, str]]]] = {
     "fast road with a sidewalk": [(STRAIGHT, FAST | {"sidewalk": "both"}), (ROUND, OTHER)],
     "slip road": [(STRAIGHT, {"highway": "primary_link"}), (ROUND, OTHER)],
     "only a fast road": [(STRAIGHT, FAST)],
+    "only a trunk road": [(STRAIGHT, {"highway": "trunk", "ref": "A 7", "maxspeed": "60 mph"})],
+    "slip road of a motorway": [(STRAIGHT, HOMES), (ACROSS, {"highway": "motorway_link"})],
+    "no crossing, and a long way round": [
+        *((STRAIGHT, HOMES), (ACROSS, MAIN), ([(400, 0)], {"crossing": "no"})),
+        ([(0, 0), (400, 600), (800, 0)], OTHER),
+    ],
     "lights": [
         *((STRAIGHT, HOMES), (BENT, OTHER), ([(400, -200), (400, 0), (400, 80)], MAIN)),
         ([(400, 80), (400, 200)], MAIN),
@@ -109,13 +116,19 @@ def imported(shared_database: str, tmp_path_factory: pytest.TempPathFactory) -> 
     path = write_text(tmp_path_factory.mktemp("traffic") / "scenes.osm", *nodes, *ways)
     with psycopg.connect(shared_database) as connection:
         osm.load(owners_conninfo(connection), path, "Scenes")
+        row = [node(n + 1, 25 + n / 100, 45) for n in range(3)]
+        bare = write_text(path, *row, way(1, [1, 2], MAIN), way(2, [2, 3], HOMES))
+        osm.load(owners_conninfo(connection), bare, "Without tags")
+
+
+def ends_of(scene: str) -> list[float]:
+    number = list(SCENES).index(scene)
+    return [*position(number, 0, 0), *position(number, 800, 0)]
 
 
 def ask(db: psycopg.Connection, scene: str, at: str, guidance: str = "true") -> Any:
-    number = list(SCENES).index(scene)
-    ends = [*position(number, 0, 0), *position(number, 800, 0)]
     query = "select api.safe_routes(%s, %s, %s, %s, %s, guidance => %s)"
-    return db.execute(query, [*ends, at, guidance]).fetchone()[0]
+    return db.execute(query, [*ends_of(scene), at, guidance]).fetchone()[0]
 
 
 @pytest.mark.parametrize(
@@ -125,6 +138,8 @@ def ask(db: psycopg.Connection, scene: str, at: str, guidance: str = "true") -> 
         ("two carriageways, closed to walkers", ["Cross A 7"]),
         ("staggered junction", ["Cross Main Road"]),
         ("two main roads", ["Cross Main Road"]),
+        ("slip road of a motorway", ["Cross the main road"]),
+        ("no crossing", ["Cross Main Road (the map says that there is no crossing here)"]),
         ("same side", []),
         ("bridge", []),
     ],
@@ -153,6 +168,7 @@ def walks(db: psycopg.Connection, scene: str, at: str) -> list[Any]:
         ("slip road", 800, 0, "follows a fast road"),
         ("lights", 0, 1, ""),
         ("no crossing", 0, 1, "crosses Main Road where the map says that there is no crossing"),
+        ("no crossing, and a long way round", 0, 1, "there is no crossing"),
     ],
 )
 def test_the_cautious_walk_avoids_the_traffic_that_the_shortest_reports(
@@ -168,10 +184,44 @@ def test_the_cautious_walk_avoids_the_traffic_that_the_shortest_reports(
 
 
 def test_traffic_that_cannot_be_avoided_is_reported(shared_db: psycopg.Connection) -> None:
-    assert "follows a fast road" in ask(shared_db, "only a fast road", DAY)["notice"]
+    for scene in ("only a fast road", "only a trunk road"):
+        assert "follows a fast road" in ask(shared_db, scene, DAY)["notice"]
     for scene in ("crossing without markings", "widely staggered junction"):
         [walk] = walks(shared_db, scene, DAY)
         assert walk["unmarked_crossings"] == 1, scene
+
+
+def test_a_forbidden_crossing_overrides_only_the_usual_limit_on_detours(
+    shared_db: psycopg.Connection,
+) -> None:
+    scene = "no crossing, and a long way round"
+    assert [walk["forbidden_crossings"] for walk in walks(shared_db, scene, DAY)] == [1, 0]
+    query = "select api.safe_routes(%s, %s, %s, %s, %s, max_detour => 0.1)"
+    answer = shared_db.execute(query, [*ends_of(scene), DAY]).fetchone()[0]
+    assert [walk["properties"]["forbidden_crossings"] for walk in answer["features"]] == [1]
+
+
+def test_a_rated_route_reports_its_fast_roads_and_that_its_risk_is_unknown(
+    shared_db: psycopg.Connection,
+) -> None:
+    line = ask(shared_db, "fast road", DAY)["features"][0]["geometry"]
+    rated = shared_db.execute("select api.route_safety(%s, %s)", [json.dumps(line), DAY])
+    [(answer,)] = rated
+    assert (answer["risk"], answer["fast_road_m"]) == (None, pytest.approx(800, rel=0.05))
+    assert "risk is unknown" in answer["notice"]
+    assert "follows a fast road" in answer["notice"]
+
+
+def test_a_map_without_speeds_or_sidewalks_says_so_on_main_roads(
+    shared_db: psycopg.Connection,
+) -> None:
+    query = "select api.safe_routes(%s, 45, %s, 45, %s) ->> 'notice'"
+    on_main_road, among_homes = (
+        shared_db.execute(query, [lon, lon + 0.008, DAY]).fetchone()[0] for lon in (25.001, 25.011)
+    )
+    assert "no speed limits" in on_main_road
+    assert "no speed limits" not in among_homes
+    assert "no speed limits" not in ask(shared_db, "two main roads", DAY)["notice"]
 
 
 def test_a_road_with_a_sidewalk_is_not_fast(shared_db: psycopg.Connection) -> None:

@@ -19,7 +19,7 @@ from ops.streets.walkable import CLOSED, NOT_FOR_WALKERS
 # Digests of the files for seed 1. They change if the generator changes, but must not depend on the
 # machine, the Python version or the hash seed.
 DIGESTS = {
-    "wexbourne.osm.pbf": "b83afe0b1c9fade6fd114a6178861717df07c32854385cb7b0863b90df179345",
+    "wexbourne.osm.pbf": "492b5868ba8bc38066a9591a380487bed8bb9245e4983f9975833648b610c704",
     "wexshire-street.csv": "ae1c3c53a1724d58f70f993352cd6f5a3bbf7f9770f160c82e590506c98cfb60",
     "incidents.csv": "41b5890656051556e6fc1dafa8d7b798320dce4dbc22f5af30f535100ff8b790",
 }

@@ -4,7 +4,7 @@ it lies.
 
 import pytest
 
-from ops.streets.hazards import CAR_TUNNEL, DEEP_FORD, EXPRESSWAY, hazard
+from ops.streets.hazards import CAR_TUNNEL, DEEP_FORD, EXPRESSWAY, hazard, speed_kmh
 from ops.streets.walkable import level
 
 
@@ -27,8 +27,11 @@ def tags(text):
         ("highway=residential|tunnel=building_passage", 200, None),
         ("highway=footway|tunnel=yes", 500, None),
         ("highway=primary|expressway=yes", 500, EXPRESSWAY),
-        ("highway=trunk|sidewalk=none", 500, EXPRESSWAY),
-        ("highway=trunk|maxspeed=55 mph", 500, EXPRESSWAY),
+        ("highway=trunk|oneway=yes|sidewalk=none", 500, EXPRESSWAY),
+        ("highway=trunk|oneway=yes|maxspeed=55 mph", 500, EXPRESSWAY),
+        ("highway=trunk|lanes=4|maxspeed=55 mph", 500, EXPRESSWAY),
+        ("highway=trunk_link|maxspeed=55 mph", 500, EXPRESSWAY),
+        ("highway=trunk|maxspeed=60 mph|sidewalk=no", 500, None),
         ("highway=trunk|maxspeed=55", 500, None),
         ("highway=trunk|maxspeed=RU:urban", 500, None),
         ("highway=trunk|expressway=yes|sidewalk=left", 500, None),
@@ -43,6 +46,29 @@ def tags(text):
 )
 def test_dangerous_ways_are_recognised_by_their_tags(text, length_m, reason):
     assert hazard(tags(text), lambda: length_m) == reason
+
+
+@pytest.mark.parametrize(
+    ("text", "kmh"),
+    [
+        ("maxspeed=60 mph", 97),
+        ("maxspeed=50;100", 100),
+        ("maxspeed=DE:rural", 80),
+        ("maxspeed=GB:nsl_single", 97),
+        ("maxspeed=national", 97),
+        ("maxspeed=none", 130),
+        ("maxspeed:forward=100|maxspeed:backward=70", 100),
+        ("maxspeed:type=GB:nsl_dual", 113),
+        ("maxspeed=50|source:maxspeed=DE:rural", 50),
+        ("lanes=4|sidewalk=no", 60),
+        ("lanes=4|sidewalk=no|maxspeed=40", 40),
+        ("lanes=4", 0),
+        ("maxspeed=RU:urban", 0),
+        ("source:maxspeed=survey 2019", 0),
+    ],
+)
+def test_the_speed_is_read_however_the_map_gives_it(text, kmh):
+    assert round(speed_kmh(tags(text))) == kmh
 
 
 @pytest.mark.parametrize(

@@ -98,12 +98,15 @@ export function facts(walk, answer) {
   const shortest = answer.features[0].properties;
   const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
   const unknownMetres = walk.length_m * (1 - walk.covered_share);
-  const good = walk !== shortest ? gains(walk, shortest) : answer.features.length === 1 && walk.risk !== null ? [t("only_walk")] : [];
+  const isOnlyWalk = answer.features.length === 1 && walk.risk !== null;
+  const meetsDanger = walk.forbidden_crossings > 0 || walk.fast_road_m >= FAST_M;
+  const good = walk !== shortest ? gains(walk, shortest) : isOnlyWalk && !meetsDanger ? [t("only_walk")] : [];
   const bad = [
     riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
     walk.isolated_m >= ISOLATED_M && t("has_isolated", { distance: distance(walk.isolated_m) }),
     walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     walk.unmarked_crossings > 0 && t("has_crossings", { n: number(walk.unmarked_crossings) }),
+    walk.forbidden_crossings > 0 && t("has_forbidden"),
     walk.risk === null ? t("nothing_known") : unknownMetres >= 10 && t("partly_known", { distance: distance(unknownMetres) }),
   ].filter(Boolean);
   // `data_until` is the first moment without data, in the crime source's time zone. Subtract a day

@@ -55,6 +55,9 @@ export function reason(error) {
   if (lockedFor) {
     return t("codes_locked", { n: number(Number(lockedFor[0])) });
   }
+  if (error.code === "SR012" && error.details?.includes("closed at that hour")) {
+    return t("way_closed");
+  }
   if (has(`error_${error.code}`)) {
     return t(`error_${error.code}`);
   }

@@ -27,7 +27,8 @@ begin
         ) as k
         where k.gap_m is null or k.gap_m > v_landing_m
         union all
-        select s.ordinality::integer, null, jsonb_build_array(jsonb_build_object('phrase', 'cross', 'road', s.crossed_road))
+        select s.ordinality::integer, null, jsonb_build_array(jsonb_build_object(
+            'phrase', case s.crossing when 'forbidden' then 'cross without a crossing' else 'cross' end, 'road', s.crossed_road))
         from unnest(p_segments) with ordinality as s
         where s.crossing is not null
         order by 1, 2 nulls first

@@ -1,7 +1,8 @@
 create or replace function core.ranked_entries(p_query text, p_only tsquery, p_lon float8, p_lat float8)
 returns table (
     entry core.search_entries, score float8, number_words text[], number_score float8, is_exact boolean, other_words text[],
-    is_whole_name boolean)
+    is_whole_name boolean
+)
 language plpgsql stable parallel safe security invoker rows 30
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'

@@ -8,10 +8,12 @@ declare
     -- therefore lowers the score however long and safe the rest of the route is.
     v_spoiling_m constant float8 := 500;
     v_most_lost constant float8 := 0.75;
+    v_least_fast_m constant float8 := 50;
     v_period constant tstzrange := core.city_data_period(p_city.city_id);
     v_line record;
     v_isolated record;
     v_is_dark boolean;
+    v_traffic text;
     v_kept float8 := 1;
 begin
     with segments as materialized (
@@ -27,6 +29,7 @@ begin
         sum(s.risk * (s.to_m - s.from_m)) as exposure_m,
         sum(s.known_share * (s.to_m - s.from_m)) as known_m,
         sum(s.isolated_m) as isolated_m,
+        sum(s.fast_m) as fast_m,
         array(select l from segments as a cross join lateral unnest(a.isolated_legs) as l) as isolated_legs,
         json_agg(json_build_object(
             'from_m', round(s.from_m::numeric, 1),
@@ -43,21 +46,32 @@ begin
     if v_is_dark then
         v_kept := 1 - greatest(least(1, v_line.isolated_m / v_line.length_m), least(v_most_lost, v_line.isolated_m / v_spoiling_m));
     end if;
+    -- Fast roads lower the score in the same way, at every hour. A shorter piece is usually the way across the road.
+    if v_line.fast_m >= v_least_fast_m then
+        v_kept := least(v_kept, 1 - least(v_most_lost, greatest(v_line.fast_m / v_line.length_m, v_line.fast_m / v_spoiling_m)));
+        v_traffic := format('This route follows a fast road without a mapped sidewalk for %s m.', 10 * round(v_line.fast_m / 10));
+    end if;
     return json_build_object(
         'score', case when v_line.known_m > 0 then round((100 * v_kept * (1 - v_line.exposure_m / v_line.length_m))::numeric) end,
-        'risk', round((v_line.exposure_m / v_line.length_m)::numeric, 4),
+        -- A city without any crime data has no mean risk to assume.
+        'risk', case when v_line.known_m > 0 or v_line.exposure_m > 0 then round((v_line.exposure_m / v_line.length_m)::numeric, 4) end,
         'exposure', round(v_line.exposure_m::numeric, 1),
         'covered_share', round((v_line.known_m / v_line.length_m)::numeric, 4),
         'length_m', round(v_line.length_m::numeric, 1),
         'isolated_m', round(v_line.isolated_m::numeric, 1),
         'isolated_stretches', v_isolated.stretches,
-        'notice', nullif(concat_ws(' ', core.violence_notice(p_city.city_id, p_line), 'This route ' || v_isolated.summary || '.'), ''),
+        'fast_road_m', round(v_line.fast_m::numeric, 1),
+        'notice', nullif(concat_ws(' ', case
+            when v_line.known_m > 0 then core.violence_notice(p_city.city_id, p_line)
+            else 'No source of crime data covers this route: its risk is unknown.'
+        end, v_traffic, 'This route ' || v_isolated.summary || '.'), ''),
         'city', p_city.name,
         'local_time', to_char(p_at at time zone p_city.time_zone, 'YYYY-MM-DD"T"HH24:MI'),
         'is_dark', v_is_dark,
         'data_from', lower(v_period),
         'data_until', upper(v_period),
-        'method', 'score = 100 * (1 - risk), lowered after dark by the isolated metres; risk of the nearest street every 25 m, weighed by length',
+        'method', 'score = 100 * (1 - risk), lowered after dark by the isolated metres; risk of the nearest street every 25 m, weighed by length'
+            || case when v_traffic is null then '' else '; also lowered by the metres of fast road' end,
         'segments', v_line.segments);
 end
 $$;

@@ -1,5 +1,8 @@
 create or replace function core.risk_along(p_city core.cities, p_line geometry, p_at timestamptz)
-returns table (segment integer, from_m float8, to_m float8, risk float8, known_share float8, geom geometry, isolated_legs core.isolated_leg[])
+returns table (
+    segment integer, from_m float8, to_m float8, risk float8, known_share float8, geom geometry, isolated_legs core.isolated_leg[],
+    fast_m float8
+)
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
@@ -29,6 +32,7 @@ begin
     risks as (
         select
             s.segment, avg(coalesce(n.risk, t.mean_risk)) as risk, avg(coalesce(n.is_known, 0)) as known_share,
+            sum(s.length_m * n.is_fast::integer) as fast_m,
             array_agg((
                 s.starts_m, s.length_m, s.length_m * coalesce(n.isolation, 1), n.street,
                 coalesce(n.isolation_reason, 'away from streets'), st_transform(s.at, 4326)
@@ -41,7 +45,7 @@ begin
             select
                 core.assumed_risk(l, t.all_factors, t.street_factors, t.mean_risk) as risk,
                 core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.isolation, e.isolation_reason,
-                (l.all_density is not null)::integer as is_known
+                (l.all_density is not null)::integer as is_known, l.is_fast
             from core.road_links as l inner join core.road_edges as e on e.edge_id = l.edge_id
             where l.city_id = p_city.city_id and l.bounds && box(st_expand(s.at, v_reach_m))
             -- Treat a tunnel as 10 m farther away, because a line that passes over one more likely follows the street
@@ -53,7 +57,7 @@ begin
     )
 
     select s.segment, s.from_m, s.to_m, r.risk, r.known_share::float8,
-        st_transform(st_linesubstring(v_line, s.from_m / v_length_m, least(1, s.to_m / v_length_m)), 4326), r.isolated_legs
+        st_transform(st_linesubstring(v_line, s.from_m / v_length_m, least(1, s.to_m / v_length_m)), 4326), r.isolated_legs, r.fast_m
     from segments as s inner join risks as r on r.segment = s.segment
     order by s.segment;
 end

@@ -15,12 +15,13 @@ begin
     cross join lateral (select core.assumed_risk(l, v_terms.all_factors, v_terms.street_factors, v_terms.mean_risk)) as r (risk)
     where l.city_id = p_city_id and l.bounds && p_bounds
         and not (l.all_density is not null and r.risk >= 0.5) and not (p_is_dark and l.night_penalty > 0)
+        and l.base_penalty < 1
         and l.edge_id not in (select unnest(v_closed.edge_ids))
         and l.source not in (select unnest(v_closed.vertex_ids)) and l.target not in (select unnest(v_closed.vertex_ids));
 end
 $$;
 
 comment on function core.safe_links(integer, box, timestamptz, float8, boolean) is
-'Returns the links of a city within p_bounds (metres of its UTM zone) that are safe to walk. Such a link stays open for p_minutes from p_at, has an unknown risk or one below 0.5, and is not isolated if it is dark.';
+'Returns the links of a city within p_bounds (metres of its UTM zone) that are safe to walk. Such a link stays open for p_minutes from p_at, has an unknown risk or one below 0.5, is not isolated if it is dark, and has no full penalty for traffic.';
 revoke all on function core.safe_links(integer, box, timestamptz, float8, boolean) from public;
 grant execute on function core.safe_links(integer, box, timestamptz, float8, boolean) to saferoute_api;

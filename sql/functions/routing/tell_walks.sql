@@ -11,6 +11,7 @@ declare
     v_trip core.trip := p_trip;
     v_found core.found_walk[] := p_found;
     v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour);
+    v_max_detour float8 := p_max_detour;
     v_longest_m float8;
     v_stretches json[];
     v_isolated record;
@@ -34,18 +35,26 @@ begin
             v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, p_max_detour);
         end if;
     end if;
+    -- The usual limit on detours must not lead anybody across a road at crossing=no.
+    if p_max_detour = core.usual_detour() and core.forbidden_crossings(v_routes[cardinality(v_routes)].unmarked_crossings) > 0 then
+        v_max_detour := core.detour_to_cross(v_found, v_routes[cardinality(v_routes)], p_max_detour);
+        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour);
+    end if;
     for v_n in 1..cardinality(v_routes) loop
         v_is_known := v_is_known or core.has_known_risk(v_routes[v_n]);
         v_is_risky := v_is_risky or v_routes[v_n].risky_legs is not null;
     end loop;
     if v_is_known is not true then
-        v_routes := core.routes_without_risk(v_city, v_trip, v_found, p_aversions, p_max_detour);
+        v_routes := core.routes_without_risk(v_city, v_trip, v_found, p_aversions, v_max_detour);
         v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
         v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
         if p_max_detour is not null then
             v_safer := core.safer_walk(v_trip, v_found, v_routes);
         end if;
+    end if;
+    if not v_city.has_traffic_tags then
+        v_notice := nullif(concat_ws(' ', v_notice, core.traffic_notice(v_found, v_routes[cardinality(v_routes)])), '');
     end if;
     -- Skip this query if no walk has a risky stretch. That is the usual case, and the query is just as slow when it
     -- finds nothing.
@@ -77,7 +86,7 @@ begin
         'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
         -- core.with_guidance chooses the walks to return, and then adds their warnings itself.
         'notice', case when p_guidance is null then nullif(array_to_string(array_prepend(v_notice, v_warnings), ' '), '') else v_notice end,
-        'max_detour', p_max_detour,
+        'max_detour', v_max_detour,
         'much_safer_walk', v_safer,
         'features', v_features);
     return case when p_guidance is null then v_answer else core.with_guidance(v_answer, v_trip, v_found, p_guidance) end;

@@ -5,8 +5,6 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Limit detours to 50 % by default, because few people accept a longer one.
-    v_usual_detour constant float8 := 0.5;
     v_most_avoided constant integer := 20;
     v_wish core.walk_wish;
 begin
@@ -15,7 +13,7 @@ begin
     v_wish.aversions := coalesce(p_aversions, '{0,3,12}');
     -- Apply the default detour limit only with the default aversions. A caller who passes aversions gets exactly the
     -- walks for those aversions.
-    v_wish.max_detour := coalesce(p_max_detour, case when p_aversions is null then v_usual_detour end);
+    v_wish.max_detour := coalesce(p_max_detour, case when p_aversions is null then core.usual_detour() end);
     v_wish.avoid := coalesce(p_avoid, '{}');
     if not coalesce(v_wish.max_detour, 0) between 0 and 10 then
         perform core.fail('SR018', format('max_detour %s: send a number from 0 to 10', p_max_detour));
