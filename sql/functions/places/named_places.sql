@@ -27,7 +27,7 @@ begin
         -- The whole house number as it was typed, such as "14b", "14 b" at the end of the address, or "12/3".
         v_typed := coalesce(
             substring(p_query from '(?<![0-9])' || v_number
-                || '(?!st|nd|rd|th|er)(?:[a-zа-я][a-zа-я0-9]*|[-/弄][0-9]+[a-z]?| [a-zа-я](?=,|$))?(?![0-9])'),
+                || '(?!st|nd|rd|th|er)(?:[a-zа-я][a-zа-я0-9]*| 1/2|[-/弄][0-9]+[a-z]?| [a-zа-я](?=,|$))?(?![0-9])'),
             v_match.number_words[1]);
         -- A letter or "bis" before the street's name belongs to the number, unless it may be a point of the compass.
         if v_match.number_words[2] = any(v_match.other_words) and v_match.number_words[2] ~ '^([a-df-mo-rt-vx-z]|bis|ter|quater)$'

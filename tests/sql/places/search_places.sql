@@ -92,7 +92,7 @@ select is(pg_temp.search('2/14 High St') -> 0 ->> 'notice', 'This was read as fl
 select is(pg_temp.best('3/14 High St'), 'address: High Street 3/14', 'a pair of numbers is a house number if the map has it');
 select is_empty(
     $$select q from unnest(array['14c High St', 'High St 14 c', '2/99 High St', 'High St 2/7', '3 High St', 'Липовая улица 34к2',
-        '14 c High St', '2 bis High Street', '楓林路16弄3號']) as q
+        '14 c High St', '14 1/2 High St', '2 bis High Street', '楓林路16弄3號']) as q
     where pg_temp.search(q) -> 0 ->> 'missing_house_number' is null$$,
     'another house is never returned without a notice'
 );
