@@ -19,6 +19,7 @@ begin
         from core.retentions as r
         inner join ops.retentions as o on o.name = r.name
         where r.due_when is not null and not o.waits_for_choice and coalesce(r.name = p_name, not r.is_daily)
+            and (o.kept_for is not null or strpos(r.due_when, '$1') = 0)
         order by r.name
     loop
         v_days := case when strpos(v_rule.due_when, '$2') > 0 then core.days_with_positions() end;

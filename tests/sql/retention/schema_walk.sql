@@ -1,7 +1,7 @@
 -- Every table with a person's id, address or position has a retention, a place in the export and a place in the
 -- erasure, or a stated reason why not.
 begin;
-select plan(7);
+select plan(8);
 
 -- needs_retention is true for a table that holds personal data, but cannot be exported or erased by a user's id.
 create temporary table reasons (relations regclass[], needs_retention boolean, reason text);
@@ -86,6 +86,9 @@ select results_eq(
     $$select kept_for from core.retentions where name in ('reports', 'incidents') order by 1$$,
     'rows that carry their own expiry get the stated retention'
 );
+
+update partman.part_config set retention = null;
+select is(ops.expire(1, 'walks'), 0, 'if positions are kept for ever, no walk expires');
 
 create table core.by_id (watcher_user_id uuid);
 create table core.by_key (walk uuid references core.journeys on delete cascade);
