@@ -32,7 +32,10 @@ begin
             'isolated_stretches', p_isolated_stretches,
             'fast_road_m', core.rounded(p_route.fast_m, 0.1),
             'unmarked_crossings', case when p_route.fast_m is not null then coalesce(cardinality(p_route.unmarked_crossings), 0) end,
-            'forbidden_crossings', case when p_route.fast_m is not null then core.forbidden_crossings(p_route.unmarked_crossings) end,
+            'forbidden_crossings', case
+                when p_route.unmarked_crossings <> '{}' then core.forbidden_crossings(p_route.unmarked_crossings)
+                when p_route.fast_m is not null then 0
+            end,
             'method', 'least sum of length * (1 + aversion * (risk + penalties for traffic, and for isolation after dark)): what Dijkstra''s algorithm finds over the whole city',
             'steps', core.route_steps(p_route),
             'risky_stretches', p_risky_stretches));

@@ -34,7 +34,7 @@ begin
                 select
                     u.leg, l.city_id, core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.is_lit,
                     e.isolation, e.isolation_reason, l.is_fast,
-                    l.base_penalty + l.crossing_penalty > 0 and e.road_contacts is not null as meets_traffic,
+                    e.road_contacts is not null as has_contacts, l.base_penalty + l.crossing_penalty > 0 as has_penalty,
                     abs(u.to_fraction - u.from_fraction) * e.length_m as length_m, l.all_density is not null as is_known,
                     case
                         when l.city_id = v_city_id then core.assumed_risk(l, v_here.all_factors, v_here.street_factors, v_here.mean_risk)
@@ -101,9 +101,13 @@ begin
                 array_agg((b.starts_m, b.length_m, b.length_m * b.isolation, b.street, b.isolation_reason, b.geom)::core.isolated_leg)
                 filter (where b.isolation > 0),
                 sum(b.length_m * b.is_fast::integer),
-                -- Most walks meet no unmarked crossing, and are spared the second pass over their edges.
-                case when bool_or(b.meets_traffic) then array(
-                    select c from unnest(core.walk_crossings(w.edge_ids, w.from_fractions, w.to_fractions)) as c where c.crossing <> 'marked'
+                -- Only the edges that meet a main road are read again, and only if one of them has a penalty.
+                case when bool_or(b.has_contacts and b.has_penalty) then array(
+                    select c
+                    from unnest(core.crossings_of_legs(
+                        w.edge_ids, w.from_fractions, w.to_fractions,
+                        array_agg(b.leg) filter (where b.has_contacts), array_agg(b.starts_m) filter (where b.has_contacts))) as c
+                    where c.crossing <> 'marked'
                 ) end
             )::core.offered_walk as route
             from turned as b

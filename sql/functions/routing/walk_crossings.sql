@@ -5,57 +5,17 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set jit = 'off'
 as $$
-declare
-    -- A staggered junction, or both carriageways of a road, are one crossing if they lie within this distance.
-    v_width_m constant float8 := 40;
-    -- If neither junction has a marked crossing within 30 m, there is none on this much of the road between them.
-    v_unmarked_width_m constant float8 := 60;
-    v_worse constant text[] := '{marked,unmarked,forbidden}';
-    v_this record;
-    v_arrived_m float8;
-    v_side float8;
-    v_crossing text;
-    v_crossed_m float8;
-    v_last core.road_crossing;
-    v_found core.road_crossing[] := '{}';
 begin
-    for v_this in
-        select l.starts_m + abs(c.fraction - l.from_fraction) * l.length_m as at_m, a.arrives, c.side, c.road, c.crossing
+    return (
+        select core.crossings_of_legs(p_edge_ids, p_from_fractions, p_to_fractions, array_agg(l.leg), array_agg(l.starts_m))
         from (
-            select u.*, e.length_m, e.road_contacts, coalesce(sum(abs(u.to_fraction - u.from_fraction) * e.length_m) over (
+            select u.leg, e.road_contacts, coalesce(sum(abs(u.to_fraction - u.from_fraction) * e.length_m) over (
                 order by u.leg rows between unbounded preceding and 1 preceding), 0) as starts_m
             from unnest(p_edge_ids, p_from_fractions, p_to_fractions) with ordinality as u (edge_id, from_fraction, to_fraction, leg)
             inner join core.road_edges as e on e.edge_id = u.edge_id
         ) as l
-        cross join lateral unnest(l.road_contacts) as c
-        cross join lateral (select c.is_before = (l.from_fraction < l.to_fraction)) as a (arrives)
-        where l.road_contacts is not null and c.fraction between symmetric l.from_fraction and l.to_fraction
-            and c.fraction <> case when a.arrives then l.from_fraction else l.to_fraction end
-        order by l.leg, at_m, a.arrives desc
-    loop
-        if v_this.arrives then
-            v_arrived_m := v_this.at_m;
-            v_side := v_this.side;
-            v_crossing := v_this.crossing;
-            continue;
-        end if;
-        -- The walk crosses the road if it leaves it soon after arriving, and on the other side.
-        if cosd(v_this.side - v_side) < -0.5 and v_this.at_m - v_arrived_m
-            <= (case when 'marked' in (v_crossing, v_this.crossing) then v_width_m else v_unmarked_width_m end) then
-            if v_arrived_m - v_crossed_m <= v_width_m and coalesce(v_this.road = v_last.road, true) then
-                v_found := trim_array(v_found, 1);
-            else
-                v_last := (v_arrived_m, null, 'marked');
-            end if;
-            v_last.road := coalesce(v_last.road, v_this.road);
-            v_last.crossing := v_worse[greatest(
-                array_position(v_worse, v_last.crossing), array_position(v_worse, v_crossing), array_position(v_worse, v_this.crossing))];
-            v_found := v_found || v_last;
-            v_crossed_m := v_this.at_m;
-        end if;
-        v_arrived_m := null;
-    end loop;
-    return v_found;
+        where l.road_contacts is not null
+    );
 end
 $$;
 
