@@ -4,7 +4,9 @@
 alter table core.users
 add column if not exists phone_used_at timestamptz,
 add column if not exists email_used_at timestamptz,
-add column if not exists changed_at timestamptz;
+add column if not exists changed_at timestamptz,
+add column if not exists earlier_language text,
+add column if not exists language_changed_at timestamptz;
 
 alter table core.contacts
 add column if not exists ask_again_at timestamptz not null default now() + interval '1 year',

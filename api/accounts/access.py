@@ -57,12 +57,12 @@ class AccessRoutes(AuthRoutes):
         return await self._changed()
 
     async def _remove_address(self, request: Request) -> Response:
-        user_id = await self._person(request)
+        caller = await self._caller(request)
         given = await self._given(request, *ADDRESS, "password")
         address = given.address()
-        known = await self._check_password(request, user_id, given.text("password"))
+        known = await self._check_password(request, caller, given.text("password"))
         statement = "select auth.remove_address($1, $2, $3)"
-        await self._sql(request, statement, user_id, known, address.text)
+        await self._sql(request, statement, caller.user_id, known, address.text)
         return await self._changed()
 
     async def _end_all(self, request: Request) -> Response:

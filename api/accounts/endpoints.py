@@ -126,7 +126,8 @@ class Auth(AccountRoutes, AccessRoutes):
     async def _reset_password(self, request: Request) -> Response:
         given = await self._given(request, *ADDRESS, "code", "password")
         address, password = given.address(), given.new_password()
-        await self._admit(request, address.text)
+        # Count resets apart from sign-ins, so that wrong passwords cannot block the owner's reset.
+        await self._admit(request, f"reset {address.text}")
         code = await self._checked_code(request, "reset_password", address, given)
         found = await self._sql(request, "select * from auth.find_sign_in($1)", address.text)
         if not found:
@@ -142,15 +143,15 @@ class Auth(AccountRoutes, AccessRoutes):
         return await self._changed()
 
     async def _verify(self, request: Request) -> Response:
-        user_id = await self._person(request)
+        caller = await self._caller(request)
         given = await self._given(request, *ADDRESS, "code", "password")
         address, password = given.address(), given.text("password")
         # Require the password, so that a stolen token cannot move the account to a thief's phone.
-        await self._check_password(request, user_id, password)
+        await self._check_password(request, caller, password)
         row = await self._sql(
             request,
             "select auth.verify_address($1, $2, $3, $4) as refusal",
-            *(user_id, address.channel, address.text, given.code()),
+            *(caller.user_id, address.channel, address.text, given.code()),
         )
         if row["refusal"]:
             raise self._refusal(row["refusal"])

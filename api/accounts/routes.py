@@ -156,15 +156,16 @@ class AuthRoutes:
     def _refusal(self, code: str) -> RequestError:
         return self._catalogue.contents.error(code)
 
-    async def _check_password(self, request: Request, user_id: str, password: str) -> str:
+    async def _check_password(self, request: Request, caller: Caller, password: str) -> str:
         """Check a signed-in user's password, and return the stored hash. The attempt counts against
         the rate limits. Raises SR040 if the password is wrong, and SR048 if the user has no
         password.
         """
-        # Count the attempts by user id rather than by a phone number or e-mail address in the
-        # request. A thief who is guessing the password could send a different one each time.
-        await self._admit(request, user_id)
-        row = await self._sql(request, "select auth.password_of($1) as password_hash", user_id)
+        # Count the attempts by session. A thief who is guessing could send a different address each
+        # time, and a count by user would let him block the owner's call that shuts him out.
+        await self._admit(request, caller.session_id or caller.user_id)
+        statement = "select auth.password_of($1) as password_hash"
+        row = await self._sql(request, statement, caller.user_id)
         known: str | None = row["password_hash"]
         if known is None:
             raise self._refusal("SR048")
@@ -180,7 +181,7 @@ class AuthRoutes:
         """
         user_id = caller.user_id or ""
         if (await self._sql(request, "select auth.has_account($1)", user_id))[0]:
-            return await self._check_password(request, user_id, given.text("password"))
+            return await self._check_password(request, caller, given.text("password"))
         await self._admit(request, user_id)
         claims = orjson.loads(caller.claims)
         if claims.get("iss") == self._signing.issuer:

@@ -12,6 +12,8 @@ create table if not exists core.users (
     phone_used_at timestamptz,
     email_used_at timestamptz,
     changed_at timestamptz,
+    earlier_language text,
+    language_changed_at timestamptz,
     check (phone is not null or email is not null),
     check ((phone is null) = (phone_verified_at is null)),
     check ((email is null) = (email_verified_at is null))
@@ -28,7 +30,9 @@ comment on column core.users.created_at is 'When the account was created.';
 comment on column core.users.password_changed_at is 'When the password was last set.';
 comment on column core.users.phone_used_at is 'When somebody last signed in with the phone number; null if nobody has.';
 comment on column core.users.email_used_at is 'When somebody last signed in with the e-mail address; null if nobody has.';
-comment on column core.users.changed_at is 'When an address or the password was last changed, so that a restore can keep the change; null if never.';
+comment on column core.users.changed_at is 'When an address or the password was last changed, or all access was ended; null if never. A restore keeps such a change.';
+comment on column core.users.earlier_language is 'The language before the changes of the last seven days. Notices about access use it too.';
+comment on column core.users.language_changed_at is 'When the language was last changed; null if never.';
 grant select, insert, update on core.users to saferoute_auth;
 
 create table if not exists core.codes (

@@ -221,6 +221,7 @@ class Story:
         robin, sam = self.robin, self.sam
         robin.call("set_alert_settings", countdown_s=0)
         robin.call("my_alert_settings")
+        sam.call("set_alert_settings", cancel_code="4321")
         sam.call("start_code_reset")
         sam.call("stop_code_reset")
         first, second, drill = ({"alert_id": new_id()} for _ in range(3))
@@ -231,7 +232,7 @@ class Story:
         robin.call("raise_sos", alert_id=new_id(), lon=LON, lat=LAT, accuracy_m=12, speed=9)
         robin.call("share_journey", **self.journey)
         robin.call("who_can_see_me")
-        robin.call("safety_check")
+        sam.call("safety_check")
         sam.call("alert_status", **first)
         token = new_id()
         self.database.execute(
@@ -280,6 +281,7 @@ class Story:
             " last_result = 'walk', format = 'osmand'"
         )
         self.robin.call("my_trackers")
+        self.robin.call("safety_check")
         self.robin.call("remove_tracker", **tracker)
         self.robin.call("add_device", **device, token="phone:APA91b")
         self.robin.call("remove_endpoint", **device)

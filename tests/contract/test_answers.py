@@ -24,11 +24,15 @@ WITHOUT_VALUE = {
     *("FoundPlace.address", "PlaceInWords.area", "PlaceInWords.park"),
     *("AlertNews.ended_by_name", "ToldAlert.ended_by_name"),
     *("NewTracker.format", "NewTracker.last_heard_at", "NewTracker.last_position_at"),
-    "NewTracker.last_result",
+    *("NewTracker.last_result", "who_can_see_me.sessions", "Session"),
+    *(
+        f"Session.{name}"
+        for name in ("session_id", "device", "created_at", "used_at", "is_current")
+    ),
 }
 """Response fields that are never filled in the scenario of story.py. In that scenario nothing
 fails, all places are on streets, only one contact has an account, and the newly created tracker has
-not sent anything yet.
+not sent anything yet. Its tokens belong to no session.
 """
 
 

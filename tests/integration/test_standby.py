@@ -49,6 +49,7 @@ CALLS: dict[str, dict[str, Any]] = {
     "my_shares": {"journey_id": JOURNEY},
     "my_watch": {"journey_id": JOURNEY},
     "my_reports": {},
+    "safety_check": {},
     "reachable_safely": {"lon": LON, "lat": LAT, "at": FRIDAY_NIGHT},
     "operator_limits": {},
     "operator_partitions": {},

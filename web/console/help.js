@@ -15,7 +15,7 @@ import { showHelpNearby } from "./nearby.js";
 import { onSosSent, outbox } from "./outbox.js";
 import { lastFix, whereAmI } from "./position.js";
 import { preference, recall, remember } from "./preferences.js";
-import { person } from "./session.js";
+import { endedToken, person } from "./session.js";
 import { ring } from "./sound.js";
 import { read, remove, write } from "./store.js";
 import { onTracking, refreshWatch, tracking } from "./tracking.js";
@@ -92,6 +92,15 @@ async function addPosition(id, fix) {
   }
 }
 
+/** Send an SOS with the token of a session that was ended, perhaps by the very person whom she fears. @param {object} call */
+async function callAfterSignOut(call) {
+  const bearer = await endedToken();
+  const answer = bearer && (await rpc("raise_sos", call, { bearer }).catch(() => null));
+  if (answer?.told && alert?.state === "signed_out") {
+    show({ state: "signed_out", isSent: true });
+  }
+}
+
 /** @param {"raise_sos" | "raise_drill"} name */
 export async function callForHelp(name = "raise_sos") {
   const drill = name === "raise_drill";
@@ -108,6 +117,9 @@ export async function callForHelp(name = "raise_sos") {
     show({ state: "signed_out", drill });
     openDialog();
     whereAmI();
+    if (!drill) {
+      await callAfterSignOut(call);
+    }
     return;
   }
   const sending = drill ? rpc(name, { ...call, accuracy_m: undefined }) : outbox.sendSos({ ...call, countdown_s: preference("countdown") });
@@ -211,6 +223,9 @@ async function end(name) {
 }
 
 function headline() {
+  if (alert.isSent) {
+    return t("help_active");
+  }
   const helpers = (alert.recipients ?? []).filter(({ deliveries }) => deliveries.some(({ state }) => state === "acknowledged"));
   if (alert.state === "acknowledged" && helpers.length) {
     return t("help_acknowledged_by", { names: list(helpers.map(({ name }) => name ?? t("somebody"))) });
@@ -222,6 +237,9 @@ function headline() {
 }
 
 function explanation() {
+  if (alert.isSent) {
+    return t("help_sent_signed_out");
+  }
   if (alert.isStale) {
     return t("help_stale");
   }

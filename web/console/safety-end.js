@@ -42,7 +42,7 @@ const noticeOf = (item) => t(item.noticed === "told" ? "notice_told" : `notice_$
  * @param {any[]} content
  * @param {{needsPassword: boolean, offersNewPassword?: boolean}} fields
  * @param {() => Promise<unknown>} end
- * @param {() => unknown} done
+ * @param {(result: unknown) => unknown} done
  */
 function open(title, content, { needsPassword, offersNewPassword = false }, end, done) {
   say(byId("end-title"), title);
@@ -51,9 +51,9 @@ function open(title, content, { needsPassword, offersNewPassword = false }, end,
   byId("end-password-field").hidden = !needsPassword;
   byId("end-new-field").hidden = !offersNewPassword;
   onSubmit("end", async () => {
-    await end();
+    const result = await end();
     dialog.close();
-    await done();
+    await done(result);
   });
   dialog.showModal();
 }
@@ -123,6 +123,7 @@ export function askToEndAll({ items, has_password: hasPassword }, done) {
       new_password: inputById("end-new").value || null,
     });
     forgetContacts();
+    return hasPassword && !inputById("end-new").value;
   };
   open(t("all_title"), content, { needsPassword: hasPassword, offersNewPassword: hasPassword }, end, done);
   drawWarnings();

@@ -4,7 +4,7 @@
 import { announcePerson } from "./account.js";
 import { rpc } from "./call.js";
 import { byId, inputById, make, say } from "./dom.js";
-import { attempt, onSubmit, rowButton } from "./forms.js";
+import { attempt, confirmed, onSubmit, rowButton } from "./forms.js";
 import { begin, onPerson, signedIn } from "./frame.js";
 import { accountRequest, addressArgument } from "./own-account.js";
 import { withCallingCode } from "./phone.js";
@@ -16,6 +16,7 @@ const KINDS = ["address", "session", "contact", "link", "tracker", "device", "we
 // A full stop that a mail program has appended to the link is ignored.
 let undoToken = /^#([\w-]{5,})/.exec(location.hash)?.[1];
 let isCodeSent = false;
+let addresses = "";
 
 /** Show a result, and the lists as they are now. @param {string} text */
 async function report(text) {
@@ -47,11 +48,19 @@ function row(item, items) {
 }
 
 function drawReset({ has_code: hasCode, reset_due_at: dueAt, countdown_s: seconds }) {
-  byId("reset-section").hidden = !hasCode;
-  const state = dueAt ? t("code_due", { time: clock(dueAt) }) : t("code_set");
-  say(byId("reset-state"), seconds ? `${state} ${t("code_countdown", { n: seconds })}` : state);
-  say(byId("reset"), t(dueAt ? "code_keep" : "code_reset"));
-  byId("reset").onclick = () => attempt("reset-trouble", () => rpc(dueAt ? "stop_code_reset" : "start_code_reset").then(drawReset));
+  byId("reset-section").hidden = !hasCode && !seconds;
+  const code = dueAt ? t("code_due", { time: clock(dueAt) }) : hasCode && t("code_set");
+  say(byId("reset-state"), [code, seconds && t("code_countdown", { n: seconds })].filter(Boolean).join(" "));
+  const label = t(dueAt ? "code_keep" : hasCode ? "code_reset" : "countdown_remove");
+  say(byId("reset"), label);
+  byId("reset").onclick = () =>
+    attempt("reset-trouble", async () => {
+      if (!hasCode) {
+        drawReset(await rpc("set_alert_settings", { countdown_s: 0 }));
+      } else if (dueAt || (await confirmed(t("code_confirm", { addresses }), label))) {
+        drawReset(await rpc(dueAt ? "stop_code_reset" : "start_code_reset"));
+      }
+    });
 }
 
 async function show() {
@@ -77,9 +86,10 @@ async function show() {
   for (const element of document.querySelectorAll(".with-password")) {
     element.toggleAttribute("hidden", !check.has_password);
   }
-  say(byId("change-note"), t("password_note", { addresses: list(of("address").map((item) => item.name)) }));
+  addresses = list(of("address").map((item) => item.name)) || t("kind_device");
+  say(byId("change-note"), t("password_note", { addresses }));
   drawReset(check.alert_settings);
-  byId("end-all").onclick = () => askToEndAll(check, () => report(t("all_done")));
+  byId("end-all").onclick = () => askToEndAll(check, (isOldPassword) => report(t(isOldPassword ? "all_done_old_password" : "all_done")));
   byId("check").hidden = false;
 }
 

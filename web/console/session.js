@@ -16,18 +16,23 @@ function keep(tokens) {
   return write("session", session).then(() => session);
 }
 
+// Take the lock, so that a refresh of the earlier session cannot overwrite or remove the new one.
+const begin = (tokens) => navigator.locks.request("session", () => remove("ended-session").then(() => keep(tokens)));
+
+// The token of a session that somebody else has ended. The server accepts it for an SOS until it expires.
+export const endedToken = () => read("ended-session");
 export const person = async () => (await read("session"))?.person ?? null;
 export const askCode = (address, purpose, language) => post("/auth/codes", { ...address, purpose, language });
-export const signIn = (address, password) => post("/auth/sign-in", { ...address, password, device }).then(keep);
+export const signIn = (address, password) => post("/auth/sign-in", { ...address, password, device }).then(begin);
 export const signUp = (address, code, password, language) =>
-  post("/auth/sign-up", { ...address, code, password, language, device }).then(keep);
+  post("/auth/sign-up", { ...address, code, password, language, device }).then(begin);
 export const resetPassword = (address, code, password) => post("/auth/reset-password", { ...address, code, password });
 export const previewUndo = (token) => post("/auth/undo-preview", { token });
-export const undoChange = (token, password) => post("/auth/undo", { token, password, device }).then(keep);
+export const undoChange = (token, password) => post("/auth/undo", { token, password, device }).then(begin);
 
 export async function signOut() {
   const session = await read("session");
-  await remove("session");
+  await Promise.all([remove("session"), remove("ended-session")]);
   if (session?.refresh) {
     await post("/auth/sign-out", { refresh_token: session.refresh }).catch(() => null); // it ends by itself
   }
@@ -49,6 +54,7 @@ export async function token({ isRefused = null } = {}) {
       return (await keep(await post("/auth/refresh", { refresh_token: session.refresh }))).access;
     } catch (error) {
       if (error.status === 401) {
+        await write("ended-session", session.access);
         await remove("session");
         return null;
       }

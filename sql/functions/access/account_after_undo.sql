@@ -14,8 +14,11 @@ begin
     into v_earlier
     from unnest(array[p_notice.earlier_phone, p_notice.earlier_email]) as a (address)
     where not exists (select from core.users as o where o.user_id <> v_user.user_id and (o.phone = a.address or o.email = a.address))
-        -- A link about a password does not bring back a second address that has been removed since.
-        and (p_notice.event not like 'password%' or a.address in (p_notice.main_address, v_user.phone, v_user.email));
+        -- A link about a password keeps the second address only if it has not been removed since. The main address's link
+        -- also drops one that was added in the week before, because the same intruder has probably added it.
+        and (p_notice.event not like 'password%' or a.address in (p_notice.main_address, p_notice.address)
+            or a.address in (v_user.phone, v_user.email) and p_notice.happened_at - interval '7 days'
+                > case when a.address like '%@%' then p_notice.earlier_email_at else p_notice.earlier_phone_at end);
     if (p_notice.address in (v_earlier.phone, v_earlier.email)) is not true then
         perform core.fail('SR043', 'Another account now uses the address to which this link was sent. Delete that account, and try again.');
     end if;

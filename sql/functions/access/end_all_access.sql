@@ -25,6 +25,12 @@ begin
     delete from core.reports as r where r.user_id = p_user_id;
     delete from core.notification_endpoints as e
     where e.user_id = p_user_id and (e.channel <> 'webhook' and e.session_id = p_session_id) is not true;
+    -- Void the undo links that somebody may have copied from her phone. She can still reset her password with that address.
+    -- Forgetting the other notices makes sure that the next sign-in is reported at once.
+    delete from core.access_notices as n
+    where n.user_id = p_user_id and n.address in (v_user.phone, v_user.email) and n.address is distinct from v_other
+        and (n.main_address is not null or n.sent_at is not null);
+    update core.users as u set changed_at = now() where u.user_id = p_user_id;
     -- Remove the address first, so that it is not told of the new password.
     if v_other is not null then
         perform core.remove_address(p_user_id, p_old_hash, v_other);

@@ -10,6 +10,7 @@ declare
     end;
     v_notice core.access_notices;
     v_token text;
+    v_is_queued boolean;
 begin
     if v_due = '{}' then
         return 0;
@@ -21,12 +22,23 @@ begin
         order by n.happened_at, n.address for update skip locked
     loop
         v_token := case when v_notice.main_address is not null then core.random_token() end;
-        if 'queued' = core.enqueue_message(
-            v_notice.user_id, case when v_notice.address like '%@%' then 'email' else 'sms' end, v_notice.address, v_notice.event,
-            coalesce((select lower(split_part(u.language, '-', 1)) from core.users as u where u.user_id = v_notice.user_id), 'en'),
+        select bool_or('queued' = core.enqueue_message(
+            v_notice.user_id, case when v_notice.address like '%@%' then 'email' else 'sms' end, v_notice.address, v_notice.event, l.language,
             jsonb_build_object('link', (select s.public_url from core.site as s) || '/safety' || coalesce('#' || v_token, '')),
-            case when v_token is not null or v_notice.event in ('code_reset_started', 'codes_removed') then 'recoveries' else 'notices' end
-        ) then
+            case
+                when v_notice.event = 'address_lost' then 'takeovers'
+                when v_token is not null or v_notice.event in ('code_reset_started', 'codes_removed') then 'recoveries'
+                else 'notices'
+            end
+        )) into v_is_queued
+        from (
+            -- An intruder may have chosen a language that she cannot read, so use the earlier one too for a week.
+            select distinct lower(split_part(x.language, '-', 1)) as language
+            from core.users as u
+            cross join unnest(array[u.language, case when u.language_changed_at > p_now - interval '7 days' then u.earlier_language end]) as x (language)
+            where u.user_id = v_notice.user_id and x.language is not null
+        ) as l;
+        if v_is_queued then
             update core.access_notices as n set sent_at = p_now, digest = sha256(convert_to(v_token, 'UTF8'))
             where n.notice_id = v_notice.notice_id;
         else

@@ -8,8 +8,7 @@ select case
         'add_contact', 'update_contact', 'remove_contact', 'verify_contact', 'add_tracker', 'remove_tracker', 'add_browser', 'add_device',
         'add_webhook', 'remove_endpoint', 'request_report', 'set_alert_settings', 'start_code_reset', 'stop_code_reset'
     ) then 'require'
-    when p_endpoint in ('cancel_sos', 'resolve_alert', 'end_all_alerts') then 'check'
-    when p_class in ('sos', 'ingest', 'routes') then 'none'
+    when p_endpoint = 'raise_sos' or p_class in ('ingest', 'routes') then 'none'
     else 'check'
 end
 $$;

@@ -2,7 +2,11 @@ create or replace function core.set_language(p_user_id uuid, p_language text) re
 language sql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
-update core.users as u set language = p_language where u.user_id = p_user_id;
+update core.users as u set
+    language = p_language,
+    earlier_language = case when u.language_changed_at > now() - interval '7 days' then u.earlier_language else u.language end,
+    language_changed_at = now()
+where u.user_id = p_user_id and u.language <> p_language;
 select core.my_account(p_user_id);
 $$;
 

@@ -4,6 +4,12 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_user core.users;
+    -- A main address that comes back within a week keeps its age, or an intruder could demote it by removing and adding it.
+    v_verified_at constant timestamptz := coalesce((
+        select min(case p_channel when 'sms' then n.earlier_phone_at else n.earlier_email_at end)
+        from core.access_notices as n
+        where n.user_id = p_user_id and n.address = p_address and n.event = 'address_lost'
+    ), clock_timestamp());
 begin
     if not core.check_code('verify', p_address, p_user_id, p_code) then
         return 'SR042';
@@ -17,10 +23,10 @@ begin
         return null;
     elsif p_channel = 'sms' then
         v_user.phone := p_address;
-        v_user.phone_verified_at := clock_timestamp();
+        v_user.phone_verified_at := v_verified_at;
     else
         v_user.email := p_address;
-        v_user.email_verified_at := clock_timestamp();
+        v_user.email_verified_at := v_verified_at;
     end if;
     begin
         perform ops.change_account(v_user, 'new_address');

@@ -115,6 +115,8 @@ begin
     select p_alert.alert_id, k.kind, t.due_at
     from unnest(v_step.owes) as k (kind), core.owed_at(p_alert, k.kind) as t (due_at)
     where t.due_at is not null
+        -- A removed contact may be the person whom she fears, so his answers must not keep the alert open for ever.
+        and (k.kind <> 'lapse' or v_contact_id is null or core.is_still_contact(p_alert, v_contact_id))
     on conflict (alert_id, kind) do update set due_at = excluded.due_at;
     if v_step.ledger_event is not null then
         perform core.append_alert_event(p_alert.alert_id, v_step.ledger_event, null, p_content - 'shown' || jsonb_build_object('by', p_actor));

@@ -24,8 +24,9 @@ declare
     v_left_out text [];
     v_joined core.alerts;
     v_hidden core.alerts;
+    v_held record;
     v_event constant text := case p_cause when 'sos' then 'called' else 'alarm' end;
-    v_entries core.inbox_entries [];
+    v_entries core.inbox_entries [] := '{}';
     v_summary json;
 begin
     -- A retry must wait for the standby too, although it applies no event.
@@ -74,7 +75,14 @@ begin
         and s.sos_joins_within > '0' and greatest(a.raised_at, a.last_called_at) > v_call.raised_at - s.sos_joins_within
     order by a.cause = 'sos' desc, a.raised_at desc
     limit 1;
-    if found then
+    if v_joined.holds_contacts then
+        select h.* into v_held from ops.call_held_alerts(v_joined, v_call, v_read.position_from, v_left_out) as h;
+        v_alert := v_held.joined;
+        v_entries := v_held.entries;
+    end if;
+    if v_alert.alert_id <> v_joined.alert_id then
+        v_joined := null;
+    elsif v_joined.alert_id is not null then
         v_alert := core.join_alert(v_joined, v_call, v_read.position_from, v_left_out);
     else
         v_alert := core.open_alert(v_call, v_event, v_read.position_from, v_left_out);
@@ -87,7 +95,7 @@ begin
     if v_alert.due_at > clock_timestamp() and v_joined.alert_id is null then
         perform core.enqueue_task('alarm', 'escalate', '[]', v_alert.due_at - v_alert.raised_at);
     end if;
-    v_entries := core.send_owed(v_alert, v_joined.alert_id is null);
+    v_entries := v_entries || core.send_owed(v_alert, v_joined.alert_id is null);
     if p_alert_id <> v_alert.alert_id then
         insert into core.alert_aliases (alias_id, user_id, alert_id, pressed_at)
         values (p_alert_id, p_user_id, v_alert.alert_id, v_call.pressed_at)

@@ -9,8 +9,8 @@ with subjects (n, scope, subject, counted, purposes) as (
     (1, p_purpose, encode(sha256(uuid_send(p_message.user_id)), 'hex'), 1, '{invitations,arrivals,warnings,notices,recoveries}'::text []),
     (2, 'number', encode(sha256(convert_to(p_message.address, 'UTF8')), 'hex'), 1, '{codes,invitations}'),
     (3, 'prefix', p_message.prefix, 1, '{codes,invitations}'),
-    (4, 'country', p_message.country, 1, '{codes,invitations,arrivals,notices,recoveries}'),
-    (5, 'spend', '*', p_message.cost, '{codes,invitations,arrivals,notices,recoveries}')
+    (4, 'country', p_message.country, 1, '{codes,invitations,arrivals,notices,recoveries,takeovers}'),
+    (5, 'spend', '*', p_message.cost, '{codes,invitations,arrivals,notices,recoveries,takeovers}')
 ),
 limits as (
     select s.n, s.scope, s.subject, l.period, l.amount, s.counted
@@ -33,11 +33,11 @@ from (
     select 6, 'invitation_share', l.subject, l.period, l.amount * s.invitation_share, l.counted
     from limits as l
     cross join core.site as s
-    where l.scope in ('country', 'spend') and p_purpose not in ('codes', 'recoveries')
+    where l.scope in ('country', 'spend') and p_purpose not in ('codes', 'recoveries', 'takeovers')
 ) as a
 order by a.n, a.period
 $$;
 comment on function core.limits_of_message(core.outbound_messages, text) is
-'Returns the sending limits that apply to a message, in the order in which they are checked. Each row has the limit''s amount and time window, the key (subject) under which the message is counted, and how much the message counts. p_purpose is codes, invitations, arrivals, warnings, notices or recoveries. Warnings have only a per-account limit, so that other users'' messages can never block a warning.';
+'Returns the sending limits that apply to a message, in the order in which they are checked. Each row has the limit''s amount and time window, the key (subject) under which the message is counted, and how much the message counts. p_purpose is codes, invitations, arrivals, warnings, notices, recoveries or takeovers. The last is for a main address that was removed, and has no per-account limit, which an intruder could use up. Warnings have only a per-account limit, so that other users'' messages can never block a warning.';
 revoke all on function core.limits_of_message(core.outbound_messages, text) from public;
 grant execute on function core.limits_of_message(core.outbound_messages, text) to saferoute_api, saferoute_auth, saferoute_tasks;

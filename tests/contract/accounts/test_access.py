@@ -64,6 +64,7 @@ def test_after_a_reset_his_token_can_only_call_for_help(person: Person):
         rpc(person, his, "end_all_alerts"),
         rpc(person, his, "journey_track", **walk),
         rpc(person, his, "safety_check"),
+        rpc(person, his, "alerts_since"),
         person.client.get(f"/reports/{new_id()}", headers=signed(his)),
         person.client.get("/auth/me", headers=signed(his)),
         delete(person, his, "sessions"),

@@ -47,8 +47,10 @@ async def test_she_is_told_who_could_notice_and_removes_everything(town: Town, p
     phone, mailbox, his = await intruded(town, page)
     await page.reload()
     await expect(page.get_by_text("<b>His laptop")).to_be_visible()
-    await expect(page.get_by_text("every SOS waits 60 seconds")).to_be_visible()
+    await expect(page.get_by_text("Every SOS waits 60 seconds")).to_be_visible()
     await page.get_by_role("button", name="Remove the code in 24 hours").click()
+    await expect(page.get_by_role("dialog")).to_contain_text(mailbox)
+    await page.get_by_role("dialog").get_by_role("button", name="Remove the code").click()
     await expect(page.get_by_role("button", name="Keep my code")).to_be_visible()
     await assert_accessible(page)
 
@@ -89,3 +91,14 @@ async def test_the_link_in_her_message_takes_the_account_back(town: Town, page: 
     await page.goto(f"{town.api.url}/safety#{token}")
     await expect(page.get_by_text("This link has been used")).to_be_visible()
     await expect(page.get_by_text("This device", exact=True)).to_be_visible()
+
+
+async def test_her_sos_goes_out_after_he_has_signed_her_out(town: Town, page: Page):
+    phone, _, his = await intruded(town, page)
+    httpx.delete(f"{town.api.url}/auth/sessions", headers=his).raise_for_status()
+    await page.reload()
+    await expect(page.locator("#enter")).to_be_visible()
+    await page.locator("#sos").click()
+    await expect(page.get_by_text("Your SOS has gone out, but somebody has signed")).to_be_visible()
+    alerts = "select count(*) from core.alerts join core.users using (user_id) where phone = %s"
+    assert town.one(alerts, phone) == 1

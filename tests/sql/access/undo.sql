@@ -1,6 +1,6 @@
 -- Undo links give the account back to its owner, and never to an intruder whom she has removed.
 begin;
-select plan(22);
+select plan(29);
 update core.message_limits set amount = 1000;
 create function pg_temp.zoe() returns uuid language sql as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
 create function pg_temp.begin_anew() returns void language sql as $$
@@ -78,7 +78,7 @@ select auth.change_password(pg_temp.zoe(), pg_temp.hash(), '$argon2id$his');
 select pg_temp.keep('his own change', 'him@mail.example');
 select pg_temp.keep('hers of his change', '+442079460100');
 select pg_temp.undoes(pg_temp.kept('his own change'), 'his2');
-select is(pg_temp.undoes(pg_temp.kept('hers of his change'), 'hers'), '00 him hers', 'his use of a link does not void hers');
+select is(pg_temp.undoes(pg_temp.kept('hers of his change'), 'hers'), '00 hers', 'his use of a link does not void hers');
 
 select pg_temp.begin_anew();
 select pg_temp.adds('him@mail.example');
@@ -92,6 +92,44 @@ update core.access_notices set sent_at = now() - interval '7 days 1 minute';
 select is(pg_temp.undoes(pg_temp.kept('removed'), 'hers'), 'SR240', 'a link expires after seven days');
 update core.access_notices set sent_at = now() - interval '6 days 23 hours';
 select is(pg_temp.undoes(pg_temp.kept('removed'), 'hers'), '00 him hers', 'until then her removed number can come back');
+
+-- He has copied a link from her phone.
+select pg_temp.begin_anew();
+select pg_temp.adds('him@mail.example');
+select pg_temp.keep('copied before a reset', '+442079460100');
+select pg_temp.resets('+442079460100', 'hers');
+select is(pg_temp.undoes(pg_temp.kept('copied before a reset'), 'his'), 'SR240', 'her reset voids the links that her phone got before');
+select pg_temp.keep('copied before the check', '+442079460100');
+select auth.end_all_access(pg_temp.zoe(), null, pg_temp.hash(), null, '+442079460100', '{}');
+select is(pg_temp.undoes(pg_temp.kept('copied before the check'), 'his'), 'SR240', 'so does ending all access');
+
+-- She opens the newest message, and he has prepared the ground.
+select pg_temp.begin_anew();
+select pg_temp.adds('him@mail.example');
+select auth.change_password(pg_temp.zoe(), pg_temp.hash(), '$argon2id$his');
+select is(pg_temp.undoes(pg_temp.link('+442079460100'), 'hers'), '00 hers', 'a link about the password also removes a mailbox of the last week');
+select is(tests.sent('+442079460100') ->> 'template', 'change_undone', 'she is told that her link was used');
+
+select pg_temp.begin_anew();
+select auth.set_language(pg_temp.zoe(), l) from unnest('{de,hi}'::text[]) as l;
+update core.message_limits set amount = 0
+where scope = 'recoveries';
+select pg_temp.adds('+442079460166');
+select is(
+    (
+        select array_agg(m.language order by m.language) from core.outbound_messages as m
+        where m.template = 'address_lost'
+    ), '{en,hi}',
+    'neither a used-up limit nor a new language keeps the link from her'
+);
+update core.message_limits set amount = 1000;
+select is((select f.user_id from core.find_people('+442079460100') as f), pg_temp.zoe(), 'an operator finds the account by her lost number');
+select pg_temp.adds('him@mail.example');
+select pg_temp.adds('+442079460100');
+select is((
+    select a.address from core.account_addresses(pg_temp.zoe()) as a
+    where a.is_main
+), '+442079460100', 'removing and adding her number does not demote it');
 
 -- Her old number has gone to a stranger.
 select pg_temp.begin_anew();

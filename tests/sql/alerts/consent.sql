@@ -135,7 +135,8 @@ select pg_temp.work();
 select tests.zoe();
 select api.raise_sos();
 select is(
-    pg_temp.work(), '{23 called_again,25 called_again,ben@mail.example called_again}', 'a further SOS reaches the old contacts too'
+    pg_temp.work(), '{23 called_again,25 called_again,66 alert_sos,67 alert_sos,ben@mail.example called_again}',
+    'a further SOS reaches the old contacts, and the new ones get an alert of their own'
 );
 select tests.call_anonymously();
 select is(api.withdraw_contact(pg_temp.invitation('+442079460125')) ->> 'state', 'withdrawn', 'a contact changed without the cancel code can still withdraw');
@@ -150,7 +151,7 @@ select is_empty(
 );
 select tests.zoe();
 select api.cancel_sos(pg_temp.id(4), '2580');
-select is(pg_temp.work(), '{23 cancelled}', 'a contact removed without the cancel code gets the all-clear');
+select is(pg_temp.work(), '{23 cancelled,66 cancelled,67 cancelled}', 'a contact removed without the cancel code gets the all-clear');
 select tests.mum();
 select throws_ok($$select api.alert_status(pg_temp.id(4))$$, 'SR090', null, 'a contact removed without the cancel code loses access once the alert has ended');
 select tests.zoe();
