@@ -50,12 +50,9 @@ def replace(
     # Derive the country from the city's position, not from its time zone: the operator may have
     # given the time zone of a neighbouring country.
     connection.execute(
-        """
-        update core.cities
-        set country = (select c.country from core.countries as c where %s = any(c.time_zones))
-        where city_id = %s and country is null
-        """,
-        [tzfpy.get_tz(clock.lon, clock.lat), city_id],
+        "update core.cities set country = core.country_at(%s, %s, %s)"
+        " where city_id = %s and country is null",
+        [tzfpy.get_tz(clock.lon, clock.lat), clock.lon, clock.lat, city_id],
     )
     if path is None:
         return

@@ -10,13 +10,10 @@ begin
             then initcap(translate(regexp_replace(p_city.name, '(?<=[^-_]{4})([-_]([a-z]{1,2}|[0-9]+|latest))+$', ''), '-_', '  '))
         else p_city.name
     end);
-    if p_city.country is null then
-        select c.country, c.emergency_number into country, emergency_number
-        from core.countries as c where p_city.time_zone = any(c.time_zones);
-    else
-        country := p_city.country;
-        select c.emergency_number into emergency_number from core.countries as c where c.country = p_city.country;
-    end if;
+    country := coalesce(
+        p_city.country, core.country_at(p_city.time_zone, st_xmin(p_city.walkable_bounds), st_ymin(p_city.walkable_bounds))
+    );
+    select c.emergency_number into emergency_number from core.countries as c where c.country = city_facts.country;
     emergency_number := coalesce(p_city.emergency_number, emergency_number);
 end
 $$;
