@@ -59,6 +59,7 @@ COMPONENTS: dict[str, Schema] = {
         added_at=TIME,
         used_at=nullable(TIME),
         is_current=FLAG,
+        has_account=FLAG,
         noticed=one_of("told", "at_once", "later"),
     ),
     "Walker": record(

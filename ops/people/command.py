@@ -109,6 +109,14 @@ def erase(
     interrupted, run it again. An id that was never known is refused.
     """
     user_id = _known_user_id(user)
+    with upkeep.connect() as connection:
+        query = "select from core.alerts where user_id = %s and ended_at is null and not is_drill"
+        if connection.execute(query, [user_id]).rowcount:
+            typer.echo(
+                "This person has an open alert. Erasing them ends it, and their contacts are not "
+                "told. Look at `saferoute alerts list` first.",
+                err=True,
+            )
     if dry_run:
         with upkeep.connect() as connection:
             console.show(erasure.count(connection, user_id), as_json)

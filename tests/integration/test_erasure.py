@@ -326,6 +326,7 @@ def test_rows_without_a_journey_are_erased(town: Town) -> None:
 def test_a_dry_run_counts_and_changes_nothing(town: Town) -> None:
     before = others(town.db, town.archives), town.left(), town.archived()
     done = town.run("erase", ANNA, "--dry-run", "--json")
+    assert "has an open alert" in done.stderr
     counted = {entry["from"]: entry["rows"] for entry in json.loads(done.stdout)}
     in_files = {name: counted.pop(name) for name in list(counted) if name.endswith(".dump")}
     assert {name.removeprefix("core."): rows for name, rows in counted.items()} == EVERYWHERE

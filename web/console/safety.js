@@ -33,7 +33,13 @@ function row(item, items) {
   ];
   const isOnlyAddress = item.kind === "address" && items.length === 1;
   const isFixed = isOnlyAddress || (item.kind === "session" && item.is_current);
-  const lines = [item.is_current && t("this_device"), isOnlyAddress && t("only_address"), item.detail, ...times].filter(Boolean);
+  const lines = [
+    item.is_current && t("this_device"),
+    isOnlyAddress && t("only_address"),
+    item.detail,
+    item.has_account && t("has_account"),
+    ...times,
+  ].filter(Boolean);
   return make(
     "li",
     {},

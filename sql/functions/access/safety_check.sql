@@ -44,7 +44,9 @@ with items (n, kind, id, name, detail, added_at, used_at, is_current, noticed) a
     where r.user_id = p_user_id and r.expires_at > now()
 )
 select json_build_object(
-    'items', (select coalesce(json_agg(to_jsonb(i) - 'n' order by i.n, i.added_at, i.id), '[]') from items as i),
+    'items', (select coalesce(json_agg(to_jsonb(i) - 'n' || jsonb_build_object('has_account', i.kind = 'contact' and exists (
+        select from core.contacts as c where c.user_id = p_user_id and c.contact_id::text = i.id and c.contact_user_id is not null
+    )) order by i.n, i.added_at, i.id), '[]') from items as i),
     'sessions_known', core.request_sessions() is not null,
     'has_password', exists (select from items as i where i.kind = 'address'),
     'alert_settings', core.my_alert_settings(p_user_id)

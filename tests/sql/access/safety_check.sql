@@ -1,6 +1,6 @@
 -- The safety check lists all access, and can end it without touching an open alert.
 begin;
-select plan(10);
+select plan(11);
 create function pg_temp.listed() returns text[] language sql as $$
 select array_agg(concat_ws(' ', i ->> 'kind', i ->> 'name', case when i ->> 'used_at' is not null then 'used' end))
 from json_array_elements(api.safety_check() -> 'items') as i
@@ -22,6 +22,10 @@ select is(
         'tracker Old phone', 'device fcm', 'webhook https://hook.example/1', 'export export'
     ],
     'everything is listed'
+);
+select is(
+    (select array_agg(i ->> 'name') from json_array_elements(api.safety_check() -> 'items') as i where (i ->> 'has_account')::boolean), '{Mum}',
+    'a contact says whether an account gets its alerts too'
 );
 select is(api.safety_check() ->> 'sessions_known', 'false', 'the answer admits it if the sessions could not be read');
 select tests.mum();
