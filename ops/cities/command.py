@@ -9,6 +9,7 @@ import typer
 from typer import Argument, Option
 
 from ops import risk, upkeep
+from ops.cities.names import city_id_of, stored_name
 from ops.console import AsJson, DryRun, show
 from ops.errors import OperatorError
 from ops.partitions.regions import remove_regions_of
@@ -68,7 +69,8 @@ def sources(
     """List the crime sources, with their number of crimes, period covered and load time."""
     with upkeep.connect() as connection:
         if name is not None:
-            _city_id(connection, name)
+            name = stored_name(connection, name)
+            city_id_of(connection, name)
         show(upkeep.rows(connection, _SOURCES, {"name": name}), as_json)
 
 
@@ -96,7 +98,8 @@ def set_facts(
     if emergency_number and not re.fullmatch(r"\+?[0-9]{2,15}", emergency_number):
         raise OperatorError("--emergency-number takes only digits, such as 112")
     with upkeep.connect() as connection:
-        _city_id(connection, name)
+        name = stored_name(connection, name)
+        city_id_of(connection, name)
         known = "select from core.countries where country = %s"
         if country and not connection.execute(known, [changes["country"]]).rowcount:
             raise OperatorError(f"{country} is not an ISO 3166-1 code of two letters, such as GB")
@@ -115,7 +118,9 @@ def rename(
     if not new_name:
         raise OperatorError("a city needs a name")
     with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
-        city_id = _city_id(connection, name)
+        city_id = city_id_of(connection, name)
+        if stored_name(connection, new_name) not in (new_name, stored_name(connection, name)):
+            raise OperatorError(f"there is a city {stored_name(connection, new_name)!r} already")
         try:
             connection.execute("select core.rename_city(%s, %s)", [city_id, new_name])
         except psycopg.errors.UniqueViolation:
@@ -132,6 +137,7 @@ def remove(name: Name, dry_run: DryRun = False, yes: Yes = False) -> None:
     People's walks, alerts and reports stay. So do crimes that another city has imported too.
     """
     with upkeep.connect() as connection:
+        name = stored_name(connection, name)
         if _has_only_regions_left(connection, name):
             typer.echo(f"{name} was removed before, but some of its regions are left.")
         else:
@@ -154,7 +160,8 @@ def remove_source(
     This also removes the source's rejected rows, and the record of the area and period it covers.
     """
     with upkeep.connect() as connection:
-        city_id = _city_id(connection, name)
+        name = stored_name(connection, name)
+        city_id = city_id_of(connection, name)
         known = _sources_of(connection, city_id)
         chosen = [each for each in known if each == source or each.startswith(f"{source}/")]
         if not chosen:
@@ -173,7 +180,7 @@ def remove_source(
 
 
 def _remove_city(connection: psycopg.Connection, name: str, *, dry_run: bool, yes: bool) -> None:
-    city_id = _city_id(connection, name)
+    city_id = city_id_of(connection, name)
     [city] = upkeep.rows(connection, _LIST, {"name": name})
     _confirm(f"Remove {name} with its map and crimes?", is_needed=not (yes or dry_run))
     with connection.transaction(force_rollback=dry_run):
@@ -219,14 +226,3 @@ def _has_only_regions_left(connection: psycopg.Connection, name: str) -> bool:
 
 def _sources_of(connection: psycopg.Connection, city_id: int) -> list[str]:
     return [source for (source,) in connection.execute("select core.crime_sources(%s)", [city_id])]
-
-
-def _city_id(connection: psycopg.Connection, name: str) -> int:
-    """Return the id of the city with this name. The error lists the names that exist."""
-    query = "select name, city_id from core.cities order by name"
-    cities: dict[str, int] = dict(connection.execute(query).fetchall())
-    if name not in cities:
-        raise OperatorError(
-            f"there is no city {name!r}; imported are: {', '.join(cities) or 'none'}"
-        )
-    return cities[name]

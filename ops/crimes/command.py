@@ -48,7 +48,8 @@ def import_crime(
             "srid=... "
             "If the hour or shift has a column of its own, add time_of_day=... "
             "Join parts with a plus: time=YEAR+MONTH+DAY,time_of_day=HOUR+MINUTE. "
-            "If one column holds both coordinates, name it as lon and as lat.",
+            "If one column holds both coordinates, name it as lon and as lat. "
+            "If all rows are of one kind, write it as in category=all:homicide.",
         ),
     ] = None,
     source: Annotated[
@@ -67,7 +68,11 @@ def import_crime(
         Option(exists=True, dir_okay=False, help="GeoJSON of the area the source reports on."),
     ] = None,
     time_zone: Annotated[
-        str | None, Option(help="The zone of times that state none. The default is the city's.")
+        str | None,
+        Option(
+            help="The zone of the file's times. The default is the city's. If all times end in a "
+            "UTC offset, this overrules it."
+        ),
     ] = None,
     encoding: Annotated[
         str | None,

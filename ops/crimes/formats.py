@@ -22,6 +22,9 @@ _PARTS = {"time": ("time", "month", "day"), "time_of_day": ("time_of_day", "minu
 that each of the joined columns gets, in order.
 """
 _NEEDED = ("time", "lon", "lat", "category")
+FOR_ALL = "all:"
+"""`category=all:homicide` in `--map` gives every row that kind of crime."""
+ONE_KIND_HINT = f"to give one kind to all rows, write category={FOR_ALL}KIND"
 _MAP = "id=...,time=...,lon=...,lat=...,category=..."
 
 
@@ -74,6 +77,8 @@ class Format:
     publisher: str
     columns: Mapping[str, str]
     srid: int = LON_LAT
+    kind: str | None = None
+    """The kind of crime of every row, if no column names it."""
 
     def positions(self, header: Sequence[str]) -> dict[str, int]:
         """Return the 1-based position of each role's column, leaving out roles that are missing.
@@ -166,7 +171,10 @@ def mapped(mapping: str, source: str | None) -> Format:
             "--map needs --source NAME: a later file of the same source replaces its months"
         )
     columns = {role: column for role, column in columns.items() if column}
-    return Format(FormatName.MAPPED, source, columns, int(srid))
+    kind = None
+    if columns["category"].startswith(FOR_ALL):
+        kind = columns.pop("category").removeprefix(FOR_ALL).strip()
+    return Format(FormatName.MAPPED, source, columns, int(srid), kind)
 
 
 def wanted(name: FormatName, mapping: str | None, source: str | None) -> tuple[Format, ...]:
@@ -198,7 +206,9 @@ def choose(formats: Sequence[Format], header: Sequence[str]) -> Format:
         for match in difflib.get_close_matches(plain(column), map(plain, header), n=1)
     ]
     alike = ", ".join(name for name in header if plain(name) in near)
+    lacks_only_kinds = missing == [formats[0].columns.get("category")] and not alike
     raise FileError(
         f"has no column {', '.join(missing)}; its header is {names}"
         + (f". Did you mean {alike}?" if alike else "")
+        + (f"; {ONE_KIND_HINT}" if lacks_only_kinds else "")
     )

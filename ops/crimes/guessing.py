@@ -13,7 +13,8 @@ from typing import TypeVar
 import psycopg
 
 from ops.crimes import headings, positions
-from ops.crimes.formats import LON_LAT, ROLES, FileError, UnknownFormatError
+from ops.crimes.categories import WEAPONS, by_name, may_be_kinds, recognised, rivals
+from ops.crimes.formats import FOR_ALL, LON_LAT, ONE_KIND_HINT, ROLES, FileError, UnknownFormatError
 from ops.crimes.samples import Column, Value, describe
 
 _T = TypeVar("_T")
@@ -45,17 +46,26 @@ class _Guess:
 
 
 def guess(
-    connection: psycopg.Connection, city_id: int, file: UnknownFormatError, source: str
+    connection: psycopg.Connection,
+    city_id: int,
+    file: UnknownFormatError,
+    source: str,
+    file_name: str,
 ) -> str:
     """Return a guessed `--map` value for a file of unknown format.
 
     If a role cannot be decided, raise FileError with a message that asks the operator to choose.
     """
+    if stops := [name for name in file.header if headings.STOP.search(headings.words(name))]:
+        raise FileError(
+            f"lists police stops, which are not crimes: it has the column {stops[0]}. "
+            "If its rows are crimes after all, name its columns with --map"
+        )
     columns = describe(connection, file.header, file.sample)
     found = _Guess()
     _guess_time(found, columns)
     _guess_position(found, connection, columns, city_id)
-    _guess_category(found, columns)
+    _guess_category(found, connection, columns, file_name)
     _guess_id(found, columns)
     if found.questions:
         names = ", ".join(name for name in file.header if name.strip())[:600]
@@ -186,7 +196,8 @@ def _date_parts(columns: Sequence[Column]) -> list[Column]:
 
 def _guess_time_of_day(found: _Guess, columns: Sequence[Column], date: Column) -> None:
     def fineness(column: Column) -> int:
-        is_named = headings.HOUR.search(column.words)
+        is_cut = len(column.name) == 10 and headings.CUT_HOUR.search(column.words)
+        is_named = is_cut or headings.HOUR.search(column.words)
         if column.share(lambda value: value.is_clock) > 0.6:
             return 3
         if is_named and column.counts(0, 2400):
@@ -236,22 +247,14 @@ def _guess_position(
         found.ask(what, [str(reading) for reading in readings])
 
 
-def _guess_category(found: _Guess, columns: Sequence[Column]) -> None:
-    def recognised(column: Column) -> float:
-        return sum(value.category is not None for value in column.values) / len(column.values)
-
-    def by_name(column: Column) -> int:
-        if headings.NOT_A_CATEGORY.search(column.words):
-            return -1
-        points = ((headings.CRIME, 4), (headings.KIND, 3), (headings.DESCRIPTION, 1))
-        score = sum(point for pattern, point in points if pattern.search(column.words))
-        return score - 2 * bool(headings.DETAIL.search(column.words))
-
+def _guess_category(
+    found: _Guess, connection: psycopg.Connection, columns: Sequence[Column], file_name: str
+) -> None:
     taken = {name for names in found.roles.values() for name in (names, *names.split("+"))}
-    free = [c for c in columns if c.name not in taken and not _has_dates(c)]
-    most = max((recognised(column) for column in free if by_name(column) >= 0), default=0)
+    free = [c for c in columns if c.name not in taken and not _has_dates(c) and may_be_kinds(c)]
+    most = max(map(recognised, free), default=0)
     if most >= 0.3:
-        likely = [c for c in free if by_name(c) >= 0 and recognised(c) >= 0.8 * most]
+        likely = [column for column in free if recognised(column) >= 0.8 * most]
         best = _without_duplicates(_top_ranked(likely, by_name), lambda value: value.category)
     else:
         named = [
@@ -261,7 +264,18 @@ def _guess_category(found: _Guess, columns: Sequence[Column]) -> None:
         ]
         in_words = [column for column in named if column.share(lambda value: value.number) < 0.5]
         best = _top_ranked(in_words or named, by_name)
-    found.settle("category", "the kind of crime", [column.name for column in best])
+    names = [column.name for column in best]
+    if len(best) == 1:
+        query = "select category from core.crime_categories where is_street_violence"
+        violent = {category for (category,) in connection.execute(query)} - {WEAPONS}
+        names += [column.name for column in rivals(best[0], free, violent)]
+        # In a file of killings, a column of motives or means reads like lesser crimes.
+        query = "select from core.crime_categories_of(array[%s]) where category = 'homicide'"
+        is_of_killings = connection.execute(query, [headings.words(file_name)]).rowcount
+        if is_of_killings and not recognised(best[0], ["homicide"]):
+            names.append(f"{FOR_ALL}homicide")
+    hint = "" if names else f" ({ONE_KIND_HINT})"
+    found.settle("category", f"the kind of crime{hint}", names)
 
 
 def _guess_id(found: _Guess, columns: Sequence[Column]) -> None:

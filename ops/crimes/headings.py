@@ -38,6 +38,8 @@ MONTH = _any("month mon mo mes mois monat mese maand")
 DAY = _any("day dia jour tag giorno dag")
 OTHER_DAY = _any("week dow doy year semana semaine")
 HOUR = _any("tm hr hh uur ora franja", "time hour hora heure stunde zeit tijd godzin 時")
+CUT_HOUR = re.compile(r"(\b[ht]|\bti|ho|hou|tim)$")
+"""Matches what is left of "hour" or "time" after a shapefile has cut a name to ten letters."""
 MINUTE = _any("minute minutes min minuto minutos minuut")
 
 X = _any("x lon long lng east easting este ost rechtswert", "longit xcoord coordx xblock 経度")
@@ -51,9 +53,16 @@ KIND = _any("type types tipo typ kind art nature class rodzaj soort primary", "c
 DESCRIPTION = _any("desc text", "descri")
 DETAIL = _any("sub secondary detail", "subcat subtyp subtip")
 NOT_A_CATEGORY = _any(
-    "loc place premis premise premises street block status weapon arma victim outcome id",
-    "locat addr neighbo district resol dispos lugar",
+    "loc place premis premise premises street block status weapon arma victim outcome id "
+    "arme waffe method means cause motive motivo movil medio meio",
+    "locat addr neighbo district resol dispos lugar priorit priorid urgen weapon",
 )
+STOP = re.compile(
+    r"object of search|frisk|\b(reason|basis) (for )?(the )?(stop|search)\b|contraband found"
+    r"|\bstop (reason|cause|outcome|result)\b"
+    r"|\bsearch (conducted|reason|basis|type)\b|\b(person|vehicle) search"
+)
+"""Matches the columns that only a list of police stops has."""
 
 ID = _any("id no nr num number numero ccn folio key uuid guid", "casen incidentn")
 ROW_NUMBER = _any("objectid fid oid gid cartodb row", r"object\sid")

@@ -23,6 +23,8 @@ _POSITION = ["x", "y"]
 _SHAPEFILE_PARTS = (".shx", ".dbf", ".prj", ".cpg")
 _GEOJSON = re.compile(rb'(\xef\xbb\xbf)?\s*\{.*"(FeatureCollection"|features"\s*:)', re.DOTALL)
 _BATCH_ROWS = 5000
+_ENDS = 4096
+"""The number of bytes at each end of a GeoJSON file that are searched for marks of paging."""
 
 
 def kind_of(head: bytes) -> str | None:
@@ -65,6 +67,10 @@ def rows(
         raise FileError(f"is a shapefile without its {' and '.join(sorted(missing))} beside it")
     is_assumed = kind == SHAPEFILE and not decoding.encoding and ".cpg" not in companions(path)
     with _copied(path, stream, kind, most) as copy:
+        if kind == GEOJSON and _is_one_page(copy):
+            raise FileError(
+                "says that it holds only a part of the portal's rows: download the whole data set"
+            )
         try:
             for number, fields in _features(copy, kind, decoding.encoding):
                 if is_assumed and (odd := [text for text in fields if not text.isascii()]):
@@ -81,6 +87,18 @@ def rows(
         except (errors.DataSourceError, errors.DataLayerError, OSError) as error:
             cause = str(error).replace(str(copy), path.name).partition(";")[0]
             raise FileError(f"is cut off or damaged: {' '.join(cause.split())}") from error
+
+
+def _is_one_page(path: Path) -> bool:
+    """Return whether a GeoJSON file has the mark that ArcGIS or an OGC server puts on a page."""
+    with path.open("rb") as file:
+        ends = file.read(_ENDS)
+        file.seek(max(0, path.stat().st_size - _ENDS))
+        ends += file.read()
+    counts = dict(re.findall(rb'"number(Matched|Returned)"\s*:\s*(\d+)', ends))
+    if len(counts) == 2 and int(counts[b"Returned"]) < int(counts[b"Matched"]):
+        return True
+    return re.search(rb'"exceededTransferLimit"\s*:\s*true', ends) is not None
 
 
 @contextmanager

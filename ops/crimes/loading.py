@@ -43,6 +43,8 @@ REASONS = {
     "outside": "more than 300 km from the city",
     "pile": "on a point that stands for a secret or unknown place",
 }
+_PAGE_SIZES = (1000, 2000)
+"""The numbers of rows at which Socrata and ArcGIS end a download by default."""
 _SRID_HINT = (
     ". If the coordinates are not degrees, add srid=EPSG-CODE to --map, "
     "or leave out --map to have it guessed"
@@ -66,6 +68,8 @@ class Request:
     """
     encoding: str | None = None
     keeps_piles: bool = False
+    is_counted: bool = False
+    """Whether the caller has checked that the file has all the rows of its publisher."""
 
 
 @dataclass(frozen=True)
@@ -86,6 +90,9 @@ class Summary:
     hours: list[int] = field(default_factory=list)
     """The number of crimes in each of the 24 hours of the day, in the city's time zone."""
     without_hour: int = 0
+    publisher: str | None = None
+    mapping: str | None = None
+    """The value of `--map`, as given or guessed. It is None for a known format."""
 
     def reasons(self) -> Counter[str]:
         """Count the rejected rows by reason.
@@ -178,15 +185,25 @@ def _import(
             city_id = _value(connection, "select core.begin_crime_import(%s)", [request.city])
         digest = crime_files.digest(path)
         decoding = Decoding(request.encoding)
-        formats, notes = _formats(connection, city_id, path, request)
+        formats, guessed = _formats(connection, city_id, path, request)
+        _check_kind(connection, formats[0].kind)
         header, chosen = _stage(connection, path, formats, decoding)
         if crime_files.digest(path) != digest:
             raise FileError(
                 f"{path.name} changed while it was read, and nothing was loaded: "
                 "import it once it is complete"
             )
-        columns = Jsonb(chosen.positions(header))
+        positions = chosen.positions(header)
+        if chosen.kind is not None:
+            header = [*header, "category of all rows"]
+            positions["category"] = len(header)
         with bar("Comparing"):
+            offsets = _value(
+                connection,
+                "select to_jsonb(core.judge_offsets(%s, %s, %s, %s))",
+                [city_id, header, Jsonb(positions), request.time_zone],
+            )
+            columns = Jsonb(offsets["columns"])
             values = [city_id, chosen.publisher, header, columns, chosen.srid, path.name, digest]
             how = [request.time_zone, request.is_day_first, request.keeps_piles]
             read = _value(connection, compare, values + how)
@@ -197,18 +214,42 @@ def _import(
             summary = _value(connection, store, [read, given, request.dry_run])
     except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
         raise OperatorError(error.diag.message_primary or str(error)) from error
-    if decoding.assumed:
-        notes.append(decoding.assumed)
-    return replace(Summary(**summary), notes=notes + summary["notes"])
+    notes = [
+        guessed and f"The columns were guessed: {guessing.options(chosen.publisher, guessed)}",
+        decoding.assumed,
+        *summary["notes"],
+        offsets["note"],
+    ]
+    if summary["read"] in _PAGE_SIZES and not request.is_counted:
+        notes.append(
+            f"{path.name} has exactly {summary['read']:,} rows, which is where many portals end a "
+            "download without saying so. Check that it holds all the crimes."
+        )
+    return replace(
+        Summary(**summary),
+        notes=[note for note in notes if note],
+        publisher=chosen.publisher,
+        mapping=guessed or request.mapping,
+    )
+
+
+def _check_kind(connection: psycopg.Connection, kind: str | None) -> None:
+    """Raise OperatorError if the kind that was given for all rows has no category."""
+    known = "select category from core.crime_categories_of(array[%s])"
+    if kind is not None and _value(connection, known, [kind]) is None:
+        listed = "select string_agg(category, ', ' order by category) from core.crime_categories"
+        raise OperatorError(
+            f"{kind} is not a kind of crime; there are {_value(connection, listed, [])}"
+        )
 
 
 def _formats(
     connection: psycopg.Connection, city_id: int, path: Source, request: Request
-) -> tuple[Sequence[Format], list[str]]:
-    """Return the formats that the file may have, and a note if its columns had to be guessed."""
+) -> tuple[Sequence[Format], str | None]:
+    """Return the formats that the file may have, and its `--map` if that had to be guessed."""
     formats = wanted(request.format_name, request.mapping, request.source)
     if len(formats) == 1:
-        return formats, []
+        return formats, None
     try:
         with (
             bar("Looking at the columns"),
@@ -220,12 +261,11 @@ def _formats(
         usual = "select core.usual_publisher(%s, %s)"
         source = request.source or _value(connection, usual, [city_id, list(file.header)])
         try:
-            mapping = guessing.guess(connection, city_id, file, source)
+            mapping = guessing.guess(connection, city_id, file, source, path.name)
         except FileError as error:
             raise FileError(f"{path.name} {error}") from None
-        note = f"The columns were guessed: {guessing.options(source, mapping)}"
-        return [mapped(mapping, source)], [note]
-    return formats, []
+        return [mapped(mapping, source)], mapping
+    return formats, None
 
 
 def _make_months(connection: psycopg.Connection, conninfo: str) -> None:
@@ -265,9 +305,10 @@ def _stage(
         reading = bars.add_task("Reading bytes", total=crime_files.size(path))
         _, header = next(rows)
         chosen = choose(formats, header)
+        added = [] if chosen.kind is None else [chosen.kind]
         with connection.cursor() as cursor, cursor.copy(statement) as copy:
             for count, (line_number, fields) in enumerate(rows):
-                copy.write_row((line_number, _array(fields)))
+                copy.write_row((line_number, _array(fields + added)))
                 if count % 1000 == 0:
                     bars.update(reading, completed=stream.tell())
     return header, chosen

@@ -76,7 +76,9 @@ def readings(
     found = (
         _in_degrees(columns, city)
         or _in_one_column(connection, columns, city)
-        or _projected(connection, columns, city)
+        or _projected(connection, columns, city, "EPSG")
+        # Some State Plane systems in feet, such as Missouri's, have only an ESRI number.
+        or _projected(connection, columns, city, "ESRI")
     )
     different: list[Position] = []
     for one in found:
@@ -154,7 +156,7 @@ def _in_one_column(
 
 
 def _projected(
-    connection: psycopg.Connection, columns: Sequence[Column], city: Bounds
+    connection: psycopg.Connection, columns: Sequence[Column], city: Bounds, authority: str
 ) -> list[Position]:
     """Try the projected coordinate systems that cover the city, and return the candidates that put
     the points in the city.
@@ -170,7 +172,7 @@ def _projected(
             "or install the package pyproj, which finds it"
         ) from error
     area = pyproj.aoi.AreaOfInterest(city.west, city.south, city.east, city.north)
-    systems = pyproj.database.query_crs_info("EPSG", pyproj.enums.PJType.PROJECTED_CRS, area)
+    systems = pyproj.database.query_crs_info(authority, pyproj.enums.PJType.PROJECTED_CRS, area)
     known = {srid for (srid,) in connection.execute("select srid from public.spatial_ref_sys")}
     found = []
     # Try systems with short names first, because the first of two equivalent systems is kept. This
@@ -182,7 +184,7 @@ def _projected(
         if srid not in known or (is_global and srid != _WEB_MERCATOR):
             continue
         try:
-            projection = pyproj.Proj(f"EPSG:{srid}")
+            projection = pyproj.Proj(f"{authority}:{srid}")
         except pyproj.exceptions.ProjError:
             continue
         for x, y in [*pairs, *((y, x) for x, y in pairs)]:
@@ -197,7 +199,7 @@ def _projected(
     found = [one for one in found if 2 * _count_near(one.points, city, 0.05) > most]
     # Prefer systems with a modern datum. Systems with an old datum, such as NAD27 or ED50, often
     # match the city too, but misplace the points by up to 200 m.
-    return [one for one in found if _has_modern_datum(one.srid)] or found
+    return [one for one in found if _has_modern_datum(f"{authority}:{one.srid}")] or found
 
 
 def _as_imported(
@@ -214,8 +216,8 @@ def _as_imported(
     return {row: (lon, lat) for row, lon, lat in rows}
 
 
-def _has_modern_datum(srid: int) -> bool:
+def _has_modern_datum(system: str) -> bool:
     import pyproj
 
-    ellipsoid = pyproj.CRS(srid).ellipsoid
+    ellipsoid = pyproj.CRS(system).ellipsoid
     return ellipsoid is not None and ellipsoid.name in ("GRS 1980", "WGS 84")

@@ -56,7 +56,8 @@ def newest_city(conninfo: str, name: str | None = None) -> City | None:
     """Return the city with this name, or the most recently imported one, or None."""
     with psycopg.connect(conninfo) as connection:
         row = connection.execute(
-            "select city_id, name from core.cities where name = %(name)s or %(name)s::text is null "
+            "select city_id, name from core.cities "
+            "where name = core.city_name(%(name)s) or %(name)s::text is null "
             "order by imported_at desc limit 1",
             {"name": name},
         ).fetchone()

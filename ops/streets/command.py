@@ -17,6 +17,7 @@ from typer import Argument, Option
 from common import node_order
 from common.settings import settings
 from ops.cities import replacing
+from ops.cities.names import stored_name
 from ops.console import print_summary
 from ops.errors import OperatorError
 from ops.importing import importing
@@ -48,6 +49,7 @@ class City:
 class Loaded:
     """The result of a street import."""
 
+    name: str
     city_id: int | None
     time_zone: str
     edges: int
@@ -67,7 +69,12 @@ def import_osm(
     file: Annotated[
         Path, Argument(exists=True, dir_okay=False, help="An OSM extract: PBF, XML or o5m.")
     ],
-    city: Annotated[str, Option(help="The city's name. An existing city's map is replaced.")],
+    city: Annotated[
+        str | None,
+        Option(
+            help="The city's name. An existing city's map is replaced. Default: the file's name."
+        ),
+    ] = None,
     time_zone: Annotated[
         str | None, Option(help="Such as Europe/Lisbon; found from the place if not given.")
     ] = None,
@@ -85,16 +92,17 @@ def import_osm(
 ) -> None:
     """Load the streets, addresses, places and base map of a city from an OSM file."""
     conninfo = settings().owner_conninfo
+    city = file.name.partition(".")[0] if city is None else city
     loaded = load(
         conninfo, file, city, time_zone, dry_run=dry_run, streets_only=streets_only, replace=replace
     )
     if not dry_run:
         if replace:
-            remove_regions_of(city)
+            remove_regions_of(loaded.name)
         fill_after_import()
     verb = "unchanged" if loaded.unchanged else "to load" if dry_run else "loaded"
     print_summary(
-        f"{city}, {loaded.time_zone}",
+        f"{loaded.name}, {loaded.time_zone}",
         {
             "ways read": loaded.ways_read,
             f"edges {verb}": loaded.edges,
@@ -143,6 +151,7 @@ def load(
         bounds, centre = _bounds(streets, path)
         with importing(conninfo) as connection, connection.transaction():
             connection.execute("select pg_advisory_xact_lock(hashtext('saferoute import'))")
+            name = stored_name(connection, name)
             city = _find(connection, name)
             replaced: dict[str, int] = {}
             if city is not None:
@@ -166,6 +175,7 @@ def load(
                 places.replace(connection, city_id, None if streets_only else path, clock, bars)
             stored = {} if dry_run else places.summary(connection, city_id)
     return Loaded(
+        name=name,
         city_id=city_id,
         time_zone=zone,
         edges=len(streets.first),

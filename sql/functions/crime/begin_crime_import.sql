@@ -5,7 +5,7 @@ as $$
 declare
     v_city_id integer;
 begin
-    select c.city_id into v_city_id from core.cities as c where c.name = p_city;
+    select c.city_id into v_city_id from core.cities as c where c.name = core.city_name(p_city);
     if not found then
         raise exception using errcode = 'no_data_found', message = format(
             'there is no city %L; imported are: %s', p_city,

@@ -8,6 +8,7 @@ declare
         "agg": "aggravated", "aggr": "aggravated", "aggrav": "aggravated", "aggravate": "aggravated",
         "asault": "assault", "aslt": "assault", "asslt": "assault", "assualt": "assault", "assult": "assault",
         "att": "attempted", "attempt": "attempted", "attempting": "attempted", "atmpt": "attempted", "attmpt": "attempted",
+        "batt": "battery", "btry": "battery",
         "bike": "bicycle",
         "burg": "burglary", "burgl": "burglary", "burglarie": "burglary",
         "amphetamine": "drug", "cannabi": "drug", "cocaine": "drug", "ecstasy": "drug", "heroin": "drug",
@@ -17,19 +18,21 @@ declare
         "hijack": "hijacking", "hijacked": "hijacking",
         "abduct": "kidnapping", "abducted": "kidnapping", "abduction": "kidnapping",
         "kidnap": "kidnapping", "kidnaping": "kidnapping", "kidnapped": "kidnapping",
-        "mansl": "manslaughter",
+        "mansl": "manslaughter", "murdr": "murder",
         "offense": "offence",
         "pickpocketing": "pickpocket", "pkpocket": "pickpocket",
         "poss": "possession", "possess": "possession", "possessing": "possession",
         "rob": "robbery", "robberie": "robbery",
         "sex": "sexual", "sexually": "sexual",
+        "shoot": "shooting",
         "stab": "stabbing", "stabbed": "stabbing",
         "larceny": "theft", "larcenie": "theft", "steal": "theft", "stealing": "theft", "stole": "theft", "stolen": "theft",
         "threaten": "threat", "threatening": "threat",
         "auto": "vehicle", "automobile": "vehicle", "car": "vehicle", "motorcycle": "vehicle", "truck": "vehicle", "veh": "vehicle",
         "firearm": "weapon", "gun": "weapon", "handgun": "weapon", "knife": "weapon", "knive": "weapon", "wpn": "weapon"
     }';
-    v_name constant text := core.plain_crime_name(p_name);
+    -- Separate a degree from its abbreviation, as in "ASLT4".
+    v_name constant text := regexp_replace(core.plain_crime_name(p_name), '(aslt|asslt|assault|batt|rob|csc)(\d)', '\1 \2', 'g');
 begin
     return array(
         select distinct coalesce(v_spellings ->> s.word, core.translated_crime_word(w.written), core.translated_crime_word(s.word), s.word) collate "C"

@@ -7,6 +7,7 @@ set work_mem = '64MB'
 as $$
 declare
     v_has_months boolean := core.has_months(p_load);
+    v_ignores_offsets boolean := p_load.columns ? 'local_time'; -- See core.judge_offsets.
     v_is_degrees boolean := (select r.proj4text like '%+proj=longlat%' from public.spatial_ref_sys as r where r.srid = p_load.srid);
 begin
     insert into core.crime_candidates (
@@ -72,16 +73,21 @@ begin
             end as geom
         from written as w
         cross join lateral (
+            select
+                case when v_ignores_offsets then core.without_offset(w.started) else w.started end as started,
+                case when v_ignores_offsets then core.without_offset(w.reported) else w.reported end as reported
+        ) as t
+        cross join lateral (
             select case
                 when v_has_months then core.written_month(w.started)
                 when w.time_of_day is not null then core.at_time_of_day(
-                    core.usual_time(w.started),
+                    core.usual_time(t.started),
                     case when w.shift is null then w.time_of_day else core.clock_in_shift(w.shift, concat(w.started, w.x, w.y, w.published_category)) end,
                     p_file.has_hours, p_load.time_zone
                 )
-                else core.usual_time(w.started)
+                else core.usual_time(t.started)
             end as occurred,
-            core.usual_time(w.reported) as reported,
+            core.usual_time(t.reported) as reported,
             case when not w.is_one_field then core.coordinate(w.x, v_is_degrees) end as easting,
             case when not w.is_one_field then core.coordinate(w.y, v_is_degrees) end as northing
             offset 0
