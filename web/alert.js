@@ -92,7 +92,7 @@ function showPlace(alert) {
   element("age").className = isOld || isStart ? "urgent" : "soft";
   put("accuracy", isKnown ? accuracy : "");
   put("battery", typeof alert.battery_pct === "number" ? fill(words.battery, { n: Math.round(alert.battery_pct) }) : "");
-  showPosition(isKnown ? alert : null, path.concat([[alert.lon, alert.lat]]), isStart ? words.directions_to_start : "");
+  showPosition(isKnown ? alert : null, path.concat([[alert.lon, alert.lat]]), isStart);
   element("facts").hidden = isOver;
 }
 

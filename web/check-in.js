@@ -1,20 +1,134 @@
 // @ts-check
-// Check in only when the button is pressed, not when the page loads, because mail scanners and link previews open this page too.
-var button = location.search === "?home" ? "home" : "fine";
+// Answer only when a button is pressed, not when the page loads, because mail scanners and link previews open this page too.
+var ANSWERS = { home: "home", safe: "home", fine: "ok", more_time: "more_time", help: "help" };
+var codeInput = /** @type {HTMLInputElement} */ (element("code"));
+// Until the server has answered, offer what a warned walker needs, so that a slow connection does not keep her from calling for help.
+/** @type {any} */
+var warning = { state: "warned", reason: location.search === "?home" ? "at_destination" : "", has_contacts: true, can_end: true };
+// Counts the answers that were sent, so that a poll which began before one is ignored.
+var answers = 0;
+var isSending = false;
+var isGone = false;
 
-function checkIn() {
-  call("check_in_by_link", function (status, answer) {
-    var isDone = status === 200 || answer.code === "SR054";
-    put("outcome", status === 200 ? words[answer.result] : isDone ? words.gone : words.failed);
-    element("outcome").className = status === 200 && answer.result !== "alarm_raised" ? "" : "urgent";
-    offer(isDone ? [] : [button]);
-  });
+function isAboutArrival() {
+  return warning.reason === "overdue" || warning.reason === "at_destination";
 }
 
-element(button).onclick = checkIn;
-document.title = words["ask_" + button];
-put("title", words["ask_" + button]);
-put("outcome", token ? "" : words.incomplete);
+function title() {
+  if (warning.state === "warned") {
+    return isAboutArrival() ? words.ask_home : words.ask_fine;
+  }
+  return warning.state === "alarm" && !warning.has_contacts ? words.title_nobody : words["title_" + warning.state];
+}
+
+function explanation() {
+  var time = { time: warning.due_at ? clock(warning.due_at, warning.time_zone) : "" };
+  if (warning.state === "alarm") {
+    return warning.can_end ? words.end_alarm : words.end_in_app;
+  }
+  if (!warning.due_at || warning.state === "ended") {
+    return "";
+  }
+  if (warning.state === "watching") {
+    return fill(words.next_check, time);
+  }
+  return fill(warning.reason === "at_destination" ? words.deadline_at_door : warning.has_contacts ? words.deadline : words.nobody, time);
+}
+
+function offered() {
+  if (warning.state === "alarm") {
+    return warning.can_end ? ["safe", "help"] : ["help"];
+  }
+  return warning.state === "ended" ? ["help"] : ["home", isAboutArrival() ? "more_time" : "fine", "help"];
+}
+
+function draw() {
+  var isAlarm = warning.state === "alarm";
+  document.title = title();
+  put("title", document.title);
+  element("banner").className = "banner " + (isAlarm ? "alarm" : warning.state === "warned" ? "caution" : "good");
+  put("why", (isAlarm || warning.state === "warned") && words["why_" + warning.reason] ? words["why_" + warning.reason] : "");
+  put("outcome", explanation());
+  element("code-field").hidden = !warning.needs_code;
+  element("home").className = isAboutArrival() ? "first" : "";
+  element("fine").className = warning.state === "warned" ? "first" : "";
+  showEmergencyNumber(warning.emergency_number);
+  offer(offered());
+}
+
+function receive(status, answer) {
+  if (status === 200) {
+    warning = answer;
+    draw();
+  } else if (answer.code === "SR054") {
+    isGone = true;
+    put("outcome", "");
+    put("trouble", words.gone);
+    element("code-field").hidden = true;
+    offer([]);
+  }
+}
+
+function poll() {
+  var before = answers;
+  if (!isGone && !isSending) {
+    post("warning_by_link", function (status, answer) {
+      if (before === answers) {
+        receive(status, answer);
+      }
+    });
+  }
+}
+
+function press(id) {
+  var code = ANSWERS[id] === "home" ? codeInput.value.trim() : "";
+  if (ANSWERS[id] === "home" && warning.needs_code && !code) {
+    put("trouble", words.enter_code);
+    codeInput.focus();
+    return;
+  }
+  answers += 1;
+  isSending = true;
+  codeInput.value = "";
+  put("trouble", "");
+  call(
+    "check_in_by_link",
+    function (status, answer) {
+      isSending = false;
+      if (answer.code === "SR093") {
+        warning.needs_code = true;
+      }
+      draw();
+      receive(status, answer);
+      if (status !== 200 && !isGone) {
+        put(
+          "trouble",
+          answer.code !== "SR093" ? words.not_sent : answer.details ? words.locked : code ? words.wrong_code : words.enter_code
+        );
+      }
+    },
+    { answer: ANSWERS[id], code: code || undefined }
+  );
+}
+
+Object.keys(ANSWERS).forEach(function (id) {
+  element(id).onclick = function () {
+    press(id);
+  };
+});
+codeInput.onkeydown = function (event) {
+  if (event.key === "Enter" && !isSending) {
+    press("home");
+  }
+};
+put("code-label", words.code);
 put("open", words.open);
-put("emergency", words.emergency);
-offer(token ? [button] : []);
+if (token) {
+  draw();
+  poll();
+  setInterval(poll, POLL_MS);
+} else {
+  put("trouble", words.incomplete);
+  showEmergencyNumber(null);
+  offer([]);
+}

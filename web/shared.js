@@ -140,14 +140,14 @@ function directionsTo(coordinates) {
 }
 
 // Shows the coordinates with their links, and passes them to the map (console/watch-map.js). `at` may be null.
-// `directions` optionally replaces the label of the link to directions.
-function showPosition(at, path, directions) {
+// If `isLeft` is true, the walker has left that place, so nobody is given directions to it.
+function showPosition(at, path, isLeft) {
   var lat = at ? at.lat.toFixed(5) : "";
   var lon = at ? at.lon.toFixed(5) : "";
   var drawn = JSON.stringify(at && { lon: at.lon, lat: at.lat, path: path });
   put("position", at ? lat + ", " + lon : "");
   link("map", at ? words.map : "", MAP.replace("LAT", lat).replace("LON", lon));
-  link("directions", at ? directions || words.directions : "", directionsTo(lat + "," + lon));
+  link("directions", at && !isLeft ? words.directions : "", directionsTo(lat + "," + lon));
   if (element("streets").getAttribute("data-walker") !== drawn) {
     element("streets").setAttribute("data-walker", drawn);
   }
@@ -183,20 +183,23 @@ function send(method, path, headers, body, done) {
   request.send(body);
 }
 
-function post(name, done) {
+// Calls an API function with the link's token and the optional arguments `more`.
+function post(name, done, more) {
+  var given = more || {};
+  given.token = token;
   var headers = { "Content-Type": "application/json" };
   if (written) {
     headers["X-Consistency-Token"] = written;
   }
-  send("POST", "rpc/" + name, headers, JSON.stringify({ token: token }), done);
+  send("POST", "rpc/" + name, headers, JSON.stringify(given), done);
 }
 
 // Calls an API function with the link's token, like `post`, and disables the buttons until `offer` enables them again.
-function call(name, done) {
+function call(name, done, more) {
   buttons().forEach(function (button) {
     button.disabled = true;
   });
-  post(name, done);
+  post(name, done, more);
 }
 
 // Reload when the fragment changes. Opening another link in the same tab changes only the fragment, so the page would keep the old token.

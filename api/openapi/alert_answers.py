@@ -167,6 +167,17 @@ COMPONENTS: dict[str, Schema] = {
     ),
 }
 
+_WARNING: dict[str, Schema] = {
+    "state": one_of("warned", "watching", "alarm", "ended"),
+    "reason": nullable(TEXT),
+    "due_at": nullable(TIME),
+    "time_zone": nullable(TEXT),
+    "emergency_number": nullable(TEXT),
+    "has_contacts": FLAG,
+    "needs_code": FLAG,
+    "can_end": FLAG,
+}
+
 SUBJECTS: dict[str, dict[str, Schema]] = {
     "Calls for help": {
         "raise_sos": ref("Alert"),
@@ -197,7 +208,10 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
                 )
             ),
         ),
-        "check_in_by_link": record(result=one_of("checked_in", "walk_ended", "alarm_raised")),
+        "warning_by_link": record(**_WARNING),
+        "check_in_by_link": record(
+            result=one_of("checked_in", "walk_ended", "alarm_raised"), **_WARNING
+        ),
         "my_alert_settings": ref("AlertSettings"),
         "set_alert_settings": ref("AlertSettings"),
     },

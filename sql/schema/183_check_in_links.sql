@@ -11,7 +11,7 @@ comment on column core.check_in_links.digest is 'SHA-256 of the link''s token, w
 comment on column core.check_in_links.user_id is 'The walker.';
 comment on column core.check_in_links.journey_id is 'The watched walk.';
 comment on column core.check_in_links.made_at is 'When the warning was queued.';
-comment on column core.check_in_links.expires_at is 'When the link expires, half an hour after the warning''s deadline.';
+comment on column core.check_in_links.expires_at is 'When the link expires, half an hour after the warning''s deadline, or twelve hours after the alarm.';
 create index if not exists check_in_links_user on core.check_in_links (user_id);
 create index if not exists check_in_links_expired on core.check_in_links (expires_at);
 grant select on core.check_in_links to saferoute_api;
@@ -28,5 +28,7 @@ on conflict (relation) do update set
     description = excluded.description,
     secrets = excluded.secrets;
 
-insert into core.endpoints (endpoint, class, is_repeatable) values ('check_in_by_link', 'sos', true)
-on conflict (endpoint) do update set class = excluded.class, is_repeatable = excluded.is_repeatable;
+insert into core.endpoints (endpoint, class, is_repeatable, code_arguments) values
+('check_in_by_link', 'sos', true, '{code}'),
+('warning_by_link', 'sos', false, '{}')
+on conflict (endpoint) do update set class = excluded.class, is_repeatable = excluded.is_repeatable, code_arguments = excluded.code_arguments;

@@ -1,4 +1,4 @@
--- Notices to a walker that need no answer. An SOS from a tracker app is confirmed because such apps do not show the
+-- Notices to a walker that need no reply by SMS. An SOS from a tracker app is confirmed because such apps do not show the
 -- server's response.
 with sentences (template, language, sentence) as (
     values
@@ -14,6 +14,18 @@ with sentences (template, language, sentence) as (
     ('contact_blocked', 'de', '{contact_name} hat unsere SMS gesperrt und erhält keinen Alarm mehr per SMS. Prüfen Sie Ihre Kontakte.'),
     ('contact_blocked', 'pt', '{contact_name} bloqueou nossos SMS e não pode receber alarmes por SMS. Revise seus contatos.'),
     ('contact_blocked', 'hi', '{contact_name} ने हमारे SMS रोक दिए हैं, इसलिए उन्हें SMS से अलार्म नहीं मिलेगा। अपने संपर्क जाँचें।'),
+    ('own_alarm_raised', 'en', 'We had no answer, so we are alerting your contacts. If you are safe, end the alarm: {link}'),
+    ('own_alarm_raised', 'es', 'Sin respuesta tuya, estamos avisando a tus contactos. Si todo va bien, termina la alarma: {link}'),
+    ('own_alarm_raised', 'fr', 'Sans réponse de votre part, nous alertons vos contacts. Si tout va bien, mettez fin à l''alerte : {link}'),
+    ('own_alarm_raised', 'de', 'Wir haben keine Antwort und alarmieren Ihre Kontakte. Wenn Sie in Sicherheit sind, beenden Sie den Alarm: {link}'),
+    ('own_alarm_raised', 'pt', 'Sem resposta sua, estamos avisando seus contatos. Se estiver tudo bem, encerre o alarme: {link}'),
+    ('own_alarm_raised', 'hi', 'जवाब न मिलने पर हम आपके संपर्कों को सूचित कर रहे हैं। आप सुरक्षित हों, तो अलार्म बंद करें: {link}'),
+    ('arrival_due', 'en', 'Are you home? Tell us by {time}, or we will alert your contacts: {link}'),
+    ('arrival_due', 'es', '¿Has llegado? Responde con este enlace antes de las {time} o avisaremos a tus contactos: {link}'),
+    ('arrival_due', 'fr', 'Vous voilà à destination ? Dites-le-nous avant {time}, sinon nous alertons vos contacts : {link}'),
+    ('arrival_due', 'de', 'Sind Sie angekommen? Sagen Sie es uns bis {time}, sonst alarmieren wir Ihre Kontakte: {link}'),
+    ('arrival_due', 'pt', 'Você chegou? Avise até {time}, ou vamos alertar seus contatos: {link}'),
+    ('arrival_due', 'hi', 'क्या आप पहुँच गए? {time} तक बताएँ, वरना हम आपके संपर्कों को सूचित करेंगे: {link}'),
     ('own_alarm_lapsed', 'en', 'Your alarm has expired because nobody closed it. If you need help, press SOS again.'),
     ('own_alarm_lapsed', 'es', 'Tu alarma ha caducado porque nadie la ha cerrado. Si necesitas ayuda, pulsa SOS otra vez.'),
     ('own_alarm_lapsed', 'fr', 'Votre alerte a expiré, car personne ne l''a close. Si vous avez besoin d''aide, appuyez de nouveau sur SOS.'),
@@ -49,8 +61,9 @@ select
     s.template,
     c.channel,
     s.language,
-    case c.channel when 'email' then 'Safe Route: ' || s.sentence when 'web_push' then 'Safe Route' end,
-    case c.channel when 'sms' then 'Safe Route: ' else '' end || s.sentence || ' ' || n.notice
+    case c.channel when 'email' then 'Safe Route: ' || regexp_replace(s.sentence, ' ?: \{link\}$', '') when 'web_push' then 'Safe Route' end,
+    case c.channel when 'sms' then 'Safe Route: ' else '' end
+    || case c.channel when 'web_push' then regexp_replace(s.sentence, ' ?: \{link\}$', '.') else s.sentence end || ' ' || n.notice
 from sentences as s
 inner join notices as n on s.language = n.language
 cross join (values ('sms'), ('email'), ('web_push')) as c (channel)

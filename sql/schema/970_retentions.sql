@@ -16,7 +16,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at is not null)'
 ),
 ('analyses', '{core.route_analyses}', 'Routes that a person had analysed', '1 day', 'after the request', 'asked_at < $1'),
-('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline', 'expires_at < now()'),
+('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline, or twelve hours after the alarm', 'expires_at < now()'),
 ('codes', '{core.codes}', 'One-time codes, with the address that they were sent to', '1 hour', 'after they expire', 'expires_at < $1'),
 (
     'held_contacts', '{core.held_contacts}', 'The copy of a walker''s contacts that an alert holds', '1 hour',

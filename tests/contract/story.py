@@ -241,6 +241,7 @@ class Story:
             from core.alerts where alert_id = %s""",
             [sha256(token.encode()).digest(), alert_id],
         )
+        self.anybody.call("warning_by_link", token=token)
         self.anybody.call("check_in_by_link", token=token)
         self.database.execute(
             """insert into core.alert_links (digest, alert_id, contact_id, user_id, delivery_id)

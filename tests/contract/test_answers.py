@@ -24,6 +24,7 @@ WITHOUT_VALUE = {
     *("FoundPlace.address", "PlaceInWords.area", "PlaceInWords.park"),
     *("AlertNews.ended_by_name", "ToldAlert.ended_by_name"),
     *("NewTracker.format", "NewTracker.last_heard_at", "NewTracker.last_position_at"),
+    *("warning_by_link.due_at", "check_in_by_link.due_at"),
     *("NewTracker.last_result", "who_can_see_me.sessions", "Session"),
     *(
         f"Session.{name}"
@@ -32,7 +33,7 @@ WITHOUT_VALUE = {
 }
 """Response fields that are never filled in the scenario of story.py. In that scenario nothing
 fails, all places are on streets, only one contact has an account, and the newly created tracker has
-not sent anything yet. Its tokens belong to no session.
+not sent anything yet. Its tokens belong to no session, and its link is opened after the alarm.
 """
 
 

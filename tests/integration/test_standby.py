@@ -29,6 +29,7 @@ LINE = {"type": "LineString", "coordinates": [[LON, LAT], [LON + 0.01, LAT]]}
 # read-only function.
 CALLS: dict[str, dict[str, Any]] = {
     "alert_by_link": {"token": TOKEN},
+    "warning_by_link": {"token": TOKEN},
     "alert_status": {"alert_id": ALERT},
     "alerts_since": {"seq": 0},
     "cities": {},

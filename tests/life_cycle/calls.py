@@ -208,7 +208,12 @@ _PHONE: dict[str, Arguments] = {
         f"api.{name}_by_link": lambda w, d: {"token": w.link("Holder")}
         for name in ("alert", "acknowledge", "resolve")
     },
-    "api.check_in_by_link": lambda w, d: {"token": w.link("Zoë", "/check-in")},
+    "api.warning_by_link": lambda w, d: {"token": w.link("Zoë", "/check-in")},
+    "api.check_in_by_link": lambda w, d: {
+        "token": w.link("Zoë", "/check-in"),
+        "answer": "home" if (code := d.code()) else d.one("ok", "home", "more_time", "help"),
+        "code": code,
+    },
     "api.start_journey": _next_walk,
     "api.record_points": lambda w, d: _walk(w, points=[w.position()]),
     "api.end_journey": lambda w, d: _walk(w, arrived=d.one(True, True, False), code=d.code()),

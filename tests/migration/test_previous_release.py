@@ -223,7 +223,7 @@ def be_watched_live(platform: Platform, walker: Walker) -> None:
 def miss_the_deadline(platform: Platform, walker: Walker) -> None:
     """Let the walk become overdue. The walker gets a warning and checks in."""
     platform.database.execute("select tasks.sweep_journeys(now() + interval '6 minutes')")
-    assert "Are you OK?" in platform.take_message(walker.phone)
+    assert "Are you home?" in platform.take_message(walker.phone)
     platform.call(walker.user, "check_in", journey_id=walker.walk)
 
 

@@ -40,6 +40,7 @@ async def keep_session(page: Page, token: str, person: str) -> None:
 async def is_in_reach(control: Locator) -> bool:
     """Return whether a control is on the screen and uncovered, without scrolling."""
     await control.wait_for()
+    await control.page.locator(".settling").wait_for(state="detached")
     return bool(await control.evaluate(_IS_IN_REACH))
 
 

@@ -3,6 +3,7 @@
 // from its destination, so this module asks for the code first.
 
 import { now } from "./clock.js";
+import { showDialog } from "./dialog.js";
 import { make, say } from "./dom.js";
 import { metresBetween } from "./geometry.js";
 import { refreshHelp } from "./help.js";
@@ -12,10 +13,11 @@ import { recall } from "./preferences.js";
 import { person } from "./session.js";
 import { read, remove } from "./store.js";
 import { endWalk, restoreWalk, tracking } from "./tracking.js";
-import { reason, t } from "./words.js";
+import { distance, reason, t } from "./words.js";
 
 /** The server allows 200 m. These limits are stricter, so that the page never leaves out a code that the server expects. */
 const NEAR_M = 60;
+const FAR_M = 200;
 const FRESH_MS = 45000;
 const SETTINGS_MS = 1500;
 const CHECK_MS = 1000;
@@ -94,6 +96,20 @@ function askForCode(walk, arrived, problem) {
   });
 }
 
+/** Ask first if the phone is known to be far from the destination. @param {import("./tracking.js").Walk} walk */
+async function confirmsArrival(walk) {
+  const fix = lastFix(FRESH_MS);
+  const metres = fix ? metresBetween(fix, walk.to) : 0;
+  if (!fix || metres - fix.accuracy <= FAR_M) {
+    return true;
+  }
+  const buttons = [
+    { label: t("end_anyway"), value: "end" },
+    { label: t("keep_walking"), isMain: true },
+  ];
+  return Boolean(await showDialog(t("still_away", { distance: distance(metres) }), [make("p", {}, t("end_anyway_note"))], buttons));
+}
+
 /** End the current walk, after asking for the code if it may be needed. Resolves to false if the walk goes on. @param {boolean} arrived */
 export async function askToEndWalk(arrived) {
   const { walk } = tracking;
@@ -105,6 +121,9 @@ export async function askToEndWalk(arrived) {
     await Promise.race([refreshHelp(), new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
     if (recall("hasCode")) {
       return askForCode(walk, arrived, "");
+    }
+    if (arrived && !(await confirmsArrival(walk))) {
+      return false;
     }
   }
   await endWalk(arrived);

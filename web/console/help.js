@@ -21,6 +21,7 @@ import { read, remove, write } from "./store.js";
 import { onTracking, refreshWatch, tracking } from "./tracking.js";
 import { ago, has, list, number, reason, t } from "./words.js";
 
+const SETTLING_MS = 1000;
 const POLL_MS = 2000;
 const FIND_MS = 10000;
 const FRESH_FIX_MS = 60000;
@@ -36,6 +37,7 @@ const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
  */
 let alert = null;
 let shownRecipients = "";
+let settling = 0;
 let isPolling = false;
 let isEnding = false;
 /**
@@ -104,6 +106,10 @@ async function callAfterSignOut(call) {
 /** @param {"raise_sos" | "raise_drill"} name */
 export async function callForHelp(name = "raise_sos") {
   const drill = name === "raise_drill";
+  // The dialog opens under her finger, so it ignores taps for a moment. A double tap can then neither close nor cancel the SOS.
+  byId("help").classList.add("settling");
+  clearTimeout(settling);
+  settling = setTimeout(() => byId("help").classList.remove("settling"), SETTLING_MS);
   // Until the countdown has ended, a second tap only reopens the dialog. After that, a tap sends another SOS, which notifies the contacts
   // that help is still needed.
   if (isOpen() && (drill || (!alert.drill && (isUnconfirmed() || alert.state === "countdown")))) {
@@ -319,6 +325,11 @@ export async function beginHelp() {
   byId("alert-open").onclick = openDialog;
   byId("help-cancel").onclick = () => end("cancel_sos");
   byId("help-safe").onclick = byId("alert-safe").onclick = () => end("resolve_alert");
+  byId("cancel-code").onkeydown = ({ key }) => {
+    if (key === "Enter" && !isEnding) {
+      end(byId("help-safe").hidden ? "cancel_sos" : "resolve_alert");
+    }
+  };
   byId("help-nearby").onclick = showHelpNearby;
   byId("help-close").onclick = () => dialogById("help").close();
   byId("nearby-close").onclick = () => dialogById("nearby").close();

@@ -26,7 +26,11 @@ export async function showNotification({ title, body, id, event, link = event?.l
     requireInteraction: true,
     vibrate: isCalm ? undefined : [400, 200, 400, 200, 400],
     icon: new URL("./icon-192.png", import.meta.url).href,
-    actions: words && link ? [{ action: "check-in", title: event.reason === "at_destination" ? words.arrived : words.ok }] : [],
+    // A check-in answers neither an alarm nor "Are you home?", so those notifications only open their page.
+    actions:
+      words && link && event.event !== "alarm" && event.reason !== "overdue"
+        ? [{ action: "check-in", title: event.reason === "at_destination" ? words.arrived : words.ok }]
+        : [],
     data: isAboutContact ? "/contacts" : link,
   });
   for (const page of await worker.clients.matchAll()) {

@@ -12,6 +12,7 @@ import { lastFix, whereAmI } from "./position.js";
 import { preference, setPreference } from "./preferences.js";
 import { isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js";
 import { scene } from "./scene.js";
+import { askForScreen } from "./screen.js";
 import { startWalk, tracking } from "./tracking.js";
 import { cards, facts, findWalks, mapLines, steps } from "./walks.js";
 import { chooseWatch } from "./watch-choice.js";
@@ -177,6 +178,7 @@ function expand(isOpen) {
 }
 
 async function start() {
+  askForScreen();
   const [walk, begin, end] = [answer.features[chosen], origin, to.place];
   if (!begin || !end || !(await signedIn(t("start_why")))) {
     return;

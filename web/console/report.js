@@ -80,3 +80,10 @@ map = await openMap(byId("map"), { label: t("map_label"), bounds: city?.bounds, 
 document.body.classList.toggle("has-map", map !== null);
 say(byId("no-map"), map ? "" : t("no_map"));
 showPlace(place.place);
+// Start from where she is, if the browser already allows that and she has not begun to name another place.
+if ((await navigator.permissions?.query({ name: "geolocation" }).catch(() => null))?.state === "granted") {
+  const here = await whereAmI();
+  if (here && !place.place && !byId("place").value) {
+    await place.setPoint(here);
+  }
+}

@@ -9,6 +9,7 @@ import { rpcWithCode } from "./codes.js";
 import { outbox } from "./outbox.js";
 import { personalLink } from "./own-account.js";
 import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
+import { keepScreenOn } from "./screen.js";
 import { person } from "./session.js";
 import { read, remove, write } from "./store.js";
 
@@ -63,8 +64,6 @@ export const tracking = {
 const listeners = [];
 /** @type {number | null} */
 let sensor = null;
-/** @type {WakeLockSentinel | null} */
-let wakeLock = null;
 /** @type {import("./position.js").Fix | null} */
 let lastSent = null;
 /** Counts changes to the watch. If the count changes during a poll, the poll's response may be out of date and is ignored. */
@@ -166,15 +165,8 @@ function stopSensor() {
   }
 }
 
-/**
- * Keep the screen on if this page is responsible for sending the walk's positions (`watchBy` is "screen"). Call this whenever the page
- * becomes visible, because browsers release the wake lock when the page is hidden.
- */
-async function keepScreenOn() {
-  const isWanted = tracking.walk && (tracking.walk.watchBy ?? "screen") === "screen";
-  await wakeLock?.release();
-  wakeLock = isWanted ? await navigator.wakeLock?.request("screen").catch(() => null) : null;
-}
+/** Keep the screen on if this page is responsible for sending the walk's positions (`watchBy` is "screen"). */
+const holdScreen = () => keepScreenOn(tracking.walk !== null && (tracking.walk.watchBy ?? "screen") === "screen", announce);
 
 export async function refreshWatch() {
   const { walk } = tracking;
@@ -214,7 +206,7 @@ function follow(walk) {
   } else {
     stopSensor();
   }
-  keepScreenOn();
+  holdScreen();
   announce();
 }
 
@@ -322,7 +314,7 @@ export async function changeWatchBy(watchBy) {
     const later = new Date(Math.max(Date.parse(expected_at), now() + SPARE_MS)).toISOString();
     await changeWatch("watch_journey", { expected_at: later, check_in_every, tell_arrival, ...checksOf({ ...walk, watchBy }) });
     await keep({ watchBy });
-    await keepScreenOn();
+    await holdScreen();
   }
 }
 
@@ -346,7 +338,7 @@ async function resume() {
     follow(walk);
   } else if (walk) {
     listenToSensor();
-    keepScreenOn();
+    holdScreen();
   }
   await refreshWatch();
 }

@@ -4,6 +4,7 @@
 
 import { now } from "./clock.js";
 import { isHome } from "./saved-places.js";
+import { screenProblem } from "./screen.js";
 import { tracking } from "./tracking.js";
 import { ago, list, t } from "./words.js";
 
@@ -52,7 +53,7 @@ export function watchState() {
   if (watch.reason === "alert_closed") {
     return { text: t("state_paused"), isFine: false };
   }
-  const position = positionState();
+  const position = screenProblem() ? { text: `${positionState().text} ${t(screenProblem())}`, isFine: false } : positionState();
   const isFine = position.isFine && watch.would_tell.length > 0 && watch.state === "active";
   return { text: `${whoIsTold(watch.would_tell)} ${position.text}`, isFine };
 }

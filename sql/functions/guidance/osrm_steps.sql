@@ -36,7 +36,9 @@ begin
         v_distance := core.rounded(v_ends_m, 0.1) - core.rounded(v_starts_m, 0.1);
         v_duration := core.rounded(v_ends_m / core.walking_speed(), 0.1) - core.rounded(v_starts_m / core.walking_speed(), 0.1);
         select
-            sum(s.length_m * s.risk) / nullif(sum(s.length_m) filter (where s.risk is not null), 0) as risk,
+            -- A short known part says nothing about the rest of the step.
+            case when 2 * sum(s.length_m) filter (where s.risk is not null) >= sum(s.length_m)
+                then sum(s.length_m * s.risk) / nullif(sum(s.length_m) filter (where s.risk is not null), 0) end as risk,
             sum(s.length_m * s.isolation) as isolated_m,
             sum(s.length_m * s.is_fast::integer) as fast_m,
             count(*) filter (where s.crossing <> 'marked') as unmarked_crossings,

@@ -1,29 +1,40 @@
-create or replace function core.check_in_by_link(p_token text) returns json
+create or replace function core.check_in_by_link(p_token text, p_answer text default 'ok', p_code text default null) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_digest bytea := sha256(convert_to(p_token, 'UTF8'));
-    v_claims text := coalesce(current_setting('request.jwt.claims', true), '');
-    v_link core.check_in_links;
+    v_claims constant text := coalesce(current_setting('request.jwt.claims', true), '');
+    v_link constant core.check_in_links := core.open_check_in_link(p_token);
     v_result text;
+    v_answer json;
 begin
-    -- The row-level security policy on core.check_in_links reads this setting, so that the caller sees only the link
-    -- that they presented.
-    perform set_config('request.check_in_link', coalesce(encode(v_digest, 'hex'), ''), true);
-    select l.* into v_link from core.check_in_links as l where l.digest = v_digest and l.expires_at > clock_timestamp();
-    if not found then
-        perform core.fail('SR054');
-    end if;
-    -- Act as the walker for this one step, so that row-level security allows the check-in. The link proves the caller's
-    -- identity.
-    perform set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', v_link.user_id)::text, true);
-    v_result := core.answer_warning(v_link);
+    perform core.lock_walker(v_link.user_id);
+    case coalesce(p_answer, 'ok')
+        when 'ok' then
+            v_result := core.answer_warning(v_link);
+        when 'more_time' then
+            perform core.extend_watch(v_link.user_id, w.journey_id, greatest(w.expected_at, now() + interval '15 minutes'), clock_timestamp())
+            from core.watches as w
+            where w.journey_id = v_link.journey_id and w.state <> 'ended' and (w.expected_at is not null or w.reason = 'at_destination');
+            v_result := core.answer_warning(v_link);
+        when 'home' then
+            v_result := case when core.end_walk_by_link(v_link, p_code) then core.answer_warning(v_link) end;
+        when 'help' then
+            perform core.raise_alert(null, v_link.user_id, v_link.journey_id, 'sos', null, null, null, false, false);
+            v_result := 'alarm_raised';
+        else
+            perform core.fail('SR018', 'answer is ok, home, more_time or help');
+    end case;
+    v_answer := case
+        when v_result is null then core.refuse_code(v_link.user_id)
+        else (core.warning_summary(v_link)::jsonb || jsonb_build_object('result', v_result))::json
+    end;
     perform set_config('request.jwt.claims', v_claims, true);
-    return json_build_object('result', v_result);
+    return v_answer;
 end
 $$;
-comment on function core.check_in_by_link(text) is
-'Checks in a walker who has opened the link in a warning message. Raises SR054 if the link is unknown or has expired. The result does not reveal who or where the walker is.';
-revoke all on function core.check_in_by_link(text) from public;
-grant execute on function core.check_in_by_link(text) to saferoute_api;
+
+comment on function core.check_in_by_link(text, text, text) is
+'Applies the answer of a walker who has opened the link in a warning, and returns core.warning_summary with a result. Raises SR054 if the link is unknown or has expired.';
+revoke all on function core.check_in_by_link(text, text, text) from public;
+grant execute on function core.check_in_by_link(text, text, text) to saferoute_api;

@@ -20,6 +20,14 @@ begin
     end if;
     v_watch := (core.apply_watch_event(v_watch, 'alert_raised', v_now, v_watch.reason)).watch;
     v_replies := array(select e from core.journey_events as e where e.journey_id = v_watch.journey_id and e.event = 'reply' order by e.seq);
+    -- Tell her too, because she may only have fallen asleep. A walker who has called for help may be hiding.
+    if exists (select from core.alert_contacts(v_watch.user_id, null)) and not core.shows_open_alert(v_watch.user_id, null) then
+        perform core.tell_walker(
+            v_watch.user_id, 'own_alarm_raised',
+            jsonb_build_object('link', l.link, 'event', jsonb_build_object('type', 'watch', 'event', 'alarm', 'link', l.link)), 'first'
+        )
+        from core.make_check_in_link(v_watch, clock_timestamp() + interval '12 hours') as l (link);
+    end if;
     -- No position is passed, so the alert uses the walk's last position. Its message is the walker's last unclear reply.
     perform core.raise_alert(
         v_watch.alert_id, v_watch.user_id, v_watch.journey_id, v_watch.reason, null, null,

@@ -195,7 +195,7 @@ async def test_a_contact_sees_the_walk_and_all_messages_and_closes_the_alarm(
     await page.goto(_link(town, walk.journey_id, number))
     # The phone has sent no position, so the server knows only where the walk began.
     await expect(page.get_by_role("heading", name="Where the walk began")).to_be_visible()
-    await expect(page.get_by_role("link", name="Get directions")).to_be_hidden()
+    await expect(page.get_by_role("link", name="directions")).to_be_hidden()
     await expect(page.locator("#destination")).to_contain_text("Town")
     await expect(page.locator(".mark-to")).to_be_visible()
     await screen.check("alert-1-start")

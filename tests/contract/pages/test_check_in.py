@@ -31,12 +31,11 @@ async def test_opening_a_check_in_link_does_not_check_in_until_the_button_is_pre
     assert not await violations(page)
     assert town.call("my_watch", walk, journey_id=walk.journey_id)["state"] == "late"
     await page.get_by_role("button", name="OK").click()
-    await expect(page.get_by_role("status")).to_contain_text("you are checked in")
+    await expect(page.get_by_role("status")).to_contain_text("We check on you again at")
     assert town.call("my_watch", walk, journey_id=walk.journey_id)["state"] == "active"
 
     await page.goto(link.replace("#", "?home#") + "x" * 43)
-    await page.get_by_role("button", name="I have arrived").click()
-    await expect(page.get_by_role("status")).to_contain_text("you are not checked in")
+    await expect(page.get_by_role("alert")).to_contain_text("This link has expired")
 
 
 async def test_the_console_shows_an_automatically_raised_alert_and_can_end_it(

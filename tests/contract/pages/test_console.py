@@ -101,6 +101,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     await expect(page.locator("#help")).to_have_attribute("data-state", "resolved")
     await dialog.get_by_role("button", name="Close").click()
     await page.get_by_role("button", name="I’ve arrived").click()
+    await page.get_by_role("button", name="End the walk anyway").click()
     await expect(page.get_by_role("heading", name="Where to?")).to_be_focused()
 
 

@@ -50,7 +50,7 @@ select is(
 );
 select tests.call_anonymously();
 select throws_ok($$select api.check_in_by_link('wrong')$$, 'SR054', null, 'checking in with an invalid link is rejected');
-select is(api.check_in_by_link(pg_temp.token())::jsonb, '{"result": "checked_in"}', 'the warning''s link checks the walker in, and reveals nothing else');
+select is(api.check_in_by_link(pg_temp.token()) ->> 'result', 'checked_in', 'the warning''s link checks the walker in');
 select is(current_setting('request.jwt.claims'), '{"role":"web_anon"}', 'checking in by link leaves the caller anonymous');
 reset role;
 select is((select w.state from core.watches as w), 'active', 'checking in by link makes the watch active again');

@@ -29,7 +29,7 @@ select tests.sign_up_zoe();
 
 select pg_temp.walk(1);
 select is(tests.reply('+442079460100', 'Ok call the cops'), 'sos_raised', 'a warned walker''s cry for help raises an SOS');
-select is(tests.work(), '{00 pre_warning,23 alert_sos,25 alert_sos,ben alert_sos}', 'her contacts are alerted at once');
+select is(tests.work(), '{00 arrival_due,23 alert_sos,25 alert_sos,ben alert_sos}', 'her contacts are alerted at once');
 select is(api.alert_by_link(tests.link('+442079460125')) ->> 'message', 'Ok call the cops', 'they see her words');
 select pg_temp.sweep(8);
 select is(tests.work(), '{00 pre_warning}', 'a walker who has called for help is not phoned');
@@ -39,7 +39,7 @@ select pg_temp.walk(2);
 reset role;
 select alike(tasks.note_reply('twilio', '+442079460100', 'ok the bus is weird') ->> 'link', '%/check-in#%', 'an unclear reply gets a link');
 select is(pg_temp.sweep(8), 'overdue overdue', 'an unclear reply does not hold the watch back');
-select is(tests.work(), '{00 pre_warning,00 pre_warning,00 warning_call call}', 'the last warning is also a call');
+select is(tests.work(), '{00 arrival_due,00 pre_warning,00 warning_call call}', 'the last warning is also a call');
 select is(pg_temp.sweep(14), 'alarm overdue', 'the alarm goes out');
 select tests.reply('+442079460100', 'he got on too');
 select tests.work();
@@ -85,7 +85,7 @@ reset role;
 create function pg_temp.fail(p_device text) returns bigint language sql as $$
 select tasks.note_message_failed((tasks.claim_message(m.message_id) ->> 'claim_id')::uuid, 'no answer', 60, false)
 from core.outbound_messages as m where m.address = p_device and m.status = 'queued';
-select count(*) from core.outbound_messages as m where m.channel = 'sms' and m.template = 'pre_warning' and m.status = 'queued';
+select count(*) from core.outbound_messages as m where m.channel = 'sms' and m.template = 'arrival_due' and m.status = 'queued';
 $$;
 select is(array[pg_temp.fail('device61'), pg_temp.fail('device62')], '{0,1}', 'the warning comes by SMS once every push has failed');
 update core.outbound_messages set next_attempt_at = now();

@@ -1,0 +1,27 @@
+create or replace function core.end_walk_by_link(p_link core.check_in_links, p_code text) returns boolean
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_warning constant json := core.warning_summary(p_link);
+begin
+    -- Ask again instead of ending the walk without the code, which would wake her contacts.
+    if ((v_warning ->> 'needs_code')::boolean or p_code <> '') and core.try_code(p_link.user_id, p_code) = 'wrong' then
+        return false;
+    end if;
+    if (v_warning ->> 'can_end')::boolean then
+        perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved')
+        from core.shown_open_alerts as a
+        where a.user_id = p_link.user_id and a.journey_id = p_link.journey_id and not a.is_silent and not a.is_drill;
+        perform core.end_journey(p_link.user_id, j.journey_id, null, true, p_code)
+        from core.journeys as j
+        where j.journey_id = p_link.journey_id and j.erasing_since is null;
+    end if;
+    return true;
+end
+$$;
+
+comment on function core.end_walk_by_link(core.check_in_links, text) is
+'Ends the walk of a check-in link as an arrival, together with the alarm that its watch has raised. Returns false if the walker''s cancel code is needed and p_code is not accepted. The caller must have locked the walker.';
+revoke all on function core.end_walk_by_link(core.check_in_links, text) from public;
+grant execute on function core.end_walk_by_link(core.check_in_links, text) to saferoute_api;

@@ -1,0 +1,44 @@
+create or replace function core.warning_summary(p_link core.check_in_links) returns json
+language sql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+select json_build_object(
+    'state', case
+        when a.alert_id is not null then 'alarm'
+        when coalesce(w.state, 'ended') = 'ended' then 'ended'
+        when w.state in ('late', 'overdue') then 'warned'
+        else 'watching'
+    end,
+    'reason', coalesce(a.cause, w.reason),
+    'due_at', case
+        when w.state = 'late' and w.reason <> 'at_destination' then w.state_since + 2 * w.grace
+        when w.state in ('late', 'overdue') then w.state_since + w.grace
+        when w.state = 'active' then least(
+            case when w.expected_at is not null then greatest(w.expected_at, w.checked_in_at + interval '10 minutes') end,
+            core.check_in_due_at(w)
+        )
+    end,
+    'time_zone', c.time_zone,
+    'emergency_number', (core.city_facts(c)).emergency_number,
+    'has_contacts', exists (select from core.alert_contacts(p_link.user_id, null)),
+    'needs_code', s.has_code and (a.alert_id is not null or w.state <> 'ended' and w.reason is distinct from 'at_destination') is true,
+    -- The link also goes to a mailbox that somebody else may read, so it ends an SOS only together with the code.
+    'can_end', a.alert_id is null or a.cause <> 'sos' or s.has_code
+)
+from (select (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean) as s (has_code)
+left join core.watches as w on w.journey_id = p_link.journey_id
+left join core.journeys as j on j.journey_id = p_link.journey_id
+left join lateral core.place_at(coalesce(w.last_position, j.origin)) as c on true
+left join lateral (
+    -- A silent alert is left out, because somebody else may be holding the phone.
+    select o.alert_id, o.cause from core.shown_open_alerts as o
+    where o.user_id = p_link.user_id and o.journey_id = p_link.journey_id and not o.is_silent and not o.is_drill
+    order by o.cause = 'sos' desc
+    limit 1
+) as a on true
+$$;
+
+comment on function core.warning_summary(core.check_in_links) is
+'Returns what the page of a warning shows. It does not say who or where the walker is.';
+revoke all on function core.warning_summary(core.check_in_links) from public;
+grant execute on function core.warning_summary(core.check_in_links) to saferoute_api;

@@ -1,0 +1,99 @@
+"""Browser tests of a night at home with a locked phone, and of shaking hands."""
+
+from playwright.async_api import expect
+
+from tests.contract.pages.steps import SOS, alerts, of_watch, set_out, sweep
+from tests.support.console import Phone, is_in_reach
+from tests.support.served_town import Town
+
+LINK = """
+select parameters ->> 'link' from core.outbound_messages where user_id = %s and template = %s
+"""
+# WebKit grants a page's first wake lock only during a tap.
+LIKE_SAFARI = """
+let wasGranted = false, isTapping = false;
+addEventListener("pointerdown", () => { isTapping = true; }, true);
+addEventListener("click", () => setTimeout(() => { isTapping = false; }), true);
+navigator.wakeLock.request = async () => {
+  wasGranted ||= isTapping;
+  if (!wasGranted) throw new DOMException("No tap", "NotAllowedError");
+  const lock = Object.assign(new EventTarget(), { released: false });
+  return Object.assign(lock, { release: async () => { lock.released = true; } });
+};
+"""
+
+
+async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) -> None:
+    """Walk with a locked phone, let time pass, and open the link in this message."""
+    town.database.execute(
+        "insert into core.users (user_id, email, email_verified_at, password_hash, language)"
+        " values (%s, %s, now(), '$argon2id$', 'en')",
+        [phone.walker.person, f"{phone.walker.person}@mail.example"],
+    )
+    await set_out(town, phone, "time")
+    await phone.page.goto("about:blank")
+    for later in minutes:
+        sweep(town, later)
+    await phone.page.goto(town.one(LINK, phone.walker.person, template))
+
+
+async def test_from_the_warning_she_is_home_in_two_taps(town: Town, phone: Phone):
+    await fall_asleep(town, phone, "arrival_due", 28)
+    await expect(phone.page.get_by_role("heading")).to_have_text("Are you home?")
+    await expect(phone.page.get_by_role("status")).to_contain_text("or we alert your contacts")
+    assert await is_in_reach(phone.page.get_by_role("link", name="Call 911"))
+    await phone.check("night-1-warning")
+    await phone.tap("I’m home")
+    await expect(phone.page.get_by_role("heading")).to_contain_text("Your walk is over")
+    await phone.check("night-2-home")
+    sweep(town, 60)
+    assert (of_watch(town, phone, "state"), alerts(town, phone)) == ("ended", [])
+
+
+async def test_she_wakes_after_the_alarm_and_ends_it_with_her_code(town: Town, phone: Phone):
+    town.call("set_alert_settings", phone.walker, cancel_code="1234")
+    await fall_asleep(town, phone, "own_alarm_raised", 28, 34, 40)
+    await expect(phone.page.get_by_role("heading")).to_have_text("We are alerting your contacts")
+    await phone.tap("I am safe")
+    await expect(phone.page.get_by_role("alert")).to_have_text("Enter your code first.")
+    await phone.check("night-3-alarm")
+    await phone.page.keyboard.type("1234\n")
+    await expect(phone.page.get_by_role("heading")).to_contain_text("Your walk is over")
+    assert alerts(town, phone) == ["resolved"]
+
+
+async def test_a_double_tap_keeps_the_sos_and_enter_submits_the_code(town: Town, phone: Phone):
+    town.call("set_alert_settings", phone.walker, cancel_code="1234", countdown_s=60)
+    await set_out(town, phone, "time")
+    box = await phone.button(SOS).bounding_box()
+    await phone.page.mouse.dblclick(box["x"] + box["width"] / 2, box["y"] + 8, delay=50)
+    await expect(phone.page.locator("#help-count")).to_be_visible()
+    await phone.check("hands-1-code")
+    await phone.page.get_by_label("Your code").fill("1234")
+    await phone.page.keyboard.press("Enter")
+    await expect(phone.page.locator("#help-state")).to_have_text("Alert cancelled")
+
+
+async def test_sos_stays_in_view_with_large_text_on_a_small_phone(town: Town, phone: Phone):
+    await set_out(town, phone, "time")
+    browser = await phone.page.context.new_cdp_session(phone.page)
+    for width, font_px in ((320, 16), (390, 32), (320, 32)):
+        await phone.page.set_viewport_size({"width": width, "height": 640})
+        await browser.send("Page.setFontSizes", {"fontSizes": {"standard": font_px}})
+        await phone.page.reload()
+        assert await is_in_reach(phone.button(SOS))
+        assert await is_in_reach(phone.page.get_by_role("link", name="Quick exit"))
+        assert await is_in_reach(phone.button("I’ve arrived"))
+        assert await phone.page.evaluate("document.body.scrollWidth") <= width
+    await phone.check("hands-2-large-text")
+
+
+async def test_a_refused_wake_lock_is_said_and_asked_for_at_the_next_tap(town: Town, phone: Phone):
+    await phone.page.add_init_script(LIKE_SAFARI)
+    await set_out(town, phone, "screen")
+    state = phone.page.locator("#watch-state")
+    await expect(state).not_to_contain_text("Tap to keep the screen on")
+    await phone.page.reload()
+    await expect(state).to_contain_text("Tap to keep the screen on")
+    await state.click()
+    await expect(state).not_to_contain_text("Tap to keep the screen on")

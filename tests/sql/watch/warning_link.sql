@@ -1,0 +1,70 @@
+-- The link in a warning can end the walk and its alarm, ask for more time and call for help.
+begin;
+select plan(16);
+create function pg_temp.after(p_time interval) returns text[] language sql security definer as $$
+select tasks.sweep_journeys(now() + p_time);
+select tasks.sound_alarm(now() + p_time);
+select tests.work();
+$$;
+create function pg_temp.sets_out() returns void language plpgsql as $$
+declare
+    v_walk constant uuid := gen_random_uuid();
+begin
+    perform tests.work(), tests.zoe();
+    perform api.start_journey(v_walk, -1.99, 51.21, -1.97, 51.21);
+    perform api.watch_journey(v_walk, now() + interval '1 minute', tell_arrival => true);
+    perform tests.call_anonymously();
+end
+$$;
+create function pg_temp.answers(p_answer text, p_code text default null) returns text language sql as $$
+select coalesce(a ->> 'code', a ->> 'state') from api.check_in_by_link(tests.link('+442079460100'), p_answer, p_code) as a
+$$;
+create function pg_temp.alarm() returns text[] language sql as $$
+select pg_temp.sets_out(), pg_temp.after('2 minutes'), pg_temp.after('8 minutes');
+select pg_temp.after('14 minutes');
+$$;
+select tests.sign_up_zoe();
+select tests.name_contacts();
+reset role;
+delete from core.access_notices;
+
+select pg_temp.sets_out();
+select is(pg_temp.after('2 minutes'), array['00 arrival_due'], 'at the arrival time she is asked whether she is home');
+select is(
+    api.warning_by_link(tests.link('+442079460100'))::jsonb,
+    jsonb_build_object(
+        'state', 'warned', 'reason', 'overdue', 'due_at', now() + interval '12 minutes', 'time_zone', null, 'emergency_number', null,
+        'has_contacts', true, 'needs_code', false, 'can_end', true
+    ),
+    'the link gives the reason and the deadline, but no name or position'
+);
+select is(pg_temp.answers('more_time'), 'watching', 'she can ask for more time');
+select is(pg_temp.after('14 minutes'), '{}', 'and is then left in peace');
+select is(pg_temp.answers('home'), 'ended', 'she can end the walk');
+select is(tests.work(), array['23 arrived', '25 arrived', 'ben arrived'], 'her contacts hear that she has arrived');
+select throws_ok($$select pg_temp.answers('maybe')$$, 'SR018', null, 'an unknown answer is not a check-in');
+
+select ok('00 own_alarm_raised' = any(pg_temp.alarm()), 'she is told when the alarm goes out');
+select is(pg_temp.answers('ok'), 'alarm', 'a plain check-in does not end it');
+select is(pg_temp.answers('home'), 'ended', 'but she can end it');
+select ok('23 resolved' = any(tests.work()), 'and her contacts get the all-clear');
+
+select
+    pg_temp.sets_out(),
+    pg_temp.after('2 minutes');
+select pg_temp.answers('help');
+select ok('23 alert_sos' = any(tests.work()), 'she can call for help');
+select is(pg_temp.answers('home'), 'alarm', 'without a code, whoever reads her messages cannot end an SOS');
+
+select tests.zoe();
+select
+    api.end_all_alerts(),
+    api.set_alert_settings(0, '1111', '9999');
+select api.end_journey((j ->> 'journey_id')::uuid, code => '1111') from json_array_elements(api.my_journeys()) as j;
+select pg_temp.alarm();
+select is(array[pg_temp.answers('home'), pg_temp.answers('home', '0000')], '{SR093,SR093}', 'if she has a code, ending needs it');
+select is(pg_temp.answers('home', '9999'), 'ended', 'the duress code seems to end the alarm');
+select ok('23 duress' = any(tests.work()), 'but warns her contacts');
+
+select * from finish();
+rollback;
