@@ -77,6 +77,14 @@ class Settings(OwnServers, Providers):
         description="Folder for archives of partitions. It has positions of people: protect it "
         "and back it up like the database.",
     )
+    geocoder_url: str = Field(
+        default="https://nominatim.openstreetmap.org",
+        description="The Nominatim server at which `saferoute cities add` looks up a name.",
+    )
+    map_index_url: str = Field(
+        default="https://download.geofabrik.de/index-v1.json",
+        description="The list of map extracts for `saferoute cities add`, in Geofabrik's format.",
+    )
     backup_config: Path | None = Field(
         default=None,
         description="Configuration file of pgBackRest, on hosts with a PostgreSQL server. The "

@@ -34,6 +34,7 @@ from ops.demo import analyze as demo_analyze
 from ops.demo import command as demo
 from ops.demo import walk as demo_walk
 from ops.errors import OperatorError
+from ops.feeds import command as feeds
 from ops.ha import command as ha
 from ops.install import command as install
 from ops.install import providers_job
@@ -55,6 +56,7 @@ OWN = frozenset(
         *("stack up", "stack down", "stack status", "stack logs", "stack clean", "demo walk", "ha"),
         *("stack daily", "run", "demo analyze"),
         "migrate new",
+        "feeds check",  # It needs no installation.
         "install",
     }
 )
@@ -66,7 +68,7 @@ READS = frozenset(
         *("ai cost", "ai reconcile"),
         *("alerts dead-letters", "alerts verify", "api-keys list", "keys list", "migrate status"),
         *("cities list", "cities sources", "crime-names list", "crime-precision list"),
-        *("incidents list", "incidents show"),
+        *("incidents list", "incidents show", "feeds list"),
         *("backup health", "backup list", "backup verify", "quarantine explain", "quarantine list"),
         *("partitions health", "partitions list", "partitions regions list"),
         *("partitions regions suggest", "pooler", "reference", "replicas status", "token"),
@@ -110,6 +112,7 @@ import_app.command("crime")(crime.import_crime)
 app.add_typer(crime_names.app, name="crime-names")
 app.add_typer(crime_precision.app, name="crime-precision")
 app.add_typer(cities.app, name="cities")
+app.add_typer(feeds.app, name="feeds")
 app.add_typer(incidents.app, name="incidents")
 app.command()(roll_command.roll)
 # Keep `stack roll`, the former name of `saferoute roll`, as a hidden alias.

@@ -39,6 +39,8 @@ ENTRIES = {
     "refresh_risk": _entry("refresh_risk", "bulk", crontab(minute=40), 3600),
     # Run every minute, so that maps show new crimes soon, however they were inserted.
     "show_new_crimes": _entry("show_new_crimes", "bulk", crontab(), 60),
+    # Run every hour, because each city has its own night.
+    "refresh_feeds": _entry("refresh_feeds", "bulk", crontab(minute=50), 3600),
     "refresh_analytics": _entry("refresh_analytics", "bulk", crontab(hour=2, minute=20), 12 * 3600),
     # The backup is scheduled after `maintain`, which creates new partitions and retires expired
     # ones.

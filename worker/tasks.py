@@ -150,6 +150,12 @@ def maintain() -> None:
     _saferoute("partitions", "maintain", timeout_s=6500)
 
 
+@app.task(name="refresh_feeds", time_limit=6600)
+def refresh_feeds() -> None:
+    """Download the crimes and maps of the cities where it is night."""
+    _saferoute("feeds", "refresh", "--due", timeout_s=6500)
+
+
 @app.task(name="refresh_analytics", time_limit=6600)
 def refresh_analytics() -> None:
     """Aggregate the walks of completed days for analysts."""

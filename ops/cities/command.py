@@ -1,4 +1,4 @@
-"""`saferoute cities`: list, describe, rename and remove cities and their crime sources."""
+"""`saferoute cities`: add, list, describe, rename and remove cities and their crime sources."""
 
 import re
 import sys
@@ -8,14 +8,18 @@ import psycopg
 import typer
 from typer import Argument, Option
 
+from common.settings import settings
 from ops import risk, upkeep
+from ops.cities import adding
 from ops.cities.names import city_id_of, stored_name
 from ops.console import AsJson, DryRun, show
 from ops.errors import OperatorError
+from ops.local import first_route
+from ops.local.profile import find_profile
 from ops.partitions.regions import remove_regions_of
 from ops.progress import bar
 
-app = typer.Typer(help="List, rename and remove the imported cities.", no_args_is_help=True)
+app = typer.Typer(help="Add, list, rename and remove cities.", no_args_is_help=True)
 
 Name = Annotated[str, Argument(help="The name that the city was imported with.")]
 Yes = Annotated[bool, Option("--yes", help="Do not ask. Only a terminal is ever asked.")]
@@ -52,6 +56,25 @@ update core.cities set
 where name = %(name)s
 """
 _DRY_RUN = " (dry run: nothing was changed)"
+
+
+@app.command()
+def add(
+    name: Annotated[str, Argument(help='A city, such as Chicago or "Portland, Oregon".')],
+    yes: Yes = False,
+) -> None:
+    """Find a city by its name, and download its map and, if a feed is known, its crimes.
+
+    It first shows what it will download. The workers then keep both fresh.
+    """
+    conninfo = settings().owner_conninfo
+    city = first_route.newest_city(conninfo, adding.add(name, asks=not yes))
+    assert city is not None
+    try:
+        url = settings().public_url or find_profile().url
+        first_route.show(url, *first_route.ask(url, conninfo, city))
+    except OperatorError as error:
+        typer.echo(f"{city.name} is imported, but there is no sample walk: {error}")
 
 
 @app.command("list")

@@ -115,6 +115,12 @@ def import_crime(
         encoding,
         keep_piles,
     )
+    import_files(files, request)
+
+
+def import_files(files: Sequence[Path], request: Request) -> Summary:
+    """Load files, folders and archives, and print the summary. Raises FileError if one fails."""
+    city, dry_run = request.city, request.dry_run
     found, left_out = crime_sources.find(files)
     for name in left_out:
         echo(f"{name}: left out, it has no street crimes")
@@ -131,6 +137,7 @@ def import_crime(
             f"{len(failures)} of {len(found)} files were not loaded, the others were: "
             f"{', '.join(failures)}"
         )
+    return summary
 
 
 def _load_each(files: Sequence[Source], request: Request) -> tuple[Summary, list[str]]:
@@ -200,5 +207,7 @@ def _combine(summaries: Sequence[tuple[str, Summary]]) -> Summary:
         examples=examples,
         hours=[sum(counts) for counts in zip(*(one.hours for one in every), strict=True)],
         without_hour=sum(one.without_hour for one in every),
+        publisher=every[0].publisher,
+        mapping=every[0].mapping if len({one.mapping for one in every}) == 1 else None,
         notes=list(dict.fromkeys(note for one in every for note in one.notes)),
     )

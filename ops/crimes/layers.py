@@ -69,7 +69,8 @@ def rows(
     with _copied(path, stream, kind, most) as copy:
         if kind == GEOJSON and _is_one_page(copy):
             raise FileError(
-                "says that it holds only a part of the portal's rows: download the whole data set"
+                "says that it holds only a part of the portal's rows: download it with "
+                "`saferoute feeds add`"
             )
         try:
             for number, fields in _features(copy, kind, decoding.encoding):

@@ -223,7 +223,7 @@ def _import(
     if summary["read"] in _PAGE_SIZES and not request.is_counted:
         notes.append(
             f"{path.name} has exactly {summary['read']:,} rows, which is where many portals end a "
-            "download without saying so. Check that it holds all the crimes."
+            "download without saying so. `saferoute feeds add` downloads all rows."
         )
     return replace(
         Summary(**summary),

@@ -80,7 +80,11 @@ def up(
     osm: Annotated[Path | None, typer.Option(help="Load this map (PBF).")] = None,
     crime: Annotated[Path | None, typer.Option(help="Load these crimes (CSV).")] = None,
     city: Annotated[
-        str | None, typer.Option(help="The city's name. Default: the map file's name.")
+        str | None,
+        typer.Option(
+            help="The city's name. Default: the map file's name. Without --osm, a city that is "
+            "not there yet is downloaded."
+        ),
     ] = None,
     public: Annotated[
         str | None,

@@ -1,10 +1,11 @@
-"""Load a local installation's first city, from the operator's files or else the demo city."""
+"""Load a local installation's first city, from files, by its name, or else the demo city."""
 
 from dataclasses import dataclass
 from pathlib import Path
 
 import psycopg
 
+from ops.cities import adding
 from ops.crimes import command as crime
 from ops.demo import city as demo_city
 from ops.demo import command as demo
@@ -41,7 +42,8 @@ def load(conninfo: str, wish: Wish, folder: Path | None) -> City | None:
     """Import the files in `wish`, and return the city to use for the sample walk, or None.
 
     If `wish` names no city and the database has none, load the demo city and write its files to
-    `folder`. If `folder` is None, the demo city is never loaded.
+    `folder`. If `folder` is None, the demo city is never loaded. A city that has no map
+    yet, and none in `wish`, is downloaded.
     """
     if wish.map_file:
         osm.import_osm(wish.map_file, str(wish.name))
@@ -49,7 +51,9 @@ def load(conninfo: str, wish: Wish, folder: Path | None) -> City | None:
         demo.demo(folder)
     city = newest_city(conninfo, wish.name)
     if city is None and wish.name:
-        raise OperatorError(f"there is no city {wish.name}: add OSM=file")
+        city = newest_city(conninfo, wish.name.partition(",")[0].strip())
+    if city is None and wish.name:
+        city = newest_city(conninfo, adding.add(wish.name, with_crimes=wish.crime_file is None))
     if city and wish.crime_file:
         crime.import_crime([wish.crime_file], city.name)
     return city

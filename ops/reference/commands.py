@@ -21,7 +21,7 @@ The exit code is 0 on success, 1 if a check found a problem, and 2 on an error.
 TASKS = {
     "Run the platform": ("stack", "install", "check", "run", "roll", "demo"),
     "Load data": (
-        *("import", "cities", "crime-names", "crime-precision"),
+        *("import", "cities", "feeds", "crime-names", "crime-precision"),
         *("refresh-risk", "quarantine", "incidents"),
     ),
     "Operate the database": ("migrate", "backup", "restore", "partitions", "replicas", "pooler"),

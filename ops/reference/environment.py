@@ -28,6 +28,7 @@ SUBJECTS = {
     "Redis and TLS": ("redis", "tls"),
     "Workers": ("worker", "broker"),
     "Archives and backups": ("archive", "backup"),
+    "Downloads of cities": ("geocoder", "map_index"),
     "Messages": ("twilio", "smtp", "mail", "vapid", "fcm", "outbox", "loopback"),
     "Models": ("ai",),
     "Routing": ("rout", "google"),

@@ -31,6 +31,10 @@ begin
     end if;
     delete from core.crime_coverage as v where v.city_id = p_city_id and v.source = p_source;
     delete from core.crime_loads as l where l.city_id = p_city_id and l.source = p_source;
+    -- Delete the publisher's feeds with its last source, or they would bring the crimes back.
+    delete from core.feeds as e
+    where e.city_id = p_city_id and starts_with(p_source || '/', e.source || '/')
+        and not exists (select from core.crime_sources(p_city_id) as s (source) where starts_with(s.source || '/', e.source || '/'));
     delete from core.crime_files as f
     where f.city_id = p_city_id
         and not exists (select from core.crime_loads as l where l.city_id = f.city_id and l.file_digest = f.file_digest);
@@ -39,5 +43,5 @@ end
 $$;
 
 comment on function core.remove_crime_source(integer, text) is
-'Removes a crime source from a city, with its crimes, coverage, import records and rejected rows. Returns the number of crimes deleted. Refresh the risk afterwards.';
+'Removes a crime source from a city, with its crimes, coverage, feeds, import records and rejected rows. Returns the number of crimes deleted. Refresh the risk afterwards.';
 revoke all on function core.remove_crime_source(integer, text) from public;

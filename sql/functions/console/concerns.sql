@@ -73,6 +73,14 @@ begin
         from core.incident_reports as r
         where r.state = 'waiting' and r.reported_at < now() - interval '1 day'
         having count(*) > 0
+        union all
+        select 'feeds', 1, format('%s, %s from %s: %s', f.city, f.content, f.url, f.problem)
+        from ops.feeds as f
+        where f.problem is not null
+        union all
+        select 'feeds', 1, format('The map of %s was imported over a year ago, on %s. Import a newer one.', c.name, c.imported_at::date)
+        from core.cities as c
+        where c.imported_at < now() - interval '1 year'
     )
 
     select
@@ -87,7 +95,8 @@ begin
         (4, 'partitions', 'Partitions of the next days', 'how-to/keep-partitions-healthy'),
         (5, 'services', 'Services outside', 'how-to/look-after-alerts'),
         (6, 'spending', 'Spending', 'how-to/look-after-spending'),
-        (7, 'incidents', 'Reported incidents', 'how-to/moderate-reports')
+        (7, 'incidents', 'Reported incidents', 'how-to/moderate-reports'),
+        (8, 'feeds', 'Fresh crimes and maps', 'how-to/add-a-city')
     ) as k (place, concern, title, manual)
     left join problems as p on p.concern = k.concern
     group by k.place, k.concern, k.title, k.manual

@@ -23,7 +23,8 @@ begin
         'description', v_layer.description,
         'version', '1.0.0',
         'attribution',
-        '<a href="https://www.openstreetmap.org/copyright" target="_blank" rel="noopener">© OpenStreetMap contributors</a>',
+        '<a href="https://www.openstreetmap.org/copyright" target="_blank" rel="noopener">© OpenStreetMap contributors</a>'
+        || case when p_layer = 'base' then '' else core.crime_credits() end,
         'tiles', json_build_array(concat(
             p_address, '/tiles/', v_layer.layer, '/{z}/{x}/{y}.mvt?v=', core.tile_version(), '&hour=' || v_hour)),
         'minzoom', 8,

@@ -1,0 +1,63 @@
+"""Add a city by its name: find it, and download its map and its crimes."""
+
+import shlex
+import sys
+
+import typer
+
+from ops.cities.names import stored_name
+from ops.errors import OperatorError
+from ops.feeds import catalogue, maps, web
+from ops.feeds import refresh as feeds
+
+_OTHER_MAPS = """
+delete from core.feeds as f using core.cities as c
+where c.city_id = f.city_id and c.name = %s and f.content = 'map' and f.url <> %s
+"""
+
+
+def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
+    """Import the city's map and, if the catalogue has a feed, its crimes. Return the city's name.
+
+    The name is `typed` up to its first comma. If only the crimes fail, the city stays, and a
+    message says how to get them.
+    """
+    name = typed.partition(",")[0].strip()
+    if not name:
+        raise OperatorError("a city needs a name")
+    with web.connect() as client:
+        place = maps.find_place(client, typed)
+        url = maps.smallest_map(client, place)
+        extract = maps.look(client, url)
+        entry = catalogue.find(f"{name} {place.name}", place.box) if with_crimes else None
+        typer.echo(f"Place: {place.full_name}")
+        typer.echo(f"Map: {maps.CREDIT}, {extract.url}, {extract.size / 1e6:,.1f} MB")
+        typer.echo(f"  Licence: {maps.LICENCE}.")
+        if with_crimes:
+            typer.echo(f"Crimes: {entry or 'no feed is known, so the risk will be unknown.'}")
+        if asks and sys.stdin.isatty() and not typer.confirm("Download?", default=True):
+            raise OperatorError("nothing was downloaded")
+        with feeds.exclusive() as connection:
+            name = stored_name(
+                connection, place.name if place.name.lower() == name.lower() else name
+            )
+            feeds.refresh(
+                connection,
+                client,
+                feeds.Feed(
+                    name, url, "map", bounds=place.box, credit=maps.CREDIT, licence=maps.LICENCE
+                ),
+            )
+            connection.execute(_OTHER_MAPS, [name, url])
+            has_crimes = any(feed.content == "crimes" for feed in feeds.stored(connection, name))
+            again = f"saferoute feeds add {shlex.quote(name)}"
+            try:
+                if entry and not has_crimes:
+                    feeds.refresh(connection, client, entry.feed(name))
+                elif with_crimes and not has_crimes:
+                    typer.echo(f"If you know a data set of its crimes, run: {again} ADDRESS")
+            except OperatorError as error:
+                typer.echo(
+                    f"{name} has its map, but no crimes: {error}. Then run: {again}", err=True
+                )
+    return name

@@ -1,0 +1,1 @@
+"""Feeds: download crimes and maps from their publishers, and keep them fresh."""

@@ -1,0 +1,201 @@
+"""Tests `saferoute cities add` and `saferoute feeds` against stand-ins for the providers."""
+
+import csv
+import gzip
+from dataclasses import replace
+from datetime import datetime
+from itertools import count
+
+import pytest
+
+from ops.feeds import catalogue, web
+from tests.support.command import owners_environment, saferoute_here
+from tests.support.portals import ADDRESSES, Answer, as_csv, place, serving
+from tests.support.shared import shared
+from tests.support.small_map import FOOTWAY, GRID, write_map
+
+TOWN = (7.4, 43.7, 7.407, 43.707)
+ROWS = [
+    {
+        "case_number": f"C{n}",
+        "occurred": f"2024-05-{1 + n % 28:02} {n % 24:02}:{n % 59:02}:00",
+        "offence": ("Robbery", "Theft", "Assault")[n % 3],
+        "lon": f"{7.4 + n % 83 / 12007:.6f}",
+        "lat": f"{43.7 + n % 79 / 11003:.6f}",
+    }
+    for n in range(120)
+]
+# Leave out the running number of rows that share an id, which depends on how they are written.
+CRIMES = """
+select split_part(source_id, '#', 1), occurred_at, time_precision, category, geom::text
+from core.crime_data order by 1, 2, 3, 4, 5
+"""
+WRITTEN = """
+select array(select xmin::text from core.crime_data order by source_id),
+    array(select xmin::text from core.cities), (select count(*) from core.crime_loads)
+"""
+
+
+@pytest.fixture(scope="module")
+def server():
+    with serving() as running:
+        yield running
+
+
+@pytest.fixture
+def portal(server, monkeypatch, tmp_path):
+    """Serve Town, a map that also has a street 10 km away, and the catalogue's feed for Town."""
+    server.reset(ROWS, ["occurred"], "Europe/Paris")
+    ways = [*GRID, ([1300, 1301], FOOTWAY)]
+    region = write_map(tmp_path / "region.osm.pbf", ways).read_bytes()
+    server.extracts = {
+        "country": ((0, 40, 10, 50), b""),
+        "region": ((7, 43, 8, 44), region),
+        "quarter": ((7.4, 43.7, 7.403, 43.703), b""),
+    }
+    server.places = [
+        place("Town", "Coast", TOWN, 0.8),
+        place("Town", "Hills", (3, 45, 3.1, 45.1), 0.3),
+        place("Twin", "East", TOWN),
+        place("Twin", "West", (3, 45, 3.1, 45.1)),
+    ]
+    url = server.url + ADDRESSES["socrata"]
+    entry = catalogue.Entry("Town", [7.403, 43.703], url, "town.example", "Town & Police", "2026")
+    monkeypatch.setattr(catalogue, "entries", lambda: [entry])
+    monkeypatch.setattr(web, "FIRST_PAUSE_S", 0)
+    return server
+
+
+@pytest.fixture
+def run(db, portal, tmp_path):
+    environment = owners_environment(db) | {
+        "SAFEROUTE_GEOCODER_URL": portal.url,
+        "SAFEROUTE_MAP_INDEX_URL": f"{portal.url}/index-v1.json",
+        "TMPDIR": str(tmp_path),
+    }
+    db.autocommit = True
+
+    def command(*words, code=0):
+        done = saferoute_here(*words, **environment)
+        assert done.returncode == code, done.stderr
+        assert code == 0 or done.stderr.count("\n") == 1
+        return done.stdout + done.stderr
+
+    return command
+
+
+def test_a_city_is_added_by_name_and_kept_fresh(db, portal, run):
+    said = run("cities", "add", "town")
+    assert all(word in said for word in ("Town, Coast", "region-261226", "ODbL", "unverified"))
+    city = "select name, st_xmax(walkable_bounds) from core.cities"
+    assert db.execute(city).fetchall() == [("Town", pytest.approx(7.407))]
+    assert len(db.execute(CRIMES).fetchall()) == 120
+
+    with db.transaction():
+        db.execute("set local role saferoute_api")
+        [(tiles,)] = db.execute("select core.tile_json('risk', '', '{}')")
+    assert tiles["attribution"].endswith("Crimes: Town &amp; Police")
+
+    before = db.execute(WRITTEN).fetchall()
+    portal.requests.clear()
+    assert run("feeds", "refresh").count("nothing is new") == 2
+    assert len(portal.requests) < 6
+    portal.edition += 1  # The publisher has loaded the same rows again.
+    assert run("feeds", "refresh").count("nothing is new") == 2
+    assert db.execute(WRITTEN).fetchall() == before
+
+    good = portal.rows
+    renamed = [{name.replace("offence", "kind"): row[name] for name in row} for row in good]
+    for portal.rows, message in (
+        (good[:30], "30 rows instead of 120"),
+        (renamed, "no column offence"),
+    ):
+        portal.edition += 1
+        assert message in run("feeds", "refresh", "town", code=2)
+        assert message in run("feeds", "list")
+        assert db.execute(WRITTEN).fetchall() == before
+
+    portal.rows = [*good[1:], {**good[0], "offence": "Murder"}, {**good[5], "case_number": "N1"}]
+    run("feeds", "refresh")
+    loads = "select rows_loaded, rows_replaced from core.crime_loads order by load_id desc limit 1"
+    assert db.execute(loads).fetchall() == [(1, 1)]
+    assert "failed" not in run("feeds", "list")
+
+    run("cities", "remove-source", "Town", "town.example")
+    assert db.execute("select content from core.feeds").fetchall() == [("map",)]
+    run("feeds", "remove", "Town", f"{portal.url}/region-latest.osm.pbf")
+    assert "no feeds" in run("feeds", "refresh")
+
+
+def test_a_failure_adds_no_city_and_a_download_resumes_later(db, portal, run):
+    assert "no place is called Nowhere" in run("cities", "add", "Nowhere", code=2)
+    assert "Twin, East; Twin, West" in run("cities", "add", "Twin", code=2)
+    portal.trap = lambda path, _: Answer(b"0" * 32) if path.endswith(".md5") else None
+    assert "does not match its checksum" in run("cities", "add", "Town", code=2)
+    portal.trap = lambda path, answer: replace(answer, is_cut=path.endswith(".pbf"))
+    assert "check the network" in run("cities", "add", "Town", code=2)
+    assert not db.execute("select from core.cities").rowcount
+
+    portal.trap = lambda *_: None
+    assert "no feed is known" in run("cities", "add", "Twin, East")
+    assert "Range" in portal.requests[-1][1]
+    portal.files["/crimes.csv"] = b"<!doctype html><html><body>Sorry</body></html>"
+    assert "is a web page" in run("feeds", "add", "Twin", f"{portal.url}/crimes.csv", code=2)
+    assert db.execute("select content from core.feeds").fetchall() == [("map",)]
+
+
+def test_a_city_that_is_removed_during_a_download_stays_removed(db, portal, run, tmp_path):
+    run("cities", "add", "Twin, East")
+    newer = write_map(tmp_path / "newer.osm.pbf", GRID[1:]).read_bytes()
+    portal.extracts["region"] = (TOWN, newer)
+    edges = "select count(*) from core.road_edges"
+    before = db.execute(edges).fetchone()
+    run("feeds", "refresh")
+    assert db.execute(edges).fetchone() < before
+
+    def trap(*_):
+        db.execute("select core.remove_city(city_id) from core.cities")
+
+    portal.extracts["region"] = (TOWN, write_map(tmp_path / "next.osm.pbf", GRID).read_bytes())
+    portal.trap = trap
+    assert "was removed or renamed" in run("feeds", "refresh", code=2)
+    assert not db.execute("select from core.cities").rowcount
+
+
+def same_as_the_file(db, portal, run, tmp_path, kinds):
+    """Check that the crimes and risk from each kind of portal equal those from the file."""
+    risk = "select edge_id, round(all_density::numeric, 4) from core.road_links order by 1"
+
+    def stored():
+        return db.execute(CRIMES).fetchall(), db.execute(risk).fetchall()
+
+    (tmp_path / "crimes.csv").write_bytes(as_csv(portal.columns, portal.rows))
+    run("import", "crime", tmp_path / "crimes.csv", "--city", "Town", "--source", "police")
+    due, turns = stored(), count()
+    assert any(density for _, density in due[1])
+    portal.trap = lambda _, answer: (Answer(b"", 429), replace(answer, is_cut=True), answer)[
+        next(turns) % 3
+    ]
+    for kind in kinds:
+        run("cities", "remove-source", "Town", "police")
+        run("feeds", "add", "Town", portal.url + ADDRESSES[kind], "--source", "police")
+        for found, right in zip(stored(), due, strict=True):
+            assert not [pair for pair in zip(found, right, strict=True) if pair[0] != pair[1]], kind
+
+
+def test_times_from_arcgis_equal_those_of_the_file(db, portal, run, tmp_path):
+    run("import", "osm", write_map(tmp_path / "Town.osm.pbf", GRID), "--time-zone", "Europe/Paris")
+    same_as_the_file(db, portal, run, tmp_path, ["arcgis"])
+
+
+@pytest.mark.servers
+def test_washington_is_the_same_from_every_kind_of_portal(db, portal, run, tmp_path):
+    with gzip.open(shared("data/crime/washington-dc-mpd-2012-2017.csv.gz"), "rt") as file:
+        rows = list(csv.DictReader(file))
+    dates = ("REPORT_DAT", "START_DATE")
+    for row in rows:
+        for name in filter(row.get, dates):
+            row[name] = str(datetime.strptime(row[name], "%m/%d/%Y %I:%M:%S %p"))
+    portal.reset(rows, dates, "America/New_York", page=1000)
+    run("import", "osm", shared("data/osm/washington-dc-nw.osm.pbf"), "--city", "Town")
+    same_as_the_file(db, portal, run, tmp_path, ADDRESSES)
