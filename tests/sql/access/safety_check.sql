@@ -24,7 +24,10 @@ select is(
     'everything is listed'
 );
 select is(
-    (select array_agg(i ->> 'name') from json_array_elements(api.safety_check() -> 'items') as i where (i ->> 'has_account')::boolean), '{Mum}',
+    (
+        select array_agg(i ->> 'name') from json_array_elements(api.safety_check() -> 'items') as i
+        where (i ->> 'has_account')::boolean
+    ), '{Mum}',
     'a contact says whether an account gets its alerts too'
 );
 select is(api.safety_check() ->> 'sessions_known', 'false', 'the answer admits it if the sessions could not be read');
