@@ -9,6 +9,10 @@ var warning = { state: "warned", reason: location.search === "?home" ? "at_desti
 var answers = 0;
 var isSending = false;
 var isGone = false;
+// The buttons move when the state changes, so taps are ignored for a moment. The second half of a double tap could hit another answer.
+var SETTLING_MS = 1500;
+var RETRY_MS = 3000;
+var changedAt = 0;
 
 function isAboutArrival() {
   return warning.reason === "overdue" || warning.reason === "at_destination";
@@ -39,7 +43,7 @@ function offered() {
   if (warning.state === "alarm") {
     return warning.can_end ? ["safe", "help"] : ["help"];
   }
-  return warning.state === "ended" ? ["help"] : ["home", isAboutArrival() ? "more_time" : "fine", "help"];
+  return warning.state === "ended" ? [] : ["home", isAboutArrival() ? "more_time" : "fine", "help"];
 }
 
 function draw() {
@@ -62,6 +66,8 @@ function receive(status, answer) {
     draw();
   } else if (answer.code === "SR054") {
     isGone = true;
+    put("title", "Safe Route");
+    put("why", "");
     put("outcome", "");
     put("trouble", words.gone);
     element("code-field").hidden = true;
@@ -98,8 +104,18 @@ function press(id) {
       if (answer.code === "SR093") {
         warning.needs_code = true;
       }
+      if (status === 200) {
+        changedAt = Date.now();
+      }
       draw();
       receive(status, answer);
+      if (id === "help" && (status === 0 || status >= 500)) {
+        put("trouble", words.help_retrying);
+        setTimeout(function () {
+          press(id);
+        }, RETRY_MS);
+        return;
+      }
       if (status !== 200 && !isGone) {
         put(
           "trouble",
@@ -113,7 +129,9 @@ function press(id) {
 
 Object.keys(ANSWERS).forEach(function (id) {
   element(id).onclick = function () {
-    press(id);
+    if (Date.now() - changedAt > SETTLING_MS) {
+      press(id);
+    }
   };
 });
 codeInput.onkeydown = function (event) {

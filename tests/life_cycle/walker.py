@@ -65,6 +65,11 @@ class Walker:
         started_at = (town.began - timedelta(minutes=5)).isoformat()
         self.call("start_journey", journey_id=self.walk, **TRIP, started_at=started_at)
         self.call("share_journey", journey_id=self.walk, show_route=True)
+        # A link shows the path from its creation, which must not depend on the machine's speed.
+        town.database.execute(
+            "update core.journey_shares set created_at = %s where user_id = %s",
+            [town.began - timedelta(seconds=2), self.user_id],
+        )
         if "tasks.note_access_used" in town.functions:
             # The gateway records the first use in the background, at no predictable moment.
             town.call("tasks.note_access_used", p_kind="link", p_id=self.ids["share_id"])

@@ -22,6 +22,7 @@ begin
     perform core.remove_tracker(p_user_id, t.tracker_id, true) from core.trackers as t where t.user_id = p_user_id and t.revoked_at is null;
     perform core.revoke_share(p_user_id, s.share_id) from core.journey_shares as s
     where s.user_id = p_user_id and s.expires_at > now() and core.share_closes_at(s) > now();
+    delete from core.check_in_links as l where l.user_id = p_user_id;
     delete from core.reports as r where r.user_id = p_user_id;
     delete from core.notification_endpoints as e
     where e.user_id = p_user_id and (e.channel <> 'webhook' and e.session_id = p_session_id) is not true;

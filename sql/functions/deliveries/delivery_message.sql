@@ -25,18 +25,21 @@ begin
     v_city := core.place_at(v_alert.geom);
     v_ended := core.who_ended(v_alert, p_delivery.contact_id);
     v_place := core.place_in_words(v_city, v_alert.geom, v_alert.accuracy_m, p_delivery.language);
-    -- A contact gets no all-clear while another alert of the walker, of which they know, is open under duress.
+    -- A contact gets no all-clear while another alert of the walker, of which they know, is open.
     if v_alert.ended_at is not null and not v_alert.is_drill then
         select d.* into v_warned
         from core.alerts as a
         inner join core.alert_deliveries as d using (alert_id)
-        where a.user_id = v_alert.user_id and a.ended_at is null and a.is_duress and not a.is_drill
-            and d.contact_id = p_delivery.contact_id and d.address = p_delivery.address
+        where a.user_id = v_alert.user_id and a.ended_at is null and not a.is_drill
+            and d.contact_id = p_delivery.contact_id and d.address = p_delivery.address and (a.is_duress or d.attempts > 0)
+        order by a.is_duress desc
         limit 1;
         v_link := case when found then core.make_alert_link(v_warned) else v_link end;
     end if;
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case
-        when v_warned.alert_id is not null then 'no_all_clear'
+        when v_warned.alert_id is not null then case
+            when (select a.is_duress from core.alerts as a where a.alert_id = v_warned.alert_id) then 'no_all_clear' else 'other_alarm_open'
+        end
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by_name' is not null then 'resolved_by_name'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact' then 'resolved_by_contact'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'operator' then 'resolved_by_operator'

@@ -9,7 +9,7 @@ declare
     v_answer json;
 begin
     perform core.lock_walker(v_link.user_id);
-    case coalesce(p_answer, 'ok')
+    case lower(coalesce(p_answer, 'ok'))
         when 'ok' then
             v_result := core.answer_warning(v_link);
         when 'more_time' then
@@ -21,6 +21,11 @@ begin
             v_result := case when core.end_walk_by_link(v_link, p_code) then core.answer_warning(v_link) end;
         when 'help' then
             perform core.raise_alert(null, v_link.user_id, v_link.journey_id, 'sos', null, null, null, false, false);
+            -- Otherwise the deadline would send her contacts a second, weaker alarm a few minutes later.
+            perform core.extend_watch(v_link.user_id, w.journey_id, greatest(w.expected_at, now() + interval '1 hour'), clock_timestamp())
+            from core.watches as w
+            where w.journey_id = v_link.journey_id and w.state in ('active', 'late', 'overdue') and w.expected_at < now() + interval '1 hour'
+                and w.starts_at > now() - interval '22 hours';
             v_result := 'alarm_raised';
         else
             perform core.fail('SR018', 'answer is ok, home, more_time or help');

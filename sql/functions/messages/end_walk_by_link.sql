@@ -4,10 +4,21 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_warning constant json := core.warning_summary(p_link);
+    v_code text;
 begin
+    -- If she has no code, any digits would be accepted, and would end an SOS too.
+    if not (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean then
+        p_code := null;
+    end if;
     -- Ask again instead of ending the walk without the code, which would wake her contacts.
-    if ((v_warning ->> 'needs_code')::boolean or p_code <> '') and core.try_code(p_link.user_id, p_code) = 'wrong' then
+    if (v_warning ->> 'needs_code')::boolean or p_code <> '' then
+        v_code := core.try_code(p_link.user_id, p_code);
+    end if;
+    if v_code = 'wrong' then
         return false;
+    elsif v_code = 'right' or v_code = 'duress' and exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id) then
+        -- A code ends all her alerts. Without one that is open, core.end_journey raises the hidden alert, with its walk.
+        perform core.end_alerts(p_link.user_id, null, p_code, 'resolved');
     end if;
     if (v_warning ->> 'can_end')::boolean then
         perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved')

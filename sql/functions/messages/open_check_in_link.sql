@@ -14,11 +14,18 @@ begin
         perform core.fail('SR054');
     end if;
     perform set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', v_link.user_id)::text, true);
+    -- The link of an earlier walk must not tell her that all is over while tonight's walk is about to raise an alarm.
+    if (
+        select bool_and(w.journey_id <> v_link.journey_id) from core.watches as w
+        where w.user_id = v_link.user_id and w.state not in ('planned', 'ended')
+    ) then
+        perform core.fail('SR054');
+    end if;
     return v_link;
 end
 $$;
 
 comment on function core.open_check_in_link(text) is
-'Returns the check-in link with this token, and makes the transaction act as its walker. The caller must restore request.jwt.claims afterwards. Raises SR054 if the link is unknown or has expired.';
+'Returns the check-in link with this token, and makes the transaction act as its walker. The caller must restore request.jwt.claims afterwards. Raises SR054 if the link is unknown, has expired, or belongs to an earlier walk than the one being watched.';
 revoke all on function core.open_check_in_link(text) from public;
 grant execute on function core.open_check_in_link(text) to saferoute_api;

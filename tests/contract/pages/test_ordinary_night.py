@@ -45,6 +45,7 @@ async def test_from_the_warning_she_is_home_in_two_taps(town: Town, phone: Phone
     await phone.check("night-1-warning")
     await phone.tap("I’m home")
     await expect(phone.page.get_by_role("heading")).to_contain_text("Your walk is over")
+    await expect(phone.button("I need help")).to_be_hidden()  # A double tap could hit it.
     await phone.check("night-2-home")
     sweep(town, 60)
     assert (of_watch(town, phone, "state"), alerts(town, phone)) == ("ended", [])

@@ -1,6 +1,6 @@
 -- The link in a warning can end the walk and its alarm, ask for more time and call for help.
 begin;
-select plan(16);
+select plan(22);
 create function pg_temp.after(p_time interval) returns text[] language sql security definer as $$
 select tasks.sweep_journeys(now() + p_time);
 select tasks.sound_alarm(now() + p_time);
@@ -56,6 +56,28 @@ select pg_temp.answers('help');
 select ok('23 alert_sos' = any(tests.work()), 'she can call for help');
 select is(pg_temp.answers('home'), 'alarm', 'without a code, whoever reads her messages cannot end an SOS');
 
+select ok(not array_to_string(pg_temp.after('30 minutes'), ',') ~ 'arrival_due', 'after her call for help, the deadline raises no second alarm');
+
+select tests.zoe();
+select api.end_all_alerts();
+select pg_temp.answers('home');
+select pg_temp.sets_out();
+select throws_ok($$select pg_temp.answers('home')$$, 'SR054', null, 'the link of an earlier walk cannot say that all is over during the next one');
+
+select tests.zoe();
+select api.raise_sos(silent => true);
+select pg_temp.after(t) from unnest('{2 minutes,8 minutes,14 minutes}'::interval[]) as t;
+select pg_temp.answers('home', '5555');
+select ok('23 other_alarm_open' = any(tests.work()), 'during a silent SOS, the end of the watch''s alarm is no all-clear');
+select tests.zoe();
+select is(api.end_all_alerts() ->> 'ended', '1', 'and a made-up code does not end that SOS');
+
+select pg_temp.sets_out();
+select pg_temp.after('2 minutes');
+reset role;
+select auth.end_all_access('00000000-0000-4000-8000-000000000001', null, '$argon2id$', null, null, array(select contact_id from core.contacts));
+select throws_ok($$select pg_temp.answers('home')$$, 'SR054', null, 'ending all access voids the links that others may have read');
+
 select tests.zoe();
 select
     api.end_all_alerts(),
@@ -65,6 +87,9 @@ select pg_temp.alarm();
 select is(array[pg_temp.answers('home'), pg_temp.answers('home', '0000')], '{SR093,SR093}', 'if she has a code, ending needs it');
 select is(pg_temp.answers('home', '9999'), 'ended', 'the duress code seems to end the alarm');
 select ok('23 duress' = any(tests.work()), 'but warns her contacts');
+
+select pg_temp.answers('home', '1111');
+select ok('23 resolved' = any(tests.work()), 'her real code then ends the hidden alert');
 
 select * from finish();
 rollback;
