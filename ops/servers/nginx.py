@@ -25,6 +25,7 @@ VITAL = (
     "acknowledge_by_link",
     "alert_by_link",
     "check_in_by_link",
+    "warning_by_link",
     "resolve_alert",
     "resolve_by_link",
     "end_all_alerts",

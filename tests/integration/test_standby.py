@@ -143,6 +143,11 @@ def pair(
                 from core.alert_deliveries""",
                 [TOKEN.encode()],
             )
+            writer.execute(
+                """insert into core.check_in_links (digest, user_id, journey_id, expires_at)
+                select sha256(%s), user_id, journey_id, 'infinity' from core.watches""",
+                [TOKEN.encode()],
+            )
             call(writer, "add_tracker", {"tracker_id": ALERT, "name": "Phone"})
             call(writer, "save_place", {"place_id": ALERT, "name": "Home", "lon": LON, "lat": LAT})
             writer.execute(

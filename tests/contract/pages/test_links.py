@@ -33,7 +33,8 @@ def handed_out() -> set[str]:
     python = "".join(text for folder in ("api", "ops", "worker") for text in texts(folder, ".py"))
     callbacks = re.findall(r'callback\("(\w+)"', python)
     found = {path.replace("{path}", name) for path in PYTHON.findall(python) for name in callbacks}
-    return found | set(SQL.findall(sql))
+    portals = set(PYTHON.findall("".join(texts("ops/feeds", ".py"))))  # These are not our URLs.
+    return found - portals | set(SQL.findall(sql))
 
 
 def called_by_pages() -> set[str]:
