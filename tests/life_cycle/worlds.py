@@ -87,6 +87,10 @@ class Worlds:
                 while live.get_message(timeout=PATIENCE_S)["type"] != "ssubscribe":
                     pass
         begin(town, [(walker, opening) for walker in self.walkers])
+        # The two watches began moments apart, and a position between them would count in only one.
+        town.database.execute(
+            "update core.watches set starts_at = (select min(starts_at) from core.watches)"
+        )
 
     def play(self, step: Step) -> Any:
         """Take a step in both worlds. Return the answer to the phone, if it made the call."""
