@@ -205,8 +205,7 @@ class AuthRoutes:
     async def _changed(self, response: Response | None = None) -> Response:
         """Return `response`, or else 204, with the token that lets the next read see the change."""
         response = response or Response(status_code=204)
-        if (position := await self._servers.position()) is not None:
-            response.raw_headers.append((consistency.HEADER, str(position).encode()))
+        response.raw_headers.extend(consistency.headers(await self._servers.position()))
         return response
 
     def _tokens_of(

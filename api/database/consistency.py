@@ -50,6 +50,15 @@ class Position:
         return self.timeline >= other.timeline and self.lsn >= other.lsn
 
 
+def headers(position: Position | None) -> list[tuple[bytes, bytes]]:
+    """Return the header that lets a client's next read see the writes up to `position`.
+
+    If the position could not be read, there is no header and no error, because the write has
+    already succeeded.
+    """
+    return [] if position is None else [(HEADER, str(position).encode())]
+
+
 class History:
     """The primary's recent positions with their times, from which a standby's lag is computed.
 

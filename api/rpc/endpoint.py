@@ -155,7 +155,7 @@ class Rpc(BareEndpoint):
             call.key = None if call.is_undone else _idempotency_key(received.get(_KEY))
         result = await self._call(call)
         if not reads:
-            headers += await self._consistency_token()
+            headers += consistency.headers(await self._servers.position())
         answered = answer(function, asked.shape, result, headers)
         # Add an ETag or return 304 if the function has made its response cacheable with
         # Cache-Control.
@@ -192,13 +192,6 @@ class Rpc(BareEndpoint):
                 raise
         call.key = None
         return await self._dispatcher.call(call)
-
-    async def _consistency_token(self) -> Headers:
-        # Return the header that lets the client's next read see this write. If the WAL position
-        # cannot be read, omit the header instead of failing, because the write has already
-        # succeeded.
-        position = await self._servers.position()
-        return [] if position is None else [(consistency.HEADER, str(position).encode())]
 
     def _required_position(self, token: bytes | None) -> Position | None:
         """Parse a consistency token into the WAL position that the read must see."""

@@ -196,7 +196,7 @@ class Endpoint:
     expired_token_grace_s: float = 0
     """For how many seconds after its expiry a token is still accepted."""
     session_rule: str = "check"
-    """What to do if the token's session has ended. `core.session_rule` documents the values."""
+    """The rule by which the API checks the caller's session. See `core.session_rule`."""
     cost: Cost | None = None
     body_limit: int | None = None
     """The maximum size of the request body in bytes, or None if the general limit applies."""

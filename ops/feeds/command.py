@@ -49,7 +49,7 @@ def add(
     Adding an address again replaces its options.
     """
     with feeds.exclusive() as connection, web.connect() as client:
-        city_id_of(connection, city)
+        city_id = city_id_of(connection, city)
         city = stored_name(connection, city)
         if url is not None:
             feed = Feed(city, url)
@@ -69,7 +69,7 @@ def add(
         formats.wanted(FormatName.AUTO, feed.mapping, feed.source)  # Fail before the download.
         feeds.refresh(connection, client, feed)
         listed = "select core.crime_sources(%s)"
-        names = [name for (name,) in connection.execute(listed, [city_id_of(connection, city)])]
+        names = [name for (name,) in connection.execute(listed, [city_id])]
     if len({name.partition("/")[0] for name in names}) > 1 or "data.police.uk" in names[:-1]:
         typer.echo(
             f"{city} now has the sources {', '.join(names)}. If two hold the same crimes, they "

@@ -1,4 +1,4 @@
-"""What all portal readers share: a data set that can be counted and read, and its CSV file."""
+"""The data set type that every portal reader returns, and its conversion to a CSV file."""
 
 import csv
 import json

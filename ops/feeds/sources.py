@@ -48,7 +48,7 @@ _MISSING = (400, 403, 404, 410, 499)
 
 @dataclass
 class Offer:
-    """What a feed offers now: either tables of a portal, or the addresses of plain files."""
+    """The current contents of a feed: either a portal's tables, or the URLs of plain files."""
 
     tables: list[Dataset] = field(default_factory=list)
     files: list[str] = field(default_factory=list)

@@ -6,7 +6,7 @@ from ops.people import expiry
 from ops.reference.markdown import table
 
 _PAGE = """\
-# What is kept, and for how long
+# Retention of personal data
 
 `saferoute reference` generates this page from `core.retentions`, the rules by which data is
 deleted. It shows a new installation. `saferoute retention show` prints the list for yours, and

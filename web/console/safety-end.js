@@ -27,7 +27,7 @@ const END = {
 /** Renew this browser's copy of the contacts, so that "Text my contacts" cannot reach somebody who was removed. */
 function forgetContacts() {
   remember("contacts", null);
-  refreshHelp().catch(() => null);
+  refreshHelp();
 }
 
 /** Return the name of an item. The names of links, devices and exports are keys, and the others are people's own text. */

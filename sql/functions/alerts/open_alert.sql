@@ -4,20 +4,28 @@ create or replace function core.open_alert(
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_alert core.alerts;
 begin
     p_call.due_at := greatest(p_call.due_at, p_call.raised_at + make_interval(secs => coalesce(
         (select s.countdown_s from core.alert_settings as s where s.user_id = p_call.user_id and p_event = 'called'), 0
     )));
     p_call.kept_facts := core.alert_facts(p_call.user_id, p_call.journey_id);
-    return core.apply_alert_event(
-        p_call, p_event, case p_event when 'alarm' then 'watch' else 'walker' end,
-        core.call_content(p_call, p_left_out) || jsonb_build_object('position_from', p_position_from)
-        || case p_event when 'duress_code' then '{"shown": "resolved"}' else '{}' end::jsonb
-    );
+    for v_attempt in 1..2 loop
+        v_alert := core.apply_alert_event(
+            p_call, p_event, case p_event when 'alarm' then 'watch' else 'walker' end,
+            core.call_content(p_call, p_left_out) || jsonb_build_object('position_from', p_position_from)
+            || case p_event when 'duress_code' then '{"shown": "resolved"}' else '{}' end::jsonb
+        );
+        exit when v_alert.alert_id is not null;
+        p_call.alert_id := core.uuid_v7();
+        p_left_out := array_append(p_left_out, 'alert_id');
+    end loop;
+    return v_alert;
 end
 $$;
 
 comment on function core.open_alert(core.alerts, text, text, text[]) is
-'Creates and returns an alert. p_event is one that core.alert_transitions allows for a new alert. Returns null, and writes nothing, if the call''s id is already in use.';
+'Creates and returns an alert. p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, the alert gets a generated id.';
 revoke all on function core.open_alert(core.alerts, text, text, text[]) from public;
 grant execute on function core.open_alert(core.alerts, text, text, text[]) to saferoute_api, saferoute_tasks;

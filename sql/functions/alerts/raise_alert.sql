@@ -86,10 +86,6 @@ begin
         v_alert := core.join_alert(v_joined, v_call, v_read.position_from, v_left_out);
     else
         v_alert := core.open_alert(v_call, v_event, v_read.position_from, v_left_out);
-        if v_alert.alert_id is null then
-            v_call.alert_id := core.uuid_v7();
-            v_alert := core.open_alert(v_call, v_event, v_read.position_from, array_append(v_left_out, 'alert_id'));
-        end if;
         perform core.add_deliveries(v_alert);
     end if;
     if v_alert.due_at > clock_timestamp() and v_joined.alert_id is null then

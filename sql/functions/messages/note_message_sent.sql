@@ -12,8 +12,9 @@ begin
     returning m.endpoint_id into v_endpoint_id;
     if v_endpoint_id is not null then
         perform core.note_access_used('endpoint', v_endpoint_id);
+        return true;
     end if;
-    return exists (select from core.outbound_messages as m where m.claim_id = p_claim_id);
+    return found or exists (select from core.outbound_messages as m where m.claim_id = p_claim_id);
 end
 $$;
 

@@ -4,13 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_is_at_door boolean := p_warning = 'late' and p_watch.reason = 'at_destination';
-    -- The deadline that the message states. For the reminder, it is when the check-in is due. For the warnings late and
-    -- overdue, it is when the contacts will be notified.
-    v_due_at timestamptz := case
-        when p_warning = 'check_in_due' then core.check_in_due_at(p_watch)
-        when p_warning = 'late' and not v_is_at_door then p_watch.state_since + 2 * p_watch.grace
-        else p_watch.state_since + p_watch.grace
-    end;
+    v_due_at timestamptz := core.warning_due_at(p_watch, p_warning);
     v_template text := case
         when p_warning = 'check_in_due' then 'check_in_due'
         when v_is_at_door then 'are_you_home'

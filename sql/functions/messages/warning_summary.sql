@@ -11,8 +11,7 @@ select json_build_object(
     end,
     'reason', coalesce(a.cause, w.reason),
     'due_at', case
-        when w.state = 'late' and w.reason <> 'at_destination' then w.state_since + 2 * w.grace
-        when w.state in ('late', 'overdue') then w.state_since + w.grace
+        when w.state in ('late', 'overdue') then core.warning_due_at(w, w.state)
         when w.state = 'active' then least(
             case when w.expected_at is not null then greatest(w.expected_at, w.checked_in_at + interval '10 minutes') end,
             core.check_in_due_at(w)

@@ -1,6 +1,6 @@
 -- An alert that her partner has planted can neither swallow her SOS nor follow her for ever.
 begin;
-select plan(8);
+select plan(9);
 create function pg_temp.invites(p_name text, p_address text) returns void language sql as $$
 select api.add_contact(gen_random_uuid(), p_name, 'sms', p_address, 'Zoë');
 select api.accept_contact(split_part(tests.sent(p_address) ->> 'link', '#', 2));
@@ -62,6 +62,18 @@ reset role;
 update core.users set changed_at = now();
 select set_config('request.jwt.claims', json_build_object('sub', '00000000-0000-4000-8000-000000000001', 'iat', 1)::text, true);
 select is(api.raise_sos(lon => -1.99, lat => 51.21) ->> 'lon', null, 'a token from before she took the account back gets no position');
+
+select set_config('request.jwt.claims', json_build_object('sub', gen_random_uuid())::text, true);
+select api.raise_sos(alert_id => '00000000-0000-4000-8000-0000000000aa');
+select tests.zoe();
+select api.end_all_alerts();
+select api.set_alert_settings(0, '1111', '9999');
+select api.raise_sos(silent => true);
+select tests.work();
+select pg_temp.ends_all();
+select pg_temp.invites('Sister', '+442079460125');
+select api.raise_sos(alert_id => '00000000-0000-4000-8000-0000000000aa');
+select ok(pg_temp.told('25'), 'her SOS reaches a new contact even if another person''s alert has its id');
 
 select * from finish();
 rollback;
