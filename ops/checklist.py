@@ -51,9 +51,9 @@ def check(as_json: console.AsJson = False) -> None:
     """Run the go-live checklist. It changes nothing, and exits with 1 if there is a problem.
 
     It checks secrets, the public address and its certificate, a provider for each channel, backups,
-    retention, the age of the crime data, emergency numbers, pg_dump, Redis and the route engine. A
-    warning points out a limitation that you may choose to accept. The command sends no messages, so
-    test the providers with a drill (a rehearsal of a call for help).
+    retention, the age of crimes and maps, feeds, emergency numbers, pg_dump, Redis and the route
+    engine. A warning points out a limitation that you may choose to accept. The command sends no
+    messages, so test the providers with a drill (a rehearsal of a call for help).
     """
     found = findings()
     problems = sum(finding.level == "problem" for finding in found)
@@ -80,6 +80,7 @@ def findings() -> list[Finding]:
         "backups": _backups,
         "retention": _retention,
         "crime data": _crime_data,
+        "feeds": _feeds,
         "emergency": _emergency_numbers,
         "availability": _availability,
     }
@@ -288,6 +289,16 @@ def _crime_data(_: Settings) -> Verdicts:
             else:
                 level: Level = "problem" if age > _CRIMES_TOO_OLD else "warning"
                 yield level, f"{text}: import newer ones"
+
+
+def _feeds(_: Settings) -> Verdicts:
+    with upkeep.connect() as connection:
+        [(problems,)] = connection.execute(
+            "select says from ops.concerns() where concern = 'feeds'"
+        )
+    yield from (("warning", sentence) for sentence in problems)
+    if not problems:
+        yield "ok", "no feed fails or has stopped growing, and no map is over a year old"
 
 
 def _emergency_numbers(_: Settings) -> Verdicts:
