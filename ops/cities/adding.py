@@ -7,7 +7,7 @@ import typer
 
 from ops.cities.names import stored_name
 from ops.errors import OperatorError
-from ops.feeds import catalogue, maps, web
+from ops.feeds import catalogue, maps, sources, web
 from ops.feeds import refresh as feeds
 
 _OTHER_MAPS = """
@@ -35,6 +35,8 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         typer.echo(f"  Licence: {maps.LICENCE}.")
         if with_crimes:
             typer.echo(f"Crimes: {entry or 'no feed is known, so the risk will be unknown.'}")
+        if entry:
+            typer.echo(f"  Size: {_size(client, entry, place)}.")
         if asks and sys.stdin.isatty() and not typer.confirm("Download?", default=True):
             raise OperatorError("nothing was downloaded")
         with feeds.exclusive() as connection:
@@ -61,3 +63,12 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
                     f"{name} has its map, but no crimes: {error}. Then run: {again}", err=True
                 )
     return name
+
+
+def _size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> str:
+    """Ask the portal for the size of the crimes. A failure must not keep the city from its map."""
+    try:
+        with sources.understood(entry.url):
+            return sources.look(client, entry.url, entry.where, place.box).size()
+    except OperatorError as error:
+        return f"not known, because {error}"

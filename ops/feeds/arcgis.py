@@ -7,6 +7,7 @@ from typing import Any
 import httpx
 
 from ops.feeds.datasets import Ask, Dataset, Row, by_key, newest
+from ops.feeds.months import Table
 from ops.feeds.web import PASSING, FeedError, PassingError, as_json
 
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -33,26 +34,26 @@ def _layer(ask: Ask, url: str) -> Dataset:
     columns = [name for name, kind in kinds.items() if kind not in _NOT_DATA]
     if layer.get("geometryType") == "esriGeometryPoint":
         columns += _POINT
-    where = ask.where or "1=1"
 
     def query(**more: str | int) -> Any:
         return ask.web.get(f"{url}/query", {"f": "json", **more}, _answer)
 
-    def page(after: int) -> list[Row]:
-        # Page by the object id, because not every layer supports offsets. The server sets the size.
-        found = query(
-            where=f"({where}) AND {key} > {after}", orderByFields=key, outFields="*", outSR=4326
-        )
-        return [_row(feature, dates) for feature in found["features"]]
+    def rows(where: str | None) -> Iterator[Row]:
+        def page(after: int) -> list[Row]:
+            # Page by the object id, because not every layer supports offsets. The server sets the
+            # size of a page.
+            rest = f"({where or '1=1'}) AND {key} > {after}"
+            found = query(where=rest, orderByFields=key, outFields="*", outSR=4326)
+            return [_row(feature, dates) for feature in found["features"]]
 
-    def rows() -> Iterator[Row]:
         return by_key(page, key)
 
-    def count() -> int:
-        return int(query(where=where, returnCountOnly="true")["count"])
+    def count(where: str | None) -> int:
+        return int(query(where=where or "1=1", returnCountOnly="true")["count"])
 
     edited = (layer.get("editingInfo") or {}).get("lastEditDate")
-    return Dataset(columns, rows, count, edited and str(edited))
+    table = Table(url, ask.where, rows, count)
+    return table.dataset(columns, edited and str(edited), dates, "TIMESTAMP '{} 00:00:00'")
 
 
 def _row(feature: dict[str, Any], dates: list[str]) -> Row:

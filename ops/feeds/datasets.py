@@ -37,6 +37,16 @@ class Ask:
 
 
 @dataclass(frozen=True)
+class Part:
+    """Some rows of a data set, usually those of a month."""
+
+    name: str
+    rows: Callable[[], Iterator[Row]]
+    count: int | None
+    is_recent: bool
+
+
+@dataclass(frozen=True)
 class Dataset:
     """A table of a portal.
 
@@ -48,6 +58,10 @@ class Dataset:
     count: Callable[[], int] | None
     version: str | None = None
     """A value that changes whenever the rows do, if the portal has one."""
+    parts: Callable[[], list[Part]] = list
+    """Returns the same rows in parts, or nothing if the portal cannot divide them."""
+    whole_every_days: int = 7
+    """How often all parts are downloaded, to find the corrections that change no count."""
 
 
 def by_offset(page: Callable[[int], Sequence[Row]]) -> Iterator[Row]:

@@ -2,14 +2,17 @@
 
 import time
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
-from ops.feeds.datasets import Ask, Box, Dataset, Row
+from ops.feeds.datasets import Ask, Box, Dataset, Part, Row
+from ops.feeds.months import RECENT
 from ops.feeds.web import PASSING, FeedError
 
 PAUSE_S = 0.25
 """The pause between requests. The documented limit is 15 a second, but clients have met it at 5."""
 _MONTHS = 12
+_WHOLE_EVERY_DAYS = 91  # The data change only once a month.
 _TOO_MANY = 503
 _SMALLEST_DEGREES = 0.005
 _COLUMNS = ("Crime ID", "Month", "Reported by", "Longitude", "Latitude", "Crime type")
@@ -23,15 +26,20 @@ def read(ask: Ask) -> list[Dataset]:
     months = sorted(each["date"] for each in ask.web.get(f"{api}/crimes-street-dates"))[-_MONTHS:]
     names = {each["url"]: each["name"] for each in ask.web.get(f"{api}/crime-categories")}
 
-    def rows() -> Iterator[Row]:
-        for month in months:
+    def rows(*chosen: str) -> Iterator[Row]:
+        for month in chosen:
             seen = set()  # A crime on the border of two areas is sent with both.
             for crime in _crimes(ask, f"{api}/crimes-street/all-crime", month, ask.box):
                 if crime["id"] not in seen:
                     seen.add(crime["id"])
                     yield _row(crime, names)
 
-    return [Dataset(_COLUMNS, rows, None, f"{months[-1]} {list(ask.box)}")]
+    parts = [
+        Part(f"{month} {list(ask.box)}", partial(rows, month), None, month in months[-RECENT:])
+        for month in months
+    ]
+    whole = partial(rows, *months)
+    return [Dataset(_COLUMNS, whole, None, parts[-1].name, parts.copy, _WHOLE_EVERY_DAYS)]
 
 
 def _row(crime: dict[str, Any], names: dict[str, str]) -> Row:

@@ -16,7 +16,7 @@ from ops.crimes import command as crimes
 from ops.crimes import files as crime_files
 from ops.crimes.loading import Request
 from ops.errors import OperatorError
-from ops.feeds import maps, sources
+from ops.feeds import maps, months, sources
 from ops.feeds.datasets import Box
 from ops.feeds.web import FeedError, Web, downloads
 from ops.streets import command as streets
@@ -112,13 +112,19 @@ def _crimes(
     connection: psycopg.Connection, web: Web, feed: Feed, folder: Path
 ) -> tuple[Feed, bool]:
     offer = sources.look(web, feed.url, feed.row_filter, box_of(connection, feed.city))
-    if offer.version is not None and offer.version == feed.version:
+    # A download that reused months may have missed a correction, so its version expires.
+    expiring = offer.version and f"{offer.version} in period {months.period(offer.tables)}"
+    if offer.version is not None and feed.version in (offer.version, expiring):
         return feed, False
+    copy = months.Copy(feed.digest, folder)
+    offer.tables = [copy.reading(table) for table in offer.tables]
     files, size = sources.fetch(web, feed.url, offer, folder)
     _check(connection, feed, size, "rows" if offer.tables else "bytes", "feeds add")
     digest = hashlib.sha256("".join(map(crime_files.digest, files)).encode()).hexdigest()
-    fresh = replace(feed, version=offer.version, digest=digest, size=size)
+    version = expiring if copy.has_reused else offer.version
+    fresh = replace(feed, version=version, digest=digest, size=size)
     if digest == feed.digest:
+        copy.keep(digest)
         return fresh, False
     request = Request(
         feed.city,
@@ -128,6 +134,7 @@ def _crimes(
         is_counted=bool(offer.tables),
     )
     summary = crimes.import_files(files, request)
+    copy.keep(digest)
     # Keep a guessed mapping, so that a renamed column is an error and not another guess.
     source = feed.source or summary.publisher
     return replace(fresh, source=source, mapping=summary.mapping), summary.loaded > 0

@@ -53,11 +53,19 @@ class Offer:
     tables: list[Dataset] = field(default_factory=list)
     files: list[str] = field(default_factory=list)
     versions: list[str | None] = field(default_factory=list)
+    file_bytes: int = 0
 
     @property
     def version(self) -> str | None:
         """A value that changes whenever the data do, or None if the publisher has none."""
         return None if None in self.versions else " ".join(map(str, self.versions))
+
+    def size(self) -> str:
+        """Describe the size of the download, as far as the publisher tells it."""
+        counts = [table.count() for table in self.tables if table.count]
+        if counts:
+            return f"{sum(counts):,} rows"
+        return f"{self.file_bytes / 1e6:,.1f} MB" if self.file_bytes else "not published"
 
 
 def recognise(url: str) -> tuple[Reader, dict[str, str]] | None:
@@ -103,7 +111,9 @@ def _add(offer: Offer, web: Web, url: str, where: str | None, box: Box) -> None:
     if where:
         raise FeedError("a plain file cannot be filtered: leave out --where")
     try:
-        offer.versions.append(version_of(web.head(url)))
+        head = web.head(url)
+        offer.versions.append(version_of(head))
+        offer.file_bytes += int(head.headers.get("Content-Length", 0))
     except FeedError as error:
         if error.status in (None, 404, 410):
             raise

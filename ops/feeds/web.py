@@ -22,7 +22,9 @@ ATTEMPTS = 5
 FIRST_PAUSE_S = 2.0
 """The pause before the first retry, unless the server asks for another. It doubles each time."""
 _LONGEST_PAUSE_S = 120
-_KEPT_S = 2 * 24 * 3600
+COPY_PREFIX = "months-"
+"""The start of the name of a folder that holds a copy of a feed's last good download."""
+_KEPT_DAYS, _COPY_KEPT_DAYS = 2, 100
 PASSING = (408, 429, 500, 502, 503, 504)
 """The HTTP statuses after which a request is retried."""
 
@@ -128,7 +130,8 @@ def downloads() -> Path:
         raise FeedError(f"{folder} belongs to another user: remove it, or set TMPDIR")
     for left in folder.iterdir():
         with suppress(FileNotFoundError):  # Another command may be deleting it.
-            if left.stat().st_mtime < time.time() - _KEPT_S:
+            days = _COPY_KEPT_DAYS if left.name.startswith(COPY_PREFIX) else _KEPT_DAYS
+            if left.stat().st_mtime < time.time() - days * 24 * 3600:
                 (shutil.rmtree if left.is_dir() else os.unlink)(left)
     return folder
 

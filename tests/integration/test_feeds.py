@@ -3,14 +3,15 @@
 import csv
 import gzip
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, timedelta
 from itertools import count
 
 import pytest
 
-from ops.feeds import catalogue, web
+from ops.feeds import catalogue, months, police_uk, web
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.portals import ADDRESSES, Answer, as_csv, place, serving
+from tests.support.serve_portals import serve_washington
 from tests.support.shared import shared
 from tests.support.small_map import FOOTWAY, GRID, write_map
 
@@ -86,6 +87,7 @@ def run(db, portal, tmp_path):
 
 def test_a_city_is_added_by_name_and_kept_fresh(db, portal, run):
     said = run("cities", "add", "town")
+    assert "Size: 120 rows" in said
     assert all(word in said for word in ("Town, Coast", "region-261226", "ODbL", "unverified"))
     city = "select name, st_xmax(walkable_bounds) from core.cities"
     assert db.execute(city).fetchall() == [("Town", pytest.approx(7.407))]
@@ -113,6 +115,7 @@ def test_a_city_is_added_by_name_and_kept_fresh(db, portal, run):
         portal.edition += 1
         assert message in run("feeds", "refresh", "town", code=2)
         assert message in run("feeds", "list")
+        assert message in saferoute_here("check", **owners_environment(db)).stdout
         assert db.execute(WRITTEN).fetchall() == before
 
     portal.rows = [*good[1:], {**good[0], "offence": "Murder"}, {**good[5], "case_number": "N1"}]
@@ -162,16 +165,21 @@ def test_a_city_that_is_removed_during_a_download_stays_removed(db, portal, run,
     assert not db.execute("select from core.cities").rowcount
 
 
-def same_as_the_file(db, portal, run, tmp_path, kinds):
-    """Check that the crimes and risk from each kind of portal equal those from the file."""
+def stored(db):
     risk = "select edge_id, round(all_density::numeric, 4) from core.road_links order by 1"
+    return db.execute(CRIMES).fetchall(), db.execute(risk).fetchall()
 
-    def stored():
-        return db.execute(CRIMES).fetchall(), db.execute(risk).fetchall()
 
+def from_the_file(db, portal, run, tmp_path):
+    """Import the portal's rows from a file, and return the crimes and the risk."""
     (tmp_path / "crimes.csv").write_bytes(as_csv(portal.columns, portal.rows))
     run("import", "crime", tmp_path / "crimes.csv", "--city", "Town", "--source", "police")
-    due, turns = stored(), count()
+    return stored(db)
+
+
+def same_as_the_file(db, portal, run, tmp_path, kinds):
+    """Check that the crimes and risk from each kind of portal equal those from the file."""
+    due, turns = from_the_file(db, portal, run, tmp_path), count()
     assert any(density for _, density in due[1])
     portal.trap = lambda _, answer: (Answer(b"", 429), replace(answer, is_cut=True), answer)[
         next(turns) % 3
@@ -179,7 +187,7 @@ def same_as_the_file(db, portal, run, tmp_path, kinds):
     for kind in kinds:
         run("cities", "remove-source", "Town", "police")
         run("feeds", "add", "Town", portal.url + ADDRESSES[kind], "--source", "police")
-        for found, right in zip(stored(), due, strict=True):
+        for found, right in zip(stored(db), due, strict=True):
             assert not [pair for pair in zip(found, right, strict=True) if pair[0] != pair[1]], kind
 
 
@@ -188,14 +196,98 @@ def test_times_from_arcgis_equal_those_of_the_file(db, portal, run, tmp_path):
     same_as_the_file(db, portal, run, tmp_path, ["arcgis"])
 
 
+def test_a_refresh_fetches_only_changed_months(db, portal, run, tmp_path, monkeypatch):
+    monkeypatch.setattr(months, "FEW_ROWS", 0)
+    monkeypatch.setattr(months, "period", lambda _: 1)
+    days = [date.today() - timedelta(days=200 + n % 3 * 31) for n in range(110)]
+    days += [date.today() - timedelta(days=2)] * 10
+    for row, day in zip(portal.rows, days, strict=True):
+        row["occurred"] = f"{day}{row['occurred'][10:]}"
+    run("cities", "add", "Town")
+    murders = "select count(*) from core.crime_data where category = 'homicide'"
+
+    good, before = portal.rows, db.execute(WRITTEN).fetchall()
+    portal.rows, portal.edition = good[:30], 2
+    assert "30 rows instead of 120" in run("feeds", "refresh", code=2)
+    portal.rows = good[1:]
+    portal.trap = lambda path, answer: replace(answer, is_cut="%3E%3D" in path and ".csv" in path)
+    assert "check the network" in run("feeds", "refresh", code=2)
+    assert db.execute(WRITTEN).fetchall() == before
+
+    portal.trap, portal.sent = lambda *_: None, 0
+    good[1]["offence"] = good[-1]["offence"] = "Murder"
+    run("feeds", "refresh")
+    assert portal.sent < 55  # These are the recent rows, and the month of the deleted one.
+    assert len(db.execute(CRIMES).fetchall()) == 119
+    assert db.execute(murders).fetchone() == (1,)
+
+    # The old correction arrives in the next period, although the portal's version is the same.
+    monkeypatch.setattr(months, "period", lambda _: 2)
+    run("feeds", "refresh")
+    assert db.execute(murders).fetchone() == (2,)
+
+
+@pytest.mark.servers
+@pytest.mark.parametrize("kind", ["arcgis", "socrata", "carto", "opendatasoft"])
+def test_a_refresh_of_washington_equals_a_whole_import(db, portal, run, tmp_path, kind):
+    serve_washington(portal)
+    since = f"{date.today().year - 2}-01-02"
+    rows = [row for row in portal.rows if row["REPORT_DAT"] > since]
+    rows.sort(key=lambda row: row["REPORT_DAT"])
+    portal.rows = sorted(rows[:-50], key=lambda row: row["_key"])
+    run("import", "osm", shared("data/osm/washington-dc-nw.osm.pbf"), "--city", "Town")
+    run("feeds", "add", "Town", portal.url + ADDRESSES[kind], "--source", "police")
+
+    rows[-60]["OFFENSE"] = "HOMICIDE"
+    del rows[-70], rows[5000]
+    portal.rows, portal.edition, portal.sent = sorted(rows, key=lambda row: row["_key"]), 2, 0
+    run("feeds", "refresh")
+    assert portal.sent < len(rows) / 6
+    found = stored(db)
+    run("cities", "remove-source", "Town", "police")
+    assert found == from_the_file(db, portal, run, tmp_path)
+
+
+@pytest.mark.servers
+def test_police_uk_equals_its_file_month_after_month(db, portal, run, tmp_path, monkeypatch):
+    monkeypatch.setattr(police_uk, "PAUSE_S", 0)
+    with gzip.open(shared("data/crime/uk-police-northern-ireland-2017q4.csv.gz"), "rt") as file:
+        rows = [row for row in csv.DictReader(file) if row["Longitude"]]
+    # Move the centre of Belfast onto the map, and repeat its three months to fill a year.
+    moved = [
+        row
+        | {
+            "Longitude": f"{7.4 + (float(row['Longitude']) + 5.94) / 3:.6f}",
+            "Latitude": f"{43.7 + (float(row['Latitude']) - 54.59) / 3:.6f}",
+            "Month": f"2025-{int(row['Month'][5:]) - back:02}",
+        }
+        for back in (9, 6, 3, 0)
+        for row in rows
+        if -5.939 < float(row["Longitude"]) < -5.92 and 54.591 < float(row["Latitude"]) < 54.61
+    ]
+    portal.reset(moved, page=1000)
+    year = portal.rows
+    portal.rows = [row for row in year if row["Month"] < "2025-12"]
+    run("import", "osm", write_map(tmp_path / "Town.osm.pbf", GRID))
+    run("feeds", "add", "Town", f"{portal.url}/api/crimes-street", "--source", "police")
+
+    november = [row for row in year if row["Month"] == "2025-11"]
+    november[0]["Crime type"] = "Robbery"
+    portal.rows, portal.sent = [row for row in year if row is not november[1]], 0
+    run("feeds", "refresh")
+    assert portal.sent < len(year) / 5
+    found = stored(db)
+    run("cities", "remove-source", "Town", "police")
+    due = from_the_file(db, portal, run, tmp_path)
+    assert any(density for _, density in due[1])
+    # Leave out the ids. For a row without one, it is a digest of the row, and the API has fewer
+    # columns than the file.
+    assert sorted(crime[1:] for crime in found[0]) == sorted(crime[1:] for crime in due[0])
+    assert found[1] == due[1]
+
+
 @pytest.mark.servers
 def test_washington_is_the_same_from_every_kind_of_portal(db, portal, run, tmp_path):
-    with gzip.open(shared("data/crime/washington-dc-mpd-2012-2017.csv.gz"), "rt") as file:
-        rows = list(csv.DictReader(file))
-    dates = ("REPORT_DAT", "START_DATE")
-    for row in rows:
-        for name in filter(row.get, dates):
-            row[name] = str(datetime.strptime(row[name], "%m/%d/%Y %I:%M:%S %p"))
-    portal.reset(rows, dates, "America/New_York", page=1000)
+    serve_washington(portal)
     run("import", "osm", shared("data/osm/washington-dc-nw.osm.pbf"), "--city", "Town")
     same_as_the_file(db, portal, run, tmp_path, ADDRESSES)

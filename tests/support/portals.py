@@ -7,12 +7,13 @@ import csv
 import hashlib
 import io
 import json
+import operator
 import re
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl, urlsplit
 from zoneinfo import ZoneInfo
@@ -80,6 +81,8 @@ class Portals:
         self.rows = [{**row, "_key": key} for key, row in enumerate(rows, 1)]
         self.dates, self.zone, self.page = dates, ZoneInfo(zone), page
         self.edition = 1
+        self.sent = 0
+        """The number of rows that the portals have sent."""
         self.requests: list[tuple[str, dict[str, str]]] = []
         self.trap: Callable[[str, Answer], Answer | None] = lambda path, answer: None
         self.places, self.extracts, self.files = [], {}, {}
@@ -105,9 +108,29 @@ class Portals:
         answer = route(path, query) if route else self._file(path, headers)
         return self.trap(target, answer) or answer
 
+    def _where(self, condition, zone=None):
+        """Return the rows that meet the conditions on dates. Other conditions are ignored."""
+        rows = self.rows
+        for name in re.findall(r"(\w+) is null", condition):
+            rows = [row for row in rows if not row[name]]
+        for name, sign, day in re.findall(r"(\w+) (<|>=) \D*'([\d-]{10})", condition):
+            start = datetime.fromisoformat(day)
+            if zone:  # ArcGIS compares in UTC.
+                start = start.replace(tzinfo=UTC).astimezone(zone).replace(tzinfo=None)
+            meets, limit = operator.lt if sign == "<" else operator.ge, str(start)
+            rows = [row for row in rows if row[name] and meets(row[name], limit)]
+        return rows
+
+    def _send(self, rows):
+        self.sent += len(rows)
+        return rows
+
+    def _type(self, name):
+        return "date" if name in self.dates else "string"
+
     def _arcgis(self, path, query):
         service, layer, is_query = re.search(r"(\w+)/\w+Server/?(\d*)(/query)?", path).groups()
-        rows = self.rows
+        rows = self._where(query.get("where", ""), self.zone)
         if service == "Years":  # The layers' numbers are not in the order of their years.
             years = {"41": 2026, "7": 2025, "6": 2024}
             if not layer:
@@ -134,7 +157,7 @@ class Portals:
                 | {"OBJECTID": row["_key"]}
                 | {name: self._milliseconds(row[name]) for name in self.dates}
             }
-            for row in rows[: self.page]
+            for row in self._send(rows[: self.page])
         ]
         return as_json({"features": features, "exceededTransferLimit": len(rows) > self.page})
 
@@ -145,14 +168,15 @@ class Portals:
         local = datetime.fromisoformat(text).replace(tzinfo=self.zone)
         return int(max(local.timestamp(), local.replace(fold=1).timestamp()) * 1000)
 
-    def _slice(self, offset, limit):
-        return self.rows[int(offset) : int(offset) + min(int(limit), self.page)]
+    def _slice(self, rows, offset, limit):
+        return self._send(rows[int(offset) : int(offset) + min(int(limit), self.page)])
 
     def _socrata(self, path, query):
+        rows = self._where(query.get("$where", ""))
         if "count(*)" in query.get("$select", ""):
-            return as_json([{"total": str(len(self.rows)), "updated": str(self.edition)}])
+            return as_json([{"total": str(len(rows)), "updated": str(self.edition)}])
         assert query["$order"] == ":id"
-        return Answer(as_csv(self.columns, self._slice(query["$offset"], query["$limit"])))
+        return Answer(as_csv(self.columns, self._slice(rows, query["$offset"], query["$limit"])))
 
     def _ckan(self, path, query):
         if path.endswith("package_show"):
@@ -161,7 +185,7 @@ class Portals:
                 {"id": "table", "name": "Crimes", "datastore_active": True},
             ]
             return as_json({"success": True, "result": {"resources": resources}})
-        rows = self._slice(query.get("offset", 0), query.get("limit", 100))
+        rows = self._slice(self.rows, query.get("offset", 0), query.get("limit", 100))
         result = {
             "fields": [{"id": name} for name in ("_id", *self.columns)],
             "records": [{**row, "_id": row["_key"]} for row in rows],
@@ -170,21 +194,22 @@ class Portals:
         return as_json({"success": True, "result": result})
 
     def _carto(self, path, query):
+        rows = self._where(query["q"])
         if "count(*)" in query["q"]:
-            return as_json({"rows": [{"total": len(self.rows)}]})
+            return as_json({"rows": [{"total": len(rows)}]})
         after = re.search(r"cartodb_id > (-?\d+) order by cartodb_id", query["q"])
-        rows = [row for row in self.rows if after and row["_key"] > int(after[1])][: self.page]
-        fields = {name: {"type": "string"} for name in ("cartodb_id", *self.columns)}
+        rows = self._send([r for r in rows if after and r["_key"] > int(after[1])][: self.page])
+        fields = {name: {"type": self._type(name)} for name in ("cartodb_id", *self.columns)}
         return as_json({"fields": fields, "rows": [{**r, "cartodb_id": r["_key"]} for r in rows]})
 
     def _opendatasoft(self, path, query):
+        rows = self._where(query.get("where", ""))
         if path.endswith("/records"):
-            return as_json({"total_count": len(self.rows), "results": []})
+            return as_json({"total_count": len(rows), "results": []})
         if path.endswith("/exports/csv"):
-            return Answer(
-                b"\xef\xbb\xbf" + as_csv(self.columns, self.rows, query.get("delimiter", ";"))
-            )
-        fields = [{"name": name} for name in self.columns]
+            export = as_csv(self.columns, self._send(rows), query.get("delimiter", ";"))
+            return Answer(b"\xef\xbb\xbf" + export)
+        fields = [{"name": name, "type": self._type(name)} for name in self.columns]
         return as_json({"fields": fields, "metas": {"default": {"data_processed": self.edition}}})
 
     def _police(self, path, query):
@@ -205,10 +230,11 @@ class Portals:
             }
             for row in self.rows
             if row["Month"] == query["date"]
+            and row["Longitude"]
             and min(lons) <= float(row["Longitude"]) <= max(lons)
             and min(lats) <= float(row["Latitude"]) <= max(lats)
         ]
-        return Answer(b"", 503) if len(found) > self.page else as_json(found)
+        return Answer(b"", 503) if len(found) > self.page else as_json(self._send(found))
 
     def _geocoder(self, path, query):
         asked = query["q"].lower()
@@ -246,7 +272,7 @@ class Portals:
 
 
 @contextmanager
-def serving() -> Iterator[Portals]:
+def serving(port=None) -> Iterator[Portals]:
     """Run the stand-ins in a thread."""
 
     class Handler(BaseHTTPRequestHandler):
@@ -265,7 +291,7 @@ def serving() -> Iterator[Portals]:
         def log_message(self, *_):
             pass
 
-    with ThreadingHTTPServer(("127.0.0.1", free_port()), Handler) as server:
+    with ThreadingHTTPServer(("127.0.0.1", port or free_port()), Handler) as server:
         portals = Portals(f"http://127.0.0.1:{server.server_port}")
         threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
         try:

@@ -10,7 +10,7 @@ from itertools import count
 import pytest
 
 from ops.crimes.formats import FormatName, wanted
-from ops.feeds import arcgis, catalogue, police_uk, portals, sources, web
+from ops.feeds import arcgis, catalogue, months, police_uk, portals, sources, web
 from tests.support.command import saferoute_here
 from tests.support.portals import ADDRESSES, Answer, as_json, serving
 
@@ -85,6 +85,34 @@ def test_a_download_resumes_only_if_the_file_is_the_same(portal, read, is_replac
     portal.trap = trap
     assert read(ADDRESSES["file"]) == ROWS[is_replaced:]
     assert "Range" in portal.requests[-1][1]
+
+
+@pytest.mark.parametrize("kind", ["arcgis", "socrata", "carto", "opendatasoft"])
+@pytest.mark.parametrize("mishap", [None, "damaged copy", "refused dates"])
+def test_unchanged_months_come_from_the_copy(portal, client, tmp_path, monkeypatch, kind, mishap):
+    monkeypatch.setattr(months, "FEW_ROWS", 0)
+    year = date.today().year
+    times = [f"{year - 1}-03-01 00:00:00", f"{year - 9}-03-05 10:00:00", ""] * 40
+    portal.reset([{"id": str(n), "at": at} for n, at in enumerate(times)], ["at"])
+    url = portal.url + ADDRESSES[kind]
+
+    def download(last_digest):
+        portal.sent = 0
+        copy, offer = months.Copy(last_digest, tmp_path), sources.look(client, url, None, ())
+        offer.tables = [copy.reading(table) for table in offer.tables]
+        [file], _ = sources.fetch(client, url, offer, tmp_path)
+        copy.keep("good")
+        return sorted(file.read_text().splitlines())
+
+    whole = download(None)
+    assert len(whole) == 121
+    if mishap == "damaged copy":
+        for part in tmp_path.glob("*/months-good/*"):
+            part.write_bytes(part.read_bytes()[:-9])
+    elif mishap == "refused dates":
+        portal.trap = lambda path, _: Answer(b"", 400) if "%27" in path else None
+    assert download("good") == whole
+    assert portal.sent >= 120 if mishap else portal.sent <= 1
 
 
 def test_a_year_that_is_not_published_yet_is_left_out(portal, read):
