@@ -1,6 +1,6 @@
 """Serve the stand-in portals by hand: `python -m tests.support.serve_portals PORT`.
 
-The city is called Georgetown, because the catalogue would send Washington to the real portal.
+The city is called Petworth, because the catalogue would send Washington to the real portal.
 """
 
 import csv
@@ -14,7 +14,8 @@ from tests.support.portals import ADDRESSES, place, serving
 from tests.support.shared import shared
 
 DATES = ("REPORT_DAT", "START_DATE")
-BOUNDS = (-77.08, 38.89, -77.0, 38.94)
+BOUNDS = (-77.04, 38.94, -77.01, 38.97)
+"""A part of the map in which the file has crimes."""
 
 
 def serve_washington(portals):
@@ -35,15 +36,15 @@ def main(port):
         streets = shared("data/osm/washington-dc-nw.osm.pbf").read_bytes()
         portals.extracts = {"district": ((-78, 38, -76, 40), streets)}
         portals.places = [
-            place("Georgetown", "District of Columbia", BOUNDS),
+            place("Petworth", "District of Columbia", BOUNDS),
             place("Springfield", "Illinois", (-89.7, 39.7, -89.6, 39.8)),
             place("Springfield", "Missouri", (-93.3, 37.1, -93.2, 37.2)),
         ]
         print(f"export SAFEROUTE_GEOCODER_URL={portals.url}")
         print(f"export SAFEROUTE_MAP_INDEX_URL={portals.url}/index-v1.json")
-        print("make up CITY=Georgetown\n# Then one of these:")
+        print("make up CITY=Petworth\n# Then one of these:")
         for kind, path in ADDRESSES.items():
-            print(f".venv/bin/saferoute feeds add Georgetown '{portals.url}{path}'  # {kind}")
+            print(f".venv/bin/saferoute feeds add Petworth '{portals.url}{path}'  # {kind}")
         sys.stdout.flush()
         threading.Event().wait()
 
