@@ -41,10 +41,13 @@ def most_unpacked(packed: int) -> int:
 def digest(path: Source) -> str:
     """Return the SHA-256 of the file. For a shapefile, it covers the companion files too."""
     found = hashlib.sha256()
-    for part in (path, *(other for _, other in sorted(layers.companions(path).items()))):
-        with part.open("rb") as stream:
-            while block := stream.read(1 << 20):
-                found.update(block)
+    try:
+        for part in (path, *(other for _, other in sorted(layers.companions(path).items()))):
+            with part.open("rb") as stream:
+                while block := stream.read(1 << 20):
+                    found.update(block)
+    except _BROKEN as error:
+        raise FileError(f"{path.name} is cut off or damaged: {error}") from error
     return found.hexdigest()
 
 

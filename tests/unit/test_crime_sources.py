@@ -102,3 +102,13 @@ def test_the_error_names_the_path_that_cannot_be_imported(tmp_path: Path) -> Non
     ):
         with pytest.raises(OperatorError, match=message):
             find([path])
+
+
+def test_a_member_that_unpacks_to_more_than_it_says_is_refused(tmp_path: Path) -> None:
+    path = tmp_path / "download.zip"
+    with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
+        archive.writestr("crimes.csv", STREET * 1000)
+        archive.getinfo("crimes.csv").file_size = 100
+    [member], _ = find([path])
+    with pytest.raises(OperatorError, match=r"crimes\.csv is cut off or damaged"):
+        crime_files.digest(member)
