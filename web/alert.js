@@ -2,9 +2,6 @@
 // If an SOS reached the server more than this long after it was pressed, for example because the
 // phone had no network, the page shows both times.
 var LATE_MS = 60000;
-// A position counts as the walk's start if it was taken this soon after the start, and this close to it.
-var START_MS = 120000;
-var START_M = 100;
 // This many messages are shown above the buttons. The rest come below, so that they cannot push the buttons off the screen.
 var FIRST_MESSAGES = 3;
 var last = "alert_by_link";
@@ -27,28 +24,16 @@ function isLocated(alert) {
   return typeof alert.lon === "number" && typeof alert.lat === "number";
 }
 
-// Returns whether the alert has ended although neither the walker nor a contact has said that the walker is safe.
+// Returns whether the alert has ended although neither the walker nor a contact has said that the walker is safe, or another is open.
 function isUnconfirmed(alert) {
-  return alert.state === "lapsed" || alert.ended_by === "operator";
+  return alert.other_alarm_open || alert.state === "lapsed" || alert.ended_by === "operator";
 }
 
 function stateText(alert) {
-  return alert.ended_by === "operator" ? words.by_operator : words[alert.state] || words.active;
-}
-
-// Returns whether the position shows only where the walk began. The server falls back on the start if it has no position, and a phone
-// that was locked after setting out has sent only positions from there.
-function isOnlyStart(alert) {
-  var start = alert.walk && alert.walk.start;
-  if (!start || !isLocated(alert) || !alert.position_at) {
-    return false;
+  if (alert.other_alarm_open) {
+    return words.other_alarm_open;
   }
-  var after = moment(alert.position_at).getTime() - moment(alert.walk.started_at).getTime();
-  var east = (alert.lon - start[0]) * Math.cos((alert.lat * Math.PI) / 180);
-  var metres = 111320 * Math.sqrt(Math.pow(east, 2) + Math.pow(alert.lat - start[1], 2));
-  // A position that was measured when the SOS was pressed is where help is needed, even at the start.
-  var isOfCall = alert.cause === "sos" && after !== 0 && since(alert.position_at) - since(alert.raised_at) < LATE_MS;
-  return metres < START_M && after < START_MS && !isOfCall;
+  return alert.ended_by === "operator" ? words.by_operator : words[alert.state] || words.active;
 }
 
 function showBanner(alert) {
@@ -78,7 +63,7 @@ function showBanner(alert) {
 
 function showPlace(alert) {
   var isKnown = isLocated(alert) && !isOver;
-  var isStart = isKnown && isOnlyStart(alert);
+  var isStart = isKnown && alert.only_start;
   var at = isKnown && (isStart ? alert.walk.started_at : alert.position_at);
   var isOld = at && since(at) > OLD_MS;
   var age = isStart ? words.only_start : isOld ? words.old : words.position_at;
@@ -142,7 +127,7 @@ function showStop(id, point) {
 
 function showWalk(alert) {
   var walk = (!isOver && alert.walk) || {};
-  var start = isOnlyStart(alert) ? null : walk.start;
+  var start = alert.only_start ? null : walk.start;
   var end = walk.destination || (walk.route && walk.route[walk.route.length - 1]);
   var drawn = JSON.stringify(end ? { to: { lon: end[0], lat: end[1] }, route: walk.route } : null);
   put("started", start ? fill(words.started, { time: clock(walk.started_at, alert.time_zone) }) : "");
@@ -167,7 +152,7 @@ function showButtons(alert) {
 function outcome(alert) {
   var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
   var state = fill((!isOver && own) || stateText(alert), { name: alert.from_name });
-  if (alert.ended_by === "contact") {
+  if (alert.ended_by === "contact" && !alert.other_alarm_open) {
     // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
     var isYou = alert.closed_by_you && !alert.ended_by_name;
     state += " " + (isYou ? words.ended_by_you : fill(words.ended_by, { who: alert.ended_by_name || words.a_contact }));
@@ -191,7 +176,8 @@ function show(alert) {
   element("outcome").className = element("outcome").textContent === element("title").textContent ? "unseen" : "";
   // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
   var hasAdvice = !isOver && !alert.drill && !alert.duress && (alert.acknowledged_by_you || !alert.from_phone);
-  put("next", isInDoubt ? fill(words.unconfirmed, name) : hasAdvice ? fill(words.next, name) : "");
+  var doubt = alert.other_alarm_open ? words.open_other_alarm : words.unconfirmed;
+  put("next", isInDoubt ? fill(doubt, name) : hasAdvice ? fill(words.next, name) : "");
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
   showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : isLocated(alert) ? alert.emergency_number : commonNumber);
@@ -264,7 +250,7 @@ function ask(name, isByItself) {
 
 // Polls the alert's state, so that a contact does not set out to help after the alert has ended.
 function look() {
-  if (!isOver && !isWaiting && Date.now() - askedAt > POLL_MS) {
+  if ((!isOver || (known && known.other_alarm_open)) && !isWaiting && Date.now() - askedAt > POLL_MS) {
     ask("alert_by_link", true);
   } else if (isOver && known) {
     show(known); // Redraw to update the "minutes ago" text.

@@ -13,6 +13,79 @@ var isGone = false;
 var SETTLING_MS = 1500;
 var RETRY_MS = 3000;
 var changedAt = 0;
+// The page sends positions during an alarm that she raised here. It cannot know whether a code was the duress code, so it also sends them
+// for FOLLOW_MS after any code, without a sign on the screen. Merely opening the link sends none, because it may be open in another place.
+var FOLLOW_MS = 1800000;
+var FRESH_MS = 30000;
+/** @type {any} */
+var point = null;
+var sentPoint = null;
+var sensor = -1;
+var isDenied = false;
+
+// What she did on this page survives a reload. Some browsers refuse storage, and then it lasts as long as the page.
+var kept = { hasCalled: false, followUntil: 0 };
+try {
+  kept = JSON.parse(sessionStorage.getItem(token) || "null") || kept;
+} catch (_error) {
+  // Keep the defaults.
+}
+
+function keep(name, value) {
+  kept[name] = value;
+  try {
+    sessionStorage.setItem(token, JSON.stringify(kept));
+  } catch (_error) {
+    // The value stays in memory.
+  }
+}
+
+function isCalling() {
+  return kept.hasCalled && warning.state === "alarm";
+}
+
+function takePosition(position) {
+  // `ahead` is measured in whole seconds, so correct only a clock that is really wrong.
+  var at = new Date(position.timestamp - (Math.abs(ahead) > 5000 ? ahead : 0)).toISOString();
+  point = { lon: position.coords.longitude, lat: position.coords.latitude, accuracy_m: position.coords.accuracy, recorded_at: at };
+  isDenied = false;
+}
+
+// Starts to read the phone's position. The browser asks for permission if it has none.
+function locate() {
+  if (navigator.geolocation) {
+    navigator.geolocation.clearWatch(sensor);
+    sensor = navigator.geolocation.watchPosition(
+      takePosition,
+      function (error) {
+        isDenied = error.code === error.PERMISSION_DENIED;
+      },
+      { enableHighAccuracy: true }
+    );
+  }
+}
+
+function follow() {
+  var sending = point;
+  if (isGone || !(isCalling() || Date.now() < kept.followUntil)) {
+    if (sensor !== -1 && (isGone || warning.state === "ended")) {
+      navigator.geolocation.clearWatch(sensor);
+    }
+    return;
+  }
+  if (point && since(point.recorded_at) > FRESH_MS) {
+    locate(); // Browsers report no positions while the phone stands still.
+  }
+  if (sending !== sentPoint) {
+    post(
+      "record_points_by_link",
+      function (status) {
+        sentPoint = status === 200 ? sending : sentPoint;
+      },
+      { points: [sending] }
+    );
+  }
+}
 
 function isAboutArrival() {
   return warning.reason === "overdue" || warning.reason === "at_destination";
@@ -28,7 +101,8 @@ function title() {
 function explanation() {
   var time = { time: warning.due_at ? clock(warning.due_at, warning.time_zone) : "" };
   if (warning.state === "alarm") {
-    return warning.can_end ? words.end_alarm : words.end_in_app;
+    var advice = !isCalling() || !warning.has_contacts ? "" : (isDenied ? words.no_location : words.keep_open) + " ";
+    return advice + (warning.can_end ? words.end_alarm : words.end_in_app);
   }
   if (!warning.due_at || warning.state === "ended") {
     return "";
@@ -93,6 +167,7 @@ function press(id) {
     codeInput.focus();
     return;
   }
+  var here = id === "help" && point && since(point.recorded_at) < FRESH_MS ? point : {};
   answers += 1;
   isSending = true;
   codeInput.value = "";
@@ -103,6 +178,12 @@ function press(id) {
       isSending = false;
       if (answer.code === "SR093") {
         warning.needs_code = true;
+      } else if (code) {
+        keep("followUntil", Date.now() + FOLLOW_MS);
+      }
+      if (id === "help" && !kept.hasCalled) {
+        keep("hasCalled", true);
+        locate();
       }
       if (status === 200) {
         changedAt = Date.now();
@@ -123,7 +204,7 @@ function press(id) {
         );
       }
     },
-    { answer: ANSWERS[id], code: code || undefined }
+    { answer: ANSWERS[id], code: code || undefined, lon: here.lon, lat: here.lat, accuracy_m: here.accuracy_m }
   );
 }
 
@@ -145,6 +226,17 @@ if (token) {
   draw();
   poll();
   setInterval(poll, POLL_MS);
+  setInterval(follow, RETRY_MS);
+  if (kept.hasCalled) {
+    locate();
+  } else if (navigator.permissions) {
+    // Have a position ready for a call for help, but never let the browser's question cover the buttons.
+    navigator.permissions.query({ name: "geolocation" }).then(function (permission) {
+      if (permission.state === "granted") {
+        locate();
+      }
+    });
+  }
 } else {
   put("trouble", words.incomplete);
   showEmergencyNumber(null);

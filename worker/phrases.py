@@ -24,6 +24,10 @@ class _Words(NamedTuple):
     """The template for an SOS that reached us late because the phone was offline."""
     old: str
     """The template for an outdated position and the time at which it was recorded."""
+    start: str
+    """The template for a position that is only the walk's start, and the time of setting out."""
+    bound: str
+    """The template that adds the walk's destination to `start`."""
     poor: str
     """The template for an inaccurate position and its accuracy in metres."""
     battery: str
@@ -48,6 +52,8 @@ _WORDS = {
         day="{time} on {day} {month}",
         late="Pressed at {pressed}, reached us only at {received}",
         old="{position} (as of {time})",
+        start="no position since leaving {position} at {time}",
+        bound="{start}, heading for {destination}",
         poor="{position} (to within {metres} m)",
         battery="{position}; battery {percent} %",
         unknown="position not known",
@@ -62,6 +68,8 @@ _WORDS = {
         day="{time} del {day} de {month}",
         late="Pulsado a las {pressed}, no nos ha llegado hasta las {received}",
         old="{position} (a las {time})",
+        start="sin noticias de su lugar desde la salida de {position} a las {time}",
+        bound="{start}, rumbo a {destination}",
         poor="{position} (margen de {metres} m)",
         battery="{position}; carga {percent} %",
         unknown="lugar desconocido",
@@ -76,6 +84,8 @@ _WORDS = {
         day="{time} le {day} {month}",
         late="Appel lancé à {pressed}, arrivé seulement à {received}",
         old="{position} (à {time})",
+        start="aucune position depuis le départ de {position} à {time}",
+        bound="{start}, vers {destination}",
         poor="{position} (à {metres} m près)",
         battery="{position} ; batterie {percent} %",
         unknown="position inconnue",
@@ -90,6 +100,8 @@ _WORDS = {
         day="{time} am {day}. {month}",
         late="Ausgelöst um {pressed}, erst um {received} bei uns angekommen",
         old="{position} (um {time})",
+        start="keine Position seit dem Start bei {position} um {time}",
+        bound="{start}, Ziel: {destination}",
         poor="{position} (auf {metres} m genau)",
         battery="{position}; Akku {percent} %",
         unknown="Position nicht bekannt",
@@ -103,6 +115,8 @@ _WORDS = {
         day="{time} de {day} de {month}",
         late="Acionado às {pressed}, só chegou a nós às {received}",
         old="{position} (às {time})",
+        start="sem posição desde a saída de {position} às {time}",
+        bound="{start}, rumo a {destination}",
         poor="{position} (margem de {metres} m)",
         battery="{position}; bateria {percent} %",
         unknown="local desconhecido",
@@ -117,6 +131,8 @@ _WORDS = {
         day="{day} {month} को {time}",
         late="{pressed} पर बटन दबाया गया, हम तक {received} पर ही पहुँचा",
         old="{position} ({time} पर)",
+        start="{time} पर {position} से निकलने के बाद कोई स्थान नहीं मिला",
+        bound="{start}, मंज़िल: {destination}",
         poor="{position} ({metres} मीटर के दायरे में)",
         battery="{position}; बैटरी {percent} %",
         unknown="स्थान पता नहीं",
@@ -136,23 +152,34 @@ def where(parameters: Mapping[str, Any], language: str) -> str:
     """Format the position as "latitude,longitude" for a message.
 
     The place's name (`place_in_words`), the accuracy (`accuracy_m`), the time of the position
-    (`position_at`) and the battery level (`battery_pct`) are added if they are given.
+    (`position_at`) and the battery level (`battery_pct`) are added if they are given. With
+    `only_start`, the phrase says that the position is unknown, and from where to where she walked.
     """
     words = _WORDS.get(language, _WORDS["en"])
     lon, lat = parameters.get("lon"), parameters.get("lat")
     if lon is None or lat is None:
         return words.unknown
     position = f"{lat:.5f},{lon:.5f}"
+    is_only_start = parameters.get("only_start")
     # Leave out `place_in_words` if it is only the city's name, because the message already names
     # the city next to the time.
     if (place := parameters.get("place_in_words")) and place != parameters.get("place"):
-        position = f"{_plain(place, language)}; {position}"
-    if (accuracy_m := parameters.get("accuracy_m")) is not None:
+        # Phones turn coordinates into a link to directions, which must not lead to the start.
+        place = _street(place, parameters) if is_only_start else f"{place}; {position}"
+        position = _plain(place, language)
+    if (accuracy_m := parameters.get("accuracy_m")) is not None and not is_only_start:
         position = words.poor.format(position=position, metres=round(accuracy_m))
     position = _dated(position, parameters, words, is_spoken=False)
+    if destination := _plain(_street(parameters.get("destination"), parameters), language):
+        position = words.bound.format(start=position, destination=destination)
     if (battery_pct := parameters.get("battery_pct")) is not None:
         position = words.battery.format(position=position, percent=round(battery_pct))
     return position
+
+
+def _street(place_in_words: str | None, parameters: Mapping[str, Any]) -> str:
+    """Return a place's name without the city, which the message names next to the time."""
+    return (place_in_words or "").removesuffix(parameters.get("place") or "").rstrip(", ")
 
 
 def _dated(position: str, parameters: Mapping[str, Any], words: _Words, *, is_spoken: bool) -> str:
@@ -163,7 +190,8 @@ def _dated(position: str, parameters: Mapping[str, Any], words: _Words, *, is_sp
     if at is None:
         return position
     today = _moment(parameters, "received_at") or _moment(parameters, "raised_at")
-    return words.old.format(position=position, time=_time(at, today, words, is_spoken=is_spoken))
+    pattern = words.start if parameters.get("only_start") else words.old
+    return pattern.format(position=position, time=_time(at, today, words, is_spoken=is_spoken))
 
 
 def when(parameters: Mapping[str, Any], language: str, *, is_spoken: bool) -> str | None:
@@ -191,9 +219,9 @@ def when(parameters: Mapping[str, Any], language: str, *, is_spoken: bool) -> st
         time = words.said.format(time=time)
     # Voice templates have no `{position}` placeholder, so append the street's name to the spoken
     # time.
-    street = (parameters.get("place_in_words") or "").removesuffix(parameters.get("place") or "")
+    street = _street(parameters.get("place_in_words"), parameters)
     if is_spoken and street:
-        time += ". " + _dated(street.rstrip(", "), parameters, words, is_spoken=True)
+        time += ". " + _dated(street, parameters, words, is_spoken=True)
     return _ONE_HOUR.sub(lambda found: _AT_ONE[found[1]] + " 1 hora", time)
 
 

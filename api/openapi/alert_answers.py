@@ -67,6 +67,8 @@ COMPONENTS: dict[str, Schema] = {
         acknowledged_at=nullable(TIME),
         acknowledged_by_you=FLAG,
         closed_by_you=FLAG,
+        other_alarm_open=FLAG,
+        only_start=FLAG,
         ended_by=nullable(one_of("walker", "contact", "operator")),
         ended_by_name=nullable(TEXT),
         ended_at=nullable(TIME),
@@ -209,6 +211,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
             ),
         ),
         "warning_by_link": record(**_WARNING),
+        "record_points_by_link": record(received=WHOLE),
         "check_in_by_link": record(
             result=one_of("checked_in", "walk_ended", "alarm_raised"), **_WARNING
         ),

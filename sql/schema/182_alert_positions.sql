@@ -16,7 +16,7 @@ comment on column core.alert_positions.user_id is 'The walker.';
 comment on column core.alert_positions.geom is 'The position, WGS 84.';
 comment on column core.alert_positions.accuracy_m is 'Accuracy in metres, as reported by the phone.';
 comment on column core.alert_positions.battery_pct is 'The phone''s battery level, in per cent.';
-comment on column core.alert_positions.received_at is 'When the server received the position.';
+comment on column core.alert_positions.received_at is 'When the server received the position, or -infinity if it was copied from another alert (core.share_newest_position).';
 create index if not exists alert_positions_user on core.alert_positions (user_id);
 grant select, insert on core.alert_positions to saferoute_api;
 grant insert on core.alert_positions to saferoute_ingest;

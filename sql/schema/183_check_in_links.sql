@@ -11,10 +11,10 @@ comment on column core.check_in_links.digest is 'SHA-256 of the link''s token, w
 comment on column core.check_in_links.user_id is 'The walker.';
 comment on column core.check_in_links.journey_id is 'The watched walk.';
 comment on column core.check_in_links.made_at is 'When the warning was queued.';
-comment on column core.check_in_links.expires_at is 'When the link expires, half an hour after the warning''s deadline, or twelve hours after the alarm.';
+comment on column core.check_in_links.expires_at is 'When the link expires, half an hour after the warning''s deadline, or twelve hours after an alarm or a call for help by the link.';
 create index if not exists check_in_links_user on core.check_in_links (user_id);
 create index if not exists check_in_links_expired on core.check_in_links (expires_at);
-grant select on core.check_in_links to saferoute_api;
+grant select, update (expires_at) on core.check_in_links to saferoute_api;
 grant select, insert on core.check_in_links to saferoute_tasks;
 -- Workers need these columns to send warnings to the walker's own phone number and e-mail address.
 grant select (user_id, phone, email, language) on core.users to saferoute_tasks;
@@ -30,5 +30,6 @@ on conflict (relation) do update set
 
 insert into core.endpoints (endpoint, class, is_repeatable, code_arguments) values
 ('check_in_by_link', 'sos', true, '{code}'),
-('warning_by_link', 'sos', false, '{}')
+('warning_by_link', 'sos', false, '{}'),
+('record_points_by_link', 'ingest', true, '{}')
 on conflict (endpoint) do update set class = excluded.class, is_repeatable = excluded.is_repeatable, code_arguments = excluded.code_arguments;

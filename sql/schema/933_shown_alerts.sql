@@ -102,7 +102,8 @@ comment on view core.shown_alert_links is 'The rows of core.alert_links as the w
 create or replace view core.shown_alert_positions with (security_invoker = true) as
 select p.*
 from core.alert_positions as p
-inner join core.shown_open_alerts as a on p.alert_id = a.alert_id;
+inner join core.shown_open_alerts as a on p.alert_id = a.alert_id
+where p.received_at > '-infinity';
 comment on view core.shown_alert_positions is 'The rows of core.alert_positions as the walker may see them.';
 
 create or replace view core.shown_outbound_messages with (security_invoker = true) as

@@ -243,6 +243,7 @@ class Story:
         )
         self.anybody.call("warning_by_link", token=token)
         self.anybody.call("check_in_by_link", token=token)
+        self.anybody.call("record_points_by_link", token=token, points=[{"lon": 0, "lat": 0}])
         self.database.execute(
             """insert into core.alert_links (digest, alert_id, contact_id, user_id, delivery_id)
             select %s, alert_id, contact_id, user_id, delivery_id

@@ -209,6 +209,10 @@ _PHONE: dict[str, Arguments] = {
         for name in ("alert", "acknowledge", "resolve")
     },
     "api.warning_by_link": lambda w, d: {"token": w.link("Zoë", "/check-in")},
+    "api.record_points_by_link": lambda w, d: {
+        "token": w.link("Zoë", "/check-in"),
+        "points": [w.position()],
+    },
     "api.check_in_by_link": lambda w, d: {
         "token": w.link("Zoë", "/check-in"),
         "answer": "home" if (code := d.code()) else d.one("ok", "home", "more_time", "help"),

@@ -22,6 +22,17 @@ def test_a_text_message_mentions_a_low_battery() -> None:
     assert phrases.where(ALERT | {"battery_pct": 3.4}, "en").endswith("-77.02890; battery 3 %")
 
 
+def test_the_start_of_a_walk_is_not_given_as_her_position() -> None:
+    start = ALERT | {
+        "only_start": True,
+        "position_at": "2026-12-18T19:40:00-05:00",
+        "destination": "Ogden Street NW, Washington",
+    }
+    since = "no position since leaving Monroe Street NW near 13th Street at"
+    assert phrases.where(start, "en") == f"{since} 19:40, heading for Ogden Street NW"
+    assert phrases.when(start, "en", is_spoken=True).endswith(f"{since} 7:40 PM")
+
+
 def test_a_call_says_the_street_and_how_old_the_position_is() -> None:
     spoken = "At 8:12 PM in Washington. Monroe Street NW near 13th Street"
     assert phrases.when(ALERT, "en", is_spoken=True) == spoken

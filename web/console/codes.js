@@ -3,11 +3,28 @@
 
 import { rpc } from "./call.js";
 import { now } from "./clock.js";
+import { recall } from "./preferences.js";
 import { person } from "./session.js";
 import { write } from "./store.js";
 
 /** After a code, alert-positions.js sends positions for this long. */
 const FOLLOW_MS = 1800000;
+
+/** Store until when positions must be sent. @param {number} at When the code was used. */
+async function followAfterCode(at) {
+  await write("after-code", { person: await person(), until: at + FOLLOW_MS }).catch(() => null);
+}
+
+/**
+ * Keep sending positions after a walk or an alert was ended somewhere else, such as on the page of a warning. The duress code may have
+ * been used there.
+ * @param {string} endedAt
+ */
+export async function followAfterEnd(endedAt) {
+  if (recall("hasCode")) {
+    await followAfterCode(Date.parse(endedAt));
+  }
+}
 
 /**
  * Call an API function. If it was given a code and did not refuse it, store until when positions must be sent. A call that got no response
@@ -24,7 +41,7 @@ export async function rpcWithCode(name, given) {
     throw error;
   } finally {
     if (given.code && !isRefused) {
-      await write("after-code", { person: await person(), until: now() + FOLLOW_MS }).catch(() => null);
+      await followAfterCode(now());
     }
   }
 }

@@ -8,7 +8,7 @@ import { beginAlertPositions } from "./alert-positions.js";
 import { rpc } from "./call.js";
 import { currentCity } from "./city.js";
 import { now } from "./clock.js";
-import { rpcWithCode } from "./codes.js";
+import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
 import { drawEmergencyLinks, knownContacts } from "./emergency.js";
 import { showHelpNearby } from "./nearby.js";
@@ -153,6 +153,9 @@ async function poll() {
   isPolling = true;
   try {
     update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false });
+    if (alert?.ended_at && alert.isHere && !alert.drill) {
+      await followAfterEnd(alert.ended_at);
+    }
     // The alert's bar disappears now, which alone would not tell the walker that the contacts are no longer being alerted.
     if (alert?.state === "lapsed" && !alert.silent && !alert.drill) {
       openDialog();

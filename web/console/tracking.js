@@ -5,7 +5,7 @@
 import { onPerson } from "./account.js";
 import { rpc } from "./call.js";
 import { now } from "./clock.js";
-import { rpcWithCode } from "./codes.js";
+import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { outbox } from "./outbox.js";
 import { personalLink } from "./own-account.js";
 import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
@@ -114,6 +114,10 @@ async function takeWatch(watch) {
   tracking.watch = watch;
   tracking.failure = null;
   if (watch.state === "ended") {
+    // The end of a walk needs no code at its destination.
+    if (!watch.is_at_destination) {
+      await followAfterEnd(watch.ended_at);
+    }
     await finish(["arrived", "last_seen_at_destination"].includes(watch.reason), Date.parse(watch.ended_at));
   } else {
     announce();

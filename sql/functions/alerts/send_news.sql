@@ -26,11 +26,9 @@ begin
             when 'acknowledged' then d.contact_id is distinct from p_alert.acknowledged_by
             when 'reminder' then core.has_acknowledged(p_alert, d.contact_id) and d.contact_id <> all(p_alert.closed_by)
             -- The contact who ended the alert needs no message. Only their open apps are updated. But they must learn
-            -- that another alert is still open under duress (see core.delivery_message).
-            else d.channel = 'live' or d.contact_id is distinct from p_alert.ended_by or not p_alert.is_drill and exists (
-                select from core.alerts as a inner join core.alert_deliveries as w using (alert_id)
-                where a.user_id = p_alert.user_id and a.ended_at is null and a.is_duress and not a.is_drill and w.contact_id = d.contact_id
-            )
+            -- that another alert is still open (see core.delivery_message).
+            else d.channel = 'live' or d.contact_id is distinct from p_alert.ended_by
+                or ops.other_open_alarm(p_alert.alert_id, d.contact_id, d.address) is not null
         end
         and core.has_consent(d.alert_id, d.contact_id, d.recipient_id, d.address, true);
     return core.queue_deliveries(p_alert, p_kind, v_count) || core.notify_walker(p_alert, p_kind);

@@ -1,12 +1,19 @@
-create or replace function api.check_in_by_link(token text, answer text default 'ok', code text default null) returns json
+create or replace function api.check_in_by_link(
+    token text,
+    answer text default 'ok',
+    code text default null,
+    lon float8 default null,
+    lat float8 default null,
+    accuracy_m real default null
+) returns json
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.check_in_by_link(token, answer, code)
+select core.check_in_by_link(token, answer, code, lon, lat, accuracy_m)
 $$;
 
-comment on function api.check_in_by_link(text, text, text) is
-'Answer a warning with its link, without signing in. token is the part of the link after #. The answer ok checks you in, more_time also gives you 15 minutes, help raises an SOS, and home ends the walk and its alarm. Send code with home if `needs_code` is true. result is checked_in, walk_ended, or alarm_raised if your contacts have been alerted. The other fields are those of warning_by_link.';
-alter function api.check_in_by_link(text, text, text) owner to saferoute_api;
-revoke all on function api.check_in_by_link(text, text, text) from public;
-grant execute on function api.check_in_by_link(text, text, text) to web_anon, authenticated;
+comment on function api.check_in_by_link(text, text, text, float8, float8, real) is
+'Answer a warning with its link, without signing in. token is the part of the link after #. The answer ok checks you in, more_time also gives you 15 minutes, help raises an SOS at lon and lat if you give them, and home ends the walk and its alarm. Send code with home if `needs_code` is true. result is checked_in, walk_ended, or alarm_raised if your contacts have been alerted. The other fields are those of warning_by_link.';
+alter function api.check_in_by_link(text, text, text, float8, float8, real) owner to saferoute_api;
+revoke all on function api.check_in_by_link(text, text, text, float8, float8, real) from public;
+grant execute on function api.check_in_by_link(text, text, text, float8, float8, real) to web_anon, authenticated;

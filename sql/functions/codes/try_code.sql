@@ -24,7 +24,7 @@ begin
             return 'right';
         end if;
         update core.alert_settings as s set
-            wrong_codes = case when s.wrong_code_at > clock_timestamp() - interval '24 hours' then s.wrong_codes + 1 else 1 end,
+            wrong_codes = core.counted_wrong_codes(s) + 1,
             wrong_code_at = clock_timestamp()
         where s.user_id = p_user_id;
         v_digest := null;

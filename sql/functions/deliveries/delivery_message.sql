@@ -10,6 +10,8 @@ declare
     v_city core.cities;
     v_point core.journey_points;
     v_place text;
+    v_is_only_start boolean;
+    v_destination geometry;
     v_template text;
     v_ended jsonb;
     v_called_at timestamptz;
@@ -19,22 +21,20 @@ begin
     select e.* into v_endpoint from core.notification_endpoints as e where e.endpoint_id = p_delivery.endpoint_id;
     -- During the first minute of an SOS, use the position of the call, so that contacts are notified without delay.
     v_point := core.alert_point(v_alert, v_alert.cause <> 'sos' or v_alert.raised_at <= now() - interval '1 minute');
+    v_is_only_start := core.is_only_start(v_alert, v_point);
     v_alert.geom := v_point.geom;
     v_alert.position_at := v_point.recorded_at;
     v_alert.accuracy_m := v_point.accuracy_m;
     v_city := core.place_at(v_alert.geom);
     v_ended := core.who_ended(v_alert, p_delivery.contact_id);
     v_place := core.place_in_words(v_city, v_alert.geom, v_alert.accuracy_m, p_delivery.language);
-    -- A contact gets no all-clear while another alert of the walker, of which they know, is open.
-    if v_alert.ended_at is not null and not v_alert.is_drill then
-        select d.* into v_warned
-        from core.alerts as a
-        inner join core.alert_deliveries as d using (alert_id)
-        where a.user_id = v_alert.user_id and a.ended_at is null and not a.is_drill
-            and d.contact_id = p_delivery.contact_id and d.address = p_delivery.address and (a.is_duress or d.attempts > 0)
-        order by a.is_duress desc
-        limit 1;
+    if v_alert.ended_at is not null and p_delivery.address is not null then
+        select d.* into v_warned from core.alert_deliveries as d
+        where d.delivery_id = (select ops.other_open_alarm(v_alert.alert_id, p_delivery.contact_id, p_delivery.address));
         v_link := case when found then core.make_alert_link(v_warned) else v_link end;
+    end if;
+    if v_is_only_start then
+        v_destination := st_point((v_alert.kept_facts #>> '{walk,destination,0}')::float8, (v_alert.kept_facts #>> '{walk,destination,1}')::float8, 4326);
     end if;
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case
         when v_warned.alert_id is not null then case
@@ -82,7 +82,11 @@ begin
             'lon', st_x(v_alert.geom),
             'lat', st_y(v_alert.geom),
             'accuracy_m', core.poor_accuracy(v_alert.accuracy_m),
-            'position_at', case when core.is_late(v_alert.position_at, v_received_at) then v_alert.position_at end,
+            'position_at', case when v_is_only_start or core.is_late(v_alert.position_at, v_received_at) then v_alert.position_at end,
+            'only_start', v_is_only_start,
+            'destination', case
+                when v_destination is not null then core.place_in_words(core.place_at(v_destination), v_destination, null, p_delivery.language)
+            end,
             'battery_pct', case when v_point.battery_pct <= 15 then v_point.battery_pct end,
             'ended_by', v_ended -> 'ended_by_name',
             'note', v_alert.message,
@@ -110,7 +114,7 @@ begin
             'drill', v_alert.is_drill, 'cause', v_alert.cause, 'raised_at', core.called_at(v_alert),
             'received_at', v_alert.raised_at, 'lon', st_x(v_alert.geom), 'lat', st_y(v_alert.geom),
             'position_at', v_alert.position_at, 'place', v_place, 'time_zone', v_city.time_zone, 'message', v_alert.message,
-            'accuracy_m', v_alert.accuracy_m, 'from_name', p_delivery.from_name, 'link', v_link,
+            'accuracy_m', v_alert.accuracy_m, 'only_start', v_is_only_start, 'from_name', p_delivery.from_name, 'link', v_link,
             'ended_by', v_ended -> 'ended_by', 'ended_by_name', v_ended -> 'ended_by_name',
             'journey_id', case when v_alert.ended_at is null then v_alert.journey_id end
         )

@@ -1,4 +1,11 @@
-create or replace function core.check_in_by_link(p_token text, p_answer text default 'ok', p_code text default null) returns json
+create or replace function core.check_in_by_link(
+    p_token text,
+    p_answer text default 'ok',
+    p_code text default null,
+    p_lon float8 default null,
+    p_lat float8 default null,
+    p_accuracy_m real default null
+) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -18,9 +25,12 @@ begin
             where w.journey_id = v_link.journey_id and w.state <> 'ended' and (w.expected_at is not null or w.reason = 'at_destination');
             v_result := core.answer_warning(v_link);
         when 'home' then
-            v_result := case when core.end_walk_by_link(v_link, p_code) then core.answer_warning(v_link) end;
+            v_answer := core.end_walk_by_link(v_link, p_code);
+            v_result := case when v_answer is null then core.answer_warning(v_link) end;
         when 'help' then
-            perform core.raise_alert(null, v_link.user_id, v_link.journey_id, 'sos', null, null, null, false, false);
+            perform core.raise_alert(null, v_link.user_id, v_link.journey_id, 'sos', p_lon, p_lat, null, false, false, p_accuracy_m => p_accuracy_m);
+            -- The page now sends her positions, so the link lasts as long as one that was sent with an alarm.
+            update core.check_in_links as l set expires_at = greatest(l.expires_at, l.made_at + interval '12 hours') where l.digest = v_link.digest;
             -- Otherwise the deadline would send her contacts a second, weaker alarm a few minutes later.
             perform core.extend_watch(v_link.user_id, w.journey_id, greatest(w.expected_at, now() + interval '1 hour'), clock_timestamp())
             from core.watches as w
@@ -30,16 +40,13 @@ begin
         else
             perform core.fail('SR018', 'answer is ok, home, more_time or help');
     end case;
-    v_answer := case
-        when v_result is null then core.refuse_code(v_link.user_id)
-        else (core.warning_summary(v_link)::jsonb || jsonb_build_object('result', v_result))::json
-    end;
+    v_answer := coalesce(v_answer, (core.warning_summary(v_link)::jsonb || jsonb_build_object('result', v_result))::json);
     perform set_config('request.jwt.claims', v_claims, true);
     return v_answer;
 end
 $$;
 
-comment on function core.check_in_by_link(text, text, text) is
+comment on function core.check_in_by_link(text, text, text, float8, float8, real) is
 'Applies the answer of a walker who has opened the link in a warning, and returns core.warning_summary with a result. Raises SR054 if the link is unknown or has expired.';
-revoke all on function core.check_in_by_link(text, text, text) from public;
-grant execute on function core.check_in_by_link(text, text, text) to saferoute_api;
+revoke all on function core.check_in_by_link(text, text, text, float8, float8, real) from public;
+grant execute on function core.check_in_by_link(text, text, text, float8, float8, real) to saferoute_api;

@@ -1,4 +1,4 @@
-create or replace function core.end_walk_by_link(p_link core.check_in_links, p_code text) returns boolean
+create or replace function core.end_walk_by_link(p_link core.check_in_links, p_code text) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -12,10 +12,14 @@ begin
     end if;
     -- Ask again instead of ending the walk without the code, which would wake her contacts.
     if (v_warning ->> 'needs_code')::boolean or p_code <> '' then
+        -- The fifth wrong code locks the account's codes. Stop earlier, so that somebody who reads her messages cannot do that.
+        if (select core.counted_wrong_codes(s) >= 3 from core.alert_settings as s where s.user_id = p_link.user_id) then
+            return core.refuse('SR093', 'Too many wrong codes for a link. Enter the code in the app.');
+        end if;
         v_code := core.try_code(p_link.user_id, p_code);
     end if;
     if v_code = 'wrong' then
-        return false;
+        return core.refuse_code(p_link.user_id);
     elsif v_code = 'right' or v_code = 'duress' and exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id) then
         -- A code ends all her alerts. Without one that is open, core.end_journey raises the hidden alert, with its walk.
         perform core.end_alerts(p_link.user_id, null, p_code, 'resolved');
@@ -28,11 +32,11 @@ begin
         from core.journeys as j
         where j.journey_id = p_link.journey_id and j.erasing_since is null;
     end if;
-    return true;
+    return null;
 end
 $$;
 
 comment on function core.end_walk_by_link(core.check_in_links, text) is
-'Ends the walk of a check-in link as an arrival, together with the alarm that its watch has raised. Returns false if the walker''s cancel code is needed and p_code is not accepted. The caller must have locked the walker.';
+'Ends the walk of a check-in link as an arrival, together with the alarm that its watch has raised. Returns the error SR093 if the walker''s cancel code is needed and p_code is not accepted, and otherwise null. The caller must have locked the walker.';
 revoke all on function core.end_walk_by_link(core.check_in_links, text) from public;
 grant execute on function core.end_walk_by_link(core.check_in_links, text) to saferoute_api;

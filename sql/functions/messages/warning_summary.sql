@@ -12,10 +12,7 @@ select json_build_object(
     'reason', coalesce(a.cause, w.reason),
     'due_at', case
         when w.state in ('late', 'overdue') then core.warning_due_at(w, w.state)
-        when w.state = 'active' then least(
-            case when w.expected_at is not null then greatest(w.expected_at, w.checked_in_at + interval '10 minutes') end,
-            core.check_in_due_at(w)
-        )
+        when core.watch_stage(w) = 'active' then (core.next_concern(w)).due_at
     end,
     'time_zone', c.time_zone,
     'emergency_number', (core.city_facts(c)).emergency_number,

@@ -1,11 +1,13 @@
 """Steps that the browser tests of walks and alerts share."""
 
+import asyncio
 import uuid
 
 from playwright.async_api import Page, expect
 
 from tests.support.console import Phone
 from tests.support.served_town import Town, somebody_agrees
+from tests.support.waiting import eventually
 from tests.support.walks import Walk
 
 START, HOME = (-77.034, 38.9), (-77.027, 38.907)
@@ -27,6 +29,13 @@ async def set_out(town: Town, phone: Phone, watch_by: str) -> str:
     await phone.tap("Start")
     await expect(phone.page.locator("#watch-state")).to_contain_text("we alert Mum.")
     return number
+
+
+async def assert_followed(town: Town, phone: Phone, lat: float) -> None:
+    """Move the phone, and wait until the contacts of the open alert see it there."""
+    await phone.move(START[0], lat)
+    query = "select count(*) from core.alert_positions where user_id = %s and st_y(geom) = %s"
+    await asyncio.to_thread(eventually, lambda: town.one(query, phone.walker.person, lat))
 
 
 def of_watch(town: Town, phone: Phone, value: str):

@@ -1,7 +1,5 @@
 """Browser tests of the cancel and duress codes, and of what the console does during an alert."""
 
-import asyncio
-
 import pytest
 from playwright.async_api import expect
 
@@ -10,6 +8,7 @@ from tests.contract.pages.steps import (
     SOS,
     START,
     alerts,
+    assert_followed,
     change_watch,
     end_alert,
     of_watch,
@@ -19,7 +18,6 @@ from tests.contract.pages.steps import (
 from tests.support.console import Phone, keep_session
 from tests.support.served_town import Town, somebody_agrees
 from tests.support.serving import bearer
-from tests.support.waiting import eventually
 
 CODES = {"cancel_code": "1234", "duress_code": "4321"}
 STORE_SESSION = """async (session) => {
@@ -39,13 +37,6 @@ STORED = """() => new Promise((resolve) => {
 async def enter(phone: Phone, code: str) -> None:
     await phone.page.get_by_role("dialog").get_by_label("Your code").fill(code)
     await phone.page.keyboard.press("Enter")
-
-
-async def assert_followed(town: Town, phone: Phone, lat: float) -> None:
-    """Move the phone, and wait until the contacts of the open alert see it there."""
-    await phone.move(START[0], lat)
-    query = "select count(*) from core.alert_positions where user_id = %s and st_y(geom) = %s"
-    await asyncio.to_thread(eventually, lambda: town.one(query, phone.walker.person, lat))
 
 
 @pytest.mark.parametrize(("code", "hidden"), [("1234", []), ("4321", ["active"])])

@@ -2,7 +2,16 @@
 
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import SOS, alerts, of_watch, set_out, sweep
+from tests.contract.pages.steps import (
+    SOS,
+    START,
+    alerts,
+    assert_followed,
+    of_watch,
+    set_out,
+    sweep,
+    wake,
+)
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
 
@@ -61,6 +70,40 @@ async def test_she_wakes_after_the_alarm_and_ends_it_with_her_code(town: Town, p
     await phone.page.keyboard.type("1234\n")
     await expect(phone.page.get_by_role("heading")).to_contain_text("Your walk is over")
     assert alerts(town, phone) == ["resolved"]
+
+
+async def test_help_by_the_link_is_retried_and_follows_her_after_the_duress_code(
+    town: Town, phone: Phone
+):
+    page = phone.page
+    town.call("set_alert_settings", phone.walker, cancel_code="1234", duress_code="4321")
+    await fall_asleep(town, phone, "arrival_due", 28)
+    await phone.move(START[0], 38.9004)
+    await page.set_viewport_size({"width": 320, "height": 568})
+    await page.context.set_offline(True)
+    await phone.tap("I need help")
+    await expect(page.get_by_role("alert")).to_contain_text("Nobody has been alerted yet")
+    await page.context.set_offline(False)
+    await expect(page.get_by_role("status")).to_contain_text("Keep this page open")
+    assert (
+        town.one("select st_y(geom) from core.alerts where user_id = %s", phone.walker.person)
+        == 38.9004
+    )
+    await phone.check("night-4-help")
+    await page.get_by_label("Your code").fill("4321")
+    await page.keyboard.press("Enter")
+    await expect(page.get_by_role("heading")).to_contain_text("Your walk is over")
+    await assert_followed(town, phone, 38.9008)
+
+
+async def test_the_console_follows_her_after_a_code_was_used_elsewhere(town: Town, phone: Phone):
+    town.call("set_alert_settings", phone.walker, cancel_code="1234", duress_code="4321")
+    await set_out(town, phone, "screen")
+    journey_id = str(of_watch(town, phone, "journey_id"))
+    town.call("end_journey", phone.walker, journey_id=journey_id, code="4321")
+    await wake(phone.page)
+    await expect(phone.page.locator("#ended")).to_be_visible()
+    await assert_followed(town, phone, 38.9008)
 
 
 async def test_a_double_tap_keeps_the_sos_and_enter_submits_the_code(town: Town, phone: Phone):

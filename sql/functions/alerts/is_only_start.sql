@@ -1,0 +1,18 @@
+create or replace function core.is_only_start(p_alert core.alerts, p_point core.journey_points) returns boolean
+language sql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+select coalesce(
+    core.metres_apart(p_point.geom, st_point((w.walk #>> '{start,0}')::float8, (w.walk #>> '{start,1}')::float8, 4326)) < 100
+    and p_point.recorded_at < w.started_at + interval '2 minutes'
+    -- A position that was measured when the SOS was pressed is where help is needed, even at the start.
+    and not (p_alert.cause = 'sos' and p_point.recorded_at <> w.started_at and p_point.recorded_at > core.called_at(p_alert) - interval '1 minute'),
+    false
+)
+from (select p_alert.kept_facts -> 'walk', (p_alert.kept_facts #>> '{walk,started_at}')::timestamptz) as w (walk, started_at)
+$$;
+
+comment on function core.is_only_start(core.alerts, core.journey_points) is
+'Returns whether a position of an open alert shows only where the walk began, so that nobody must be sent there. An alert without a position falls back on the start, and a phone that was locked after setting out has sent only positions from there.';
+revoke all on function core.is_only_start(core.alerts, core.journey_points) from public;
+grant execute on function core.is_only_start(core.alerts, core.journey_points) to saferoute_api, saferoute_tasks;
