@@ -119,7 +119,7 @@ def _csp_sources(page: str, tag: str) -> str:
 
 def _service_worker(files: WebFiles) -> Route:
     """Return the service worker's route. It is at the root so that its scope covers all pages."""
-    kept = [*(f"/{name}" for name in CONSOLE), *files.of("console")]
+    kept = [*(f"/{name}" for name in CONSOLE), files.address("look.css"), *files.of("console")]
     worker = files.address("console/worker.js")
     script = f'import {{ serve }} from "{worker}";\nserve({json.dumps(kept)});\n'
 
