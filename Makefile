@@ -104,8 +104,8 @@ test: ## run the main test suite on temporary servers (PROCESSES=3)
 	@$(MAKE) -s venv
 	$(BIN)/pytest --numprocesses $(or $(PROCESSES),3) --dist loadgroup --no-loadscope-reorder
 
-test-servers: ## run the tests that kill, stop or promote servers, or have a time limit (root, idle machine)
-	@deploy/local/packages.sh test
+test-servers: ## run the tests that kill, stop or promote servers, have a time limit, or need WebKit (root, idle machine)
+	@deploy/local/packages.sh test-servers
 	@$(MAKE) -s venv
 	$(BIN)/pytest -m "servers and not chaos"
 

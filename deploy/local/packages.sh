@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# packages.sh python|run|server|ha|test|chaos|bench: installs the missing Debian packages for .venv, `make up`, a
-# public server, `make ha-up`, `make test`, `make chaos` or `make bench`. It lists them first, and prints nothing if
-# none are missing. Without root or sudo, it lists them and exits with code 2.
+# packages.sh python|run|server|ha|test|test-servers|chaos|bench: installs the missing Debian packages for .venv,
+# `make up`, a public server, `make ha-up`, `make test`, `make test-servers`, `make chaos` or `make bench`. It lists
+# them first, and prints nothing if none are missing. Without root or sudo, it lists them and exits with code 2.
 set -euo pipefail
 
 readonly minimum=15
@@ -31,6 +31,11 @@ postgresql_major() {
 
 # wanted TARGET MAJOR: print the packages that a target needs.
 wanted() {
+    if [ "$1" = test-servers ]; then
+        wanted test "$2"
+        echo webkit2gtk-driver xvfb # for the browser tests in Safari's engine
+        return
+    fi
     echo python3 python3-venv
     [ "$1" = python ] && return
     echo "postgresql-$2" "postgresql-$2-postgis-3" "postgresql-$2-partman" "postgresql-$2-pgrouting"
@@ -121,7 +126,7 @@ add() {
     for package in "${services[@]}"; do as_root update-rc.d "${package/etcd-server/etcd}" disable; done
 }
 
-target=${1:?python, run, server, ha, test, chaos or bench}
+target=${1:?python, run, server, ha, test, test-servers, chaos or bench}
 remove_leftovers
 command -v apt-get >/dev/null || fail "this system has no apt-get; docs/how-to/run-it-on-one-machine.md says what to install"
 

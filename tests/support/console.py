@@ -12,7 +12,7 @@ from tests.support.walks import Walk
 
 SCREEN = {"width": 390, "height": 750}
 WITHOUT_WEBGL = "HTMLCanvasElement.prototype.getContext = () => null"
-_KEEP_SESSION = """session => new Promise((resolve, reject) => {
+KEEP_SESSION = """session => new Promise((resolve, reject) => {
   const opened = indexedDB.open("saferoute", 1);
   opened.onsuccess = () => {
     const change = opened.result.transaction("kept", "readwrite");
@@ -21,7 +21,7 @@ _KEEP_SESSION = """session => new Promise((resolve, reject) => {
   };
   opened.onerror = reject;
 })"""
-_IS_IN_REACH = """element => {
+IS_IN_REACH = """element => {
   const box = element.getBoundingClientRect();
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   const isOnTop = element.contains(document.elementFromPoint(x, y));
@@ -34,14 +34,14 @@ async def keep_session(page: Page, token: str, person: str) -> None:
     # Wait until the page has created its IndexedDB database.
     await page.locator("#account").wait_for()
     session = {"access": token, "person": person, "ends": (time.time() + 600) * 1000}
-    await page.evaluate(_KEEP_SESSION, session)
+    await page.evaluate(KEEP_SESSION, session)
 
 
 async def is_in_reach(control: Locator) -> bool:
     """Return whether a control is on the screen and uncovered, without scrolling."""
     await control.wait_for()
     await control.page.locator(".settling").wait_for(state="detached")
-    return bool(await control.evaluate(_IS_IN_REACH))
+    return bool(await control.evaluate(IS_IN_REACH))
 
 
 @dataclass

@@ -14,11 +14,16 @@ START, HOME = (-77.034, 38.9), (-77.027, 38.907)
 SOS = "SOS: alert my contacts"
 
 
+def settle_in(town: Town, walker: Walk) -> str:
+    """Give the walker a saved home and a contact, and return the contact's phone number."""
+    home = {"place_id": str(uuid.uuid4()), "name": "Home", "lon": HOME[0], "lat": HOME[1]}
+    town.call("save_place", walker, **home)
+    return somebody_agrees(town, walker)
+
+
 async def set_out(town: Town, phone: Phone, watch_by: str) -> str:
     """Start a returning user's walk home in two taps, and return her contact's phone number."""
-    number = somebody_agrees(town, phone.walker)
-    home = {"place_id": str(uuid.uuid4()), "name": "Home", "lon": HOME[0], "lat": HOME[1]}
-    town.call("save_place", phone.walker, **home)
+    number = settle_in(town, phone.walker)
     await phone.move(*START)
     await phone.sign_in()
     await phone.page.evaluate(
