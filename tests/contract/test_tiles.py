@@ -40,6 +40,10 @@ def town(database: psycopg.Connection, primary: Primary, standby: Primary) -> It
         "select tests.add_street(100 + n, 'Lane ' || n, 40 + 3 * n, 40, 40 + 3 * n, 60)"
         " from generate_series(1, 99) as n"
     )
+    database.execute(
+        "update core.road_edges set highway = 'footway', is_sidewalk = true, level = 1"
+        " where name = 'Lane 1'"
+    )
     database.execute("update core.road_links set all_density = 0.5 where all_density is not null")
     database.execute("update core.risk_factors set all_factors = '{0.2}' where week_hour <= 24")
     database.execute(
@@ -96,6 +100,15 @@ def test_streets_have_names(client: httpx.Client, place: tuple[float, float]) ->
     found = features(client.get(address("streets", place)), "streets")
     assert {"kind": "residential", "name": "High Street"} in [one["properties"] for one in found]
     assert {one["geometry"]["type"] for one in found} <= {"LineString", "MultiLineString"}
+
+
+@pytest.mark.parametrize("layer", ["streets", "risk"])
+def test_sidewalks_are_marked(client: httpx.Client, place: tuple[float, float], layer: str) -> None:
+    found = [one["properties"] for one in features(client.get(address(layer, place)), layer)]
+    assert {(one["kind"], one.get("sidewalk"), one.get("level")) for one in found} == {
+        ("residential", None, None),
+        ("footway", True, 1),
+    }
 
 
 def test_risk_depends_on_the_requested_hour(
@@ -155,7 +168,8 @@ def test_a_versioned_url_is_immutable(
     def tiles() -> str:
         found = client.get("/tiles/risk.json?hour=3").json()
         assert found["tilejson"] == "3.0.0"
-        assert found["vector_layers"][0]["fields"].keys() == {"risk", "isolation"}
+        fields = found["vector_layers"][0]["fields"]
+        assert fields.keys() == {"risk", "isolation", "kind", "sidewalk", "level"}
         [template] = found["tiles"]
         z, x, y = address("risk", place)[:-4].split("/")[3:]
         return template.replace("{z}", z).replace("{x}", x).replace("{y}", y)

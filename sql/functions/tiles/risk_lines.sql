@@ -1,6 +1,6 @@
 create or replace function core.risk_lines(
     p_city_id integer, p_utm_srid integer, p_box geometry, p_z integer, p_week_hour integer
-) returns table (lines geometry, risk float8, isolation float8)
+) returns table (lines geometry, risk float8, isolation float8, kind text, sidewalk boolean, level integer)
 language plpgsql stable parallel safe security invoker rows 100
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -27,15 +27,16 @@ begin
         -- into one feature, which halves the tile size.
         case when l.all_density is not null then round(100 * core.link_risk(
             l.all_density, l.street_density, l.neighbourhood, v_all_factors, v_street_factors, 0)) / 100 end,
-        nullif(round(10 * e.isolation), 0) / 10
+        nullif(round(10 * e.isolation), 0) / 10,
+        e.highway, nullif(e.is_sidewalk, false), nullif(e.level, 0)::integer
     from core.road_edges as e
     left join core.road_links as l on l.edge_id = e.edge_id and l.bounds && v_bounds
     where e.geom && p_box and e.city_id = p_city_id and (v_highways is null or e.highway = any(v_highways))
-    group by 2, 3;
+    group by 2, 3, 4, 5, 6;
 end
 $$;
 
 comment on function core.risk_lines(integer, integer, geometry, integer, integer) is
-'Returns a city''s streets in a map tile (see core.tile_lines), grouped by risk (0 to 1) and isolation. The risk is for p_week_hour (see core.week_hour), or the weekly mean if that is null. It is null for streets that no source covers.';
+'Returns a city''s streets in a map tile (see core.tile_lines), grouped by risk (0 to 1), isolation, kind, sidewalk and level. The risk is for p_week_hour (see core.week_hour), or the weekly mean if that is null. It is null for streets that no source covers.';
 revoke all on function core.risk_lines(integer, integer, geometry, integer, integer) from public;
 grant execute on function core.risk_lines(integer, integer, geometry, integer, integer) to saferoute_api;

@@ -18,16 +18,16 @@ begin
         from (
             select
                 core.tile_lines(st_collect(array_agg(e.geom)), v_box, p_z) as lines, e.highway as kind, e.name, e.is_lit as lit,
-                nullif(round(10 * e.isolation), 0) / 10 as isolation
+                nullif(round(10 * e.isolation), 0) / 10 as isolation, nullif(e.is_sidewalk, false) as sidewalk, nullif(e.level, 0) as level
             from core.road_edges as e
             where e.geom && v_box and (v_highways is null or e.highway = any(v_highways))
-            group by 2, 3, 4, 5
+            group by 2, 3, 4, 5, 6, 7
         ) as t
     );
 end
 $$;
 
 comment on function core.street_tile(integer, integer, integer) is
-'Returns an MVT tile of streets with their kind, name, lighting and isolation. The tile is empty if there are no streets.';
+'Returns an MVT tile of streets with their kind, name, lighting, isolation and level, and a mark on sidewalks. The tile is empty if there are no streets.';
 revoke all on function core.street_tile(integer, integer, integer) from public;
 grant execute on function core.street_tile(integer, integer, integer) to saferoute_api;

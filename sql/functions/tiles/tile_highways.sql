@@ -5,7 +5,7 @@ select case
     when p_z < 14 then
         '{trunk,trunk_link,primary,primary_link,secondary,secondary_link}'::text[]
         || case when p_z >= 11 then '{tertiary,tertiary_link}'::text[] end
-        || case when p_z >= 13 then '{unclassified,residential,living_street,road,pedestrian}'::text[] end
+        || case when p_z >= 12 then '{unclassified,residential,living_street,road,pedestrian}'::text[] end
 end
 $$;
 

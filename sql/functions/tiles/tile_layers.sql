@@ -6,13 +6,17 @@ values
     'streets', 'Streets that people may walk.',
     json_build_object(
         'kind', 'The OSM highway tag.', 'name', 'The name, if there is one.', 'lit', 'Whether it is lit, if OSM says.',
-        'isolation', 'The share of its length that is isolated, in tenths up to 1. Missing if it is not isolated.')
+        'isolation', 'The share of its length that is isolated, in tenths up to 1. Missing if it is not isolated.',
+        'sidewalk', 'True for a sidewalk that is mapped apart from its street. Missing otherwise.',
+        'level', '-1 underground, 1 on a bridge or an upper floor. Missing on the ground.')
 ),
 (
     'risk', 'Risk of streets at an hour of the week.',
     json_build_object(
-        'risk', 'From 0 to 1. Missing if no source reports there: that is unknown, not 0.',
-        'isolation', 'The share of its length that is isolated, in tenths up to 1. Missing if it is not isolated.')
+        'risk', 'From 0 to 1. Missing if no source reports there: that is unknown, not 0.', 'kind', 'The OSM highway tag.',
+        'isolation', 'The share of its length that is isolated, in tenths up to 1. Missing if it is not isolated.',
+        'sidewalk', 'True for a sidewalk that is mapped apart from its street. Missing otherwise.',
+        'level', '-1 underground, 1 on a bridge or an upper floor. Missing on the ground.')
 ),
 (
     'incidents', 'Crimes of the last 12 months of the data, counted in squares.',
