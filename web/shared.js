@@ -92,7 +92,8 @@ function say(at, zone, hasDay, hasTime, naming) {
     timeZone: zone,
     day: hasDay ? "numeric" : undefined,
     month: hasDay ? "long" : undefined, // The month is spelled out, because 11/12 is ambiguous.
-    hour: hasTime ? "numeric" : undefined,
+    hour: hasTime ? "2-digit" : undefined,
+    hourCycle: "h23", // SMS and e-mails use 24 hours in every language.
     minute: hasTime ? "2-digit" : undefined,
     timeZoneName: naming
   });

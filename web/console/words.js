@@ -7,6 +7,8 @@ import { preference } from "./preferences.js";
 
 const METRES_PER_MILE = 1609.344;
 const METRES_PER_FOOT = 0.3048;
+/** SMS and e-mails write "09:05" and "23:10" in every language, so the pages do too. @type {Intl.DateTimeFormatOptions} */
+const TIME_OF_DAY = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
 
 /** @type {Record<string, Record<string, string>>} */
 const texts = JSON.parse(byId("texts").textContent ?? "");
@@ -94,7 +96,7 @@ export function clock(moment, timeZone) {
   const at = new Date(moment);
   /** @param {Date} date */
   const day = (date) => date.toLocaleDateString(locale, { timeZone, day: "numeric", month: "long" });
-  const time = at.toLocaleTimeString(locale, { timeZone, timeStyle: "short" });
+  const time = at.toLocaleTimeString("en-GB", { timeZone, ...TIME_OF_DAY });
   return day(at) === day(new Date(now())) ? time : `${day(at)}, ${time}`;
 }
 
@@ -122,4 +124,4 @@ function ofWeek(form) {
 const dayOf = ofWeek({ weekday: "short" });
 /** @param {number} day The day of the week, where 0 is Monday. */
 export const dayName = (day) => dayOf(day * 24);
-export const hourName = ofWeek({ weekday: "long", hour: "numeric", minute: "2-digit" });
+export const hourName = ofWeek({ weekday: "long", ...TIME_OF_DAY });
