@@ -1,63 +1,232 @@
 // @ts-check
-// The map's style. Each line style has one meaning. The wider and more purple a street is, the more
-// crime was reported there. Dashes mean that there is no crime data, yellow is the chosen route,
-// blue is an alternative route, and dots mark an isolated stretch, where nobody is likely to be
-// near. The style has no `glyphs`, so labels use the fonts of the reader's device.
+// The map's style. A street's width says how large it is, and its colour says how much crime was reported there: the more, the more purple.
+// A grey street with dashed edges has no crime data. Yellow is kept for the chosen route, pale blue is an alternative route, and dots mark an
+// isolated stretch. The style has no `glyphs`, so labels use the fonts of the reader's device.
 
 import { baseLayers } from "./base-map.js";
 
 const DAY = {
-  ground: "#e7ecef",
-  edge: "#9fadb8",
+  ground: "#f2efe9",
+  edge: "#d8d3c8",
+  mainEdge: "#bdb8ac",
   street: "#ffffff",
-  name: "#3c4c59",
-  halo: "#ffffff",
-  risk: ["#ffffff", "#e6d8f1", "#c8a8de", "#a474c6", "#8348ad"],
-  unknown: "#8b9aa6",
-  other: "#1673b8",
-  casing: "#14202b",
-  chosen: "#ffc42e",
+  mainStreet: "#ffffff",
+  path: "#cfc9bc",
+  name: "#565f68",
+  district: "#6b727b",
+  parkName: "#3f6d42",
+  station: "#4d7399",
+  halo: "#fbfaf7",
+  risk: ["#f5f0fa", "#e2d2ef", "#bf9fda"],
+  precinct: "#f8f6f2",
+  unknown: "#8d97a2",
+  unknownMain: "#c0c9d4",
+  unknownStreet: "#d3d9e0",
+  unknownPrecinct: "#e0e3e7",
+  other: "#a9c6e2",
+  otherCasing: "#4d7399",
+  casing: "#3a2c05",
   incident: "#6f2f97",
-  water: "#b4d2e6",
-  park: "#cfe3cc",
-  wood: "#b9d6b6",
-  building: "#d8dee3",
-  rail: "#a3afb9",
+  water: "#b3d7ee",
+  park: "#d5e8c8",
+  wood: "#c3ddb6",
+  building: "#e7e1d6",
+  buildingEdge: "#dbd4c6",
+  rail: "#cbc8c2",
 };
 const NIGHT = {
-  ground: "#0a1016",
-  edge: "#0a1016",
-  street: "#3a4957",
-  name: "#b6c3ce",
-  halo: "#0a1016",
-  risk: ["#3a4957", "#4c4268", "#67478a", "#8a56a8", "#ab6cc6"],
-  unknown: "#5e6e7b",
-  other: "#6db8ee",
-  casing: "#04070a",
-  chosen: "#ffc42e",
+  ground: "#171f28",
+  edge: "#171f28",
+  mainEdge: "#10161d",
+  street: "#364555",
+  mainStreet: "#4a5c6f",
+  path: "#35424e",
+  name: "#aab7c3",
+  district: "#93a1ae",
+  parkName: "#86b594",
+  station: "#8fb0cf",
+  halo: "#171f28",
+  risk: ["#444d67", "#594e7a", "#7d5ba0"],
+  precinct: "#2e3b49",
+  unknown: "#6c7b89",
+  unknownMain: "#333c45",
+  unknownStreet: "#272f38",
+  unknownPrecinct: "#232b34",
+  other: "#6f97bd",
+  otherCasing: "#0c1218",
+  casing: "#0c1218",
   incident: "#cf86ea",
-  water: "#0f2638",
-  park: "#10231b",
-  wood: "#0e2a1c",
-  building: "#151e27",
-  rail: "#3a4855",
+  water: "#12304a",
+  park: "#1a3028",
+  wood: "#19352a",
+  building: "#1f2933",
+  buildingEdge: "#242f3a",
+  rail: "#2d3843",
 };
-const LARGE = ["primary", "primary_link", "secondary", "secondary_link", "trunk", "trunk_link"];
-const MIDDLE = ["tertiary", "tertiary_link", "residential", "unclassified", "living_street", "pedestrian"];
+const CHOSEN = "#ffc42e";
+
+const MAIN = ["trunk", "primary", "secondary"];
+const THROUGH = ["tertiary", "trunk_link", "primary_link", "secondary_link", "tertiary_link"];
+const LOCAL = ["residential", "unclassified", "living_street", "pedestrian", "road"];
+/** The widths in pixels of main, through and local streets, service roads and paths, by zoom. @type {[number, number[]][]} */
+const WIDTHS = [
+  [11, [1.4, 0.8, 0.4, 0, 0]],
+  [13, [3.6, 2.5, 1.4, 0.4, 0.3]],
+  [15, [9, 6.5, 4.2, 1.4, 0.8]],
+  [18, [40, 30, 22, 8, 2.4]],
+];
+/** Below this zoom a sidewalk is left out, because its street stands for it and three parallel lines would look like a tangle. */
+const SIDEWALKS_FROM = 17;
+/** A street below this risk keeps its plain colour. The directions call it "low risk". */
+const LOW_RISK = 0.2;
 
 export const paint = (isNight) => (isNight ? NIGHT : DAY);
 
 const byZoom = (...stops) => ["interpolate", ["exponential", 1.6], ["zoom"], ...stops];
-const risk = ["coalesce", ["get", "risk"], 0];
+const byKind = (main, through, local, service, path) => [
+  "match",
+  ["get", "kind"],
+  MAIN,
+  main,
+  THROUGH,
+  through,
+  LOCAL,
+  local,
+  "service",
+  service,
+  path,
+];
+/** Return the width of a street, changed by `change`. @param {(pixels: number) => number} change */
+const width = (change = (pixels) => pixels) =>
+  byZoom(...WIDTHS.flatMap(([zoom, [a, b, c, d, e]]) => [zoom, byKind(change(a), change(b), change(c), change(d), change(e))]));
+const isRoad = byKind(true, true, true, true, false);
+/** A square consists of many ways that lead across it. They are drawn wide, pale and without edges, so that they merge. */
+const isPrecinct = ["==", ["get", "kind"], "pedestrian"];
+const isStreet = byKind(true, true, true, false, false);
+/** Sidewalks and underground passages are shown only from close by, and other paths and service roads from a little further away. */
+const isShown = [">=", ["zoom"], ["case", isStreet, 0, ["any", ["has", "sidewalk"], ["==", ["get", "level"], -1]], SIDEWALKS_FROM, 15]];
+const rank = byKind(4, 3, 2, 1, 0);
+
+const line = (id, source, filter, paint, layout = {}) => ({
+  id,
+  type: "line",
+  source,
+  ...(["streets", "risk"].includes(source) && { "source-layer": source }),
+  filter,
+  layout: { "line-cap": "round", "line-join": "round", ...layout },
+  paint,
+});
+
+/**
+ * Return the layers of the streets and their risk, from the bottom up. The dashes for unknown risk run along a street's edges and lie below
+ * its surface, so that they do not cross at junctions.
+ */
+function streetLayers(colours) {
+  const [roads, paths, precincts] = [["all", isRoad, ["!", isPrecinct]], ["!", isRoad], isPrecinct].map((kinds) => ["all", isShown, kinds]);
+  const unknown = (ways) => ["all", ways, ["!", ["has", "risk"]]];
+  const dashes = { "line-cap": "butt" };
+  const edge = byKind(colours.mainEdge, colours.mainEdge, colours.edge, colours.edge, colours.edge);
+  const fill = byKind(colours.mainStreet, colours.mainStreet, colours.street, colours.street, colours.street);
+  const [some, high, highest] = colours.risk;
+  return [
+    line("paths", "streets", paths, { "line-color": colours.path, "line-width": width() }),
+    line(
+      "unknown-paths",
+      "risk",
+      unknown(paths),
+      { "line-color": colours.ground, "line-width": width(), "line-dasharray": [2, 3] },
+      dashes,
+    ),
+    line("precincts", "streets", precincts, { "line-color": colours.precinct, "line-width": width((pixels) => pixels * 1.5) }),
+    line("unknown-precincts", "risk", unknown(precincts), {
+      "line-color": colours.unknownPrecinct,
+      "line-width": width((pixels) => pixels * 1.5),
+    }),
+    line("edges", "streets", roads, { "line-color": edge, "line-width": width((pixels) => pixels + Math.min(pixels / 2, 1.6)) }),
+    line(
+      "unknown",
+      "risk",
+      unknown(roads),
+      {
+        "line-color": colours.unknown,
+        "line-gap-width": width(),
+        "line-width": byZoom(12, 0.5, 15, 1, 18, 1.6),
+        "line-dasharray": [3, 3],
+        "line-opacity": byZoom(12, 0.4, 16, byKind(0.9, 0.9, 0.9, 0.4, 0.4)),
+      },
+      dashes,
+    ),
+    line("streets", "streets", roads, { "line-color": fill, "line-width": width() }, { "line-sort-key": rank }),
+    line(
+      "unknown-streets",
+      "risk",
+      unknown(roads),
+      { "line-color": byKind(colours.unknownMain, colours.unknownMain, ...Array(3).fill(colours.unknownStreet)), "line-width": width() },
+      { "line-sort-key": rank },
+    ),
+    line(
+      "risk",
+      "risk",
+      ["all", isShown, [">=", ["coalesce", ["get", "risk"], 0], LOW_RISK]],
+      { "line-color": ["interpolate", ["linear"], ["get", "risk"], LOW_RISK, some, 0.55, high, 1, highest], "line-width": width() },
+      { "line-sort-key": ["+", rank, ["get", "risk"]] },
+    ),
+  ];
+}
+
+function walkLayers(colours) {
+  const part = (name) => ["==", ["get", "part"], name];
+  const stroke = (colour, pixels) => ({ "line-color": colour, "line-width": byZoom(12, pixels * 0.7, 15, pixels, 18, pixels * 1.6) });
+  return [
+    line("other-casing", "walks", part("other"), stroke(colours.otherCasing, 6.5)),
+    line("other", "walks", part("other"), stroke(colours.other, 4.5)),
+    line("chosen-casing", "walks", part("chosen"), stroke(colours.casing, 10)),
+    line("chosen", "walks", part("chosen"), stroke(CHOSEN, 7)),
+    line("chosen-risky", "walks", part("risky"), stroke("#7a3ba3", 3)),
+    line("chosen-isolated", "walks", part("isolated"), { ...stroke("#14202b", 3), "line-dasharray": [0.1, 2.2] }),
+    line("way-casing", "way", true, stroke(colours.casing, 8)),
+    line("way", "way", true, stroke(CHOSEN, 5.5)),
+  ];
+}
+
+const streetNames = (colours) => ({
+  id: "names",
+  type: "symbol",
+  source: "streets",
+  "source-layer": "streets",
+  filter: ["all", ["has", "name"], isShown, [">=", ["zoom"], byKind(12, 13, 13, 16, 16)]],
+  layout: {
+    "symbol-placement": "line",
+    "text-field": ["get", "name"],
+    "text-font": ["system-ui"],
+    "text-size": byZoom(13, byKind(10.5, 10, 10, 10, 10), 18, byKind(15, 14, 13, 12, 12)),
+    "text-max-angle": 30,
+    "text-padding": 6,
+    "symbol-sort-key": ["-", rank],
+    "symbol-spacing": 320,
+  },
+  paint: { "text-color": colours.name, "text-halo-color": colours.halo, "text-halo-width": 1.5 },
+});
+
+/** Invisible symbols along the routes. Labels avoid them, so that no label lies half hidden below a route. */
+const KEEP_CLEAR = {
+  id: "keep-clear",
+  type: "symbol",
+  source: "walks",
+  layout: {
+    "symbol-placement": "line",
+    "symbol-spacing": 12,
+    "text-field": "o",
+    "text-font": ["system-ui"],
+    "text-size": 8,
+    "text-padding": 0,
+    "text-allow-overlap": true,
+  },
+  paint: { "text-opacity": 0 },
+};
 
 /** @param {any} ownStyle The operator's map style, if there is one. It replaces our base map and streets. */
-export function styleOf(colours, { streets, risk: risks, incidents, base }, { walks, way }, ownStyle = null) {
-  const round = { "line-cap": "round", "line-join": "round" };
-  const kind = (large, middle, small) => ["match", ["get", "kind"], LARGE, large, MIDDLE, middle, small];
-  const line = (id, source, rest) => ({ id, type: "line", source, layout: round, ...rest });
-  const width = (extra) =>
-    byZoom(11, kind(1.2, 0.5, 0.3), 14, kind(3 + extra, 2 + extra, 1 + extra), 18, kind(18 + extra, 13 + extra, 6 + extra));
-  const part = (name) => ["==", ["get", "part"], name];
+export function styleOf(colours, { streets, risk, incidents, base }, { walks, way }, ownStyle = null) {
   /** @type {any[]} */
   const layers = [{ id: "ground", type: "background", paint: { "background-color": colours.ground } }];
   const sources = { walks: { type: "geojson", data: walks }, way: { type: "geojson", data: way } };
@@ -73,12 +242,12 @@ export function styleOf(colours, { streets, risk: risks, incidents, base }, { wa
       type: "circle",
       source: "incidents",
       "source-layer": "incidents",
-      minzoom: 16.5,
+      minzoom: 17,
       paint: {
         "circle-color": colours.incident,
-        "circle-opacity": 0.18,
+        "circle-opacity": 0.1,
         "circle-stroke-color": colours.incident,
-        "circle-stroke-opacity": 0.5,
+        "circle-stroke-opacity": 0.3,
         "circle-stroke-width": 1,
         "circle-radius": ["interpolate", ["linear"], ["sqrt", ["get", "incidents"]], 1, 4, 10, 22],
       },
@@ -86,48 +255,11 @@ export function styleOf(colours, { streets, risk: risks, incidents, base }, { wa
   }
   if (streets && !ownStyle) {
     sources.streets = streets;
-    layers.push(
-      line("edges", "streets", { "source-layer": "streets", paint: { "line-color": colours.edge, "line-width": width(1.5) } }),
-      line("streets", "streets", { "source-layer": "streets", paint: { "line-color": colours.street, "line-width": width(0) } }),
-    );
   }
-  if (risks) {
-    sources.risk = risks;
-    const shades = colours.risk.flatMap((colour, i) => [i / (colours.risk.length - 1), colour]);
-    const strength = (least, most) => ["+", least, ["*", most - least, risk]];
-    layers.push(
-      line("unknown", "risk", {
-        "source-layer": "risk",
-        filter: ["!", ["has", "risk"]],
-        layout: { "line-cap": "butt" },
-        paint: { "line-color": colours.unknown, "line-width": byZoom(12, 0.5, 18, 2), "line-dasharray": [2, 3] },
-      }),
-      line("risk", "risk", {
-        "source-layer": "risk",
-        filter: ["has", "risk"],
-        paint: {
-          "line-color": ["interpolate", ["linear"], risk, ...shades],
-          "line-width": byZoom(11, strength(0.4, 1.6), 14, strength(0.8, 3.2), 18, strength(5, 11)),
-        },
-      }),
-    );
+  if (risk) {
+    sources.risk = risk;
   }
-  layers.push(
-    line("other-casing", "walks", { filter: part("other"), paint: { "line-color": colours.halo, "line-width": 7, "line-opacity": 0.9 } }),
-    line("other", "walks", { filter: part("other"), paint: { "line-color": colours.other, "line-width": 4 } }),
-    line("chosen-casing", "walks", { filter: part("chosen"), paint: { "line-color": colours.casing, "line-width": 12 } }),
-    line("chosen", "walks", { filter: part("chosen"), paint: { "line-color": colours.chosen, "line-width": 8 } }),
-    line("chosen-risky", "walks", {
-      filter: part("risky"),
-      paint: { "line-color": "#6f2f97", "line-width": 3 },
-    }),
-    line("chosen-isolated", "walks", {
-      filter: part("isolated"),
-      paint: { "line-color": "#14202b", "line-width": 4, "line-dasharray": [0.1, 2] },
-    }),
-    line("way-casing", "way", { paint: { "line-color": colours.casing, "line-width": 9 } }),
-    line("way", "way", { paint: { "line-color": colours.chosen, "line-width": 5 } }),
-  );
+  layers.push(...streetLayers(colours).filter(({ source }) => source in sources));
   if (ownStyle) {
     // The operator has supplied a custom map style. Prefix its layer ids and source names, because
     // they may collide with ours.
@@ -138,30 +270,8 @@ export function styleOf(colours, { streets, risk: risks, incidents, base }, { wa
     }));
     const theirSources = Object.fromEntries(Object.entries(ownStyle.sources).map(([name, source]) => [`own-${name}`, source]));
     const [ground, ...ours] = layers;
-    return { ...ownStyle, sources: { ...theirSources, ...sources }, layers: [ground, ...theirs, ...ours] };
+    return { ...ownStyle, sources: { ...theirSources, ...sources }, layers: [ground, ...theirs, ...ours, ...walkLayers(colours)] };
   }
-  if (streets) {
-    layers.push({
-      id: "names",
-      type: "symbol",
-      source: "streets",
-      "source-layer": "streets",
-      minzoom: 11,
-      filter: ["has", "name"],
-      layout: {
-        "symbol-placement": "line",
-        "text-field": ["get", "name"],
-        "text-font": ["system-ui"],
-        "text-size": byZoom(14, 11, 18, 15),
-        "text-max-angle": 35,
-        "symbol-sort-key": kind(0, 1, 2),
-        "symbol-spacing": 250,
-        "text-offset": [0, -0.9],
-      },
-      paint: { "text-color": colours.name, "text-halo-color": colours.halo, "text-halo-width": 1.6 },
-    });
-  }
-  // Draw the labels below the route lines, so that the labels do not hide the routes.
-  const isWalk = ({ source }) => source === "walks" || source === "way";
-  return { version: 8, sources, layers: [...layers.filter((layer) => !isWalk(layer)), ...(drawn?.labels ?? []), ...layers.filter(isWalk)] };
+  const labels = [...(streets ? [streetNames(colours)] : []), ...(drawn?.labels ?? [])];
+  return { version: 8, sources, layers: [...layers, ...labels, ...walkLayers(colours), KEEP_CLEAR] };
 }

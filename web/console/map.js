@@ -170,7 +170,7 @@ class WalkMap {
       const element = document.createElement("div");
       element.className = `mark mark-${kind}`;
       element.setAttribute("aria-hidden", "true"); // the list says where it is
-      marker = new this.#gl.Marker({ element });
+      marker = new this.#gl.Marker({ element, anchor: kind === "to" ? "bottom" : "center" });
       marker.setLngLat([at.lon, at.lat]).addTo(this.#map);
       element.removeAttribute("aria-label");
       element.removeAttribute("role");
