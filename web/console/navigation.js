@@ -146,6 +146,10 @@ async function reroute() {
   proposeDestination(null);
 }
 
+function hideLink() {
+  byId("link-field").hidden = true;
+}
+
 async function share() {
   const showRoute = preference("showRoute");
   const url = await shareWalk(showRoute);
@@ -154,7 +158,7 @@ async function share() {
   byId("link-field").hidden = false;
   inputById("link").select();
   // `navigator.share` rejects if the walker closes the phone's share dialog. That is not an error, so ignore it.
-  await navigator.share?.({ url }).catch(() => null);
+  await navigator.share?.({ url }).then(hideLink, () => null);
 }
 
 export function beginNavigation() {
@@ -179,8 +183,10 @@ export function beginNavigation() {
   byId("show-route").onchange = () => {
     setPreference("showRoute", inputById("show-route").checked);
     // Hide the share link, because it was created with the previous value of `showRoute`.
-    byId("link-field").hidden = true;
+    hideLink();
   };
+  // Once the link is copied, its field gives the room back to the map. The browser copies only after this event.
+  byId("link").oncopy = () => setTimeout(hideLink);
   byId("keep-route").onclick = () => proposeDestination(null);
   byId("speech").hidden = !("speechSynthesis" in window);
   byId("speech").setAttribute("aria-pressed", String(preference("speech")));

@@ -130,7 +130,9 @@ function showWalks(found) {
 function choose(i) {
   chosen = i;
   const { properties } = answer.features[i];
-  byId("facts").replaceChildren(...facts(properties, answer));
+  const { summary, details } = facts(properties, answer);
+  byId("facts").replaceChildren(...summary);
+  byId("details").replaceChildren(...details);
   byId("steps").replaceChildren(...steps(properties));
   drawScene();
 }
@@ -165,6 +167,7 @@ function drawWatch() {
   say(byId("plan-told"), isSignedIn && contacts ? whoIsTold(contacts) : "");
   byId("plan-told").className = isAlone ? "urgent" : "";
   byId("plan-invite").hidden = !isAlone;
+  byId("arrival-choice").hidden = isAlone;
   say(byId("plan-watch-by"), isSignedIn && watchBy ? t(`by_${watchBy}_short`) : "");
 }
 

@@ -9,7 +9,7 @@ import { t } from "./words.js";
 /** @typedef {import("./geometry.js").Point | null} Mark */
 
 /** At this zoom the map shows every street and the next few corners. */
-const ZOOM = 15.5;
+const ZOOM = 16;
 
 /** @type {any} */
 let map = null;
@@ -18,11 +18,14 @@ const state = { lines: [], from: null, to: null, here: null, hour: null, view: n
 
 /** Return the map's padding, which keeps routes clear of the bottom panel (#sheet), its buttons and the panel with the next turn. */
 function padding() {
-  const [whole, sheet, turn] = ["map", "sheet", "turn"].map((id) => byId(id).getBoundingClientRect());
-  const isBeside = sheet.width < whole.width * 0.7;
-  const top = (isBeside ? 0 : turn.height) + 44;
-  const bottom = isBeside ? 44 : Math.min(sheet.height + 72, whole.height - top - 80);
-  return { top, bottom: Math.max(0, bottom), left: (isBeside ? sheet.right - whole.left : 0) + 36, right: 72 };
+  const [whole, sheet, turn, button] = ["map", "sheet", "turn", "find-help"].map((id) => byId(id).getBoundingClientRect());
+  if (sheet.width < whole.width * 0.7) {
+    return { top: 72, bottom: 72, left: sheet.right - whole.left + 56, right: 150 };
+  }
+  // The destination's pin needs room above the route.
+  const top = turn.height + 58;
+  const bottom = Math.min(sheet.height + button.height + 28, whole.height - top - 40);
+  return { top, bottom: Math.max(0, bottom), left: 36, right: 36 };
 }
 
 export const scene = {

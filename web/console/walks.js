@@ -89,35 +89,48 @@ function gains(walk, shortest) {
   return found;
 }
 
+/** Return the sentences that a walker must see before she starts a route, the most serious first. @param {any} walk @returns {string[]} */
+function warnings(walk) {
+  const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
+  const unknownMetres = walk.length_m * (1 - walk.covered_share);
+  return [
+    walk.forbidden_crossings > 0 && t("has_forbidden"),
+    walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
+    riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
+    walk.isolated_m >= ISOLATED_M && t("has_isolated", { distance: distance(walk.isolated_m) }),
+    walk.risk === null ? t("nothing_known") : unknownMetres >= 10 && t("partly_known", { distance: distance(unknownMetres) }),
+  ].filter((sentence) => sentence !== false);
+}
+
 /**
- * Return list items with a route's advantages, its drawbacks, and the last month that its crime data cover.
+ * Describe a route in list items. `summary` has its main advantage and its warnings, and is always shown. `details` has the other
+ * advantages, the unmarked crossings and the age of the crime data, and is shown under "More".
  * @param {any} walk
  * @param {any} answer The whole response of safe_routes.
  */
 export function facts(walk, answer) {
   const shortest = answer.features[0].properties;
-  const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
-  const unknownMetres = walk.length_m * (1 - walk.covered_share);
-  const isOnlyWalk = answer.features.length === 1 && walk.risk !== null;
-  const meetsDanger = walk.forbidden_crossings > 0 || walk.fast_road_m >= FAST_M;
-  const good = walk !== shortest ? gains(walk, shortest) : isOnlyWalk && !meetsDanger ? [t("only_walk")] : [];
-  const bad = [
-    riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
-    walk.isolated_m >= ISOLATED_M && t("has_isolated", { distance: distance(walk.isolated_m) }),
-    walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
-    walk.unmarked_crossings > 0 && t("has_crossings", { n: number(walk.unmarked_crossings) }),
-    walk.forbidden_crossings > 0 && t("has_forbidden"),
-    walk.risk === null ? t("nothing_known") : unknownMetres >= 10 && t("partly_known", { distance: distance(unknownMetres) }),
-  ].filter(Boolean);
-  // `data_until` is the first moment without data, in the crime source's time zone. Subtract a day
-  // from it to get the last month that has data.
-  const age =
-    walk.risk !== null && answer.data_until
-      ? [t("data_until", { month: month(Date.parse(answer.data_until) - DAY_MS, answer.time_zone) })]
-      : [];
-  return Object.entries({ good, bad, soft: age })
-    .filter(([, sentences]) => sentences.length)
-    .map(([kind, sentences]) => make("li", { class: kind }, sentences.join(" ")));
+  const warned = warnings(walk);
+  const [gain, ...details] = walk === shortest ? [] : gains(walk, shortest);
+  const isOnlyWalk = answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && walk.fast_road_m < FAST_M;
+  if (isOnlyWalk) {
+    details.push(t("only_walk"));
+  }
+  if (walk.unmarked_crossings > 0) {
+    details.push(t("has_crossings", { n: number(walk.unmarked_crossings) }));
+  }
+  if (walk.risk !== null && answer.data_until) {
+    // `data_until` is the first moment without data, in the crime source's time zone. Subtract a day
+    // from it to get the last month that has data.
+    details.push(t("data_until", { month: month(Date.parse(answer.data_until) - DAY_MS, answer.time_zone) }));
+  }
+  /** @param {string} kind @param {string | undefined} text */
+  const item = (kind, text) => (text ? [make("li", { class: kind }, text)] : []);
+  const plain = gain || warned.length ? undefined : details.shift();
+  return {
+    summary: [...item("good", gain), ...item("soft", plain), ...item("bad", warned.join(" "))],
+    details: details.flatMap((text) => item("soft", text)),
+  };
 }
 
 /** @param {{from_m: number, to_m: number, incidents: Record<string, number>}} stretch */

@@ -127,10 +127,11 @@ async def test_walks_are_listed_without_a_map(town: Town, page: Page) -> None:
     await page.add_init_script(WITHOUT_WEBGL)
     await page.goto(f"{town.api.url}/walk#-77.034,38.903/-77.027,38.903")
     await expect(page.get_by_text("This browser can’t draw the map.")).to_be_visible()
-    await expect(page.locator("#facts")).to_contain_text("Police data up to")
+    await expect(page.get_by_role("radio").first).to_be_visible()
     await page.get_by_role("radio").first.press("Space")
     await expect(page.locator("#facts")).to_contain_text("High crime along")
     await page.get_by_role("button", name="More").press("Enter")
+    await expect(page.get_by_text("Police data up to")).to_be_visible()
     await expect(page.locator("#steps")).to_contain_text("last year of the data: violence")
     await page.get_by_role("slider", name="When").press("PageUp")
     await expect(page.get_by_role("button", name="Back to now")).to_be_visible()
@@ -161,13 +162,52 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await page.route("**/safe_routes", offer_a_detour)
     await page.goto(f"{town.api.url}/walk#-77.034,38.903/-77.027,38.903")
     facts = page.locator("#facts li")
-    good = "Passes 75% less reported crime than the shortest walk. Avoids 300 m of isolated ways."
+    good = "75% less reported crime than the shortest."
     bad = "Isolated for 200 m. No crime data for 100 m."
-    await expect(facts).to_have_text([good, bad, "Police data up to Dec 2017."])
+    await expect(facts).to_have_text([good, bad])
+    details = page.locator("#details li")
+    await expect(details).to_have_text(
+        ["Avoids 300 m of isolated ways.", "Police data up to Dec 2017."]
+    )
+    await expect(details.first).to_be_hidden()
     covered = 0
     await page.reload()
-    unknown = "Isolated for 200 m. There is no crime data for this walk, so its risk is unknown."
+    unknown = "Isolated for 200 m. No crime data here, so the risk is unknown."
     await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", unknown])
+
+
+async def test_a_small_german_phone_shows_the_route_and_whole_labels(
+    town: Town, page: Page
+) -> None:
+    async def offer_three_walks(route: Route) -> None:
+        response = await route.fetch()
+        if not response.ok:
+            await route.fulfill(response=response)
+            return
+        answer = await response.json()
+        first = answer["features"][0]
+        walks = [
+            {**first, "properties": {**first["properties"], "label": label}}
+            for label in ("shortest", "balanced", "safest")
+        ]
+        await route.fulfill(json={**answer, "features": walks})
+
+    await page.set_viewport_size({"width": 320, "height": 568})
+    await page.emulate_media(reduced_motion="reduce")
+    await page.add_init_script("Object.defineProperty(navigator, 'languages', {value: ['de']})")
+    await page.route("**/safe_routes", offer_three_walks)
+    await page.goto(f"{town.api.url}/walk#-77.034,38.9/-77.034,38.903")
+    await expect(page.get_by_text("Ausgewogen")).to_be_visible()
+    assert await page.locator("#cards, .card, .card strong").evaluate_all(
+        "all => all.every((one) => one.scrollWidth <= one.clientWidth)"
+    )
+    await page.wait_for_function(
+        """() => {
+          const box = (name) => document.querySelector(name)?.getBoundingClientRect();
+          const [map, to, from, sheet] = ["#map", ".mark-to", ".mark-from", "#sheet"].map(box);
+          return to?.top > map.top && from.top - to.bottom > 60 && from.bottom < sheet.top;
+        }"""
+    )
 
 
 async def test_the_planner_retries_while_the_server_is_unavailable(town: Town, page: Page) -> None:
@@ -197,7 +237,7 @@ async def test_a_wrong_phone_clock_is_ignored(town: Town, page: Page) -> None:
     await page.clock.install(time=datetime.now(UTC) + timedelta(days=2, hours=5))
     await page.goto(f"{town.api.url}/walk")
     there = datetime.now(UTC) + timedelta(hours=9)
-    shown = f"{there:%A}(,| at)? 0?{there.hour}:00"
+    shown = f"{there:%A}(,| at)? {there:%H}:00"
     await expect(page.locator("#hour")).to_have_attribute("aria-valuetext", re.compile(shown))
 
 

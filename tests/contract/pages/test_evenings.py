@@ -37,7 +37,7 @@ async def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone:
     await expect(page.get_by_role("option").first).to_contain_text("8th Street")
     await phone.check("first-1-search")
     await page.get_by_role("option").first.click()
-    await expect(page.locator("#facts")).to_contain_text("Police data up to")
+    await expect(page.locator("#found")).to_contain_text(re.compile(r"\d.min"))
     assert await is_in_reach(page.get_by_role("radio").last)
     await phone.check("first-2-walks")
     await phone.tap("Start")
@@ -271,7 +271,7 @@ async def test_a_friend_sees_the_route_only_if_the_walker_shares_it(
     async with await page.context.browser.new_page(viewport=SCREEN) as friend:
         await phone.tap("Share")
         await friend.goto(
-            await page.get_by_label("until you arrive").filter(visible=True).input_value()
+            await page.get_by_label("after your walk").filter(visible=True).input_value()
         )
         await expect(friend.locator("#place")).to_contain_text("1st Street")
         await expect(friend.get_by_role("heading", name="Destination")).to_be_hidden()
