@@ -24,6 +24,7 @@ from playwright.async_api import Browser, Page, async_playwright
 
 from common.places import REPOSITORY
 from common.settings import settings
+from ops.demo.city import NAME as DEMO_CITY
 from ops.demo.people import Mail, Person
 from ops.demo.walk import _meet, _places
 from ops.local import first_route
@@ -190,8 +191,8 @@ async def _take_all(scene: Scene, folder: Path | None) -> None:
 def main() -> None:
     """Take the screenshots."""
     profile, known = find_profile(), settings()
-    city = first_route.newest_city(known.owner_conninfo)
-    assert city is not None, "run `make up` first"
+    city = first_route.newest_city(known.owner_conninfo, DEMO_CITY)
+    assert city is not None, "the demo city is missing: run `make up` first"
     assert known.outbox_directory is not None, "this is no local profile"
     mail = Mail(known.outbox_directory)
     with (
