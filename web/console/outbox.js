@@ -2,6 +2,7 @@
 // The outbox: this browser's queue of unsent API calls, stored in IndexedDB. The pages and the service worker share it.
 
 import { rpcWithCode } from "./codes.js";
+import { withLock } from "./locks.js";
 import { createQueue } from "./queue.js";
 import { person } from "./session.js";
 import { all, drop, put, read, write } from "./store.js";
@@ -49,7 +50,7 @@ export const outbox = createQueue({
   rpc,
   person,
   onRefused,
-  exclusively: (work) => navigator.locks.request("outbox", work),
+  exclusively: (work) => withLock("outbox", work),
 });
 
 /**

@@ -2,6 +2,7 @@
 
 import { device } from "./device.js";
 import { ask } from "./http.js";
+import { withLock } from "./locks.js";
 import { read, remove, write } from "./store.js";
 
 const SPARE_MS = 60000;
@@ -17,7 +18,7 @@ function keep(tokens) {
 }
 
 // Take the lock, so that a refresh of the earlier session cannot overwrite or remove the new one.
-const begin = (tokens) => navigator.locks.request("session", () => remove("ended-session").then(() => keep(tokens)));
+const begin = (tokens) => withLock("session", () => remove("ended-session").then(() => keep(tokens)));
 
 // The token of a session that somebody else has ended. The server accepts it for an SOS until it expires.
 export const endedToken = () => read("ended-session");
@@ -45,7 +46,7 @@ export async function token({ isRefused = null } = {}) {
   if (isGood(known)) {
     return known?.access ?? null;
   }
-  return navigator.locks.request("session", async () => {
+  return withLock("session", async () => {
     const session = await read("session");
     if (isGood(session)) {
       return session?.access ?? null;

@@ -21,6 +21,8 @@ async function run(store, mode, act) {
   return new Promise((resolve, reject) => {
     const transaction = database.transaction(store, mode);
     const request = act(transaction.objectStore(store));
+    // Commit at once. Safari can freeze a page that is left, and its open transaction would block the next page's writes.
+    transaction.commit();
     transaction.oncomplete = () => resolve(request.result);
     transaction.onabort = transaction.onerror = () => reject(transaction.error);
   });
