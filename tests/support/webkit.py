@@ -146,16 +146,14 @@ def _display() -> Iterator[str]:
 
 @contextmanager
 def webkit_phone(api_port: int, folder: Path, has_webgl: bool) -> Iterator[WebKitPhone]:
-    """Run a new browser in Delhi's time zone, and a gateway for it. Fail on a script error."""
+    """Run a new browser in Delhi's time zone. Fail on a script error in the console."""
     options = WebKitGTKOptions()
     options.binary_location = str(next(Path("/usr/lib").glob("*/webkit2gtk-4.1/MiniBrowser")))
     options.add_argument("--automation")
     options.add_argument(f"--enable-webgl={str(has_webgl).lower()}")
-    options.add_argument("--enable-write-console-messages-to-stdout=true")
     # The browser's toolbar would otherwise keep the window wider than a phone.
     (folder / "gtk-3.0").mkdir()
     (folder / "gtk-3.0/gtk.css").write_text("button { min-width: 0; padding: 0; }")
-    log = folder / "webkit.log"
     with running_gateway([api_port], text=_with_additions) as front, _display() as display:
         environment = {
             "PATH": os.environ["PATH"],
@@ -167,7 +165,7 @@ def webkit_phone(api_port: int, folder: Path, has_webgl: bool) -> Iterator[WebKi
             # The browser is online even if this machine has no default route.
             "GIO_USE_NETWORK_MONITOR": "base",
         }
-        service = Service(port=free_port(), log_output=str(log), env=environment)
+        service = Service(port=free_port(), env=environment)
         with WebKitGTK(options, service) as driver:
             phone = WebKitPhone(driver, front)
             toolbar = phone.run("return outerHeight - innerHeight")
@@ -176,4 +174,5 @@ def webkit_phone(api_port: int, folder: Path, has_webgl: bool) -> Iterator[WebKi
             wait_for(lambda: phone.run(size) == SCREEN, f"a window of {SCREEN}")
             phone.lock()
             yield phone
-    assert [line for line in log.read_text().splitlines() if "JS ERROR" in line] == []
+            error = phone.run("return localStorage.testErrors")
+            assert error is None, error

@@ -20,6 +20,10 @@ if (globalThis.document) {
   });
   addEventListener("test-move", () => watchers.forEach(report));
 
+  // WebDriver does not report script errors.
+  addEventListener("error", ({ message }) => localStorage.setItem("testErrors", message));
+  addEventListener("unhandledrejection", ({ reason }) => localStorage.setItem("testErrors", reason));
+
   // Record WebKit's own answers to requests for a wake lock, without changing them.
   const { request } = WakeLock.prototype;
   globalThis.wakeLocks = [];

@@ -240,6 +240,35 @@ def test_after_a_change_of_page_she_is_told_to_tap_until_the_wake_lock_is_held(
     eventually(lambda: "held" not in phone.wake_locks())
 
 
+def test_a_change_of_page_during_an_upload_does_not_block_later_calls(
+    town: Town, phone: WebKitPhone
+) -> None:
+    """WebKit 2.48 lets a page in its back/forward cache keep its locks."""
+    set_out(town, phone, "screen")
+    wait_for_position(town, phone, *START)
+    with town.database.transaction():
+        town.database.execute("lock table core.journey_points in exclusive mode")
+        phone.move(-77.034, 38.9002)
+        eventually(lambda: phone.run("return navigator.locks.query()")["held"])
+        phone.tap("Contacts")
+        phone.sees("#walk-bar", "Walking home")
+    phone.move(-77.034, 38.9006)
+    wait_for_position(town, phone, -77.034, 38.9006)
+    phone.driver.back()
+    phone.tap("I’ve arrived")
+    phone.tap("End the walk anyway")
+    eventually(lambda: of_watch(town, phone, "state") == "ended")
+
+
+def test_a_lock_that_is_never_released_only_delays_the_positions(
+    town: Town, phone: WebKitPhone
+) -> None:
+    set_out(town, phone, "screen")
+    phone.run("navigator.locks.request('outbox', () => new Promise(() => {})).catch(() => null)")
+    phone.move(-77.034, 38.9002)
+    wait_for_position(town, phone, -77.034, 38.9002)
+
+
 def test_from_the_warning_she_is_home_in_two_taps(town: Town, phone: WebKitPhone) -> None:
     town.database.execute(
         "insert into core.users (user_id, email, email_verified_at, password_hash, language)"
