@@ -5,11 +5,21 @@ import sys
 
 import typer
 
+from ops import upkeep
 from ops.cities.names import stored_name
 from ops.errors import OperatorError
 from ops.feeds import catalogue, maps, sources, web
 from ops.feeds import refresh as feeds
 
+_CLASH = """
+select c.name, n.is_namesake
+from core.cities as c, lateral (select c.name = core.city_name(%s)) as n (is_namesake)
+where case
+    when not n.is_namesake then exists (
+        select from core.feeds as f where f.city_id = c.city_id and f.bounds = %s::float8[])
+    else not c.walkable_bounds && st_makeenvelope(%s, %s, %s, %s, 4326)
+end
+"""
 _OTHER_MAPS = """
 delete from core.feeds as f using core.cities as c
 where c.city_id = f.city_id and c.name = %s and f.content = 'map' and f.url <> %s
@@ -27,6 +37,7 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         raise OperatorError("a city needs a name")
     with web.connect() as client:
         place = maps.find_place(client, typed)
+        _check_name(name, place)
         url = maps.smallest_map(client, place)
         extract = maps.look(client, url)
         entry = catalogue.find(f"{name} {place.name}", place.box) if with_crimes else None
@@ -63,6 +74,22 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
                     f"{name} has its map, but no crimes: {error}. Then run: {again}", err=True
                 )
     return name
+
+
+def _check_name(name: str, place: maps.Place) -> None:
+    """Raise OperatorError if another place has this name here, or this place has another name."""
+    with upkeep.connect() as connection:
+        clash = connection.execute(_CLASH, [name, list(place.box), *place.box]).fetchone()
+    if clash and clash[1]:
+        raise OperatorError(
+            f"{clash[0]} is the name of another place here. First give that city another name, "
+            "with `saferoute cities rename`"
+        )
+    if clash:
+        raise OperatorError(
+            f"{place.full_name} is already here as {clash[0]}. "
+            "`saferoute feeds refresh` downloads its newest map"
+        )
 
 
 def _size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> str:

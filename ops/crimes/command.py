@@ -207,6 +207,7 @@ def _combine(summaries: Sequence[tuple[str, Summary]]) -> Summary:
         examples=examples,
         hours=[sum(counts) for counts in zip(*(one.hours for one in every), strict=True)],
         without_hour=sum(one.without_hour for one in every),
+        newest=max((one.newest for one in every if one.newest), default=None),
         publisher=every[0].publisher,
         mapping=every[0].mapping if len({one.mapping for one in every}) == 1 else None,
         notes=list(dict.fromkeys(note for one in every for note in one.notes)),

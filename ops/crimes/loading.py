@@ -70,6 +70,8 @@ class Request:
     keeps_piles: bool = False
     is_counted: bool = False
     """Whether the caller has checked that the file has all the rows of its publisher."""
+    refuses_upheaval: bool = False
+    """Whether to load nothing if the file would change many of the stored crimes."""
 
 
 @dataclass(frozen=True)
@@ -90,6 +92,8 @@ class Summary:
     hours: list[int] = field(default_factory=list)
     """The number of crimes in each of the 24 hours of the day, in the city's time zone."""
     without_hour: int = 0
+    newest: str | None = None
+    """The date of the newest crime in the file, in ISO 8601."""
     publisher: str | None = None
     mapping: str | None = None
     """The value of `--map`, as given or guessed. It is None for a known format."""
@@ -214,6 +218,12 @@ def _import(
             summary = _value(connection, store, [read, given, request.dry_run])
     except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
         raise OperatorError(error.diag.message_primary or str(error)) from error
+    doubtful = "select core.count_doubtful_changes(%s)"
+    if request.refuses_upheaval and (count := _value(connection, doubtful, [Jsonb(summary)])):
+        raise FileError(
+            f"the download would rewrite or remove {count:,} stored crimes of {chosen.publisher}, "
+            "so it was not loaded. If that is right, run `saferoute feeds add` with --source"
+        )
     notes = [
         guessed and f"The columns were guessed: {guessing.options(chosen.publisher, guessed)}",
         decoding.assumed,
@@ -223,7 +233,8 @@ def _import(
     if summary["read"] in _PAGE_SIZES and not request.is_counted:
         notes.append(
             f"{path.name} has exactly {summary['read']:,} rows, which is where many portals end a "
-            "download without saying so. `saferoute feeds add` downloads all rows."
+            "download without saying so. To get all rows, give `saferoute feeds add` the "
+            "address of the portal's data set."
         )
     return replace(
         Summary(**summary),

@@ -46,26 +46,35 @@ def add(
 ) -> None:
     """Import a city's crimes from a portal or a web address, and refresh them every night.
 
-    Adding an address again replaces its options.
+    Adding an address again downloads everything, and guesses the columns unless you give --map.
+    The other options stay as they were unless you give them.
     """
     with feeds.exclusive() as connection, web.connect() as client:
         city_id = city_id_of(connection, city)
         city = stored_name(connection, city)
         if url is not None:
-            feed = Feed(city, url)
+            feed = Feed(city, url.strip())
         elif entry := catalogue.find(city, feeds.box_of(connection, city)):
             typer.echo(f"Crimes: {entry}")
             feed = entry.feed(city)
         else:
             raise OperatorError(f"the catalogue has no feed for {city}: add the data set's address")
+        others = {each.url: each for each in feeds.stored(connection, city) if not each.bounds}
+        before = others.pop(feed.url, feed)
         feed = replace(
             feed,
             mapping=mapping or feed.mapping,
-            source=source or feed.source,
-            row_filter=where or feed.row_filter,
-            time_zone=time_zone,
-            credit=credit or feed.credit,
+            source=source or before.source,
+            row_filter=before.row_filter if where is None else where or None,
+            time_zone=time_zone or before.time_zone,
+            credit=credit or before.credit,
+            licence=before.licence,
         )
+        if feed.source is None and (other := next(iter(others.values()), None)):
+            raise OperatorError(
+                f"{city} already has a feed, {other.url}. Add --source {other.source} if the "
+                "publisher is the same, or else a new name, so that neither overwrites the other"
+            )
         formats.wanted(FormatName.AUTO, feed.mapping, feed.source)  # Fail before the download.
         feeds.refresh(connection, client, feed)
         listed = "select core.crime_sources(%s)"

@@ -5,6 +5,7 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass, replace
+from datetime import date
 from pathlib import Path
 
 import psycopg
@@ -14,7 +15,7 @@ from typer import echo
 from ops import upkeep
 from ops.crimes import command as crimes
 from ops.crimes import files as crime_files
-from ops.crimes.loading import Request
+from ops.crimes.loading import Request, Summary
 from ops.errors import OperatorError
 from ops.feeds import maps, months, sources
 from ops.feeds.datasets import Box
@@ -104,7 +105,8 @@ def refresh(connection: psycopg.Connection, web: Web, feed: Feed) -> None:
             connection.execute(_FAIL, {**asdict(feed), "error": str(error).partition("\n")[0]})
         raise
     if fresh.digest == feed.digest:
-        echo(f"{feed.city}: nothing is new at {feed.url}")
+        months_read = " in the recent months" if " in period " in (fresh.version or "") else ""
+        echo(f"{feed.city}: nothing is new{months_read} at {feed.url}")
     connection.execute(_SAVE, {**asdict(fresh), "grew": grew})
 
 
@@ -132,12 +134,25 @@ def _crimes(
         source=feed.source,
         time_zone=feed.time_zone,
         is_counted=bool(offer.tables),
+        refuses_upheaval=feed.size is not None or feed.source is None,
     )
     summary = crimes.import_files(files, request)
+    if size < (feed.size or 0) and _has_lost_newest(summary):
+        raise FeedError(
+            f"{feed.url} now ends on {summary.newest}. The newer crimes that it had were kept. "
+            "If that is right, run `saferoute feeds add` again"
+        )
     copy.keep(digest)
     # Keep a guessed mapping, so that a renamed column is an error and not another guess.
     source = feed.source or summary.publisher
     return replace(fresh, source=source, mapping=summary.mapping), summary.loaded > 0
+
+
+def _has_lost_newest(summary: Summary) -> bool:
+    """Return whether the download ends over a month before the stored crimes of its source."""
+    newest = date.fromisoformat(summary.newest) if summary.newest else date.max
+    ends = (date.fromisoformat(source["until"]) for source in summary.coverage if source["until"])
+    return any((end - newest).days > 35 for end in ends)
 
 
 def _map(connection: psycopg.Connection, web: Web, feed: Feed, folder: Path) -> tuple[Feed, bool]:
@@ -149,7 +164,7 @@ def _map(connection: psycopg.Connection, web: Web, feed: Feed, folder: Path) -> 
     maps.fetch(web, extract, feed.bounds, file)
     size = file.stat().st_size
     _check(connection, feed, size, "bytes", "cities add")
-    streets.import_osm(file, feed.city)
+    streets.import_map(file, feed.city)
     return replace(feed, digest=extract.md5, size=size), True
 
 

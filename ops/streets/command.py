@@ -12,7 +12,7 @@ import numpy as np
 import psycopg
 import tzfpy
 from psycopg.rows import class_row
-from typer import Argument, Option
+from typer import Argument, Option, echo
 
 from common import node_order
 from common.settings import settings
@@ -91,8 +91,28 @@ def import_osm(
     ] = False,
 ) -> None:
     """Load the streets, addresses, places and base map of a city from an OSM file."""
-    conninfo = settings().owner_conninfo
     city = file.name.partition(".")[0] if city is None else city
+    loaded = import_map(
+        file, city, time_zone, dry_run=dry_run, streets_only=streets_only, replace=replace
+    )
+    if not dry_run and not loaded.unchanged:
+        with importing(settings().owner_conninfo) as connection:
+            stop = "delete from core.feeds where city_id = %s and content = 'map' returning url"
+            for (url,) in connection.execute(stop, [loaded.city_id]):
+                echo(f"The map is no longer refreshed from {url}, which would replace yours.")
+
+
+def import_map(
+    file: Path,
+    city: str,
+    time_zone: str | None = None,
+    *,
+    dry_run: bool = False,
+    streets_only: bool = False,
+    replace: bool = False,
+) -> Loaded:
+    """Load the file as `load` does, fill the city's partitions, and print a summary."""
+    conninfo = settings().owner_conninfo
     loaded = load(
         conninfo, file, city, time_zone, dry_run=dry_run, streets_only=streets_only, replace=replace
     )
@@ -118,6 +138,7 @@ def import_osm(
         },
         loaded.rejected,
     )
+    return loaded
 
 
 def load(

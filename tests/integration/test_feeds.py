@@ -111,6 +111,7 @@ def test_a_city_is_added_by_name_and_kept_fresh(db, portal, run):
     for portal.rows, message in (
         (good[:30], "30 rows instead of 120"),
         (renamed, "no column offence"),
+        ([{**row, "offence": ""} for row in good], "rewrite or remove 120"),
     ):
         portal.edition += 1
         assert message in run("feeds", "refresh", "town", code=2)
@@ -128,6 +129,28 @@ def test_a_city_is_added_by_name_and_kept_fresh(db, portal, run):
     assert db.execute("select content from core.feeds").fetchall() == [("map",)]
     run("feeds", "remove", "Town", f"{portal.url}/region-latest.osm.pbf")
     assert "no feeds" in run("feeds", "refresh")
+
+
+def test_a_careless_command_overwrites_nothing(db, portal, run, tmp_path):
+    portal.rows += [
+        {**ROWS[n], "case_number": f"N{n}", "occurred": "2024-08-01 10:00:00"} for n in (1, 2)
+    ]
+    run("cities", "add", "Town")
+    portal.rows, portal.edition = portal.rows[:-2], 2
+    assert "now ends on 2024-05-28" in run("feeds", "refresh", code=2)
+    run("feeds", "add", "Town", f" {portal.url}{ADDRESSES['socrata']} ")
+    assert "Town & Police" in run("feeds", "list", "--json")
+
+    assert "Add --source town.example" in run(
+        "feeds", "add", "Town", f"{portal.url}/other.csv", code=2
+    )
+    assert "cities rename" in run("cities", "add", "Town, Hills", code=2)
+    run("cities", "rename", "Town", "Home")
+    assert "already here as Home" in run("cities", "add", "Town", code=2)
+
+    own = write_map(tmp_path / "own.osm.pbf", GRID[1:])
+    assert "no longer refreshed" in run("import", "osm", own, "--city", "Home")
+    assert db.execute("select content from core.feeds").fetchall() == [("crimes",)]
 
 
 def test_a_failure_adds_no_city_and_a_download_resumes_later(db, portal, run):

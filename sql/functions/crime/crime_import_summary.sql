@@ -27,6 +27,7 @@ select jsonb_build_object(
             group by 1
         ) as n on n.hour = h.hour
     ),
+    'newest', (max(c.occurred_at) filter (where c.action not in ('rejected', 'removed')) at time zone (p_city).time_zone)::date,
     'without_hour', count(*) filter (where c.action <> 'rejected' and not core.has_hour(c.time_precision, c.occurred_at)),
     'outside_the_streets', count(*) filter (where not c.geom && (p_city).walkable_bounds and c.action <> 'rejected'),
     'unknown_categories', (
