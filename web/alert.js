@@ -24,13 +24,23 @@ function isLocated(alert) {
   return typeof alert.lon === "number" && typeof alert.lat === "number";
 }
 
+// Returns whether this alert has ended while another one of the walker is still open.
+function isOutlived(alert) {
+  return Boolean(alert.ended_at) && alert.other_alarm_open;
+}
+
+// Returns whether the walker may be under duress, in this alert or in another open one.
+function isDuress(alert) {
+  return (alert.duress && !alert.ended_at) || alert.other_alarm === "duress";
+}
+
 // Returns whether the alert has ended although neither the walker nor a contact has said that the walker is safe, or another is open.
 function isUnconfirmed(alert) {
-  return alert.other_alarm_open || alert.state === "lapsed" || alert.ended_by === "operator";
+  return isOutlived(alert) || alert.state === "lapsed" || alert.ended_by === "operator";
 }
 
 function stateText(alert) {
-  if (alert.other_alarm_open) {
+  if (isOutlived(alert)) {
     return words.other_alarm_open;
   }
   return alert.ended_by === "operator" ? words.by_operator : words[alert.state] || words.active;
@@ -42,12 +52,12 @@ function showBanner(alert) {
   var isLate = alert.received_at && since(alert.raised_at) - since(alert.received_at) > LATE_MS;
   var raised = clock(alert.raised_at, alert.time_zone);
   // Once the alert has ended, say so in the title, so that a contact who opens the link late does not think that help is still needed.
-  var title = fill(isOver ? stateText(alert) : isSos ? words.title : words.concern, name);
+  var title = fill(isOver ? stateText(alert) : isSos || alert.other_alarm === "sos" ? words.title : words.concern, name);
   document.title = (alert.drill ? words.drill + " " : "") + title;
   element("banner").className = "banner " + (isUnconfirmed(alert) ? "caution" : isOver ? "good" : alert.drill ? "" : "alarm");
   put("drill", alert.drill ? words.drill : "");
   put("title", title);
-  put("duress", alert.duress && !isOver ? fill(words.duress, name) : "");
+  put("duress", isDuress(alert) ? fill(words.duress, name) : "");
   put("cause", isOver || isSos ? "" : fill(words["alert_" + alert.cause] || words.concern, name));
   if (isOver) {
     put("time", alert.ended_at ? clock(alert.ended_at, alert.time_zone) + " (" + ago(alert.ended_at) + ")" : "");
@@ -144,7 +154,7 @@ function showButtons(alert) {
   // The button stays after closed_by_you, because this contact may become the only one.
   var canClose = !isOver;
   var closing = !canClose ? [] : isConfirming ? ["safe_no", "safe_yes"] : ["safe"];
-  var question = alert.duress ? words.safe_question_duress : words.safe_question;
+  var question = isDuress(alert) ? words.safe_question_duress : words.safe_question;
   put("question", canClose && isConfirming ? fill(question, { name: alert.from_name }) : "");
   offer(isOver ? [] : closing.concat(alert.acknowledged_by_you ? ["refresh"] : ["care", "refresh"]));
 }
@@ -152,7 +162,7 @@ function showButtons(alert) {
 function outcome(alert) {
   var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
   var state = fill((!isOver && own) || stateText(alert), { name: alert.from_name });
-  if (alert.ended_by === "contact" && !alert.other_alarm_open) {
+  if (alert.ended_by === "contact" && !isOutlived(alert)) {
     // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
     var isYou = alert.closed_by_you && !alert.ended_by_name;
     state += " " + (isYou ? words.ended_by_you : fill(words.ended_by, { who: alert.ended_by_name || words.a_contact }));
@@ -175,8 +185,8 @@ function show(alert) {
   // announce.
   element("outcome").className = element("outcome").textContent === element("title").textContent ? "unseen" : "";
   // If the walker is under duress, leave out the advice to contact them, because an attacker may be holding their phone.
-  var hasAdvice = !isOver && !alert.drill && !alert.duress && (alert.acknowledged_by_you || !alert.from_phone);
-  var doubt = alert.other_alarm_open ? words.open_other_alarm : words.unconfirmed;
+  var hasAdvice = !isOver && !alert.drill && !isDuress(alert) && (alert.acknowledged_by_you || !alert.from_phone);
+  var doubt = isOutlived(alert) ? words.open_other_alarm : words.unconfirmed;
   put("next", isInDoubt ? fill(doubt, name) : hasAdvice ? fill(words.next, name) : "");
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.

@@ -12,6 +12,7 @@ var isGone = false;
 // The buttons move when the state changes, so taps are ignored for a moment. The second half of a double tap could hit another answer.
 var SETTLING_MS = 1500;
 var RETRY_MS = 3000;
+var retry = 0;
 var changedAt = 0;
 // The page sends positions during an alarm that she raised here. It cannot know whether a code was the duress code, so it also sends them
 // for FOLLOW_MS after any code, without a sign on the screen. Merely opening the link sends none, because it may be open in another place.
@@ -104,6 +105,9 @@ function explanation() {
     var advice = !isCalling() || !warning.has_contacts ? "" : (isDenied ? words.no_location : words.keep_open) + " ";
     return advice + (warning.can_end ? words.end_alarm : words.end_in_app);
   }
+  if (warning.state === "paused") {
+    return words.paused;
+  }
   if (!warning.due_at || warning.state === "ended") {
     return "";
   }
@@ -124,7 +128,8 @@ function draw() {
   var isAlarm = warning.state === "alarm";
   document.title = title();
   put("title", document.title);
-  element("banner").className = "banner " + (isAlarm ? "alarm" : warning.state === "warned" ? "caution" : "good");
+  element("banner").className =
+    "banner " + (isAlarm ? "alarm" : warning.state === "warned" || warning.state === "paused" ? "caution" : "good");
   put("why", (isAlarm || warning.state === "warned") && words["why_" + warning.reason] ? words["why_" + warning.reason] : "");
   put("outcome", explanation());
   element("code-field").hidden = !warning.needs_code;
@@ -167,11 +172,17 @@ function press(id) {
     codeInput.focus();
     return;
   }
-  var here = id === "help" && point && since(point.recorded_at) < FRESH_MS ? point : {};
-  answers += 1;
-  isSending = true;
   codeInput.value = "";
   put("trouble", "");
+  sendAnswer(id, code);
+}
+
+// Sends an answer, and repeats it until the server has it or she gives another.
+function sendAnswer(id, code) {
+  var here = (id === "help" || code) && point && since(point.recorded_at) < FRESH_MS ? point : {};
+  clearTimeout(retry);
+  answers += 1;
+  isSending = true;
   call(
     "check_in_by_link",
     function (status, answer) {
@@ -190,14 +201,14 @@ function press(id) {
       }
       draw();
       receive(status, answer);
-      if (id === "help" && (status === 0 || status >= 500)) {
-        put("trouble", words.help_retrying);
-        setTimeout(function () {
-          press(id);
+      if (status === 0 || status >= 500) {
+        put("trouble", id === "help" ? words.help_retrying : words.retrying);
+        retry = setTimeout(function () {
+          sendAnswer(id, code);
         }, RETRY_MS);
-        return;
-      }
-      if (status !== 200 && !isGone) {
+      } else if (status === 200) {
+        put("trouble", "");
+      } else if (!isGone) {
         put(
           "trouble",
           answer.code !== "SR093" ? words.not_sent : answer.details ? words.locked : code ? words.wrong_code : words.enter_code

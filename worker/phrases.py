@@ -27,7 +27,7 @@ class _Words(NamedTuple):
     start: str
     """The template for a position that is only the walk's start, and the time of setting out."""
     bound: str
-    """The template that adds the walk's destination to `start`."""
+    """The template that adds the walk's destination to an old position."""
     poor: str
     """The template for an inaccurate position and its accuracy in metres."""
     battery: str

@@ -68,6 +68,7 @@ COMPONENTS: dict[str, Schema] = {
         acknowledged_by_you=FLAG,
         closed_by_you=FLAG,
         other_alarm_open=FLAG,
+        other_alarm=nullable(one_of("duress", "sos", "watch")),
         only_start=FLAG,
         ended_by=nullable(one_of("walker", "contact", "operator")),
         ended_by_name=nullable(TEXT),
@@ -170,7 +171,7 @@ COMPONENTS: dict[str, Schema] = {
 }
 
 _WARNING: dict[str, Schema] = {
-    "state": one_of("warned", "watching", "alarm", "ended"),
+    "state": one_of("warned", "watching", "paused", "alarm", "ended"),
     "reason": nullable(TEXT),
     "due_at": nullable(TIME),
     "time_zone": nullable(TEXT),

@@ -44,6 +44,7 @@ _WATCH: dict[str, Any] = {
     "eta": nullable(TIME),
     "check_in_every": nullable(SPAN),
     "checked_in_at": nullable(TIME),
+    "arrival_due_at": nullable(TIME),
     "next_check_in_at": nullable(TIME),
     "silence_after": nullable(SPAN),
     "still_after": nullable(SPAN),

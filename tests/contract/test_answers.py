@@ -22,7 +22,7 @@ WITHOUT_VALUE = {
     *("Departures.notice", "Routes.notice", "HelpNearby.notice", "Watch.notice"),
     *("Safety.notice", "Safety.isolated_stretches", "Partitions.problems"),
     *("FoundPlace.address", "PlaceInWords.area", "PlaceInWords.park"),
-    *("AlertNews.ended_by_name", "ToldAlert.ended_by_name"),
+    *("AlertNews.ended_by_name", "ToldAlert.ended_by_name", "ToldAlert.other_alarm"),
     *("NewTracker.format", "NewTracker.last_heard_at", "NewTracker.last_position_at"),
     *("warning_by_link.due_at", "check_in_by_link.due_at"),
     *("NewTracker.last_result", "who_can_see_me.sessions", "Session"),

@@ -9,6 +9,7 @@ import { rpc } from "./call.js";
 import { currentCity } from "./city.js";
 import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
+import { showDialog } from "./dialog.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
 import { drawEmergencyLinks, knownContacts } from "./emergency.js";
 import { showHelpNearby } from "./nearby.js";
@@ -18,7 +19,7 @@ import { preference, recall, remember } from "./preferences.js";
 import { endedToken, person } from "./session.js";
 import { ring } from "./sound.js";
 import { read, remove, write } from "./store.js";
-import { onTracking, refreshWatch, tracking } from "./tracking.js";
+import { endWalk, onTracking, refreshWatch, tracking } from "./tracking.js";
 import { ago, has, list, number, reason, t } from "./words.js";
 
 const SETTLING_MS = 1000;
@@ -157,7 +158,7 @@ async function poll() {
       await followAfterEnd(alert.ended_at);
     }
     // The alert's bar disappears now, which alone would not tell the walker that the contacts are no longer being alerted.
-    if (alert?.state === "lapsed" && !alert.silent && !alert.drill) {
+    if (["lapsed", "resolved"].includes(alert?.state) && !alert.silent && !alert.drill) {
       openDialog();
     }
   } catch (error) {
@@ -195,6 +196,23 @@ async function findAlert() {
   }
 }
 
+/**
+ * Ask a walker whose arrival is overdue whether she is home. If she fell asleep now, the watch would raise the next alarm. Resolves to
+ * whether she was asked.
+ * @param {string} [code] The code that ended the alert. It ends the walk too.
+ */
+async function offerArrival(code) {
+  if (!tracking.walk || !(Date.parse(tracking.watch?.expected_at) < now())) {
+    return false;
+  }
+  dialogById("help").close();
+  const buttons = [{ label: t("end_home"), value: "home", isMain: true }, { label: t("keep_walking") }];
+  if (await showDialog(t("help_resolved"), [make("p", {}, t("still_watched"))], buttons)) {
+    await endWalk(true, code);
+  }
+  return true;
+}
+
 /** @param {"cancel_sos" | "resolve_alert"} name */
 async function end(name) {
   const { alert_id } = alert;
@@ -216,7 +234,11 @@ async function end(name) {
     } else {
       await followUp;
       show({ ...alert, ...(await rpcWithCode(name, { alert_id, code })), isStale: false });
+      tracking.endedAlertId = alert_id;
       refreshWatch();
+      if (!alert.drill && (await offerArrival(code))) {
+        return;
+      }
     }
     openDialog();
   } catch (error) {

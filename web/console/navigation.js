@@ -86,7 +86,7 @@ function drawWatch(walk) {
   say(byId("watch-state"), text);
   byId("watch-state").classList.toggle("fine", isFine);
   const willAsk = watch?.expected_at && watch.state !== "alarm" && watch.reason !== "alert_closed";
-  say(byId("watch-times"), willAsk ? t("asks_at", { time: clock(watch.expected_at) }) : "");
+  say(byId("watch-times"), willAsk ? t("asks_at", { time: clock(watch.arrival_due_at ?? watch.expected_at) }) : "");
   say(byId("way-watch-by"), t(`by_${walk.watchBy ?? "screen"}_short`));
   byId("longer").hidden = byId("watch-times").hidden;
   byId("way-invite").hidden = watch?.would_tell.length !== 0;

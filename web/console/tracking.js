@@ -56,6 +56,8 @@ export const tracking = {
   deliveredAt: 0,
   /** The time of the newest position that a tracker app has added to a walk. */
   trackedAt: 0,
+  /** The alert that she has just ended. The watch takes some seconds to follow. */
+  endedAlertId: "",
   /** The walk that has just ended. @type {{journey_id: string, to: Place, hasArrived: boolean, at: number} | null} */
   ended: null,
 };

@@ -44,7 +44,7 @@ export function watchState() {
   if (failure) {
     return { text: t(failure.status === 401 ? "state_signed_out" : "state_offline"), isFine: false };
   }
-  if (!watch) {
+  if (!watch || (watch.state === "alarm" && watch.alert_id === tracking.endedAlertId)) {
     return { text: t("state_checking"), isFine: false };
   }
   if (watch.state === "alarm") {

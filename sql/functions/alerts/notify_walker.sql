@@ -11,14 +11,14 @@ begin
     v_entry := core.inbox_entry(p_alert, p_alert.user_id, p_event, jsonb_build_object(
         'contact_id', case p_event when 'acknowledged' then p_alert.acknowledged_by else p_alert.ended_by end
     ));
-    if p_event = 'lapsed' and not (p_alert.is_silent or p_alert.is_drill) then
-        perform core.tell_walker(p_alert.user_id, 'own_alarm_lapsed', jsonb_build_object('event', v_entry.message), 'first');
+    if p_event in ('lapsed', 'resolved') and not (p_alert.is_silent or p_alert.is_drill) then
+        perform core.tell_walker(p_alert.user_id, 'own_alarm_' || p_event, jsonb_build_object('event', v_entry.message), 'first');
     end if;
     return array[v_entry];
 end
 $$;
 
 comment on function core.notify_walker(core.alerts, text) is
-'Returns the inbox entry that tells a walker what somebody else, or time, has done to their alert. There is none for the walker''s own actions, or after the duress code. If the alert has lapsed and was not silent, the walker also gets a message.';
+'Returns the inbox entry that tells a walker what somebody else, or time, has done to their alert. There is none for the walker''s own actions, or after the duress code. If the alert has lapsed or somebody else has closed it, and it was not silent, the walker also gets a message.';
 revoke all on function core.notify_walker(core.alerts, text) from public;
 grant execute on function core.notify_walker(core.alerts, text) to saferoute_api, saferoute_tasks;

@@ -1,22 +1,20 @@
-create or replace function ops.other_open_alarm(p_alert_id uuid, p_contact_id uuid, p_address text) returns uuid
+create or replace function ops.other_open_alarm(p_alert_id uuid, p_contact_id uuid, p_address text, out delivery_id uuid, out kind text)
 language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
-    return (
-        select d.delivery_id
-        from core.alerts as e
-        inner join core.alerts as a using (user_id)
-        inner join core.alert_deliveries as d on d.alert_id = a.alert_id
-        where e.alert_id = p_alert_id and e.ended_at is not null and not e.is_drill and a.ended_at is null and not a.is_drill
-            and d.contact_id = p_contact_id and (p_address is null or d.address = p_address) and (a.is_duress or d.attempts > 0)
-        order by a.is_duress desc
-        limit 1
-    );
+    select d.delivery_id, case when a.is_duress then 'duress' when a.cause = 'sos' then 'sos' else 'watch' end into delivery_id, kind
+    from core.alerts as e
+    inner join core.alerts as a using (user_id)
+    inner join core.alert_deliveries as d on d.alert_id = a.alert_id
+    where e.alert_id = p_alert_id and a.alert_id <> p_alert_id and not e.is_drill and a.ended_at is null and not a.is_drill
+        and d.contact_id = p_contact_id and (p_address is null or d.address = p_address) and (a.is_duress or d.attempts > 0)
+    order by a.is_duress desc, a.cause = 'sos' desc
+    limit 1;
 end
 $$;
 
 comment on function ops.other_open_alarm(uuid, uuid, text) is
-'Returns a delivery to this contact, at p_address if given, for another alert of the walker that is still open although this one has ended. Returns null if there is none, and only then may the contact be given an all-clear. It is a security definer because a contact''s link opens only one alert.';
+'Finds the gravest other open alert of the same walker that this contact is told of, at p_address if given. Returns one of its deliveries and its kind: duress, sos or watch. Both are null if there is none, and only then may the contact be given an all-clear. It is a security definer because a contact''s link opens only one alert.';
 revoke all on function ops.other_open_alarm(uuid, uuid, text) from public;
 grant execute on function ops.other_open_alarm(uuid, uuid, text) to saferoute_api, saferoute_tasks;

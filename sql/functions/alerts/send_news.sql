@@ -28,7 +28,7 @@ begin
             -- The contact who ended the alert needs no message. Only their open apps are updated. But they must learn
             -- that another alert is still open (see core.delivery_message).
             else d.channel = 'live' or d.contact_id is distinct from p_alert.ended_by
-                or ops.other_open_alarm(p_alert.alert_id, d.contact_id, d.address) is not null
+                or (ops.other_open_alarm(p_alert.alert_id, d.contact_id, d.address)).kind is not null
         end
         and core.has_consent(d.alert_id, d.contact_id, d.recipient_id, d.address, true);
     return core.queue_deliveries(p_alert, p_kind, v_count) || core.notify_walker(p_alert, p_kind);

@@ -20,7 +20,8 @@ select json_build_object(
     'ended_at', a.ended_at,
     'ended_by', e.who -> 'ended_by',
     'ended_by_name', e.who -> 'ended_by_name',
-    'other_alarm_open', ops.other_open_alarm(a.alert_id, p_contact_id, null) is not null,
+    'other_alarm_open', o.kind is not null,
+    'other_alarm', o.kind,
     'lon', st_x(n.geom),
     'lat', st_y(n.geom),
     'accuracy_m', n.accuracy_m,
@@ -35,7 +36,8 @@ select json_build_object(
     'walk', a.kept_facts -> 'walk',
     'path', case when a.ended_at is null then core.alert_path(a.alert_id) else '[]' end
 )
-from core.alerts as a, core.alert_point(a) as n, core.who_ended(a, p_contact_id) as e (who), (
+from core.alerts as a, core.alert_point(a) as n, core.who_ended(a, p_contact_id) as e (who),
+    ops.other_open_alarm(a.alert_id, p_contact_id, null) as o, (
     select max(l.from_name) as from_name, max(l.language) as language
     from core.alert_deliveries as l
     where l.alert_id = p_alert_id and l.contact_id = p_contact_id

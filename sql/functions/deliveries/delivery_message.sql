@@ -30,10 +30,10 @@ begin
     v_place := core.place_in_words(v_city, v_alert.geom, v_alert.accuracy_m, p_delivery.language);
     if v_alert.ended_at is not null and p_delivery.address is not null then
         select d.* into v_warned from core.alert_deliveries as d
-        where d.delivery_id = (select ops.other_open_alarm(v_alert.alert_id, p_delivery.contact_id, p_delivery.address));
+        where d.delivery_id = (select o.delivery_id from ops.other_open_alarm(v_alert.alert_id, p_delivery.contact_id, p_delivery.address) as o);
         v_link := case when found then core.make_alert_link(v_warned) else v_link end;
     end if;
-    if v_is_only_start then
+    if v_is_only_start or v_alert.ended_at is null and v_alert.position_at < now() - interval '5 minutes' then
         v_destination := st_point((v_alert.kept_facts #>> '{walk,destination,0}')::float8, (v_alert.kept_facts #>> '{walk,destination,1}')::float8, 4326);
     end if;
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case

@@ -26,6 +26,11 @@ begin
             v_result := core.answer_warning(v_link);
         when 'home' then
             v_answer := core.end_walk_by_link(v_link, p_code);
+            -- If that was the duress code, the first message to her contacts must already say where she is.
+            perform core.follow_walker(v_link.user_id, json_build_array(json_build_object(
+                'recorded_at', now(), 'lon', p_lon, 'lat', p_lat, 'accuracy_m', p_accuracy_m
+            )))
+            where v_answer is null and p_code <> '';
             v_result := case when v_answer is null then core.answer_warning(v_link) end;
         when 'help' then
             perform core.raise_alert(null, v_link.user_id, v_link.journey_id, 'sos', p_lon, p_lat, null, false, false, p_accuracy_m => p_accuracy_m);

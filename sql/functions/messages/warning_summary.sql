@@ -7,6 +7,7 @@ select json_build_object(
         when a.alert_id is not null then 'alarm'
         when coalesce(w.state, 'ended') = 'ended' then 'ended'
         when w.state in ('late', 'overdue') then 'warned'
+        when core.watch_stage(w) = 'paused' then 'paused'
         else 'watching'
     end,
     'reason', coalesce(a.cause, w.reason),

@@ -5,11 +5,7 @@ as $$
 declare
     v_known_at constant timestamptz := greatest(p_watch.checked_in_at, p_watch.starts_at);
     v_check_in constant timestamptz := core.check_in_due_at(p_watch);
-    v_overdue constant timestamptz := case
-        -- A late walker who checks in gets ten more minutes.
-        when p_watch.checked_in_at >= p_watch.expected_at then p_watch.checked_in_at + interval '10 minutes'
-        else p_watch.expected_at
-    end;
+    v_overdue constant timestamptz := core.arrival_due_at(p_watch);
     v_silence constant timestamptz := case
         -- If the phone has never sent a position, set no deadline for its silence, and rely on the expected arrival
         -- time instead. If the watch has no expected arrival time, the deadline for silence still applies.

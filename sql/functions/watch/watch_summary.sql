@@ -13,6 +13,7 @@ begin
             'state_since', p_watch.state_since,
             'starts_at', p_watch.starts_at,
             'expected_at', p_watch.expected_at,
+            'arrival_due_at', core.arrival_due_at(p_watch),
             'eta', p_watch.eta,
             'check_in_every', p_watch.check_in_every,
             'checked_in_at', p_watch.checked_in_at,

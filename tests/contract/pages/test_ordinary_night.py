@@ -1,5 +1,7 @@
 """Browser tests of a night at home with a locked phone, and of shaking hands."""
 
+import asyncio
+
 from playwright.async_api import expect
 
 from tests.contract.pages.steps import (
@@ -14,6 +16,7 @@ from tests.contract.pages.steps import (
 )
 from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town
+from tests.support.waiting import eventually
 
 LINK = """
 select parameters ->> 'link' from core.outbound_messages where user_id = %s and template = %s
@@ -52,7 +55,10 @@ async def test_from_the_warning_she_is_home_in_two_taps(town: Town, phone: Phone
     await expect(phone.page.get_by_role("status")).to_contain_text("or we alert your contacts")
     assert await is_in_reach(phone.page.get_by_role("link", name="Call 911"))
     await phone.check("night-1-warning")
+    await phone.page.context.set_offline(True)
     await phone.tap("I’m home")
+    await expect(phone.page.get_by_role("alert")).to_contain_text("it keeps trying")
+    await phone.page.context.set_offline(False)
     await expect(phone.page.get_by_role("heading")).to_contain_text("Your walk is over")
     await expect(phone.button("I need help")).to_be_hidden()  # A double tap could hit it.
     await phone.check("night-2-home")
@@ -69,6 +75,21 @@ async def test_she_wakes_after_the_alarm_and_ends_it_with_her_code(town: Town, p
     await phone.check("night-3-alarm")
     await phone.page.keyboard.type("1234\n")
     await expect(phone.page.get_by_role("heading")).to_contain_text("Your walk is over")
+    assert alerts(town, phone) == ["resolved"]
+
+
+async def test_after_i_am_safe_in_the_console_she_can_end_the_walk_too(town: Town, phone: Phone):
+    await set_out(town, phone, "time")
+    late = "update core.watches set expected_at = now() where user_id = %s returning 1"
+    town.one(late, phone.walker.person)
+    for later in (1, 7, 13):
+        sweep(town, later)
+    await phone.page.reload()
+    await phone.page.locator("#alert-safe").click()
+    await expect(phone.page.get_by_role("dialog")).to_contain_text("still watching your walk")
+    await phone.check("night-5-safe")
+    await phone.tap("I’m home: end the walk")
+    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "state") == "ended")
     assert alerts(town, phone) == ["resolved"]
 
 

@@ -15,7 +15,7 @@ select tests.work();
 select tests.call_anonymously();
 select is(api.resolve_by_link(tests.link('ben@mail.example')) ->> 'state', 'resolved', 'a contact without an account can close an alert');
 select is(api.resolve_by_link(tests.link('ben@mail.example')) ->> 'closed_by_you', 'true', 'closing it again changes nothing');
-select is(tests.work(), '{23 resolved_by_name,25 resolved_by_name}', 'the other contacts are told who closed it');
+select is(tests.work(), '{00 own_alarm_resolved,23 resolved_by_name,25 resolved_by_name}', 'the other contacts are told who closed it');
 select throws_ok($$select api.resolve_by_link('guessed')$$, 'SR054', null, 'a guessed link closes nothing');
 
 -- An operator closes it.
@@ -26,7 +26,7 @@ set local role operator;
 select results_eq('select alert_id from ops.open_alerts', array[pg_temp.id(2)], 'an operator sees the open alerts');
 select is(array[ops.resolve_alert(pg_temp.id(2)), ops.resolve_alert(pg_temp.id(2))], '{t,f}', 'an operator can close an alert once');
 select is(
-    tests.work(), '{23 resolved_by_operator,25 resolved_by_operator,ben resolved_by_operator}',
+    tests.work(), '{00 own_alarm_resolved,23 resolved_by_operator,25 resolved_by_operator,ben resolved_by_operator}',
     'contacts are told that the operator closed it, and not that the walker is safe'
 );
 

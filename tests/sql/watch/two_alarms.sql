@@ -1,6 +1,6 @@
 -- What a friend reads on a night with a locked phone, when there is no position or more than one alarm.
 begin;
-select plan(14);
+select plan(18);
 create function pg_temp.after(p_time interval) returns text[] language sql security definer as $$
 select tasks.sweep_journeys(now() + p_time);
 select tasks.sound_alarm(now() + p_time);
@@ -43,12 +43,26 @@ select set_config('tests.first', tests.link('+442079460123'), true);
 select ok('23 alert_overdue' = any(pg_temp.misses_deadline()), 'a missed deadline after an SOS is news to her contacts');
 select ok(pg_temp.sms() @> '{"only_start": false, "lon": -1.98}', 'its SMS has the position of the SOS');
 select ok(pg_temp.page() @> '{"only_start": false, "lon": -1.98}', 'and so has its page');
+select is(pg_temp.page() ->> 'other_alarm', 'sos', 'the page of the weaker alarm does not hide the SOS');
+select set_config('tests.hers', pg_temp.her_link(), true);
 select tests.call_anonymously();
 select is(
     api.resolve_by_link(current_setting('tests.first')) ->> 'other_alarm_open', 'true', 'the page of the closed alarm warns of the open one'
 );
 select ok('23 other_alarm_open' = any(tests.work()), 'the friend who closed it gets the link of the open one');
 select is(api.resolve_by_link(tests.link('+442079460123')) ->> 'other_alarm_open', 'false', 'closing that one is the all-clear');
+select ok('00 own_alarm_resolved' = any(pg_temp.after('15 minutes')), 'she is told that somebody has closed her alarm');
+select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'paused', 'and her link does not claim that she is watched');
+
+select pg_temp.sets_out();
+select pg_temp.after('2 minutes');
+reset role;
+update core.journeys set started_at = started_at - interval '1 minute'
+where ended_at is null;
+select tests.call_anonymously();
+select api.check_in_by_link(pg_temp.her_link(), 'home', '9999', -1.976, 51.21);
+select tests.work();
+select ok(pg_temp.sms() @> '{"only_start": false, "lon": -1.976}', 'the first warning of duress says where she entered the code');
 
 -- The link in her warning.
 select pg_temp.sets_out();

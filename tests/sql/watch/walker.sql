@@ -24,7 +24,7 @@ select is(
     - array['state_since', 'starts_at', 'expected_at'],
     jsonb_build_object(
         'journey_id', pg_temp.walk(), 'state', 'active', 'reason', 'started', 'eta', null, 'check_in_every', null,
-        'checked_in_at', null, 'next_check_in_at', null, 'silence_after', '00:10:00', 'still_after', null,
+        'arrival_due_at', now() + interval '30 minutes', 'checked_in_at', null, 'next_check_in_at', null, 'silence_after', '00:10:00', 'still_after', null,
         'heard_at', null, 'grace', '00:05:00',
         'route', (select w.route::jsonb from way as w), 'deviation_m', 100, 'is_off_route', false, 'battery_floor', 15,
         'battery_pct', null, 'is_battery_low', false, 'alert_id', null, 'ended_at', null, 'located_at', null,
