@@ -7,17 +7,11 @@ default credentials or a metadata server.
 import json
 import threading
 import time
-from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from http import HTTPStatus
-from pathlib import Path
 from typing import Any
-from urllib.parse import quote
 
-import jwt
-from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
-from cryptography.hazmat.primitives.serialization import load_pem_private_key
-
+from common.firebase import KeyFileError, read_account
 from common.settings import Settings
 from worker.channels import Message, RefusedError, Sent, TakenLaterError, TryAgainError
 from worker.channels.web_push import notification_content
@@ -26,25 +20,11 @@ from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "fcm"
 _SERVICE = Service(PROVIDER)
-_SCOPE = "https://www.googleapis.com/auth/firebase.messaging"
-_AUDIENCE = "https://oauth2.googleapis.com/token"
-_GRANT = "urn:ietf:params:oauth:grant-type:jwt-bearer"
-# The longest lifetime that Google accepts for the signed JWT that we exchange for an access token.
-_ASSERTION_S = 3600
 _RENEW_BEFORE_S = 300
 _TTL_S = 4 * 3600
 """How long FCM keeps a message for a phone that is offline."""
 _QUOTA_WAIT_S = 60
 """The retry delay that Google's documentation asks for after a 429 response without Retry-After."""
-
-
-@dataclass(frozen=True, slots=True)
-class _Account:
-    project_id: str
-    email: str
-    token_url: str
-    key_id: str
-    key: RSAPrivateKey = field(repr=False)
 
 
 class Fcm:
@@ -54,9 +34,11 @@ class Fcm:
         """Raises RefusedError if there is no usable key file."""
         if settings.fcm_service_account is None:
             raise RefusedError("channel not configured")
-        self._account = _read_account(settings.fcm_service_account)
-        project = quote(self._account.project_id, safe="")
-        self._url = f"{settings.fcm_url.rstrip('/')}/v1/projects/{project}/messages:send"
+        try:
+            self._account = read_account(settings.fcm_service_account)
+        except KeyFileError as error:
+            raise RefusedError(str(error)) from None
+        self._url = self._account.send_url(settings.fcm_url)
         self._outgoing = outgoing
         self._lock = threading.Lock()
         self._access_token, self._renew_at = "", float("-inf")
@@ -95,22 +77,12 @@ class Fcm:
             self._lock.release()
 
     def _renew_token(self, until: float) -> None:
-        """Sign a JWT with the service account's key, and exchange it for an access token (RFC
-        7523).
-        """
-        account, now = self._account, int(time.time())
-        claims = {"iss": account.email, "scope": _SCOPE, "aud": _AUDIENCE}
-        assertion = jwt.encode(
-            {**claims, "iat": now, "exp": now + _ASSERTION_S},
-            account.key,
-            "RS256",
-            {"kid": account.key_id},
-        )
+        """Exchange a signed JWT for an access token."""
         answer = self._outgoing.request(
             "POST",
-            account.token_url,
+            self._account.token_url,
             within_s=until - time.monotonic(),
-            data={"grant_type": _GRANT, "assertion": assertion},
+            data=self._account.token_request(),
         )
         match answer.json():
             case {"access_token": str(token), "expires_in": int(seconds)}:
@@ -125,27 +97,10 @@ def key_file_problem(settings: Settings) -> str | None:
     """Return the problem with the configured key file, or None if there is none."""
     if settings.fcm_service_account is not None:
         try:
-            _read_account(settings.fcm_service_account)
-        except RefusedError as error:
-            return error.reason
+            read_account(settings.fcm_service_account)
+        except KeyFileError as error:
+            return str(error)
     return None
-
-
-def _read_account(path: Path) -> _Account:
-    try:
-        given = json.loads(path.read_bytes())
-        key = load_pem_private_key(given["private_key"].encode(), None)
-        names = ("project_id", "client_email", "token_uri", "private_key_id")
-        project_id, email, token_url, key_id = (str(given[name]) for name in names)
-    except OSError as error:
-        raise RefusedError(
-            f"SAFEROUTE_FCM_SERVICE_ACCOUNT cannot be read: {error.strerror}"
-        ) from None
-    except (ValueError, LookupError, TypeError, AttributeError):
-        key = None
-    if not isinstance(key, RSAPrivateKey):
-        raise RefusedError("SAFEROUTE_FCM_SERVICE_ACCOUNT is not a service account's key file")
-    return _Account(project_id, email, token_url, key_id, key)
 
 
 def _fcm_message(message: Message) -> dict[str, Any]:

@@ -2,15 +2,14 @@
 
 import re
 import smtplib
-import ssl
-from contextlib import suppress
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import format_datetime, parseaddr
-from urllib.parse import SplitResult, unquote, urlsplit
+from urllib.parse import urlsplit
 
 import idna
 
+from common import smtp
 from common.settings import Settings
 from worker.channels import Message, RefusedError, Sent, TakenLaterError, TryAgainError
 from worker.outside.outbound import Service, turn
@@ -18,16 +17,10 @@ from worker.outside.outgoing import CONNECT_S
 
 PROVIDER = "smtp"
 _SERVICE = Service(PROVIDER)
-_SCHEMES = ("smtp+starttls", "smtps", "smtp")
-_REPLY_S = 30.0
-"""Timeout for each SMTP reply before the e-mail's body is sent. It can be short, because a retry at
-that stage cannot cause a duplicate.
-"""
 _FINAL_REPLY_S = 600.0
 """Timeout for the reply to the e-mail's body, as in RFC 5321, 4.5.3.2.6. If we gave up sooner, the
 server might still deliver the e-mail, and our retry would be a duplicate.
 """
-_QUIT_S = 1.0
 _NOT_AVAILABLE = 421
 # Encode non-ASCII content, because not every server accepts 8-bit data.
 _POLICY = SMTP.clone(cte_type="7bit")
@@ -42,8 +35,9 @@ class Mail:
             raise RefusedError("channel not configured")
         self._url = urlsplit(settings.smtp_url.get_secret_value())
         # Reject an unknown scheme: treating it as smtp:// would send the password unencrypted.
-        if self._url.scheme not in _SCHEMES:
-            raise RefusedError(f"SAFEROUTE_SMTP_URL begins with none of {', '.join(_SCHEMES)}")
+        if self._url.scheme not in smtp.SCHEMES:
+            schemes = ", ".join(smtp.SCHEMES)
+            raise RefusedError(f"SAFEROUTE_SMTP_URL begins with none of {schemes}")
         address = parseaddr(settings.mail_from)[1]
         if "@" not in address:
             raise RefusedError("SAFEROUTE_MAIL_FROM holds no address")
@@ -63,11 +57,11 @@ class Mail:
 
     def _send(self, recipient: str, mail: EmailMessage) -> None:
         try:
-            server = _connect(self._url)
+            server = smtp.connect(self._url, CONNECT_S)
             try:
                 _transmit(server, self._sender, recipient, mail)
             finally:
-                _quit(server)
+                smtp.close(server)
         # It is safe to store this error's text, because smtplib writes it and it contains no e-mail
         # address. The text of the other errors is not stored.
         except smtplib.SMTPNotSupportedError as error:
@@ -116,7 +110,7 @@ def _deliverable(address: str) -> str:
         raise RefusedError("the domain of the address cannot exist") from None
 
 
-def _transmit(server: "_Connection", sender: str, recipient: str, mail: EmailMessage) -> None:
+def _transmit(server: smtp.Connection, sender: str, recipient: str, mail: EmailMessage) -> None:
     """Run the SMTP transaction, and return once the server has accepted the e-mail."""
     server.ehlo_or_helo_if_needed()
     policy, options = _POLICY, []
@@ -130,59 +124,6 @@ def _transmit(server: "_Connection", sender: str, recipient: str, mail: EmailMes
     server.send(re.sub(rb"(?m)^\.", b"..", mail.as_bytes(policy=policy)) + b".\r\n")
     server.reply_timeout_s = _FINAL_REPLY_S
     _expect(250, server.getreply())
-
-
-def _quit(server: "_Connection") -> None:
-    server.reply_timeout_s = _QUIT_S
-    with suppress(OSError, smtplib.SMTPException):
-        server.quit()
-    server.close()
-
-
-class _Connection(smtplib.SMTP):
-    """An SMTP connection whose timeout can be changed for each reply."""
-
-    reply_timeout_s = _REPLY_S
-
-    def getreply(self) -> tuple[int, bytes]:
-        """Read the next reply. Raises TimeoutError."""
-        if self.sock is not None:
-            self.sock.settimeout(self.reply_timeout_s)
-        try:
-            return super().getreply()
-        # smtplib reports a timeout as a disconnection, so raise the original TimeoutError instead.
-        except smtplib.SMTPServerDisconnected as error:
-            if isinstance(error.__context__, TimeoutError):
-                raise error.__context__ from None
-            raise
-
-
-class _TlsConnection(_Connection, smtplib.SMTP_SSL):
-    pass
-
-
-def _connect(url: SplitResult) -> _Connection:
-    """Connect, start TLS and log in, as the URL specifies."""
-    host = url.hostname or "localhost"
-    if url.scheme == "smtps":
-        server: _Connection = _TlsConnection(
-            host, url.port or 465, timeout=CONNECT_S, context=_tls()
-        )
-    else:
-        server = _Connection(host, url.port or 587, timeout=CONNECT_S)
-    try:
-        if url.scheme == "smtp+starttls":
-            server.starttls(context=_tls())
-        if url.username is not None:
-            server.login(unquote(url.username), unquote(url.password or ""))
-    except BaseException:
-        server.close()
-        raise
-    return server
-
-
-def _tls() -> ssl.SSLContext:
-    return ssl.create_default_context()
 
 
 def _expect(code: int, reply: tuple[int, bytes]) -> None:

@@ -7,13 +7,13 @@ from urllib.parse import urlsplit
 import httpx
 from pydantic import BaseModel, Field, NonNegativeInt, ValidationError
 
+from common.providers import OPENAI_URL
 from common.settings import Settings
 from common.waits import wait_s
 from worker.channels import RefusedError
 from worker.models import Answer, Ask, UnknownEndError, UnusableAnswerError, Usage
 from worker.models.calls import Calls, most_input_tokens, most_usage, parsed, reason_of
 
-_URL = "https://api.openai.com/v1"
 _OLD_LIMIT, _NEW_LIMIT = "max_tokens", "max_completion_tokens"
 
 
@@ -27,7 +27,7 @@ class ChatCompletions:
         """Configure the client from the `SAFEROUTE_AI_` settings."""
         self.light_model = settings.ai_light_model or ""
         self.strong_model = settings.ai_strong_model
-        self._url = (settings.ai_url or _URL).rstrip("/") + "/chat/completions"
+        self._url = (settings.ai_url or OPENAI_URL).rstrip("/") + "/chat/completions"
         # Servers name the token limit parameter differently, so guess the name from the host.
         # OpenAI's newer models reject `max_tokens`, and Ollama ignores `max_completion_tokens`.
         host = urlsplit(self._url).hostname or ""

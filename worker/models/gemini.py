@@ -10,13 +10,13 @@ from google import genai
 from google.genai import errors, types
 from pydantic import AliasPath, BaseModel, Field
 
+from common.providers import GEMINI_URL
 from common.settings import Settings
 from common.waits import details, wait_s
 from worker.channels import RefusedError, TryAgainError
 from worker.models import Answer, Ask, UnknownEndError, UnusableAnswerError, Usage
 from worker.models.calls import Calls, most_input_tokens, most_usage, parsed, reason_of
 
-_URL = "https://generativelanguage.googleapis.com"
 _STAND_IN_URL = "http://127.0.0.1:18102"
 _MODELS = ("gemini-3.5-flash-lite", "gemini-3.8-flash")
 """The default models: the light one writes the risk explanations, and the strong one reviews those
@@ -70,7 +70,7 @@ class Gemini:
         self.name = "stand-in" if self.is_stand_in else "gemini"
         self.light_model = settings.ai_light_model or _MODELS[0]
         self.strong_model: str | None = settings.ai_strong_model or _MODELS[1]
-        url = settings.ai_url or (_STAND_IN_URL if self.is_stand_in else _URL)
+        url = settings.ai_url or (_STAND_IN_URL if self.is_stand_in else GEMINI_URL)
         key = settings.ai_key.get_secret_value() if settings.ai_key else "stand-in"
         # Remove the API version from the end of the configured URL, because Google's client appends
         # the version itself.

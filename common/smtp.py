@@ -1,0 +1,70 @@
+"""Connections to the mail server, for the workers and for `saferoute check`."""
+
+import smtplib
+import ssl
+from contextlib import suppress
+from urllib.parse import SplitResult, unquote
+
+SCHEMES = ("smtp+starttls", "smtps", "smtp")
+_REPLY_S = 30.0
+"""Timeout for each SMTP reply before the e-mail's body is sent. It can be short, because a retry at
+that stage cannot cause a duplicate.
+"""
+_QUIT_S = 1.0
+
+
+class Connection(smtplib.SMTP):
+    """An SMTP connection whose timeout can be changed for each reply."""
+
+    reply_timeout_s = _REPLY_S
+
+    def getreply(self) -> tuple[int, bytes]:
+        """Read the next reply. Raises TimeoutError."""
+        if self.sock is not None:
+            self.sock.settimeout(self.reply_timeout_s)
+        try:
+            return super().getreply()
+        # smtplib reports a timeout as a disconnection, so raise the original TimeoutError instead.
+        except smtplib.SMTPServerDisconnected as error:
+            if isinstance(error.__context__, TimeoutError):
+                raise error.__context__ from None
+            raise
+
+
+class _TlsConnection(Connection, smtplib.SMTP_SSL):
+    pass
+
+
+def port(url: SplitResult) -> int:
+    """Return the URL's port, or the usual one of its scheme. Raises ValueError if it is invalid."""
+    return url.port or (465 if url.scheme == "smtps" else 587)
+
+
+def connect(url: SplitResult, timeout_s: float) -> Connection:
+    """Connect, start TLS and log in, as the URL specifies."""
+    host = url.hostname or "localhost"
+    if url.scheme == "smtps":
+        server: Connection = _TlsConnection(host, port(url), timeout=timeout_s, context=_tls())
+    else:
+        server = Connection(host, port(url), timeout=timeout_s)
+    try:
+        if url.scheme == "smtp+starttls":
+            server.starttls(context=_tls())
+        if url.username is not None:
+            server.login(unquote(url.username), unquote(url.password or ""))
+    except BaseException:
+        server.close()
+        raise
+    return server
+
+
+def _tls() -> ssl.SSLContext:
+    return ssl.create_default_context()
+
+
+def close(server: Connection) -> None:
+    """Send QUIT and close the connection, whatever the server replies."""
+    server.reply_timeout_s = _QUIT_S
+    with suppress(OSError, smtplib.SMTPException):
+        server.quit()
+    server.close()
