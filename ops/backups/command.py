@@ -11,7 +11,8 @@ import typer
 from ops import console
 from ops.backups import health as backup_health
 from ops.backups import pgbackrest, timelines
-from ops.backups.pgbackrest import Backup, Repository
+from ops.backups.health import megabytes
+from ops.backups.pgbackrest import Backup, BackupError, Repository
 from ops.errors import OperatorError
 from ops.progress import bar
 
@@ -46,11 +47,14 @@ def backup(
     if repository.is_standby():
         typer.echo("This machine's server is a standby: the primary's makes the backups.")
         return
+    # Refuse to create the folder, because after a lost mount it would be on the wrong disk.
+    if missing := backup_health.missing_folder(repository):
+        raise OperatorError(missing)
     repository.prepare()
     made = make(repository, full=full)
     typer.echo(
-        f"Backup {made.label}, {made.kind}: {_megabytes(made.stored_bytes)} "
-        f"of {_megabytes(made.database_bytes)}, {(made.ended - made.began).total_seconds():.0f} s."
+        f"Backup {made.label}, {made.kind}: {megabytes(made.stored_bytes)} "
+        f"of {megabytes(made.database_bytes)}, {(made.ended - made.began).total_seconds():.0f} s."
     )
 
 
@@ -66,8 +70,8 @@ def list_backups(as_json: console.AsJson = False) -> None:
             "backup": each.label,
             "kind": each.kind,
             "ended": each.ended if as_json else f"{each.ended:%Y-%m-%d %H:%M:%S}",
-            "database": each.database_bytes if as_json else _megabytes(each.database_bytes),
-            "stored": each.stored_bytes if as_json else _megabytes(each.stored_bytes),
+            "database": each.database_bytes if as_json else megabytes(each.database_bytes),
+            "stored": each.stored_bytes if as_json else megabytes(each.stored_bytes),
             "timeline": each.timeline,
             "state": "damaged" if each.is_damaged else "whole",
         }
@@ -101,8 +105,8 @@ def health(as_json: console.AsJson = False) -> None:
 
     Each problem comes with advice. For monitoring, the exit code is 0 if no problem is rated red, 1
     if one is, and 2 if the check itself failed. Red means that some point in time cannot be
-    restored: there is no backup from the last two days, WAL is not being archived, or some WAL was
-    dropped.
+    restored, now or soon: there is no backup from the last two days, the backup folder is missing
+    or too full for the next full backup, WAL is not being archived, or some WAL was dropped.
     """
     found = backup_health.read(pgbackrest.open_repository())
     if as_json:
@@ -122,7 +126,14 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
     kind = "full" if full or is_due else "incr"
     with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:
-        repository.run("backup", f"--type={kind}", "--log-level-console=detail", watch=watch)
+        try:
+            repository.run("backup", f"--type={kind}", "--log-level-console=detail", watch=watch)
+        except BackupError as error:
+            # Name the free space, because pgBackRest may report a full disk as a missing file.
+            if (free := backup_health.free_bytes(repository)) is None:
+                raise
+            room = f"{repository.location} has {megabytes(free)} free"
+            raise BackupError(f"The backup failed. {room}. {error}", error.code) from error
     return repository.backups()[-1]
 
 
@@ -140,7 +151,3 @@ def watched(title: str) -> Iterator[Callable[[str], None]]:
                 done = max(now, done)
 
         yield watch
-
-
-def _megabytes(size: int) -> str:
-    return f"{size / 1e6:,.1f} MB"

@@ -7,6 +7,7 @@ import re
 import shutil
 import socket
 import subprocess
+import sys
 import tempfile
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
@@ -55,6 +56,14 @@ class Backup:
     def timeline(self) -> int:
         """The server's timeline at the time of the backup."""
         return int(self.first_segment[:8], 16)
+
+
+@dataclass(frozen=True)
+class Database:
+    """A database's system identifier, which its standbys and restores share, and major version."""
+
+    identifier: int
+    version: int
 
 
 @dataclass(frozen=True)
@@ -121,14 +130,54 @@ class Repository:
         return "".join(lines)
 
     def prepare(self) -> None:
-        """Create the stanza (pgBackRest's record of a database server) if it does not exist yet."""
+        """Create the stanza (pgBackRest's record of a database server) if it does not exist yet.
+
+        Raises OperatorError if the repository holds the backups of another database. Taking it over
+        would stop that database's WAL archiving, and later expire its backups.
+        """
         try:
             self.run("stanza-create")
         except BackupError as error:
             if error.code != _EXIT_OTHER_SERVER:
                 raise
-            # PostgreSQL was upgraded, so upgrade the stanza. Older backups stay until they expire.
-            self.run("stanza-upgrade")
+            # pg_upgrade gives a database a new identifier, so a higher major version counts as the
+            # same database. A known identifier means that such an upgrade was undone.
+            is_upgraded = self.database().version > self.owners()[-1].version
+            if self.backups() and not is_upgraded and not self.knows_database():
+                raise OperatorError(
+                    f"{self.location} holds the backups of another database, and was not changed: "
+                    "send this server's backups to an empty path"
+                ) from error
+            self.run("stanza-upgrade")  # Older backups stay until they expire.
+
+    @property
+    def folder(self) -> Path | None:
+        """The repository's folder, or None if it is in a remote store such as S3."""
+        is_local = self._option("repo1-type", "posix") in ("posix", "cifs")
+        is_local = is_local and not self._option("repo1-host", "")
+        return Path(self._option("repo1-path")) if is_local else None
+
+    @property
+    def location(self) -> str:
+        """The repository's name in messages."""
+        return f"The backup folder {self.folder}" if self.folder else "The backup repository"
+
+    def database(self) -> Database:
+        """Identify the database in this machine's data folder. Its server need not be running."""
+        data = Path(self._option("pg1-path"))
+        # The system identifier is the first field of pg_control in every version of PostgreSQL.
+        identifier = (data / "global" / "pg_control").read_bytes()[:8]
+        version = int((data / "PG_VERSION").read_text())
+        return Database(int.from_bytes(identifier, sys.byteorder), version)
+
+    def owners(self) -> list[Database]:
+        """Return the databases that have used the repository. The last one uses it now."""
+        found = sorted(self._information().get("db", []), key=lambda entry: entry["id"])
+        return [Database(entry["system-id"], int(entry["version"])) for entry in found]
+
+    def knows_database(self) -> bool:
+        """Return whether this machine's database uses the repository, or has used it before."""
+        return self.database() in self.owners()
 
     def is_standby(self) -> bool:
         """Return whether this machine's server is a standby."""
@@ -160,14 +209,19 @@ class Repository:
             for each in self._archived(_HISTORY)
         }
 
-    def _option(self, name: str) -> str:
+    def _option(self, name: str, default: str | None = None) -> str:
+        """Return an option of pgBackRest. The environment overrides the configuration file."""
+        if given := _ENVIRONMENT_OPTIONS.get(f"PGBACKREST_{name.upper().replace('-', '_')}"):
+            return given
         try:
             found = re.search(rf"^{name}=(.*)$", self.config.read_text(), re.MULTILINE)
         except OSError as error:
             raise OperatorError(f"{self.config} cannot be read: {error.strerror}") from error
-        if found is None:
+        if found:
+            return found[1].strip()
+        if default is None:
             raise OperatorError(f"{self.config} does not say {name}")
-        return found[1].strip()
+        return default
 
     def _archived(self, pattern: re.Pattern[str]) -> Iterable[Stored]:
         archives = self._information().get("archive", [])

@@ -111,9 +111,8 @@ def _holds_foreign_backups(profile: Profile) -> bool:
         repository = replace(pgbackrest.open_repository(), config=draft)
         if not repository.run("repo-ls", "--io-timeout=10", f"backup/{STANZA}").strip():
             return False
-        # The destination holds backups. Treat them as ours only if this installation already has a
-        # primary and our passphrase decrypts them.
-        return not (primary.exists and repository.backups())
+        # Compare system identifiers, because two servers may well have the same passphrase.
+        return not (primary.exists and repository.knows_database())
     except BackupError as error:
         raise OperatorError(f"backups cannot use {destination.url}: {error}") from error
     finally:

@@ -1,10 +1,13 @@
 """Tests backups, point-in-time recovery and failing WAL archiving, on a dedicated server."""
 
 import hashlib
+import os
 import secrets
+import shutil
+import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
@@ -16,9 +19,11 @@ from common.settings import settings
 from ops.backups import archiving, recovery
 from ops.backups import command as backup
 from ops.backups import health as backup_health
+from ops.backups.destination import Destination
 from ops.backups.pgbackrest import Repository
 from ops.errors import OperatorError
 from ops.servers.postgres import Server
+from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
 from tests.support.waiting import wait_for
 
@@ -184,6 +189,58 @@ def test_health_reports_unarchived_and_dropped_wal(
         recovery.find_way(archived.repository, archived.moment())
     backup.make(archived.repository)
     assert backup_health.read(archived.repository).state == "green"
+
+
+def test_a_second_database_cannot_take_over_the_repository(archived: Archived) -> None:
+    first = archived.repository
+    if not first.backups():
+        backup.make(first)
+    folder = archived.server.data.parent.with_name("second")
+    server = Server(folder / "primary", free_port())
+    server.create_primary(first.variables["PGPASSWORD"], OPTIONS)
+    archiving.configure(folder, server, Destination(str(first.folder)))
+    second = replace(first, config=archiving.configuration(folder))
+    assert first.knows_database()
+    assert not second.knows_database()
+    server.start()
+    try:
+        with pytest.raises(OperatorError, match="holds the backups of another database"):
+            second.prepare()
+    finally:
+        server.stop("immediate")
+    assert first.owners() == [first.database()]
+
+
+def _moved_to(archived: Archived, folder: Path) -> Repository:
+    """Return a repository for the same server in another folder."""
+    config = archived.repository.config.with_name("moved.conf")
+    servers = archived.server.data.parent
+    archiving.configure(servers, archived.server, Destination(str(folder)), config)
+    return replace(archived.repository, config=config)
+
+
+def test_health_names_a_missing_folder(archived: Archived) -> None:
+    folder = archived.server.data.with_name("unmounted")
+    found = backup_health.read(_moved_to(archived, folder))
+    assert found.state == "red"
+    assert found.problems[0].startswith(f"The backup folder {folder} does not exist.")
+    assert found.facts["free bytes"] is None
+
+
+def test_health_says_that_the_next_backup_does_not_fit(archived: Archived) -> None:
+    folder = archived.server.data.with_name("small")
+    folder.mkdir()
+    mount = ["mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", folder]
+    if os.geteuid() != 0 or subprocess.run(mount, check=False).returncode:
+        pytest.skip("mounting a small disk needs root")
+    try:
+        shutil.chown(folder, "postgres", "postgres")
+        found = backup_health.read(_moved_to(archived, folder))
+    finally:
+        subprocess.run(["umount", folder], check=True)
+    assert found.facts["free bytes"] == 2**20
+    assert f"{folder} has 1.0 MB free" in found.problems[1]
+    assert "will not fit" in found.problems[1]
 
 
 @contextmanager
