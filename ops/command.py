@@ -13,11 +13,13 @@ from ops import (
     api_keys,
     checklist,
     keys,
+    psql,
     quarantine,
     replicas,
     risk,
     roll_command,
     run,
+    status_command,
     target,
     token,
 )
@@ -26,6 +28,7 @@ from ops.analysts import counts as analytics
 from ops.analysts import export
 from ops.backups import command as backup
 from ops.cities import command as cities
+from ops.command_groups import GroupedByTask
 from ops.crimes import command as crime
 from ops.crimes import incidents
 from ops.crimes import names as crime_names
@@ -74,13 +77,14 @@ READS = frozenset(
         *("partitions regions suggest", "pooler", "reference", "replicas status", "token"),
         *("plan traffic", "plan cost", "plan compare", "plan sensitivity", "plan explain"),
         *("plan inputs", "plan limits", "plan optimise", "plan charts"),
-        *("users find", "users receipt", "retention show", "export", "check"),
+        *("users find", "users receipt", "retention show", "export", "check", "status"),
     }
 )
 """Read-only commands. They may run without --on even if the machine has several installations."""
 
 app = typer.Typer(
     name="saferoute",
+    cls=GroupedByTask,
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,
@@ -117,6 +121,8 @@ app.add_typer(incidents.app, name="incidents")
 app.command()(roll_command.roll)
 # Keep `stack roll`, the former name of `saferoute roll`, as a hidden alias.
 stack.app.command("roll", hidden=True, help="The same as `saferoute roll`.")(roll_command.roll)
+app.command()(status_command.status)
+app.command(context_settings=psql.PASSES_OPTIONS)(psql.psql)
 app.command()(install.install)
 app.command()(checklist.check)
 app.command()(run.run)

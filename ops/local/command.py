@@ -32,6 +32,7 @@ from ops.local import (
     startup,
     unfinished,
 )
+from ops.local import logs as stack_logs
 from ops.local import public as publishing
 from ops.local import status as stack_status
 from ops.local.first_route import City
@@ -197,18 +198,19 @@ def status() -> None:
 
 @app.command()
 def logs(
-    lines: Annotated[int, typer.Option(help="How many lines of each log.")] = 30,
+    name: Annotated[
+        str | None,
+        typer.Argument(help="A program, such as `api-1`, or a kind, such as `api`. Default: all."),
+    ] = None,
+    lines: Annotated[int, typer.Option(min=0, help="How many lines of each log.")] = 30,
+    follow: Annotated[
+        bool, typer.Option("--follow", "-f", help="Keep showing new lines, until Ctrl-C.")
+    ] = False,
 ) -> None:
-    """Show the last lines of every log."""
+    """Show the last lines of one program's log, or of every log."""
     _select_platform(changes=False)
     service.continue_as_user()
-    profile = find_profile()
-    for name in ("supervisor", *profile.programs):
-        path = profile.supervisor.log(name)
-        typer.secho(f"==> {path} <==", bold=True)
-        if path.exists():
-            with path.open(errors="replace") as stream:
-                typer.echo("".join(stream.readlines()[-lines:]))
+    stack_logs.show(find_profile(), name, lines, follow=follow)
 
 
 @app.command()

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from ops.command_groups import by_task
 from ops.reference.markdown import table
 
 _HEAD = """\
@@ -18,29 +19,11 @@ directly after `saferoute`.
 
 The exit code is 0 on success, 1 if a check found a problem, and 2 on an error.
 """
-TASKS = {
-    "Run the platform": ("stack", "install", "check", "run", "roll", "demo"),
-    "Load data": (
-        *("import", "cities", "feeds", "crime-names", "crime-precision"),
-        *("refresh-risk", "quarantine", "incidents"),
-    ),
-    "Operate the database": ("migrate", "backup", "restore", "partitions", "replicas", "pooler"),
-    "Operate a cluster": ("ha",),
-    "People, keys and alerts": ("users", "retention", "api-keys", "keys", "token", "alerts"),
-    "Serve analysts": ("export", "refresh-analytics"),
-    "Plan and limit costs": ("plan", "ai"),
-    "Develop": ("reference",),
-}
-"""Maps each section heading of the page to the top-level commands listed under it. Commands that
-are missing here appear under `More`.
-"""
 
 
 def page(command: Any) -> str:
     """Return the page for the root `saferoute` command and all its subcommands."""
-    listed = {name for names in TASKS.values() for name in names}
-    more = tuple(name for name in command.commands if name not in listed)
-    tasks = (*TASKS.items(), ("More", more))
+    tasks = by_task(command).items()
     return _HEAD + "".join(_task_section(command, task, names) for task, names in tasks)
 
 
@@ -57,11 +40,10 @@ def leaves(command: Any, path: str = "saferoute") -> Iterator[tuple[str, Any]]:
             yield from leaves(child, f"{path} {name}")
 
 
-def _task_section(command: Any, task: str, names: tuple[str, ...]) -> str:
+def _task_section(command: Any, task: str, names: list[str]) -> str:
     sections = [
         _command_section(path, leaf)
         for name in names
-        if name in command.commands
         for path, leaf in leaves(command.commands[name], f"saferoute {name}")
     ]
     return f"\n## {task}\n" + "".join(sections) if sections else ""

@@ -2,6 +2,7 @@
 
 import subprocess
 from dataclasses import dataclass
+from pathlib import Path
 
 from ops.servers import programs
 
@@ -9,6 +10,11 @@ from ops.servers import programs
 @dataclass(frozen=True)
 class Systemd:
     """This host's systemd. The program `api-1` is the unit `saferoute-api-1.service`."""
+
+    def enabled(self) -> list[str]:
+        """Return the programs whose units start at boot, such as `api` and `worker@alarm`."""
+        units = Path("/etc/systemd/system").glob(f"*.wants/{_unit('*')}")
+        return sorted(unit.stem.removeprefix("saferoute-") for unit in units)
 
     def start_process(self, name: str) -> bool:
         """Start a program without waiting for it. Return False if it was already running."""

@@ -1,6 +1,7 @@
 """Tests a complete local installation, started as `make up` starts it."""
 
 import json
+import os
 import re
 import socket
 from functools import partial
@@ -10,11 +11,13 @@ import httpx
 import psycopg
 import pytest
 
+from ops.command import main
 from ops.servers.supervision import Supervisor
 from tests.support.command import saferoute, saferoute_here
+from tests.support.forked import Forked
 from tests.support.osm_text import node, way, write_text
 from tests.support.stack import BUS, EVERYTHING, OURS, Stack, four_ports, lets_in
-from tests.support.waiting import ask_until
+from tests.support.waiting import ask_until, wait_for
 
 _wait_until = partial(ask_until, seconds=60, pause_s=0.002)
 
@@ -116,6 +119,49 @@ def test_a_standby_does_not_hold_a_superusers_password(stack: Stack, name: str) 
     kept = (data / "saferoute.conf").read_text() + (data / "postgresql.auto.conf").read_text()
     assert "user=replicator" in kept
     assert stack.setting("SAFEROUTE_ADMIN_PASSWORD") not in kept
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ((), "primary|saferoute_owner"),
+        (("standby",), "replica|saferoute_owner"),
+        (("analysts",), "analysts|analyst"),
+        (("analysts", "-U", "postgres"), "analysts|postgres"),
+    ],
+)
+def test_psql_reaches_each_server(stack: Stack, words: tuple[str, ...], expected: str) -> None:
+    query = "select current_setting('cluster_name'), current_user"
+    done = saferoute("psql", *words, "-XAtc", query, **stack.environment, PGHOSTADDR="127.0.0.2")
+    assert done.stdout.strip() == expected, done.stderr
+
+
+def test_psql_names_the_servers_if_it_gets_another_word(stack: Stack) -> None:
+    done = saferoute("psql", "replica", **stack.environment)
+    assert (done.returncode, "primary, standby or analysts" in done.stderr) == (2, True)
+
+
+def test_logs_shows_one_program_or_one_kind(stack: Stack) -> None:
+    def shown(name: str) -> list[str]:
+        return re.findall(r"^==> .*/(.*)\.log <==$", stack.run("logs", name).stdout, re.M)
+
+    assert (shown("api-1"), shown("api")) == (["api-1"], ["api-1", "api-2"])
+    assert "there is no program ap: choose one of supervisor" in stack.run("logs", "ap").stderr
+
+
+def test_logs_follows_a_log(stack: Stack, tmp_path: Path) -> None:
+    output = tmp_path / "output"
+    words = ("saferoute", "stack", "logs", "primary", "--follow")
+    known = {**os.environ, **stack.environment}
+    process = Forked(main, *words, environment=known, stdout=output, stderr=tmp_path / "errors")
+    try:
+        wait_for(lambda: output.exists() and output.read_text(), "the last lines")
+        with stack.connect("admin", "primary") as admin:
+            admin.execute("do $$ begin raise log 'a new line'; end $$")
+        wait_for(lambda: "a new line" in output.read_text(), "the new line")
+    finally:
+        process.kill()
+        process.wait()
 
 
 def test_status_shows_each_standbys_lag(stack: Stack) -> None:
@@ -272,7 +318,7 @@ def test_up_succeeds_if_no_sample_walk_can_be_found(stack: Stack, tmp_path: Path
 def test_status_fails_while_a_program_is_down(stack: Stack) -> None:
     assert stack.run("status").returncode == 0
     Supervisor(stack.folder).stop_process("worker-default")
-    shown = stack.run("status")
+    shown = saferoute("status", **stack.environment)
     assert (shown.returncode, "Down: worker-default." in shown.stdout) == (1, True)
 
 

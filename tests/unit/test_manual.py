@@ -143,7 +143,7 @@ def unknown_word(words: list[str]) -> str | None:
     while words:
         known |= options(command)
         below = getattr(command, "commands", {})
-        if words[0].isupper() or command.name == "tool":  # `tool` passes its options through.
+        if words[0].isupper() or command.name in ("tool", "psql"):  # These pass options through.
             return None
         if words[0].startswith("-"):
             name = words.pop(0).partition("=")[0]
@@ -183,6 +183,13 @@ def test_settings_in_the_manual_exist() -> None:
         if name not in known and not name.startswith("SAFEROUTE_TEST")
     }
     assert not found
+
+
+def test_settings_in_the_manual_can_be_read_by_a_shell() -> None:
+    """The manual loads saferoute.env with `.`, where an unquoted space ends the value."""
+    unquoted = re.compile(r"^SAFEROUTE_\w+=[^'\"\s]+ +(?!#|SAFEROUTE_|make |saferoute )\S")
+    lines = [line for page in MANUAL for line in in_code(page.read_text())]
+    assert not [line for line in lines if unquoted.match(line)]
 
 
 def test_make_targets_in_the_manual_exist() -> None:
