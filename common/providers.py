@@ -25,6 +25,12 @@ def _matching(pattern: str, example: str) -> AfterValidator:
     return AfterValidator(checked)
 
 
+def _secret_url(url: SecretStr) -> SecretStr:
+    if re.fullmatch(r"https?://[^/?#\s]+\S*", url.get_secret_value()) is None:
+        raise ValueError("write an address that begins with https:// or http://")
+    return url
+
+
 _PHONE = r"\+[1-9][0-9]{6,14}"
 Phone = Annotated[str, _matching(_PHONE, "a phone number without spaces, as +15005550006")]
 Sender = Annotated[
@@ -89,6 +95,11 @@ class Providers(BaseSettings):
     )
     mail_from: str | None = Field(
         default=None, description="Sender of e-mails, as `Safe Route <alerts@example.org>`."
+    )
+    heartbeat_url: Annotated[SecretStr, AfterValidator(_secret_url)] | None = Field(
+        default=None,
+        description="Address that is called with GET after each passed self-test of the alarm, so "
+        "that an outside monitor notices when the calls stop.",
     )
     vapid_private_key: SecretStr | None = Field(
         default=None,

@@ -29,6 +29,7 @@ class State(Collector):
             state = database.call("queue_state")
             outside = database.call("outside_state")
             unreached = database.call("unreached_alerts")
+            self_test = database.call("self_test")
         except psycopg.Error:
             yield GaugeMetricFamily("saferoute_worker_database_up", _UP, 0)
             return
@@ -53,6 +54,16 @@ class State(Collector):
             "saferoute_alerts_unreached",
             "Real alerts of the last hour that have reached no contact after 30 seconds.",
             unreached,
+        )
+        yield GaugeMetricFamily(
+            "saferoute_self_test_age_seconds",
+            "Seconds since the self-test of the alarm last passed, or since the installation.",
+            self_test["age_s"],
+        )
+        yield GaugeMetricFamily(
+            "saferoute_self_test_duration_seconds",
+            "How long the last passed self-test took; NaN before the first.",
+            float("nan") if self_test["duration_s"] is None else self_test["duration_s"],
         )
         yield from _outside(outside)
 

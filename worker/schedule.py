@@ -1,6 +1,6 @@
 """The schedule of Celery beat. Every task is idempotent, so several hosts may run it at once."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from celery.schedules import BaseSchedule, crontab, schedule
@@ -31,6 +31,10 @@ ENTRIES = {
     "fetch_texts": _entry("fetch_texts", "bulk", crontab(minute="*/10"), 600),
     "tidy": _entry("tidy", "default", crontab(minute="*/10"), 600),
     "sweep_access": _entry("sweep_access", "default", crontab(), 60),
+    # The database decides whether a test is due. The old `last_run_at` makes beat ask as soon as it
+    # starts, so that the self-test is not overdue after the platform was stopped for a while.
+    "self_test": _entry("self_test", "default", crontab(), 60)
+    | {"last_run_at": datetime.fromtimestamp(0, UTC)},
     "sweep_reports": _entry("sweep_reports", "default", crontab(), 60),
     "spread_masters": _entry("spread_masters", "default", crontab(), 60),
     "rewrite_redis_files": _entry(

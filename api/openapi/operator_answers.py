@@ -34,6 +34,14 @@ COMPONENTS: dict[str, Schema] = {
             walks=record(under_way=WHOLE, unwatched=WHOLE, warned=WHOLE, in_alarm=WHOLE),
             alerts=record(open=WHOLE, unanswered=WHOLE, unanswered_since=nullable(TIME)),
         ),
+        self_test=record(
+            passed_at=nullable(TIME),
+            age_s=SECONDS,
+            duration_s=nullable(SECONDS),
+            started_at=nullable(TIME),
+            failures=WHOLE,
+            problem=nullable(TEXT),
+        ),
         concerns=list_of(
             record(concern=TEXT, title=TEXT, state=_LIGHT, says=list_of(TEXT), manual=_PAGE)
         ),

@@ -15,7 +15,7 @@ select
     d.next_attempt_at as last_due_at
 from core.alert_deliveries as d
 inner join core.alerts as a using (alert_id)
-where d.is_dead;
+where d.is_dead and d.user_id is distinct from core.self_test_user();
 comment on view ops.dead_letters is 'Messages about alerts that were abandoned, because the provider rejected them or the retries ran out. `saferoute alerts replay` sends them again. Recipients are not shown.';
 comment on column ops.dead_letters.cause is 'Why the alert was raised.';
 comment on column ops.dead_letters.alert_state is 'The alert''s current state. If the alert has ended, the message is seldom worth sending again.';

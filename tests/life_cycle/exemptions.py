@@ -26,6 +26,9 @@ _REASONS = {
         tasks.note_ai_trouble, tasks.offer_ai_model, tasks.reserve_ai_call, tasks.settle_ai_call,
         tasks.begin_outbound, tasks.end_outbound, tasks.claim_reply_look, tasks.note_reply_look
     """,
+    "It writes only the rows of the self-test's built-in account, which is no walker.": """
+        tasks.begin_self_test, tasks.finish_self_test
+    """,
     "Only the provider can call it. The function in schema tasks that it runs is called.": """
         POST /callbacks/twilio/status, POST /callbacks/twilio/voice
     """,

@@ -42,16 +42,24 @@ function meter(name, spent, amount, text) {
     make("span", { class: `bar ${share > 0.8 ? "high" : ""}`, "aria-hidden": "true" }, make("i", { style: { width: `${100 * share}%` } })));
 }
 
+// The age changes at every look, so it is written apart from the list, whose links keep the focus.
+function showSelfTest({ passed_at: at, age_s: age, duration_s: duration }) {
+  const text = at ? `Last passed ${since(age)} ago, in ${number(duration, 2)} s.` : "No test has passed yet.";
+  say(byId("self-test"), text);
+}
+
 async function concerns() {
-  const [{ concerns: found, activity, checked_at: at }, cities] = await Promise.all([asOperator("operator_concerns"), asOperator("cities")]);
+  const [{ concerns: found, activity, self_test: selfTest, checked_at: at }, cities] = await Promise.all([asOperator("operator_concerns"), asOperator("cities")]);
   const tiles = activityTiles(activity, cities);
   draw("activity", tiles.map((tile) => tile.textContent), tiles);
   say(byId("checked"), `Checked at ${clock(at)}`);
   draw("concerns", found, found.map(({ concern, title, state, says, manual: page }) =>
     make("li", { class: `concern ${state}`, id: `concern-${concern}` },
       make("strong", {}, title), make("span", { class: "tag" }, STATES[state]),
+      concern === "self_test" ? make("p", { id: "self-test" }) : [],
       says.map((text) => make("p", {}, withCommands(text))),
       make("span", {}, toManual(page), concern === "incidents" ? [" · ", make("a", { href: "/report#moderate" }, "Moderate")] : []))));
+  showSelfTest(selfTest);
 }
 
 async function partitions() {

@@ -11,6 +11,8 @@ from worker.outside.outbound import Service, turn
 from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "webhook"
+SELF_TEST_RECEIVER = "saferoute:self-test"
+"""The address of the self-test's receiver, which takes every message. Users cannot register it."""
 _SERVICE = Service(PROVIDER, at_once=8)
 """One host may use at most 8 of a worker's 16 webhook threads, so that a hanging host cannot block
 webhooks to other hosts.
@@ -38,6 +40,8 @@ class Webhook:
             "Idempotency-Key": f'"{message.idempotency_key}"',
             "Saferoute-Signature": signature(message.keys["secret"], int(time.time()), body),
         }
+        if message.address == SELF_TEST_RECEIVER:
+            return Sent(PROVIDER, message.idempotency_key)
         host = host_of(message.address)
         with turn(_SERVICE, host, within_s=TOTAL_S, is_alarm=message.is_alarm):
             raise_unless_taken(self._outgoing.post_to_endpoint(message.address, body, headers))

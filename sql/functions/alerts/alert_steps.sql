@@ -1,7 +1,10 @@
 create or replace function core.alert_steps(p_alert core.alerts) returns setof core.escalation_steps
 language sql stable parallel safe security invoker
 as $$
-select s.cause, (s.tier + p_alert.tier_offset)::smallint, s.after, s.who, s.channels
+select
+    s.cause, (s.tier + p_alert.tier_offset)::smallint, s.after, s.who,
+    -- Whatever the plan says, the self-test uses only its built-in webhook, which costs nothing.
+    case when p_alert.user_id = core.self_test_user() then '{webhook}' else s.channels end
 from core.escalation_steps as s
 where s.cause = (
     select e.cause

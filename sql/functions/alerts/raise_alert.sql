@@ -38,7 +38,8 @@ begin
     v_call.cause := p_cause;
     v_call.message := p_message;
     v_call.is_silent := coalesce(p_is_silent, false);
-    v_call.is_drill := coalesce(p_is_drill, false);
+    -- The SOS of the self-test is marked as a drill, which keeps it out of every figure about people.
+    v_call.is_drill := coalesce(p_is_drill, false) or p_user_id = core.self_test_user();
     v_call.raised_at := clock_timestamp();
     v_call.pressed_at := p_pressed_at;
     v_call.position_at := p_position_at;

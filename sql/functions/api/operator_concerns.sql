@@ -10,13 +10,14 @@ begin
     return json_build_object(
         'checked_at', clock_timestamp(),
         'activity', ops.activity(),
+        'self_test', (select to_json(t) from ops.self_test as t),
         'concerns', (select json_agg(to_json(c)) from ops.concerns() as c)
     );
 end
 $$;
 
 comment on function api.operator_concerns() is
-'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts.';
+'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts. `self_test` is the result of the platform''s test of its own alarm.';
 alter function api.operator_concerns() owner to saferoute_api;
 revoke all on function api.operator_concerns() from public;
 grant execute on function api.operator_concerns() to web_operator;

@@ -24,6 +24,10 @@ begin
         where d.alert_state not in ('active', 'acknowledged') or d.is_drill
         having count(*) > 0
         union all
+        select 'self_test', 2, p.sentence
+        from core.self_test_problem(clock_timestamp()) as p (sentence)
+        where p.sentence is not null
+        union all
         select
             'workers', case when q.key = 'alarm' then 2 else 1 end,
             format('Nobody takes tasks from the queue %s: %s wait, the first for %s.',
@@ -96,7 +100,8 @@ begin
         (5, 'services', 'Services outside', 'how-to/look-after-alerts'),
         (6, 'spending', 'Spending', 'how-to/look-after-spending'),
         (7, 'incidents', 'Reported incidents', 'how-to/moderate-reports'),
-        (8, 'feeds', 'Fresh crimes and maps', 'how-to/add-a-city')
+        (8, 'feeds', 'Fresh crimes and maps', 'how-to/add-a-city'),
+        (9, 'self_test', 'Self-test of the alarm', 'how-to/watch-the-alarm')
     ) as k (place, concern, title, manual)
     left join problems as p on p.concern = k.concern
     group by k.place, k.concern, k.title, k.manual

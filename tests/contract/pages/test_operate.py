@@ -36,6 +36,14 @@ async def test_the_top_of_the_page_shows_walks_alerts_and_the_age_of_the_data(
     await expect(figures).to_contain_text("unanswered, the oldest raised")
     await expect(figures).to_contain_text(re.compile(r"Town: up to \w+ \d+, 201\d"))
     await expect(page.get_by_role("table").first).to_contain_text("elsewhere")
+    self_test = page.locator("#concern-self_test")
+    await expect(self_test).to_contain_text("No test has passed yet.")
+    town.one(
+        "update core.self_test set passed_at = now() - interval '3 min', duration = '0.25 s' "
+        "returning 1"
+    )
+    await page.reload()
+    await expect(self_test).to_contain_text("Last passed 3 min ago, in 0.25 s.")
     await assert_accessible(page)
     checks = page.get_by_role("list", name="Health checks")
     await checks.get_by_role("link", name="What to do").first.click()

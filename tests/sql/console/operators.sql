@@ -4,13 +4,14 @@ select plan(19);
 
 select tests.name_contacts();
 reset role;
+update core.self_test set started_at = now();
 create function pg_temp.worst() returns text[] language sql as $$
 select array[c.state, c.says[1], c.manual] from ops.concerns() as c limit 1
 $$;
 select results_eq(
     -- Skip "replicas", because it depends on whether the test server has a standby.
     $$select c.concern from ops.concerns() as c where c.state = 'green' and c.concern <> 'replicas' order by 1$$,
-    array['feeds', 'incidents', 'partitions', 'services', 'spending', 'undelivered_alerts', 'workers'], 'all of the console''s health checks (concerns) are green at first'
+    array['feeds', 'incidents', 'partitions', 'self_test', 'services', 'spending', 'undelivered_alerts', 'workers'], 'all of the console''s health checks (concerns) are green at first'
 );
 
 select tests.zoe();

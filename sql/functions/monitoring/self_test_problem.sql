@@ -1,0 +1,22 @@
+create or replace function core.self_test_problem(p_now timestamptz) returns text
+language sql stable parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+select case
+    -- Tests start two minutes apart. After an installation or a restart of PostgreSQL, the first gets as long as any other.
+    when p_now - greatest(t.started_at, t.installed_at, pg_postmaster_start_time()) > interval '4 minutes' then format(
+        'No test has started for %s. %s', core.in_words(p_now - coalesce(t.started_at, t.installed_at)),
+        case
+            when (core.queue_state() #>> '{queues,default,oldest_s}')::float8 > 30
+                then 'No worker takes tasks from the queue default. Start the workers.'
+            else 'The scheduler seems to have stopped, so watched walks raise no alarm. Start worker-beat. If it runs, check the broker and worker-default.'
+        end)
+    -- A single failure is not reported, because a restart can cause one.
+    when t.failures > 1 then format('The last %s tests have failed. %s', t.failures, t.problem)
+end
+from core.self_test as t
+$$;
+
+comment on function core.self_test_problem(timestamptz) is
+'Says at which step the self-test of the alarm stops and what to do, or returns null if it needs no attention at the time p_now.';
+revoke all on function core.self_test_problem(timestamptz) from public;
