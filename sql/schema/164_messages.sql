@@ -2,7 +2,7 @@
 create table if not exists core.outbound_messages (
     message_id uuid primary key,
     user_id uuid,
-    channel text not null check (channel in ('sms', 'email', 'web_push', 'fcm', 'voice')),
+    channel text not null,
     address text not null,
     country text,
     prefix text not null,
@@ -27,7 +27,7 @@ create table if not exists core.outbound_messages (
 comment on table core.outbound_messages is 'SMS and e-mails of the last 30 days that are not about alerts. The API can add rows but not read their content, because they contain codes.';
 comment on column core.outbound_messages.message_id is 'UUIDv7. It is sent to the provider as the idempotency key.';
 comment on column core.outbound_messages.user_id is 'The user who triggered the message; null if nobody was signed in.';
-comment on column core.outbound_messages.channel is 'The channel: sms or email, or web_push, fcm or voice for a warning to a walker.';
+comment on column core.outbound_messages.channel is 'One of core.channels.';
 comment on column core.outbound_messages.address is 'The recipient: a number in E.164, or an e-mail address in lower case.';
 comment on column core.outbound_messages.country is 'Calling code of the number, as in core.message_costs; null for an e-mail.';
 comment on column core.outbound_messages.prefix is 'The group of addresses to which the recipient belongs, for sending limits: a phone number without its last four digits, or @ and the domain of an e-mail address.';
@@ -54,13 +54,13 @@ create index if not exists outbound_messages_address on core.outbound_messages (
 grant insert on core.outbound_messages to saferoute_api, saferoute_auth;
 
 create table if not exists core.message_costs (
-    channel text not null check (channel in ('sms', 'email', 'voice')),
+    channel text not null references core.channels,
     country text not null check (country ~ '^(\*|[1-9][0-9]*)$'),
     cost numeric not null check (cost >= 0),
     primary key (channel, country)
 );
 comment on table core.message_costs is 'Prices of messages. Change the rows to what your provider charges.';
-comment on column core.message_costs.channel is 'sms, email or voice.';
+comment on column core.message_costs.channel is 'One of core.channels.';
 comment on column core.message_costs.country is 'A calling code without +, or a longer prefix for numbers that cost more than the rest of their calling code (such as 1876, Jamaica). The longest match applies. A number that matches no row is charged at the highest price of its channel, so the row * sets a minimum for that price.';
 comment on column core.message_costs.cost is 'The price of one part of an SMS, one e-mail, or one call.';
 
@@ -83,7 +83,7 @@ create index if not exists alert_charges_old on core.alert_charges (charged_at);
 grant select, insert, update on core.alert_charges to saferoute_tasks;
 
 create table if not exists core.message_limits (
-    channel text not null check (channel in ('sms', 'email', 'voice')),
+    channel text not null references core.channels,
     scope text not null check (
         scope in ('number', 'prefix', 'country', 'spend', 'invitations', 'warnings', 'arrivals', 'notices', 'recoveries')
     ),
@@ -94,7 +94,7 @@ create table if not exists core.message_limits (
     check (subject = '*' or scope in ('prefix', 'country'))
 );
 comment on table core.message_limits is 'Limits on the number and cost of messages. A message must stay within every limit that matches it. If a prefix or country has rows of its own, they apply instead of the default rows, whose subject is *.';
-comment on column core.message_limits.channel is 'sms, email or voice.';
+comment on column core.message_limits.channel is 'One of core.channels.';
 comment on column core.message_limits.scope is 'What the limit counts. "number": the messages to one phone number or e-mail address. "prefix": the messages to all numbers that differ only in the last four digits, or to one e-mail domain. "country": the messages to one calling code. "spend": the total cost of all messages except alerts and warnings. "invitations", "warnings", "arrivals": one account''s messages of that kind. "notices": its notices about new access. "recoveries": its notices with an undo link or about a reset of the cancel code.';
 comment on column core.message_limits.subject is 'The prefix (+4420794600, @example.com) or country (44). * is the default for all that have no rows of their own.';
 comment on column core.message_limits.period is 'The length of the sliding window in which the limit applies.';

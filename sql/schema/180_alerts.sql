@@ -89,7 +89,7 @@ create table if not exists core.alert_deliveries (
     contact_id uuid,
     recipient_id uuid,
     kind text not null default 'alert',
-    channel text not null check (channel in ('live', 'sms', 'voice', 'email', 'web_push', 'webhook', 'fcm')),
+    channel text not null,
     address text,
     address_digest bytea not null,
     language text not null,

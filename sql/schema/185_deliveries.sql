@@ -1,6 +1,6 @@
 -- Retry policies, one row per channel. They apply to alert deliveries and to other messages.
 create table if not exists core.delivery_policies (
-    channel text primary key check (channel in ('sms', 'voice', 'email', 'web_push', 'webhook', 'fcm')),
+    channel text primary key references core.channels,
     attempts smallint not null check (attempts between 1 and 100),
     first_wait interval not null check (first_wait > '0'),
     longest_wait interval not null,
@@ -8,7 +8,7 @@ create table if not exists core.delivery_policies (
     check (longest_wait >= first_wait)
 );
 comment on table core.delivery_policies is 'How many times a message is tried, and the backoff between attempts. Adjust the rows to your providers'' requirements. Changes apply from the next failure.';
-comment on column core.delivery_policies.channel is 'sms, voice, email, web_push, fcm or webhook.';
+comment on column core.delivery_policies.channel is 'One of core.channels.';
 comment on column core.delivery_policies.attempts is 'The number of failed attempts after which a message is abandoned as a dead letter.';
 comment on column core.delivery_policies.first_wait is 'The maximum wait after the first failure. The maximum doubles with each further failure, and the actual wait is a random time up to that maximum (full jitter).';
 comment on column core.delivery_policies.longest_wait is 'The cap on the wait between attempts.';
@@ -17,9 +17,18 @@ insert into core.delivery_policies (channel, attempts, first_wait, longest_wait,
 ('sms', 8, '2 s', '2 min', '5 min'),
 ('voice', 5, '5 s', '2 min', '5 min'),
 ('email', 8, '5 s', '10 min', '30 min'),
-('web_push', 6, '2 s', '2 min', '5 min'),
-('fcm', 6, '2 s', '2 min', '5 min'),
 ('webhook', 8, '2 s', '10 min', '30 min')
+on conflict do nothing;
+-- Every other channel starts with this policy.
+insert into core.delivery_policies (channel, attempts, first_wait, longest_wait, longest_retry_after)
+select
+    c.channel,
+    6 as attempts,
+    '2 s' as first_wait,
+    '2 min' as longest_wait,
+    '5 min' as longest_retry_after
+from core.channels as c
+where c.address_kind <> 'account'
 on conflict do nothing;
 grant select on core.delivery_policies to saferoute_tasks;
 

@@ -58,7 +58,12 @@ select
     d.queued_at,
     d.from_name,
     -- The URLs of a contact's browsers and webhooks belong to the contact.
-    case when d.channel in ('sms', 'voice', 'email') then d.address end as address,
+    case
+        when d.channel in (
+            select k.channel from core.channels as k
+            where k.address_kind in ('phone', 'email')
+        ) then d.address
+    end as address,
     s.state,
     s.sent_at,
     s.delivered_at,

@@ -19,7 +19,8 @@ import psycopg
 
 from worker import database
 
-_SLOW = ("email", "web_push", "webhook", "fcm")
+_PROMPT = ("sms", "voice")
+"""The channels that are sent in the task's own thread. Every other one counts as slow."""
 _AT_ONCE = 16
 """The number of threads per channel in each process.
 
@@ -39,7 +40,7 @@ def attempt(claim: Mapping[str, Any], begun: float, work: Callable[[float], None
     there is still time to send. Normally that is `begun`. For a slow channel it is the time at
     which a pool thread starts the work, because the lease is renewed during the wait.
     """
-    if claim["channel"] in _SLOW:
+    if claim["channel"] not in _PROMPT:
         _attempts().add(claim["channel"], UUID(claim["claim_id"]), work)
     else:
         work(begun)
@@ -49,14 +50,14 @@ class _Attempts:
     def __init__(self) -> None:
         self._claims: set[UUID] = set()
         self._lock = threading.Lock()
-        self._threads = {
-            channel: ThreadPoolExecutor(_AT_ONCE, thread_name_prefix=channel) for channel in _SLOW
-        }
+        self._threads: dict[str, ThreadPoolExecutor] = {}
         threading.Thread(target=self._renew_leases, name="claims", daemon=True).start()
 
     def add(self, channel: str, claim_id: UUID, work: Callable[[float], None]) -> None:
         with self._lock:
             self._claims.add(claim_id)
+            if channel not in self._threads:
+                self._threads[channel] = ThreadPoolExecutor(_AT_ONCE, thread_name_prefix=channel)
         self._threads[channel].submit(self._do, claim_id, work)
 
     def _do(self, claim_id: UUID, work: Callable[[float], None]) -> None:

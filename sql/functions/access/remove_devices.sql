@@ -3,7 +3,7 @@ language sql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 delete from core.notification_endpoints as e
-where e.user_id = p_user_id and e.channel in ('web_push', 'fcm') and core.has_account(p_user_id)
+where e.user_id = p_user_id and e.channel in (select k.channel from core.channels as k where k.address_kind = 'device') and core.has_account(p_user_id)
     and (p_of_session is null or e.session_id = p_of_session)
     and (p_but_session is null or e.session_id is distinct from p_but_session)
 $$;

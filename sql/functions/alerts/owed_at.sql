@@ -9,7 +9,8 @@ begin
         -- Texts are rendered when they are sent, so a first tier that is still due will have the new information.
         return case when p_alert.tier > p_alert.tier_offset then greatest(clock_timestamp(), interval '1 minute' + (
             select max(d.due_at) from core.alert_deliveries as d
-            where d.alert_id = p_alert.alert_id and d.channel <> 'voice' and d.state <> 'cancelled' and d.due_at <= clock_timestamp()
+            where d.alert_id = p_alert.alert_id and d.state <> 'cancelled' and d.due_at <= clock_timestamp()
+                and d.channel in (select k.channel from core.channels as k where k.takes_news)
         )) end;
     end if;
     return clock_timestamp()

@@ -16,7 +16,8 @@ begin
         core.uuid_v7(), p_alert.alert_id, p_alert.user_id, d.contact_id, d.recipient_id, p_kind, d.channel,
         d.address, d.address_digest, d.language, v_count, clock_timestamp(), clock_timestamp(), d.endpoint_id, d.from_name
     from core.alert_deliveries as d
-    where d.alert_id = p_alert.alert_id and d.kind in ('alert', 'duress', 'updated') and d.channel <> 'voice'
+    where d.alert_id = p_alert.alert_id and d.kind in ('alert', 'duress', 'updated')
+        and d.channel in (select k.channel from core.channels as k where k.takes_news)
         -- Include every delivery that was attempted, even one that a worker is still sending, because it may arrive. A
         -- lapse is also reported to contacts whom no message has reached.
         and (d.attempts > 0 or p_kind = 'lapsed')

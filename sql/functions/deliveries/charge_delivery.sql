@@ -3,13 +3,14 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_channel constant core.channels := (select k from core.channels as k where k.channel = p_delivery.channel);
     v_country text;
     v_parts integer := 1;
 begin
-    if p_delivery.channel not in ('sms', 'voice', 'email') or p_delivery.claim_id is null then
+    if v_channel.is_billed is not true or p_delivery.claim_id is null then
         return;
     end if;
-    if p_delivery.channel <> 'email' then
+    if v_channel.address_kind = 'phone' then
         v_country := core.message_country(p_delivery.address);
     end if;
     if p_delivery.channel = 'sms' then

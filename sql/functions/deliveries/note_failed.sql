@@ -19,7 +19,7 @@ begin
     v_is_dead := core.put_off_delivery(v_delivery, p_error, p_retry_after_s, p_is_final, p_is_account_problem);
     -- Unregister a browser or app if the push service reports that it no longer exists. Keep a webhook, which may
     -- merely be misconfigured.
-    if p_is_final and p_error = 'endpoint gone' and v_delivery.channel in ('web_push', 'fcm') then
+    if p_is_final and p_error = 'endpoint gone' and v_delivery.channel in (select k.channel from core.channels as k where k.address_kind = 'device') then
         delete from core.notification_endpoints as e where e.endpoint_id = v_delivery.endpoint_id and e.url = v_delivery.address;
     end if;
     -- Record a problem with our account at the provider only once in the alert's event log, because the message can be

@@ -3,16 +3,18 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    -- These are never delayed: the first message to a contact, an all-clear, a warning of duress, and messages that
-    -- cost nothing.
-    if p_delivery.kind not in ('alert', 'updated') or p_delivery.channel not in ('sms', 'voice')
-        or p_delivery.kind = 'alert' and p_delivery.tier = 1
+    -- These are never delayed: the first message to a contact, an all-clear, a warning of duress, and messages on
+    -- channels whose capacity the walkers do not share.
+    if p_delivery.kind not in ('alert', 'updated') or p_delivery.kind = 'alert' and p_delivery.tier = 1
+        or p_delivery.channel not in (select k.channel from core.channels as k where k.address_kind in ('phone', 'topic', 'chat'))
     then
         return null;
     end if;
     if exists (
         select from core.alert_deliveries as d
-        where d.alert_id = p_delivery.alert_id and d.contact_id = p_delivery.contact_id and d.channel in ('sms', 'voice')
+        where d.alert_id = p_delivery.alert_id and d.contact_id = p_delivery.contact_id and d.channel in (
+                select k.channel from core.channels as k inner join core.channels as o using (address_kind) where o.channel = p_delivery.channel
+            )
             and d.state in ('sent', 'delivered', 'read', 'acknowledged')
     ) and (
         select count(*) from core.alerts as a

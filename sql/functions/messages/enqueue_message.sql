@@ -20,8 +20,8 @@ begin
     v_message.user_id := p_user_id;
     v_message.channel := p_channel;
     v_message.address := p_address;
-    v_message.country := case when p_channel in ('sms', 'voice') then core.message_country(p_address) end;
-    v_message.prefix := case when p_endpoint_id is null then core.message_prefix(p_channel, p_address) else '' end;
+    v_message.country := case when p_channel in (select k.channel from core.channels as k where k.address_kind = 'phone') then core.message_country(p_address) end;
+    v_message.prefix := core.message_prefix(p_channel, p_address);
     v_message.parts := core.message_parts(p_channel, p_template, p_language, p_parameters);
     v_message.cost := v_message.parts * core.message_price(p_channel, v_message.country);
     if p_purpose <> 'warnings' then

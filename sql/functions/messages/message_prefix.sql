@@ -1,7 +1,9 @@
 create or replace function core.message_prefix(p_channel text, p_address text) returns text
-language sql immutable strict parallel safe security invoker
+language sql stable strict parallel safe security invoker
 as $$
-select case when p_channel in ('sms', 'voice') then left(p_address, -4) else substring(p_address from '@[^@]*$') end
+select case k.address_kind when 'phone' then left(p_address, -4) when 'email' then substring(p_address from '@[^@]*$') else '' end
+from core.channels as k
+where k.channel = p_channel
 $$;
 
 comment on function core.message_prefix(text, text) is

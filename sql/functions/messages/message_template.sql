@@ -8,7 +8,7 @@ begin
         select json_build_object('subject', coalesce(t.subject, ''), 'body', t.body)
         from core.message_templates as t
         where t.template = message_template.p_template
-            and t.channel = case when message_template.p_channel in ('webhook', 'fcm') then 'web_push' else message_template.p_channel end
+            and t.channel = (select k.texts_of from core.channels as k where k.channel = message_template.p_channel)
             and t.language in (message_template.p_language, 'en')
         order by t.language = 'en'
         limit 1

@@ -19,7 +19,8 @@ begin
         'warnings', e.endpoint_id
     )
     from core.notification_endpoints as e
-    where e.user_id = p_user_id and e.channel in ('web_push', 'fcm') and p_ways in ('push', 'first', 'all');
+    where e.user_id = p_user_id and p_ways in ('push', 'first', 'all')
+        and e.channel in (select k.channel from core.channels as k where k.address_kind = 'device');
     v_is_told := found;
     if v_user.phone is not null and (p_ways in ('all', 'call') or p_ways in ('first', 'text') and not v_is_told) then
         v_is_told := core.enqueue_message(

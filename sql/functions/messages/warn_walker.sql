@@ -17,7 +17,10 @@ declare
     v_link text;
     v_parameters jsonb;
 begin
-    if not exists (select from core.notification_endpoints as e where e.user_id = p_watch.user_id and e.channel in ('web_push', 'fcm'))
+    if not exists (
+        select from core.notification_endpoints as e inner join core.channels as k using (channel)
+        where e.user_id = p_watch.user_id and k.address_kind = 'device'
+    )
         and (p_warning = 'check_in_due' or not exists (select from core.users as u where u.user_id = p_watch.user_id))
     then
         return;

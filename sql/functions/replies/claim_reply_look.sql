@@ -14,7 +14,7 @@ begin
     where l.provider = p_provider and l.looked_at < v_now - case
         when exists (
             select from core.alert_deliveries as d
-            where d.delivery_id >= v_hour_ago and d.channel in ('sms', 'voice') and d.attempts > 0
+            where d.delivery_id >= v_hour_ago and d.channel in (select k.channel from core.channels as k where k.takes_replies) and d.attempts > 0
         ) then interval '10 s'
         else interval '10 minutes'
     end

@@ -14,7 +14,7 @@ with told as (
     from core.alert_deliveries as d
     inner join core.alerts as a using (alert_id)
     where d.address = any(core.sender_numbers(p_from))
-        and d.channel in ('sms', 'voice') and d.kind in ('alert', 'duress', 'updated', 'reminder') and d.attempts > 0
+        and d.channel in (select k.channel from core.channels as k where k.takes_replies) and d.kind in ('alert', 'duress', 'updated', 'reminder') and d.attempts > 0
         and d.queued_at > now() - interval '30 days'
         -- Ignore deliveries that became due after the reply was sent, because the reply cannot refer to them. Compare
         -- whole seconds, because providers report no fractions.
