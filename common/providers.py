@@ -11,7 +11,7 @@ GEMINI_URL = "https://generativelanguage.googleapis.com"
 OPENAI_URL = "https://api.openai.com/v1"
 
 
-def _matching(pattern: str, example: str) -> AfterValidator:
+def matching(pattern: str, example: str) -> AfterValidator:
     """Return a validator that requires a string to match `pattern`.
 
     Its error message shows `example`, which is easier to read than the pattern.
@@ -32,17 +32,17 @@ def _secret_url(url: SecretStr) -> SecretStr:
 
 
 _PHONE = r"\+[1-9][0-9]{6,14}"
-Phone = Annotated[str, _matching(_PHONE, "a phone number without spaces, as +15005550006")]
+Phone = Annotated[str, matching(_PHONE, "a phone number without spaces, as +15005550006")]
 Sender = Annotated[
     str,
-    _matching(
+    matching(
         rf"{_PHONE}|[0-9]{{3,8}}|MG[0-9a-f]{{32}}",
         "a phone number without spaces, as +15005550006, a short code, as 12345, or the id of a "
         "messaging service, MG and 32 digits or letters a to f",
     ),
 ]
 AccountSid = Annotated[
-    str, _matching(r"AC[0-9a-f]{32}", "the Account SID: AC and 32 digits or letters a to f")
+    str, matching(r"AC[0-9a-f]{32}", "the Account SID: AC and 32 digits or letters a to f")
 ]
 
 
@@ -57,6 +57,11 @@ class Providers(BaseSettings):
         default=None,
         description="For development: folder for SMS, calls and e-mails that have no provider. "
         "They contain codes: never set it where strangers can sign up.",
+    )
+    providers_file: Path | None = Field(
+        default=None,
+        description="File (TOML) that lists SMS gateways and further mail servers, in the order "
+        "in which they are tried.",
     )
     twilio_account_sid: AccountSid | None = Field(
         default=None,

@@ -29,7 +29,7 @@ SUBJECTS = {
     "Workers": ("worker", "broker"),
     "Archives and backups": ("archive", "backup"),
     "Downloads of cities": ("geocoder", "map_index"),
-    "Messages": ("twilio", "smtp", "mail", "vapid", "fcm", "outbox", "loopback"),
+    "Messages": ("providers", "twilio", "smtp", "mail", "vapid", "fcm", "outbox", "loopback"),
     "Models": ("ai",),
     "Routing": ("rout", "google"),
 }
