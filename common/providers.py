@@ -41,6 +41,7 @@ Sender = Annotated[
         "messaging service, MG and 32 digits or letters a to f",
     ),
 ]
+Mailbox = Annotated[str, matching(r"[^@\s,;<>]+@[^@\s,;<>]+", "one address, as ops@example.org")]
 AccountSid = Annotated[
     str, matching(r"AC[0-9a-f]{32}", "the Account SID: AC and 32 digits or letters a to f")
 ]
@@ -100,6 +101,11 @@ class Providers(BaseSettings):
     )
     mail_from: str | None = Field(
         default=None, description="Sender of e-mails, as `Safe Route <alerts@example.org>`."
+    )
+    operator_email: Mailbox | None = Field(
+        default=None,
+        description="Address that is e-mailed when a concern or a problem of `saferoute check` "
+        "begins or ends.",
     )
     heartbeat_url: Annotated[SecretStr, AfterValidator(_secret_url)] | None = Field(
         default=None,

@@ -74,7 +74,8 @@ class Consumer(CeleryConsumer):
 
 def application(values: Settings) -> Celery:
     """Create the Celery application for these settings."""
-    tasks = ["worker.tasks", "worker.report_tasks", "worker.replies", "worker.self_test"]
+    tasks = ["worker.tasks", "worker.report_tasks", "worker.replies"]
+    tasks += ["worker.self_test", "worker.concern_mail"]
     tasks += ["worker.analyses.writing", "worker.analyses.overnight"]
     app = Celery("saferoute", include=tasks)
     is_ours = values.is_broker_postgresql

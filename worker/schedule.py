@@ -35,6 +35,7 @@ ENTRIES = {
     # starts, so that the self-test is not overdue after the platform was stopped for a while.
     "self_test": _entry("self_test", "default", crontab(), 60)
     | {"last_run_at": datetime.fromtimestamp(0, UTC)},
+    "mail_concerns": _entry("mail_concerns", "default", crontab(), 60),
     "sweep_reports": _entry("sweep_reports", "default", crontab(), 60),
     "spread_masters": _entry("spread_masters", "default", crontab(), 60),
     "rewrite_redis_files": _entry(

@@ -29,6 +29,9 @@ _REASONS = {
     "It writes only the rows of the self-test's built-in account, which is no walker.": """
         tasks.begin_self_test, tasks.finish_self_test
     """,
+    "It writes only what the operator has been e-mailed.": """
+        tasks.begin_concern_look, tasks.note_concerns, tasks.finish_concern_look
+    """,
     "Only the provider can call it. The function in schema tasks that it runs is called.": """
         POST /callbacks/twilio/status, POST /callbacks/twilio/voice
     """,

@@ -1,0 +1,22 @@
+create or replace function core.begin_concern_look(p_now timestamptz) returns json
+language sql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+-- An unfinished look is still running, or could not send its e-mail. It is repeated after five minutes.
+update core.concern_looks as l set looked_at = p_now, is_finished = false
+where not p_now between l.looked_at and l.looked_at + case when l.is_finished then interval '50 s' else interval '290 s' end
+returning json_build_object(
+    'is_check_due',
+    not p_now between l.checked_at and l.checked_at + interval '590 s'
+    -- Confirm a new problem at the next look, instead of ten minutes later.
+    or exists (
+        select from core.mailed_concerns as c
+        where c.is_from_check and c.seen_at = c.began_at and c.began_at > p_now - interval '10 minutes'
+    )
+)
+$$;
+
+comment on function core.begin_concern_look(timestamptz) is
+'Lets one worker a minute look for concerns to e-mail. Returns null to the others. is_check_due says whether the look must run `saferoute check`.';
+revoke all on function core.begin_concern_look(timestamptz) from public;
+grant execute on function core.begin_concern_look(timestamptz) to saferoute_tasks;

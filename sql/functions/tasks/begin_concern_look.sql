@@ -1,0 +1,12 @@
+create or replace function tasks.begin_concern_look() returns json
+language sql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+select core.begin_concern_look(now())
+$$;
+
+comment on function tasks.begin_concern_look() is
+'Claims the next look for concerns to e-mail to the operator. Returns {is_check_due}, or null if no look is due.';
+alter function tasks.begin_concern_look() owner to saferoute_tasks;
+revoke all on function tasks.begin_concern_look() from public;
+grant execute on function tasks.begin_concern_look() to worker;
