@@ -32,6 +32,7 @@ from redis.cluster import PRIMARY
 
 from common import tls
 from common.deadline import Deadline
+from common.redis_memory import FullNodes
 from common.redis_nodes import OnlyNode, TlsConnection, ask_importing
 from common.settings import Settings
 
@@ -116,6 +117,8 @@ class Redis(RedisCluster):
             lambda: asyncio.Semaphore(_CONNECTIONS)
         )
         self._troubles: dict[str, str] = {}
+        self.full = FullNodes()
+        """The masters that are full. They are not in `troubles`, because reads still work."""
         self._is_known = False
         self._needs_reconnect: set[str] = set()
         self._check_requested = asyncio.Event()
@@ -292,7 +295,7 @@ class Redis(RedisCluster):
 
     def _clear_trouble(self, name: str) -> None:
         if self._troubles.pop(name, None) is not None:
-            _log.warning("redis %s: no longer in the way", name)
+            _log.warning("Redis (%s) is available again.", name)
 
     async def _watch(self) -> None:
         """Check the cluster every few seconds, and immediately after a failed call."""
@@ -320,6 +323,7 @@ class Redis(RedisCluster):
         for name in self._troubles.keys() - {_CLUSTER, *(node.name for node in masters)}:
             # This node is no longer a master, so its problem no longer matters.
             self._clear_trouble(name)
+        self.full.keep_only([node.name for node in masters])
         await asyncio.gather(*(self._probe(node) for node in masters))
         self._is_known = bool(masters)
 
@@ -370,7 +374,7 @@ class Redis(RedisCluster):
         return all(nodes and (nodes[0].host, nodes[0].port) == address for nodes in owners)
 
     async def _probe(self, node: ClusterNode) -> None:
-        """Ping a master, and record whether it is available.
+        """Ping a master, and record whether it is available and whether it is full.
 
         If the master has failed before, or this is the first check, open fresh connections to it
         first.
@@ -390,8 +394,11 @@ class Redis(RedisCluster):
                 await node.execute_command("PING")
         except _CHECK_ERRORS as error:
             self._record_trouble(node.name, describe(error))
-        else:
-            self._clear_trouble(node.name)
+            return
+        self._clear_trouble(node.name)
+        # Ignore a failure, because a hosted Redis may refuse INFO.
+        with contextlib.suppress(*_CHECK_ERRORS), Deadline(BUDGET_S):
+            self.full.record(node.name, await node.execute_command("INFO", "memory"))
 
 
 _DISCONNECTS = (OSError, exceptions.ConnectionError, RuntimeError)

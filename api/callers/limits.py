@@ -180,8 +180,8 @@ class Limits:
             is_local = False
             if self._is_local:
                 self._log_redis_up()
-        except RedisGoneError:
-            self._log_redis_down()
+        except RedisGoneError as error:
+            self._log_redis_down(error)
             if endpoint_class in FAIL_CLOSED:
                 raise self._catalogue.contents.error("SR047") from None
             standing = self._count_locally(policy, subject, cost)
@@ -229,16 +229,16 @@ class Limits:
         error.extra["retry-after"] = str(max(math.ceil(reset), 1))
         return error
 
-    def _log_redis_down(self) -> None:
+    def _log_redis_down(self, error: RedisGoneError) -> None:
         if not self._is_local:
             self._is_local = True
-            logger.warning("calls are counted in this process: Redis is gone")
+            logger.warning("calls are counted in this process (Redis: %s)", error)
 
     def _log_redis_up(self) -> None:
         """Log the recovery, but only once all Redis masters are up. One successful command does not
         prove that, because it reaches only one master.
         """
-        if self._redis.is_up:
+        if self._redis.is_up and not self._redis.full.sentences:
             self._is_local = False
             logger.warning("calls are counted in Redis again")
 

@@ -34,7 +34,8 @@ class SignIn(Collector):
             "Redis does not answer": self._redis.is_up,
             "no primary database server answers": self._servers.states()["primary"] > 0,
         }
-        return [obstacle for obstacle, is_met in needs.items() if not is_met]
+        unmet = [obstacle for obstacle, is_met in needs.items() if not is_met]
+        return unmet + self._redis.full.sentences
 
     def collect(self) -> Iterator[Metric]:
         """Yield the gauge for `/metrics`."""

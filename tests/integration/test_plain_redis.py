@@ -2,10 +2,12 @@
 
 import asyncio
 from contextlib import asynccontextmanager
+from types import SimpleNamespace
 
 import pytest
 
 from api.live.subscriber import Subscriber
+from api.monitoring.sign_in import SignIn
 from api.redis_pipeline import RedisPipeline
 from common.redis import Redis, RedisGoneError
 from common.settings import Settings
@@ -39,6 +41,30 @@ async def client_with(**settings):
 def client_at(*ports):
     hosts = ",".join(f"127.0.0.1:{port}" for port in ports)
     return client_with(redis_hosts=hosts, redis_password=PASSWORD)
+
+
+async def test_a_full_redis_is_named_in_the_log_and_as_an_obstacle_to_signing_in(tmp_path, caplog):
+    with plain_redis(tmp_path, "--maxmemory", "4mb") as port, connect(port) as direct:
+        async with client_at(port) as client:
+            servers = SimpleNamespace(states=lambda: {"primary": 1})
+            settings = Settings(session_secret="s" * 40)
+            sign_in = SignIn(settings, SimpleNamespace(is_ready=True), client, servers)
+
+            async def obstacles_once(*, is_full):
+                async with asyncio.timeout(PATIENCE_S):
+                    while bool(sign_in.obstacles()) != is_full:
+                        client.look_again()
+                        await asyncio.sleep(0.02)
+                return sign_in.obstacles()
+
+            assert sign_in.obstacles() == []
+            direct.setrange("ballast", 5 * 2**20, "x")
+            (obstacle,) = await obstacles_once(is_full=True)
+            assert obstacle.startswith(f"Redis at 127.0.0.1:{port} is full (4 MB)")
+            assert caplog.text.count(obstacle) == 1
+            assert await client.delete("ballast") == 1
+            await obstacles_once(is_full=False)
+            assert "has room again" in caplog.text
 
 
 async def assert_everything_works(client):

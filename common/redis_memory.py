@@ -1,0 +1,44 @@
+"""Notice that a Redis master is full. It then answers pings and reads, but refuses writes."""
+
+import logging
+from collections.abc import Collection, Mapping
+from typing import Any
+
+_FULL = 0.99
+"""The share of its limit at which a node counts as full. A full node hovers just around the limit,
+because keys expire and clients' buffers shrink.
+"""
+
+_log = logging.getLogger(__name__)
+
+
+class FullNodes:
+    """The masters that were full at their last check."""
+
+    def __init__(self) -> None:
+        self._sentences: dict[str, str] = {}
+
+    @property
+    def sentences(self) -> list[str]:
+        """One sentence for an operator about each full master."""
+        return list(self._sentences.values())
+
+    def record(self, node: str, memory: Mapping[str, Any]) -> None:
+        """Take a node's reply to INFO MEMORY, and log it if the node became full or recovered."""
+        limit = memory.get("maxmemory", 0)
+        used = memory.get("used_memory", 0) - memory.get("mem_not_counted_for_evict", 0)
+        # With another policy, Redis deletes keys instead of refusing writes.
+        if limit and used >= _FULL * limit and memory.get("maxmemory_policy") == "noeviction":
+            sentence = (
+                f"Redis at {node} is full ({limit / 2**20:.0f} MB), so people cannot sign in. "
+                "Raise its maxmemory: see docs/how-to/tune-the-servers.md."
+            )
+            if node not in self._sentences:
+                _log.error("%s", sentence)
+            self._sentences[node] = sentence
+        elif self._sentences.pop(node, None):
+            _log.warning("Redis at %s has room again.", node)
+
+    def keep_only(self, masters: Collection[str]) -> None:
+        """Forget the nodes that are no longer masters."""
+        self._sentences = {node: text for node, text in self._sentences.items() if node in masters}
