@@ -10,17 +10,11 @@ from common.settings import settings
 from ops import logins
 from ops.backups.destination import Destination
 from ops.backups.pgbackrest import STANZA
-from ops.servers import private, templates
+from ops.servers import private, sizing, templates
 from ops.servers.postgres import Server
 
 _TEMPLATE = FILES / "deploy" / "pgbackrest" / "pgbackrest.conf.j2"
 _LOCAL = Destination()
-QUEUE = "4GiB"
-"""The maximum amount of WAL that may wait to be archived.
-
-Beyond it, pgBackRest drops WAL, so that a failing archive cannot fill the disk. The value matches
-`max_slot_wal_keep_size`, PostgreSQL's limit on the WAL kept for a lagging standby.
-"""
 
 
 def configuration(servers: Path) -> Path:
@@ -51,8 +45,13 @@ class Paths:
     data: Path
 
 
-def render(paths: Paths, port: int, passphrase: str, destination: Destination = _LOCAL) -> str:
-    """Render pgBackRest's configuration, which contains the passphrase."""
+def render(
+    paths: Paths, port: int, passphrase: str, queue_mb: int, destination: Destination = _LOCAL
+) -> str:
+    """Render pgBackRest's configuration, which contains the passphrase.
+
+    If more than `queue_mb` of WAL waits to be archived, pgBackRest drops it to save the disk.
+    """
     return templates.render(
         _TEMPLATE,
         paths=paths,
@@ -60,7 +59,7 @@ def render(paths: Paths, port: int, passphrase: str, destination: Destination = 
         options=destination.options,
         passphrase=passphrase,
         days=settings().backup_days,
-        queue=QUEUE,
+        queue=f"{queue_mb}MiB",
         stanza=STANZA,
     )
 
@@ -87,5 +86,6 @@ def configure(
     config = configuration(servers)
     repository = destination.path or config.with_name("repository")
     paths = Paths(repository, config.with_name("lock"), primary.data)
-    text = render(paths, primary.port, logins.password("backup_passphrase"), destination)
+    queue_mb = sizing.this_machine(servers).retained_wal_mb
+    text = render(paths, primary.port, logins.password("backup_passphrase"), queue_mb, destination)
     return private.write(file or config, text, "postgres")

@@ -376,6 +376,7 @@ def _join_redis(cluster: Cluster) -> None:
         for node in nodes:
             silent = f"{node.name} at {node.host} does not answer"
             wait(partial(node.answers, password), 30, silent)
+            node.apply(password)
         if not mark.exists():
             # Do not reset a healthy Redis Cluster just because the marker file `redis.ready` is
             # missing. The Redis Cluster may have been created by a command that used another state

@@ -27,7 +27,6 @@ DATABASE = "saferoute"
 _BUS_OFFSET = 10_000  # Redis's default cluster bus port is the client port plus this.
 POSTGRES_OPTIONS = {
     **OPTIONS,
-    "shared_buffers": "128MB",
     # 300 connections are enough for the workers of seven hosts. The limit is deliberately generous,
     # because raising it later requires restarting every server.
     "max_connections": "300",
@@ -64,10 +63,9 @@ DCS: dict[str, Any] = {
     "postgresql": {
         "use_pg_rewind": True,
         "use_slots": True,
-        "parameters": POSTGRES_OPTIONS,
     },
 }
-"""The part of Patroni's dynamic configuration that does not depend on the number of hosts."""
+"""The part of Patroni's dynamic configuration that does not depend on the inventory."""
 
 
 def dcs(inventory: Inventory) -> dict[str, Any]:
@@ -77,7 +75,12 @@ def dcs(inventory: Inventory) -> dict[str, Any]:
     example, one of the two standbys is enough. After a failover, the new primary therefore has
     every acknowledged commit, as long as a majority of the hosts survives.
     """
-    return {**DCS, "synchronous_node_count": len(inventory.hosts) // 2}
+    parameters = {**POSTGRES_OPTIONS, **inventory.machine.postgres(), **inventory.postgresql}
+    return {
+        **DCS,
+        "postgresql": {**DCS["postgresql"], "parameters": parameters},
+        "synchronous_node_count": len(inventory.hosts) // 2,
+    }
 
 
 def render(
@@ -101,7 +104,7 @@ def render(
     if host is None:
         return found
     found[place.etc / "etcd.yaml"] = File(text("etcd.yaml.j2", values), "etcd", 0o640)
-    found[place.etc / "pgbackrest.conf"] = _backups(place, secrets)
+    found[place.etc / "pgbackrest.conf"] = _backups(inventory, place, secrets)
     backup = File(text("backup.env.j2", values), "postgres", 0o600)
     found[place.etc / "backup.env"] = backup
     for member in ("patroni", "patroni-analysts"):
@@ -144,6 +147,7 @@ def redis_nodes(inventory: Inventory, host: Host, place: Place) -> list[RedisNod
         RedisNode(
             *(place.data / f"redis-{number}", port, port + _BUS_OFFSET, str(host.address)),
             identity=identities.identity(place, "redis") if inventory.tls else None,
+            settings=inventory.machine.redis(len(ports.REDIS_PORTS)) | inventory.redis,
         )
         for number, port in enumerate(ports.REDIS_PORTS, 1)
     ]
@@ -194,10 +198,11 @@ def _gateway(values: Mapping[str, Any], gateway: Gateway) -> dict[Path, File]:
     }
 
 
-def _backups(place: Place, secrets: Secrets) -> File:
+def _backups(inventory: Inventory, place: Place, secrets: Secrets) -> File:
     data = place.data / "patroni"
     paths = archiving.Paths(place.backups, data / "pgbackrest", data / "pgdata")
-    written = archiving.render(paths, ports.POSTGRES_PORT, secrets.backup)
+    queue_mb = inventory.machine.retained_wal_mb
+    written = archiving.render(paths, ports.POSTGRES_PORT, secrets.backup, queue_mb)
     return File(written, "postgres", 0o600)
 
 
@@ -213,13 +218,16 @@ def _patroni(values: Mapping[str, Any], member: str) -> File:
         own = archiving.options(values["place"].etc / "pgbackrest.conf")
     else:
         own = {name: value for name, value in ANALYST_OPTIONS.items() if OPTIONS.get(name) != value}
+        # This standby shares its host with another server, so it gets a quarter of the buffers.
+        own["shared_buffers"] = values["inventory"].machine.postgres(4)["shared_buffers"]
     values = {**values, "member": member, "dcs": dcs(values["inventory"]), "own_options": own}
     return File(text("patroni.yaml.j2", values), "postgres", 0o600)
 
 
 def text(template: str, values: Mapping[str, object]) -> str:
     """Render a template from `deploy/ha`."""
-    return templates.render(TEMPLATES / template, **values, ports=ports, database=DATABASE)
+    body = templates.render(TEMPLATES / template, **values, ports=ports, database=DATABASE)
+    return templates.header("Change the inventory instead: see deploy/README.md.") + body
 
 
 def supervisors_configuration(**values: object) -> str:

@@ -10,10 +10,15 @@ from pydantic import BaseModel, Field, ValidationError, model_validator
 from common.places import FILES
 from common.settings import Settings
 from ops.errors import OperatorError
+from ops.servers.sizing import Machine
 
 DEFAULT = FILES / "deploy" / "ha" / "inventory.toml"
 Name = Annotated[str, Field(pattern=r"^[a-z][a-z0-9]{0,5}$")]
 """A host's name. It is short because it becomes part of a network interface's name."""
+OwnSettings = dict[
+    Annotated[str, Field(pattern=r"^[a-z][a-z0-9_.-]*$")],
+    Annotated[str, Field(pattern=r'^[^"\\\n]*$', coerce_numbers_to_str=True)],
+]
 
 ETCD_PORT, ETCD_PEER_PORT = 2379, 2380
 PATRONI_PORT, ANALYSTS_PATRONI_PORT = 8008, 8009
@@ -70,6 +75,14 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     both. If this is unset and `tls` is on, nginx presents the certificate that the cluster's
     private authority issued.
     """
+    memory_gb: float = Field(default=4, ge=2, le=100_000)
+    """The memory of the smallest host, for which PostgreSQL and Redis are sized."""
+    disk_gb: float = Field(default=40, ge=2, le=10_000_000)
+    """The size of the smallest host's data disk, which limits the WAL."""
+    postgresql: OwnSettings = {}
+    """The operator's own PostgreSQL settings, which override the generated ones."""
+    redis: OwnSettings = {}
+    """The operator's own Redis settings, which override the generated ones."""
 
     @model_validator(mode="before")
     @classmethod
@@ -102,6 +115,11 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     def everyone(self) -> tuple[Host, ...]:
         """All hosts, followed by the gateways."""
         return (*self.hosts, *self.gateways)
+
+    @property
+    def machine(self) -> Machine:
+        """The size of a host."""
+        return Machine(int(self.memory_gb * 1024), int(self.disk_gb * 1024))
 
     @property
     def scheme(self) -> str:

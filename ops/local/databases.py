@@ -1,5 +1,6 @@
 """Create, copy, configure and start the PostgreSQL servers of a local installation."""
 
+from contextlib import suppress
 from functools import partial
 
 import psycopg
@@ -7,10 +8,14 @@ import psycopg
 from common.settings import settings
 from ops import logins
 from ops.backups import archiving
+from ops.errors import OperatorError
 from ops.local.profile import Profile
 from ops.progress import step
 from ops.schema import sources
 from ops.servers.nodes import Node
+
+_NEEDED_AT_ONCE = ("port", "archive_mode", "shared_preload_libraries")
+"""The settings whose change restarts a server, because the platform does not work without them."""
 
 
 def start_primary(profile: Profile) -> None:
@@ -23,6 +28,7 @@ def start_primary(profile: Profile) -> None:
         supervisor.stop_process(node.name)
         with step("Creating the primary"):
             node.server.create_primary(logins.password("admin_password"), node.options, node.hba)
+            node.server.check_settings()
     with step(f"Primary on 127.0.0.1:{node.server.port}"):
         supervisor.start_process(node.name)
         supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
@@ -85,16 +91,45 @@ def wait_for_replay(profile: Profile) -> None:
 
 
 def configure(profile: Profile, node: Node) -> None:
-    """Update a server's configuration files, and stop or reload the server if they changed.
+    """Update a server's configuration files, and make it reload them.
 
     The files may have been written by an older Safe Route, or before a switchover swapped the
-    primary and a standby.
+    primary and a standby. Settings that need a restart wait for one (see `pending_restart`), except
+    for `_NEEDED_AT_ONCE`: if one of those changed, the server is stopped for the caller to start.
     """
     primary = profile.primary.server if node.server.is_standby else None
-    if node.configure(primary, logins.password("replicator_password")):
+    before = node.server.written(_NEEDED_AT_ONCE)
+    node.configure(primary, logins.password("replicator_password"))
+    node.server.check_settings()
+    node.server.admit(node.hba)
+    if node.server.written(_NEEDED_AT_ONCE) != before:
         profile.supervisor.stop_process(node.name)
-    if node.server.admit(node.hba) and profile.supervisor.process(node.name).runs:
-        node.server.reload()
+    elif profile.supervisor.process(node.name).runs:
+        # Reload even if our files are unchanged, because the operator may have edited theirs. This
+        # fails if the server is only just starting, and then it reads the files anyway.
+        with suppress(OperatorError):
+            node.server.reload()
+
+
+def pending_restart(node: Node) -> list[str]:
+    """Return the changed settings that a running server will only use after a restart."""
+    with psycopg.connect(_admin(node), autocommit=True) as connection:
+        # Reading this view parses the files, so the answer does not depend on a finished reload.
+        connection.execute("select count(*) from pg_file_settings")
+        query = "select name from pg_settings where pending_restart order by name"
+        return [name for (name,) in connection.execute(query)]
+
+
+def configure_redis(profile: Profile) -> None:
+    """Write the Redis nodes' settings, and apply them to running nodes without a restart.
+
+    A node whose port or password has changed is stopped for the caller to start.
+    """
+    password = logins.password("redis_password")
+    for node in profile.redis:
+        has_changed = node.configure(password)
+        if profile.supervisor.process(node.name).runs and not node.apply(password) and has_changed:
+            profile.supervisor.stop_process(node.name)
 
 
 def _admin(node: Node) -> str:

@@ -24,7 +24,7 @@ from ops.errors import OperatorError
 from ops.local import environment, public
 from ops.local.public import Public
 from ops.progress import step
-from ops.servers import nginx, redis_cluster, supervision
+from ops.servers import nginx, redis_cluster, sizing, supervision
 from ops.servers import postgres as cluster
 from ops.servers.nginx import Gateway
 from ops.servers.nodes import Node, analysts_standby, api_server
@@ -37,7 +37,6 @@ _TO_BUS = 10_000  # Redis's default cluster bus port is the client port plus thi
 _REDIS_NODES = 6
 NAMES = "SAFEROUTE_SERVER_NAMES"
 GATEWAY_HOST = "SAFEROUTE_GATEWAY_HOST"
-_SMALL_OPTIONS = {"shared_buffers": "128MB"}
 
 
 @dataclass(frozen=True)
@@ -310,7 +309,11 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
     known = environment.read(folder / "saferoute.env")
     site, is_small = public.read(known), len(values.redis_nodes) == 1
     options = archiving.options(archiving.configuration(servers))
-    options |= _SMALL_OPTIONS if is_small else {}
+    is_shared = values.analyst_host in values.hosts
+    machine = sizing.this_machine(servers)
+    is_server = site is not None or public.is_reached_by_others(values.public_url)
+    sizes = (machine if is_server else machine.shared).postgres(len(values.hosts) + (not is_shared))
+    options |= sizes
     ours = processes(values, is_small=is_small)
     address = f"{known.get(GATEWAY_HOST, '127.0.0.1')}:{values.gateway_port}"
     gateway = gateway_of(servers, ours, address)
@@ -321,9 +324,8 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
         # through another proxy on this machine. Trust the proxies that the settings list.
         gateway = replace(gateway, proxies=tuple(filter(None, values.trusted_proxies.split(","))))
     analysts = analysts_standby(
-        Server(servers / "analysts", values.analyst_host[1]), values.database
+        Server(servers / "analysts", values.analyst_host[1]), values.database, sizes
     )
-    is_shared = values.analyst_host in values.hosts
     return Profile(
         folder=folder,
         servers=servers,
@@ -333,7 +335,11 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
         ),
         analysts=None if is_shared else analysts,
         redis=tuple(
-            RedisNode(servers / f"redis-{number}", port, None if is_small else port + _TO_BUS)
+            RedisNode(
+                *(servers / f"redis-{number}", port, None if is_small else port + _TO_BUS),
+                settings=machine.redis(1 if is_small else _REDIS_NODES // 2),
+                own_file=servers / redis_cluster.OWN_SETTINGS,
+            )
             for number, (_, port) in enumerate(values.redis_nodes, 1)
         ),
         gateway=gateway,

@@ -114,9 +114,7 @@ def _start_redis(profile: Profile) -> None:
         for node in profile.redis:
             profile.supervisor.stop_process(node.name)
             node.empty()
-    for node in profile.redis:
-        if node.configure(password):
-            profile.supervisor.stop_process(node.name)
+    databases.configure_redis(profile)
     first, last = profile.redis[0], profile.redis[-1]
     title = f"Redis Cluster on 127.0.0.1:{first.port} to {last.port}"
     with step(title if first.bus_port else f"Redis on 127.0.0.1:{first.port}"):

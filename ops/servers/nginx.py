@@ -148,7 +148,7 @@ class Gateway:
     def render(self) -> str:
         """Return the text of nginx.conf."""
         _, files = resource.getrlimit(resource.RLIMIT_NOFILE)
-        return templates.render(
+        return templates.header("See docs/reference/gateway.md.") + templates.render(
             TEMPLATE,
             gateway=self,
             vital=VITAL,

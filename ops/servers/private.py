@@ -6,6 +6,12 @@ from pathlib import Path
 from stat import S_IMODE
 
 
+def create(path: Path, text: str, owner: str) -> None:
+    """Create a file for the operator to edit, unless it exists already."""
+    if not path.exists():
+        write(path, text, owner, 0o640)
+
+
 def write(path: Path, text: str, owner: str | None = None, mode: int = 0o600) -> bool:
     """Replace a file atomically, and return whether it changed.
 

@@ -5,25 +5,28 @@ If we are root, every node runs as the user `redis`, which Debian's package crea
 
 import getpass
 import os
+import shlex
 import shutil
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 
 import redis
-from redis.exceptions import RedisError
+from redis.exceptions import RedisError, ResponseError
 
 from ops.errors import OperatorError
-from ops.servers import private, programs
+from ops.servers import private, programs, templates
 from ops.servers.identity import Identity
 from ops.servers.waiting import wait
 
 SLOTS = 16384
 OPTIONS = {
-    # 16 MB per node is enough for the sign-in sessions, plus the messages that are buffered for
-    # live gateways that have stopped reading.
+    # This is the limit of the tests' nodes. An installation sets its own (see sizing.py).
     "maxmemory": "16mb",
+    # Keep a person's sessions in the compact encoding. A session is longer than the default of 64
+    # bytes, beyond which Redis builds a whole hash table for each person.
+    "hash-max-listpack-value": "1024",
     # Disconnect a live gateway that has stopped reading, once 1 MB of messages is buffered for it.
     # It reconnects later. The buffer counts towards maxmemory, so with the default limit of 32 MB
     # it could fill Redis, and nobody could sign in.
@@ -47,9 +50,12 @@ OPTIONS = {
     "repl-diskless-sync-delay": "0",
 }
 """The settings of every node, apart from its ports, folder and password."""
-# The maxmemory of a standalone Redis. It holds all keys, so it gets more than a cluster's three
-# masters together (3 x 16 MB).
-_STANDALONE_MAXMEMORY = "64mb"
+OWN_SETTINGS = "redis.local.conf"
+_OWN_SETTINGS_TEXT = """\
+# Your own settings for every Redis node here, such as `maxmemory 2gb`. Safe Route never changes
+# this file, and it overrides redis.conf. Run `saferoute stack up` after an edit, to check and
+# apply it.
+"""
 
 
 def user() -> str:
@@ -88,6 +94,10 @@ class RedisNode:
     host: str = "127.0.0.1"
     identity: Identity | None = None
     """If set, all client and cluster connections use TLS."""
+    settings: Mapping[str, str] = field(default_factory=dict, hash=False)
+    """The installation's settings, such as the memory limit. They override `OPTIONS`."""
+    own_file: Path | None = None
+    """The operator's file of settings, which is read last."""
 
     @property
     def name(self) -> str:
@@ -104,7 +114,43 @@ class RedisNode:
         self.data.mkdir(parents=True, exist_ok=True)
         if os.geteuid() == 0:
             shutil.chown(self.data, "redis", "redis")
+        if self.own_file:
+            private.create(self.own_file, _OWN_SETTINGS_TEXT, "redis")
         return private.write(self.configuration, self.render(password, options), "redis")
+
+    def apply(self, password: str) -> bool:
+        """Apply the settings to the running node. Return False if it does not answer.
+
+        Raises OperatorError if Redis rejects a setting, because it would not start with it either.
+        """
+        wanted = {**OPTIONS, **self.settings, **self._own_settings()}
+        try:
+            with self.connect(password) as client:
+                for name, value in wanted.items():
+                    self._set(client, name, value)
+        except RedisError:
+            return False
+        return True
+
+    def _set(self, client: "redis.Redis", name: str, value: str) -> None:
+        try:
+            client.config_set(name, value)
+        except ResponseError as error:
+            # Redis takes a few valid settings only when it starts.
+            if "can't set immutable" not in str(error) and "can't set protected" not in str(error):
+                raise OperatorError(
+                    f"Redis rejects the setting {name}, so correct "
+                    f"{self.own_file or 'the inventory'}: {error}"
+                ) from error
+
+    def _own_settings(self) -> dict[str, str]:
+        """Parse the operator's file."""
+        lines = self.own_file.read_text().splitlines() if self.own_file else []
+        try:
+            found = [shlex.split(line) for line in lines if not line.lstrip().startswith("#")]
+        except ValueError as error:
+            raise OperatorError(f"{self.own_file} has an unbalanced quotation mark") from error
+        return {words[0].lower(): " ".join(words[1:]) for words in found if words}
 
     def render(self, password: str, options: Mapping[str, str] = OPTIONS) -> str:
         """Return the text of redis.conf."""
@@ -117,11 +163,14 @@ class RedisNode:
             "requirepass": password,
             "masterauth": password,
         }
-        text = {**fixed, **options, **self._encryption()}
+        text = {**fixed, **options, **self.settings, **self._encryption()}
         if self.bus_port is None:
             text = {name: value for name, value in text.items() if not name.startswith("cluster-")}
-            text["maxmemory"] = _STANDALONE_MAXMEMORY
-        return "".join(f'{name} "{value}"\n' for name, value in text.items())
+        if self.own_file:
+            text["include"] = str(self.own_file)
+        place = self.own_file or "the table [redis] of the inventory"
+        header = templates.header(f"Put your own settings into {place}.")
+        return header + "".join(f'{name} "{value}"\n' for name, value in text.items())
 
     def _encryption(self) -> dict[str, str]:
         if self.identity is None:

@@ -23,6 +23,7 @@ from ops.backups.destination import Destination
 from ops.backups.pgbackrest import Repository
 from ops.errors import OperatorError
 from ops.servers.postgres import Server
+from ops.servers.sizing import Machine
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
 from tests.support.waiting import wait_for
@@ -95,7 +96,7 @@ def archived(cluster_directory: Path) -> Iterator[Archived]:
         patch.setenv("SAFEROUTE_DATABASE", TEMPLATE)
         # Limit the queue of unarchived WAL to two segments, so that a third makes it overflow. All
         # three are then dropped without being archived.
-        patch.setattr(archiving, "QUEUE", "40MiB")
+        patch.setattr(Machine, "retained_wal_mb", 40)
         settings.cache_clear()
         server.configure({**OPTIONS, **archiving.options(config)})
         archiving.configure(folder, server)

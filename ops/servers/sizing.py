@@ -1,0 +1,95 @@
+"""Size PostgreSQL and Redis for the memory and disk of their machine."""
+
+import os
+import shutil
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path, PurePosixPath
+
+_MB = 2**20
+_PLATFORM_MB = 1024
+"""The memory that is set aside for the API, the workers, the route engine and the system."""
+MOST_WAL_MB = 4096
+
+
+@dataclass(frozen=True)
+class Machine:
+    """A machine's memory, and the size of the disk that holds its data, in MiB."""
+
+    memory_mb: int
+    disk_mb: int
+
+    @property
+    def shared(self) -> "Machine":
+        """The part of the machine that PostgreSQL may count on if it is somebody's workstation."""
+        return Machine(min(self.memory_mb, 4096), min(self.disk_mb, 48 * 1024))
+
+    def postgres(self, servers: int = 1) -> dict[str, str]:
+        """Return the settings of each of this many PostgreSQL servers on the machine."""
+        usable = max(self.memory_mb - _PLATFORM_MB, 0)
+        sizes = {
+            "shared_buffers": _rounded(usable // 4 // servers, 128, 32 * 1024),
+            # The servers share the kernel's cache, and the planner only takes this as a hint.
+            "effective_cache_size": _rounded(usable * 2 // 3, 512, usable),
+            "maintenance_work_mem": _rounded(usable // 16 // servers, 64, 1024),
+            "max_wal_size": _rounded(self.disk_mb // 16 // servers, 256, MOST_WAL_MB),
+            # A standby that falls further behind than this is rebuilt from a new copy.
+            "max_slot_wal_keep_size": self.retained_wal_mb,
+        }
+        return {name: f"{size}MB" for name, size in sizes.items()}
+
+    @property
+    def retained_wal_mb(self) -> int:
+        """The most WAL that is kept for a disconnected standby or a failing archive, so that
+        neither can fill the disk.
+        """
+        return _rounded(self.disk_mb // 8, 512, MOST_WAL_MB)
+
+    def redis(self, parts: int = 1) -> dict[str, str]:
+        """Return the settings of a Redis node that gets one of `parts` of an eighth of the memory.
+
+        The limit is only a ceiling: Redis allocates no more than its keys need.
+        """
+        return {"maxmemory": f"{max(self.memory_mb // 8 // parts, 64)}mb"}
+
+
+def this_machine(data: Path) -> Machine:
+    """Measure this machine, with the disk on which the folder `data` is or will be.
+
+    Free memory and free space are ignored, because the settings would change with every start.
+    """
+    physical = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
+    existing = next(path for path in (data, *data.parents) if os.access(path, os.F_OK))
+    memory = min([physical, *memory_limits()])
+    return Machine(memory // _MB, shutil.disk_usage(existing).total // _MB)
+
+
+def memory_limits(root: Path = Path("/")) -> Iterator[int]:
+    """Yield the memory limits, in bytes, of this process's control group and of its ancestors.
+
+    A container sees the memory of its whole host, and only these limits say how much it may use.
+    """
+    groups, mount = root / "proc/self/cgroup", root / "sys/fs/cgroup"
+    for line in groups.read_text().splitlines() if groups.exists() else []:
+        _, controllers, name = line.split(":", 2)
+        if not controllers:
+            top, file = mount, "memory.max"
+        elif "memory" in controllers.split(","):  # Version 1 of control groups.
+            top, file = mount / "memory", "memory.limit_in_bytes"
+        else:
+            continue
+        group = PurePosixPath(name.lstrip("/"))
+        for folder in (group, *group.parents):
+            with suppress(
+                OSError, ValueError
+            ):  # Without a limit, the file is absent or says "max".
+                yield int((top / folder / file).read_text())
+
+
+def _rounded(size: int, least: int, most: int) -> int:
+    """Limit a size, and round it down to a multiple of 64 MiB.
+
+    Rounding keeps a kernel update, which changes the usable memory a little, from changing it.
+    """
+    return max(min(size, most) // 64 * 64, least)

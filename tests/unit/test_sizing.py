@@ -1,0 +1,68 @@
+"""The sizes of PostgreSQL and Redis on different machines, and in a cluster."""
+
+from pathlib import Path
+
+import pytest
+
+from ops.errors import OperatorError
+from ops.ha import files, inventory, place
+from ops.servers import sizing
+from ops.servers.sizing import Machine
+
+GB = 1024
+
+
+def test_a_small_machine_with_a_small_disk_keeps_room_for_the_platform() -> None:
+    machine = Machine(1960, 10 * GB)
+    assert machine.postgres() == {
+        "shared_buffers": "192MB",
+        "effective_cache_size": "576MB",
+        "maintenance_work_mem": "64MB",
+        "max_wal_size": "640MB",
+        "max_slot_wal_keep_size": "1280MB",
+    }
+    assert machine.redis() == {"maxmemory": "245mb"}
+    assert Machine(512, GB).postgres(3)["shared_buffers"] == "128MB"
+
+
+def test_the_servers_of_one_machine_share_its_memory() -> None:
+    machine = Machine(16 * GB, 500 * GB)
+    assert [machine.postgres(n)["shared_buffers"] for n in (1, 3)] == ["3840MB", "1280MB"]
+    assert machine.shared.postgres(3)["shared_buffers"] == "256MB"
+
+
+@pytest.mark.parametrize(
+    ("groups", "limits"),
+    [
+        ("0::/", {"memory.max": "2048"}),
+        ("0::/pods/one", {"pods/memory.max": "2048", "pods/one/memory.max": "max"}),
+        ("5:cpu:/\n4:memory:/docker/one\n0::/", {"memory/memory.limit_in_bytes": "2048"}),
+    ],
+)
+def test_the_limit_of_a_container_is_found(
+    tmp_path: Path, groups: str, limits: dict[str, str]
+) -> None:
+    content = {f"sys/fs/cgroup/{name}": text for name, text in limits.items()}
+    for name, text in {**content, "proc/self/cgroup": groups}.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(f"{text}\n")
+    assert list(sizing.memory_limits(tmp_path)) == [2048]
+
+
+def _inventory(folder: Path, tables: str) -> inventory.Inventory:
+    text = inventory.DEFAULT.read_text().replace("memory_gb = 2", "memory_gb = 16")
+    (folder / "cluster.toml").write_text(text + tables)
+    return inventory.read(folder / "cluster.toml")
+
+
+def test_a_cluster_is_sized_by_its_inventory_whose_own_settings_win(tmp_path: Path) -> None:
+    cluster = _inventory(tmp_path, "[postgresql]\nmax_connections = 400\n[redis]\nhz = 20\n")
+    parameters = files.dcs(cluster)["postgresql"]["parameters"]
+    assert (parameters["shared_buffers"], parameters["max_connections"]) == ("3840MB", "400")
+    node = files.redis_nodes(cluster, cluster.hosts[0], place.real(15))[0]
+    assert {'maxmemory "1024mb"', 'hz "20"'} <= set(node.render("password").splitlines())
+
+
+def test_a_setting_that_would_break_its_file_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(OperatorError, match=r"redis\.hz"):
+        _inventory(tmp_path, '[redis]\nhz = "20\\nport 1"\n')
