@@ -3,6 +3,7 @@
 import smtplib
 import ssl
 from contextlib import suppress
+from typing import Any
 from urllib.parse import SplitResult, unquote
 
 SCHEMES = ("smtp+starttls", "smtps", "smtp")
@@ -16,7 +17,10 @@ _QUIT_S = 1.0
 class Connection(smtplib.SMTP):
     """An SMTP connection whose timeout can be changed for each reply."""
 
-    reply_timeout_s = _REPLY_S
+    def __init__(self, reply_timeout_s: float, host: str, port: int, **options: Any) -> None:
+        """Connect and read the greeting. `options` are those of smtplib."""
+        self.reply_timeout_s = reply_timeout_s
+        super().__init__(host, port, **options)
 
     def getreply(self) -> tuple[int, bytes]:
         """Read the next reply. Raises TimeoutError."""
@@ -40,13 +44,15 @@ def port(url: SplitResult) -> int:
     return url.port or (465 if url.scheme == "smtps" else 587)
 
 
-def connect(url: SplitResult, timeout_s: float) -> Connection:
-    """Connect, start TLS and log in, as the URL specifies."""
+def connect(url: SplitResult, timeout_s: float, reply_timeout_s: float = _REPLY_S) -> Connection:
+    """Connect within `timeout_s`, start TLS and log in, as the URL specifies."""
     host = url.hostname or "localhost"
     if url.scheme == "smtps":
-        server: Connection = _TlsConnection(host, port(url), timeout=timeout_s, context=_tls())
+        server: Connection = _TlsConnection(
+            reply_timeout_s, host, port(url), timeout=timeout_s, context=_tls()
+        )
     else:
-        server = Connection(host, port(url), timeout=timeout_s)
+        server = Connection(reply_timeout_s, host, port(url), timeout=timeout_s)
     try:
         if url.scheme == "smtp+starttls":
             server.starttls(context=_tls())

@@ -161,7 +161,7 @@ def test_one_up_command_installs_a_server_on_which_a_user_can_sign_up(server: Ma
     assert not re.search("OUTBOX|JWT_SECRET|stand-in", settings)
     found = findings(server)
     assert {("secrets", "ok"), ("public address", "ok"), ("availability", "ok")} <= found
-    assert {("SMS", "problem"), ("e-mail", "ok"), ("backups", "problem")} <= found
+    assert {("SMS", "warning"), ("e-mail", "ok"), ("backups", "problem")} <= found
 
 
 def _code(mail: Path) -> str | None:

@@ -293,7 +293,7 @@ def test_check_lists_what_a_trial_installation_lacks_for_production(stack: Stack
     found = json.loads(done.stdout)
     problems = {each["subject"] for each in found if each["level"] == "problem"}
     assert problems - {"crime data"} == {
-        *("secrets", "public address", "SMS", "calls", "e-mail", "push", "backups", "availability")
+        *("secrets", "public address", "channels", "backups", "availability")
     }
     assert {"Redis", "pg_dump", "database"} <= {e["subject"] for e in found if e["level"] == "ok"}
 

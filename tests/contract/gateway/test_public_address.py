@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from ops.checklist import examine_site
+from ops.checklist.site import examine_site
 from ops.servers.nginx import Certificate
 from tests.support.certificates import write_certificate
 from tests.support.nginx import running_gateway
@@ -33,8 +33,8 @@ def site(days: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
 @pytest.mark.parametrize(
     ("days", "key", "level", "said"),
     [
-        (60, "ours", "ok", "its certificate is valid until"),
-        (5, "ours", "problem", "its certificate expires on"),
+        (60, "ours", "ok", "it is valid until"),
+        (5, "ours", "problem", "in 5 days: renew it"),
         (-1, "ours", "problem", "certificate has expired"),
         (60, "other", "problem", "is another Safe Route"),
     ],
@@ -43,11 +43,11 @@ def test_an_expiring_certificate_or_another_sites_keys_are_reported(
     monkeypatch: pytest.MonkeyPatch, days: int, key: str, level: str, said: str
 ) -> None:
     with site(days, monkeypatch) as url:
-        found_level, text = list(examine_site(url, {key}))[-1]
-    assert said in text
-    assert found_level == level
+        found = list(examine_site(url, {key}))[-1]
+    assert said in found.text
+    assert found.level == level
 
 
 def test_an_unreachable_address_is_a_problem() -> None:
-    ((level, text),) = examine_site(f"https://localhost:{free_port()}", {"ours"})
-    assert (level, "does not answer" in text) == ("problem", True)
+    (found,) = examine_site(f"https://localhost:{free_port()}", {"ours"})
+    assert (found.level, "does not answer" in found.text) == ("problem", True)

@@ -1,0 +1,123 @@
+"""`saferoute check` logs in to each provider's stand-in, and sends nothing."""
+
+import socket
+import ssl
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from common.settings import Settings
+from ops.checklist import probes, providers
+from tests.fixtures.smtp import PASSWORD, USER
+from tests.fixtures.stand_ins import StandIns
+from tests.integration.providers.messages import settings_of
+from tests.support.certificates import write_certificate
+from tests.support.ports import free_port
+
+NO_TWILIO = dict.fromkeys(("twilio_account_sid", "twilio_auth_token", "twilio_number"))
+NO_MAIL = dict.fromkeys(("smtp_url", "mail_from"))
+
+
+def verdict(subject: str, values: Settings) -> str:
+    (provider,) = (each for each in providers.PROVIDERS if each.subject == subject)
+    ((level, text),) = provider.examine(values)
+    return f"{level}: {text}"
+
+
+def test_working_providers_are_ok_and_get_no_message(stand_ins: StandIns, tmp_path: Path) -> None:
+    values = settings_of(stand_ins, stand_ins.fcm.settings(stand_ins.url, tmp_path))
+    for subject in ("SMS", "calls", "e-mail", "push", "app push"):
+        assert verdict(subject, values).startswith("ok: ")
+    assert stand_ins.recorder.records("", "", 0) == []
+
+
+def test_one_channel_is_enough_but_none_is_a_problem(stand_ins: StandIns) -> None:
+    only_mail = settings_of(stand_ins, **NO_TWILIO)
+    assert verdict("SMS", only_mail).startswith("warning: switched off")
+    assert list(providers.channels(only_mail)) == []
+    ((level, _),) = providers.channels(settings_of(stand_ins, **NO_TWILIO, **NO_MAIL))
+    assert level == "problem"
+
+
+@pytest.mark.parametrize(
+    ("subject", "changes", "said"),
+    [
+        ("SMS", {"twilio_auth_token": None}, "half configured: set SAFEROUTE_TWILIO_AUTH_TOKEN"),
+        ("SMS", {"twilio_auth_token": "secret"}, "refuses the login (HTTP 401)"),
+        ("e-mail", {"mail_from": None}, "half configured: set SAFEROUTE_MAIL_FROM"),
+        ("e-mail", {"mail_from": "Safe Route"}, "SAFEROUTE_MAIL_FROM holds no address"),
+        ("e-mail", {"smtp_url": "smtp://user:secret/1@127.0.0.1"}, "is not valid"),
+        ("e-mail", {"smtp_url": "127.0.0.1:25"}, "is not valid"),
+        ("push", {"vapid_private_key": "secret"}, "is not a key"),
+        ("app push", {"fcm_service_account": "/nonexistent"}, "cannot be read"),
+        ("models", {"ai_key": "secret"}, "half configured: set SAFEROUTE_AI_PROVIDER"),
+        ("other routes", {"routes_engine": "osrm"}, "half configured: set SAFEROUTE_ROUTES_URL"),
+    ],
+)
+def test_a_wrong_setting_is_named_without_its_value(
+    stand_ins: StandIns, subject: str, changes: dict[str, Any], said: str
+) -> None:
+    found = verdict(subject, settings_of(stand_ins, **changes))
+    assert found.startswith("problem: ")
+    assert said in found
+    assert "secret" not in found
+
+
+@pytest.mark.parametrize(
+    ("record", "said"), [({"status": "suspended"}, "is suspended"), ({"type": "Trial"}, "trial")]
+)
+def test_a_twilio_account_that_cannot_reach_everybody_is_a_problem(
+    stand_ins: StandIns, record: dict[str, str], said: str
+) -> None:
+    stand_ins.twilio.account |= record
+    found = verdict("SMS", settings_of(stand_ins))
+    assert (found.startswith("problem: "), said in found) == (True, True)
+
+
+def test_a_key_of_another_firebase_project_is_a_problem(
+    stand_ins: StandIns, tmp_path: Path
+) -> None:
+    values = settings_of(stand_ins, stand_ins.fcm.settings(stand_ins.url, tmp_path, "another"))
+    assert verdict("app push", values).startswith("problem: Firebase refuses the login (HTTP 404)")
+
+
+def test_a_closed_or_silent_port_is_a_problem(
+    stand_ins: StandIns, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(probes, "TIMEOUT_S", 0.1)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        for port, said in ((free_port(), "refused"), (silent.getsockname()[1], "within 0.1 s")):
+            url = f"http://127.0.0.1:{port}"
+            values = settings_of(
+                stand_ins,
+                smtp_url=f"smtp://127.0.0.1:{port}",
+                twilio_url=url,
+                routes_engine="osrm",
+                routes_url=url,
+                google_routes_key="key",
+                google_routes_url=url,
+            )
+            found = verdict("e-mail", values)
+            assert found.startswith(f"problem: the mail server 127.0.0.1:{port}")
+            assert said in found
+            for subject in ("SMS", "other routes", "Google Routes"):
+                assert "cannot be reached" in verdict(subject, values)
+
+
+def test_the_mail_login_is_tried_over_tls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    write_certificate(tmp_path, "localhost")
+    tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    tls.load_cert_chain(tmp_path / "fullchain.pem", tmp_path / "privkey.pem")
+    with StandIns(tls=tls) as secure:
+
+        def said(start: str) -> str:
+            url = f"{start}localhost:{secure.smtp_port}"
+            return verdict("e-mail", settings_of(secure, smtp_url=url))
+
+        assert "certificate that is refused" in said("smtp+starttls://")
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "fullchain.pem"))
+        assert said(f"smtp+starttls://{USER}:{PASSWORD}@").startswith("ok: ")
+        assert "refuses the user or the password (535)" in said(f"smtp+starttls://{USER}:wrong@")
+        assert "refuses the sender (530)" in said("smtp+starttls://")
+        assert "does not speak TLS" in said("smtps://")

@@ -1,0 +1,87 @@
+"""The parts of `saferoute check` that read settings, failed messages and Redis."""
+
+import json
+import re
+import subprocess
+import threading
+from pathlib import Path
+
+import psycopg
+import pytest
+
+from common.places import REPOSITORY
+from common.settings import Settings
+from ops.checklist import configuration, runner
+from ops.install.findings import Finding
+from tests.support.command import owners_environment, saferoute_here
+from tests.support.ports import free_port
+
+MESSAGE = """
+insert into core.outbound_messages (
+    message_id, channel, address, prefix, template, language, cost, not_after, status, error,
+    sent_at
+) values (
+    gen_random_uuid(), 'email', %(to)s, '@example.org', 'code', 'en', 0, now(), %(status)s,
+    %(error)s, case when %(status)s = 'sent' then now() end
+)
+"""
+
+
+def test_a_misspelt_setting_is_named_with_the_nearest_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "settings").write_text("SAFEROUTE_BACKUP_DAY=3\nSAFEROUTE_HTTPS=acme\n")
+    monkeypatch.setenv("SAFEROUTE_ENV_FILE", str(tmp_path / "settings"))
+    monkeypatch.setenv("SAFEROUTE_TWILLIO_NUMBER", "+15005550006")
+    assert [
+        re.findall(r"SAFEROUTE_(\w+)", text) for _, text in configuration.unknown(Settings())
+    ] == [
+        ["BACKUP_DAY", "BACKUP_DAYS"],
+        ["TWILLIO_NUMBER", "TWILIO_NUMBER"],
+    ]
+
+
+def test_every_setting_that_the_code_names_is_known(monkeypatch: pytest.MonkeyPatch) -> None:
+    folders = ("api", "common", "deploy", "ops", "routing", "worker")
+    search = ["git", "grep", "-ohwE", "SAFEROUTE_[A-Z_]*[A-Z]", *folders]
+    for name in subprocess.check_output(search, cwd=REPOSITORY, text=True).split():
+        monkeypatch.setenv(name, "/nonexistent")
+    assert list(configuration.unknown(Settings.model_construct())) == [
+        ("ok", "every SAFEROUTE_ name is a known setting")
+    ]
+
+
+def test_a_hung_or_broken_check_is_a_problem_and_hides_no_other() -> None:
+    released, fine = threading.Event(), Finding("fine", "ok", "")
+    every = {
+        "hung": lambda _: [released.wait()],
+        "broken": lambda _: [1 / 0],
+        "fine": lambda _: [fine],
+    }
+    found = runner.run(every, Settings(), deadline_s=0.2)
+    released.set()
+    assert found == [
+        Finding("hung", "problem", "cannot be checked: no result after 0.2 s"),
+        Finding("broken", "problem", "cannot be checked: division by zero"),
+        fine,
+    ]
+
+
+def test_failures_for_three_recipients_in_a_row_are_a_problem(own_db: psycopg.Connection) -> None:
+    environment = owners_environment(own_db) | {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}"}
+
+    def after(*recipients: str, error: str | None) -> tuple[str, str]:
+        for name in recipients:
+            status = "failed" if error else "sent"
+            own_db.execute(MESSAGE, {"to": f"{name}@example.org", "status": status, "error": error})
+        own_db.commit()
+        printed = json.loads(saferoute_here("check", "--json", **environment).stdout)
+        (found,) = (each for each in printed if each["subject"] == "messages")
+        return found["level"], found["text"]
+
+    assert after("ann", "ann", "bea", error="smtp: 550") == (
+        "warning",
+        '3 of 3 by email failed in the last hour, last with "smtp: 550"',
+    )
+    assert after("cy", error="smtp: 554")[0] == "problem"
+    assert after("di", error=None)[0] == "warning"
