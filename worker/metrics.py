@@ -16,6 +16,7 @@ from prometheus_client.registry import Collector
 
 from common.settings import Settings
 from worker import database
+from worker.checklist import Checklist
 
 _LOG = logging.getLogger("saferoute.worker")
 
@@ -126,6 +127,7 @@ def serve(values: Settings) -> None:
     """Serve the metrics in a background thread. If the port is in use, only log a warning."""
     registry = CollectorRegistry()
     registry.register(State())
+    registry.register(Checklist())
     try:
         start_http_server(values.worker_metrics_port, values.admin_host, registry)
     except OSError as error:

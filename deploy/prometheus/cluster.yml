@@ -31,7 +31,7 @@ scrape_configs:
   - job_name: saferoute-etcd
     static_configs:
       - targets: ["10.77.0.11:2379", "10.77.0.12:2379", "10.77.0.13:2379"]
-  # Probes the public address through prometheus-blackbox-exporter. A single server can use this job too.
+  # Probes the public address through prometheus-blackbox-exporter.
   - job_name: saferoute-public
     metrics_path: /probe
     params:

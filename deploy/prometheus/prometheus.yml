@@ -24,3 +24,11 @@ scrape_configs:
   - job_name: saferoute-routing
     static_configs:
       - targets: ["127.0.0.1:18095"] # 18096 with the unit saferoute-routing.service
+  # Probes the public address through prometheus-blackbox-exporter. Put in your own address.
+  - job_name: saferoute-public
+    metrics_path: /probe
+    params:
+      module: [http_2xx]
+      target: ["https://walks.example/.well-known/jwks.json"]
+    static_configs:
+      - targets: ["127.0.0.1:9115"]

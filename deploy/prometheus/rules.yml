@@ -1,5 +1,5 @@
 # Alerting rules. Route severity="page" to somebody's phone; "ticket" can wait for the day.
-# `promtool test rules rules_test.yml` tests them. See docs/reference/metrics.md.
+# `promtool test rules *_test.yml` tests them. See docs/reference/metrics.md.
 groups:
   - name: saferoute-help
     interval: 15s
@@ -87,6 +87,77 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Calls wait for database connections at {{ $labels.instance }}."
+
+  # The beat process runs `saferoute check` every two minutes, so `for: 3m` takes two runs in a row.
+  - name: saferoute-check
+    interval: 15s
+    rules:
+      - alert: SafeRouteRedisFull
+        expr: saferoute_check_state{subject="Redis memory"} == 2
+        labels: {severity: page}
+        annotations:
+          summary: Redis is full, which stops every sign-in. Raise its limit.
+      - alert: SafeRouteRedisFilling
+        expr: saferoute_check_state{subject="Redis memory"} == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: Redis is 70 % full, or a node does not answer. Run `saferoute check`.
+      - alert: SafeRouteDiskFull
+        expr: saferoute_check_state{subject="disks"} == 2
+        labels: {severity: page}
+        annotations:
+          summary: A disk is 90 % full. See docs/how-to/disk-nearly-full.md.
+      - alert: SafeRouteDiskFilling
+        expr: saferoute_check_state{subject="disks"} == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: A disk is 80 % full. See docs/how-to/disk-nearly-full.md.
+      - alert: SafeRouteProviderFailing
+        expr: max by (subject) (saferoute_check_state{subject=~"SMS|calls|e-mail|push|app push"}) == 2
+        for: 3m
+        labels: {severity: page}
+        annotations:
+          summary: "The provider of {{ $labels.subject }} cannot be used. Run `saferoute check`."
+      - alert: SafeRouteMessagesFailing
+        expr: saferoute_check_state{subject="messages"} == 2
+        labels: {severity: ticket}
+        annotations:
+          summary: A channel's latest messages have all failed. Run `saferoute check`.
+      - alert: SafeRouteBackupsFailing
+        expr: saferoute_check_state{subject="backups"} == 2
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: Backups fail, stay on this machine, or have no room. Run `saferoute check`.
+      - alert: SafeRouteUnknownSetting
+        expr: saferoute_check_state{subject="settings"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A setting is misspelt and ignored. `saferoute check` names it.
+      - alert: SafeRouteCertificateExpiring
+        expr: |
+          max(saferoute_check_state{subject="certificate"}) == 2
+          or min(probe_ssl_earliest_cert_expiry{job="saferoute-public"}) - time() < 14 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: The certificate expires within 14 days. Renew it, or see why the renewal fails.
+      - alert: SafeRouteCheckFindsProblem
+        expr: |
+          max by (subject) (saferoute_check_state{
+            subject!~"Redis memory|disks|SMS|calls|e-mail|push|app push|messages|backups|settings|certificate|self-test"
+          }) == 2
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "`saferoute check` reports a problem with: {{ $labels.subject }}."
+      - alert: SafeRouteCheckNotRunning
+        expr: saferoute_check_age_seconds > 600
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "`saferoute check` gives no results at {{ $labels.instance }}. Run it there to see why."
 
   # These are silent unless the jobs of cluster.yml exist.
   - name: saferoute-cluster

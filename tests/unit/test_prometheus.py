@@ -25,11 +25,16 @@ def promtool(*words):
 
 
 def test_the_alerting_rules_pass_their_promtool_unit_tests():
-    promtool("test", "rules", "rules_test.yml")
+    promtool("test", "rules", "rules_test.yml", "check_rules_test.yml")
 
 
 def test_the_scrape_configurations_are_valid():
     promtool("check", "config", "prometheus.yml", "cluster.yml")
+
+
+@pytest.mark.parametrize("name", ["prometheus.yml", "cluster.yml"])
+def test_every_set_up_probes_the_public_address(name):
+    assert "job_name: saferoute-public" in (FOLDER / name).read_text()
 
 
 def test_the_queries_of_the_dashboard_are_valid(tmp_path):
