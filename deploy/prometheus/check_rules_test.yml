@@ -105,3 +105,40 @@ tests:
         eval_time: 16m
         exp_samples:
           - {labels: '{alertname="SafeRouteCheckNotRunning", severity="ticket"}', value: 1}
+
+  - name: one failed self-test fires nothing
+    interval: 15s
+    input_series:
+      - {series: saferoute_worker_database_up, values: 1x80}
+      - {series: saferoute_sign_in_possible, values: 1x80}
+      - {series: 'saferoute_self_test_age_seconds', values: 0+15x13 0+15x8}
+      - {series: 'saferoute_self_test_duration_seconds', values: 0.2x80}
+    promql_expr_test:
+      - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
+        eval_time: 3m15s
+        exp_samples: []
+
+  - name: five minutes without a passed self-test page
+    interval: 15s
+    input_series:
+      - {series: saferoute_worker_database_up, values: 1x80}
+      - {series: saferoute_sign_in_possible, values: 1x80}
+      - {series: 'saferoute_self_test_age_seconds', values: 0+15x80}
+    promql_expr_test:
+      - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
+        eval_time: 5m15s
+        exp_samples:
+          - {labels: '{alertname="SafeRouteSelfTestFailing", severity="page"}', value: 1}
+
+  - name: self-tests that stay slow are a ticket
+    interval: 15s
+    input_series:
+      - {series: saferoute_worker_database_up, values: 1x80}
+      - {series: saferoute_sign_in_possible, values: 1x80}
+      - {series: 'saferoute_self_test_age_seconds', values: 60x80}
+      - {series: 'saferoute_self_test_duration_seconds', values: 8x80}
+    promql_expr_test:
+      - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="SafeRouteSelfTestSlow", severity="ticket"}', value: 1}

@@ -41,6 +41,18 @@ groups:
         labels: {severity: page}
         annotations:
           summary: The worker `beat` is down or cannot reach the primary, so walks are not watched.
+      # A test runs every two minutes, and a failed one is repeated after a minute.
+      - alert: SafeRouteSelfTestFailing
+        expr: min(saferoute_self_test_age_seconds) > 300
+        labels: {severity: page}
+        annotations:
+          summary: The platform's own test alarm has not arrived for five minutes. Run `saferoute check`.
+      - alert: SafeRouteSelfTestSlow
+        expr: max(saferoute_self_test_duration_seconds) > 5
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: The test alarm takes more than five seconds to arrive. Check the load of the machine.
 
   - name: saferoute-serving
     interval: 15s
@@ -115,7 +127,7 @@ groups:
         annotations:
           summary: A disk is 80 % full. See docs/how-to/disk-nearly-full.md.
       - alert: SafeRouteProviderFailing
-        expr: max by (subject) (saferoute_check_state{subject=~"SMS|calls|e-mail|push|app push"}) == 2
+        expr: max by (subject) (saferoute_check_state{subject=~"SMS|calls|e-mail|push|app push|providers file"}) == 2
         for: 3m
         labels: {severity: page}
         annotations:
@@ -146,7 +158,8 @@ groups:
       - alert: SafeRouteCheckFindsProblem
         expr: |
           max by (subject) (saferoute_check_state{
-            subject!~"Redis memory|disks|SMS|calls|e-mail|push|app push|messages|backups|settings|certificate|self-test"
+            subject!~"SMS|calls|e-mail|push|app push|providers file",
+            subject!~"Redis memory|disks|messages|backups|settings|certificate|self-test"
           }) == 2
         for: 5m
         labels: {severity: ticket}

@@ -10,7 +10,6 @@ from ops.local import service
 from ops.servers.processes import answers
 
 _CONCERNS = {
-    "self_test": ("self-test", "the platform's own test alarm arrives"),
     "workers": ("workers", "no task waits for a worker"),
     "undelivered_alerts": ("alerts", "no message about an alert is late or was given up"),
     "feeds": ("feeds", "no feed fails or has stopped growing, and no map is over a year old"),
@@ -18,6 +17,7 @@ _CONCERNS = {
 """The subject and the "ok" text of the rows of `ops.concerns()` that are always shown. Other rows
 are shown only while they are red.
 """
+_SELF_TEST = "select passed_at, age_s, duration_s, problem from ops.self_test"
 _FAILURES_IN_A_ROW = 3
 """A channel is broken if its last messages failed for this many recipients. One or two failures may
 be mistyped addresses.
@@ -72,16 +72,23 @@ def concerns(_: Settings) -> Iterator[Finding]:
     with connect() as connection:
         rows = connection.execute("select concern, state, says, manual from ops.concerns()")
         found = sorted(rows.fetchall())
+        ((passed_at, age_s, duration_s, failure),) = connection.execute(_SELF_TEST).fetchall()
     for concern, state, says, manual in found:
-        if concern not in _CONCERNS and state != "red":
-            continue
-        subject, all_is_well = _CONCERNS.get(concern, (concern, ""))
-        if state == "green":
-            yield Finding(subject, "ok", " ".join(says) or all_is_well)
-            continue
-        # "services" is also red for one person's dead webhook. Our providers are tried directly.
-        level: Level = "problem" if state == "red" and concern != "services" else "warning"
-        yield Finding(subject, level, f"{' '.join(says)} (docs/{manual}.md)")
+        subject, all_is_well = _CONCERNS.get(concern, (concern.replace("_", "-"), None))
+        if state == "red" or (state == "yellow" and all_is_well):
+            # "services" is also red for one user's dead webhook. Our providers have probes.
+            level: Level = "problem" if state == "red" and concern != "services" else "warning"
+            yield Finding(subject, level, f"{' '.join(says)} (docs/{manual}.md)")
+        elif all_is_well:
+            yield Finding(subject, "ok", all_is_well)
+        elif concern == "self_test":
+            if failure:
+                yield Finding(subject, "warning", f"the last test failed. {failure}")
+            elif passed_at is None:
+                yield Finding(subject, "warning", "none has passed yet: check again in two minutes")
+            else:
+                text = f"the last test alarm arrived {age_s:.0f} s ago, and took {duration_s:.1f} s"
+                yield Finding(subject, "ok", text)
 
 
 def messages(_: Settings) -> Verdicts:

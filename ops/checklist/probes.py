@@ -6,6 +6,7 @@ may contain a secret.
 
 import smtplib
 import ssl
+from concurrent.futures import ThreadPoolExecutor
 from email.utils import parseaddr
 from http import HTTPStatus
 from typing import Any
@@ -13,11 +14,15 @@ from urllib.parse import urlsplit
 
 import httpx
 from py_vapid import Vapid02
+from pydantic import SecretStr
 
 from common import firebase, smtp
+from common.gateways import Gateway
 from common.providers import GEMINI_URL, OPENAI_URL
+from common.providers_file import MailServer, ProvidersFileError, providers_file
 from common.settings import Settings
 from ops.checklist.context import TIMEOUT_S, Verdicts
+from ops.install.findings import Level
 
 
 class ProbeError(Exception):
@@ -25,19 +30,49 @@ class ProbeError(Exception):
 
 
 def mail(values: Settings) -> Verdicts:
-    """Log in to the mail server and name the sender, but no recipient."""
+    """Try the mail server of the settings."""
     assert values.smtp_url is not None
+    yield "ok", _try_mail(values.smtp_url, values.mail_from, "SAFEROUTE_SMTP_URL")
+
+
+def listed_providers(values: Settings) -> Verdicts:
+    """Try the mail servers of the providers file, and connect to its SMS gateways."""
     try:
-        url = urlsplit(values.smtp_url.get_secret_value())
+        listed = providers_file(values)
+    except ProvidersFileError as error:
+        raise ProbeError(str(error)) from None
+
+    def verdict(entry: MailServer | Gateway) -> tuple[Level, str]:
+        setting = f"the url of {entry.name} in SAFEROUTE_PROVIDERS_FILE"
+        try:
+            if isinstance(entry, MailServer):
+                return "ok", _try_mail(entry.url, entry.mail_from or values.mail_from, setting)
+            # A gateway's only known request sends an SMS, so send it no path and no password.
+            _send(
+                entry.name, setting, "GET", httpx.URL(entry.url).copy_with(path="/", userinfo=b"")
+            )
+        except ProbeError as error:
+            return "problem", str(error)
+        return "ok", f"{entry.name} answers. Its login is not tried, because that would send an SMS"
+
+    entries: list[MailServer | Gateway] = [*listed.gateways.values(), *listed.email]
+    with ThreadPoolExecutor() as pool:
+        yield from pool.map(verdict, entries)
+
+
+def _try_mail(address: SecretStr, sender: str | None, setting: str) -> str:
+    """Log in and name the sender, but no recipient. Return what worked, or raise ProbeError."""
+    try:
+        url = urlsplit(address.get_secret_value())
         name = f"the mail server {url.hostname or 'localhost'}:{smtp.port(url)}"
     except ValueError:
         url = urlsplit("")
     if url.scheme not in smtp.SCHEMES:
         raise ProbeError(
-            "SAFEROUTE_SMTP_URL is not valid: write smtp+starttls://user:password@host:587, with "
+            f"{setting} is not valid: write smtp+starttls://user:password@host:587, with "
             "special characters of the password percent-encoded"
         )
-    local, at, domain = parseaddr(values.mail_from or "")[1].rpartition("@")
+    local, at, domain = parseaddr(sender or "")[1].rpartition("@")
     if not at:
         raise ProbeError("SAFEROUTE_MAIL_FROM holds no address: write alerts@example.org")
     try:
@@ -49,13 +84,13 @@ def mail(values: Settings) -> Verdicts:
         finally:
             smtp.close(server)
     except OSError as error:  # The errors of smtplib and ssl are subclasses.
-        raise ProbeError(f"{name} {_mail_failure(error)}: check SAFEROUTE_SMTP_URL") from None
+        raise ProbeError(f"{name} {_mail_failure(error)}: check {setting}") from None
     if code != 250:
         raise ProbeError(
             f"{name} refuses the sender ({code}): check SAFEROUTE_MAIL_FROM, and the user and "
-            "password in SAFEROUTE_SMTP_URL"
+            f"password in {setting}"
         )
-    yield "ok", f"{name} accepts {'the login and ' if url.username else ''}the sender"
+    return f"{name} accepts {'the login and ' if url.username else ''}the sender"
 
 
 def _mail_failure(error: OSError) -> str:
@@ -177,14 +212,19 @@ def google_routes(values: Settings) -> Verdicts:
     yield "ok", "Google answers. The key is not tried, because that would be billed"
 
 
-def _request(name: str, setting: str, method: str, url: str, **how: Any) -> httpx.Response:
-    """Send a request as the workers do, without a proxy. Raises ProbeError for a 5xx or none."""
+def _send(name: str, setting: str, method: str, url: httpx.URL | str, **how: Any) -> httpx.Response:
+    """Send a request as the workers do, without a proxy. Raises ProbeError without a response."""
     try:
-        answer = httpx.request(method, url, timeout=TIMEOUT_S, trust_env=False, **how)
+        return httpx.request(method, url, timeout=TIMEOUT_S, trust_env=False, **how)
     except (httpx.HTTPError, httpx.InvalidURL) as error:
         raise ProbeError(
             f"{name} cannot be reached ({type(error).__name__}): check the firewall and {setting}"
         ) from None
+
+
+def _request(name: str, setting: str, method: str, url: str, **how: Any) -> httpx.Response:
+    """Send a request. Raises ProbeError for a 5xx too."""
+    answer = _send(name, setting, method, url, **how)
     if answer.is_server_error:
         raise ProbeError(f"{name} is failing (HTTP {answer.status_code}): see its status page")
     return answer

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from common.providers_file import ProvidersFile, ProvidersFileError, providers_file
 from common.settings import Settings
 from ops.checklist import probes
 from ops.checklist.context import Verdicts
@@ -24,12 +25,18 @@ class Provider:
     hints: tuple[str, ...] = ()
     """Optional settings which also show that the operator meant to switch the provider on."""
 
+    is_replaced: Callable[[Settings], bool] = lambda _: False
+    """Whether the providers file serves this channel instead."""
+
     def is_off(self, values: Settings) -> bool:
-        """Return whether none of the provider's settings is set."""
-        return not any(getattr(values, name) for name in (*self.needs, *self.hints))
+        """Return whether nothing is configured for this subject."""
+        is_set = any(getattr(values, name) for name in (*self.needs, *self.hints))
+        return not is_set and not self.is_replaced(values)
 
     def examine(self, values: Settings) -> Verdicts:
         """Report a provider that is off or half configured, or else try it."""
+        if self.is_replaced(values):
+            return
         missing = [f"SAFEROUTE_{name.upper()}" for name in self.needs if not getattr(values, name)]
         if self.is_off(values):
             if self.if_off:
@@ -43,6 +50,13 @@ class Provider:
                 yield "problem", str(error)
 
 
+def _listed(values: Settings) -> ProvidersFile:
+    try:
+        return providers_file(values)
+    except ProvidersFileError:  # The subject "providers file" reports it.
+        return ProvidersFile()
+
+
 _TWILIO = ("twilio_account_sid", "twilio_auth_token", "twilio_number")
 _SMS = Provider(
     "SMS",
@@ -50,11 +64,18 @@ _SMS = Provider(
     probes.twilio,
     "no code or alert reaches a phone",
     hints=("twilio_codes_number", "twilio_voice_number"),
+    is_replaced=lambda values: not values.twilio_number and bool(_listed(values).gateways),
 )
-_MAIL = Provider("e-mail", ("smtp_url", "mail_from"), probes.mail, "no code or alert is mailed")
+_MAIL = Provider(
+    "e-mail",
+    ("smtp_url", "mail_from"),
+    probes.mail,
+    "no code or alert is mailed",
+    is_replaced=lambda values: not values.smtp_url and bool(_listed(values).email),
+)
 PROVIDERS = (
     _SMS,
-    Provider("calls", _TWILIO, probes.twilio_calls, "no call wakes a contact"),
+    Provider("calls", _TWILIO[:2], probes.twilio_calls, "no call wakes a contact"),
     _MAIL,
     Provider(
         "push",
@@ -63,6 +84,7 @@ PROVIDERS = (
         "browsers show no notification",
     ),
     Provider("app push", ("fcm_service_account",), probes.fcm, "native apps show no notification"),
+    Provider("providers file", ("providers_file",), probes.listed_providers),
     Provider("models", ("ai_provider",), probes.models, hints=("ai_key",)),
     Provider("other routes", ("routes_engine", "routes_url"), probes.routing_engine),
     Provider("Google Routes", ("google_routes_key",), probes.google_routes),
@@ -72,7 +94,5 @@ PROVIDERS = (
 def channels(values: Settings) -> Verdicts:
     """Check that a channel is on by which codes and invitations can reach a person."""
     if _SMS.is_off(values) and _MAIL.is_off(values):
-        text = (
-            "SMS and e-mail are both off, so no code, invitation or alert reaches anybody by them"
-        )
+        text = "SMS and e-mail are both off, so nobody gets a code or an invitation"
         yield "problem", f"{text}: set up at least one ({_MANUAL})"

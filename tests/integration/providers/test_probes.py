@@ -2,6 +2,8 @@
 
 import socket
 import ssl
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -103,6 +105,48 @@ def test_a_closed_or_silent_port_is_a_problem(
             assert said in found
             for subject in ("SMS", "other routes", "Google Routes"):
                 assert "cannot be reached" in verdict(subject, values)
+
+
+def test_the_providers_file_can_serve_both_channels(stand_ins: StandIns, tmp_path: Path) -> None:
+    file = tmp_path / "providers.toml"
+    file.write_text(f"""
+        [[sms]]
+        preset = "kannel"
+        url = "{stand_ins.url}/cgi-bin/sendsms"
+        sender = "Walks"
+        user = "walks"
+        password = "secret"
+        [[email]]
+        name = "first"
+        url = "smtp://127.0.0.1:{stand_ins.smtp_port}"
+        [[email]]
+        name = "second"
+        url = "smtp://127.0.0.1:{free_port()}"
+    """)
+    values = settings_of(stand_ins, **NO_TWILIO, smtp_url=None, providers_file=file)
+    found = {each.subject: list(each.examine(values)) for each in providers.PROVIDERS}
+    assert found["SMS"] == found["e-mail"] == list(providers.channels(values)) == []
+    assert [level for level, _ in found["providers file"]] == ["ok", "ok", "problem"]
+    assert "the url of second" in found["providers file"][2][1]
+    assert stand_ins.recorder.records("", "", 0) == []
+
+
+@pytest.mark.parametrize(("provider", "path"), [("gemini", "/v1beta"), ("openai", "/v1")])
+def test_the_key_for_models_is_tried_by_listing_them(provider: str, path: str) -> None:
+    class Models(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            key = self.headers["x-goog-api-key" if provider == "gemini" else "Authorization"]
+            is_right = self.path == f"{path}/models" and key.endswith("right")
+            self.send_response(200 if is_right else 401)
+            self.end_headers()
+            self.wfile.write(b"{}")
+
+    with HTTPServer(("127.0.0.1", free_port()), Models) as server:
+        url = f"http://127.0.0.1:{server.server_port}{path}"
+        for key, said in (("right", "accepts the login"), ("wrong", "check SAFEROUTE_AI_KEY")):
+            threading.Thread(target=server.handle_request, daemon=True).start()
+            values = Settings(ai_provider=provider, ai_url=url, ai_key=key, ai_light_model="small")
+            assert said in verdict("models", values)
 
 
 def test_the_mail_login_is_tried_over_tls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
