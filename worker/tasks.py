@@ -18,6 +18,7 @@ from typing import Any
 import psycopg
 
 from common.redis import RedisGoneError
+from common.senders import senders
 from common.settings import settings
 from worker import command, database, masters, redis_files, relay
 from worker.app import app
@@ -226,6 +227,8 @@ def _message(claim: Mapping[str, Any]) -> Message:
     template = claim["text"]
     if template is None:
         raise RefusedError("no such text")
+    if "one_way_body" in template and not _takes_replies(channel, claim["address"]):
+        template = template | {"body": template["one_way_body"]}
     parameters = texts.shown(claim["parameters"], language, is_spoken=channel == "voice")
     try:
         subject, text = (texts.rendered(template[part], parameters) for part in ("subject", "body"))
@@ -249,6 +252,11 @@ def _message(claim: Mapping[str, Any]) -> Message:
         # The claim has a provider id only if the provider reported an earlier attempt as failed.
         failed_id=claim.get("provider_id"),
     )
+
+
+def _takes_replies(channel: str, address: str) -> bool:
+    """Return whether a reply would arrive, whichever provider ends up sending the message."""
+    return all(sender.has_replies for sender in senders(settings(), channel, address))
 
 
 def _saferoute(*words: str, timeout_s: float) -> None:

@@ -71,7 +71,7 @@ begin
         'language', p_delivery.language,
         'kind', p_delivery.kind,
         'template', v_template,
-        'text', core.message_template(v_template, p_delivery.channel, p_delivery.language),
+        'text', core.message_text(v_template, p_delivery.channel, p_delivery.language, p_delivery.address),
         'parameters', json_build_object(
             'from_name', coalesce(p_delivery.from_name, 'Safe Route'),
             'raised_at', v_called_at,

@@ -53,7 +53,7 @@ begin
         'address', v_message.address,
         'language', v_message.language,
         'template', v_message.template,
-        'text', core.message_template(v_message.template, v_message.channel, v_message.language),
+        'text', core.message_text(v_message.template, v_message.channel, v_message.language, v_message.address),
         'parameters', v_message.parameters - '{event,falls_back}'::text [],
         'event', coalesce(v_message.parameters -> 'event', '{}'),
         'keys', json_strip_nulls(json_build_object('p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth)),

@@ -66,3 +66,17 @@ def test_an_sms_stays_queued_during_a_twilio_account_error_while_other_channels_
     db.execute("select tests.pass('61 seconds')")
     workers.enqueue("alarm", "sweep")
     wait_until(lambda: ("sms", "sent", 1) in calls.deliveries(db, alert_id))
+
+
+def test_an_alert_asks_for_a_reply_only_where_one_can_arrive(
+    workers: Workers, recorder: Recorder
+) -> None:
+    india = "+919876543210"
+    calls.add_contact(workers.db, calls.MUM)
+    calls.add_contact(workers.db, india)
+    calls.raise_sos(workers.db)
+    workers.start("alarm")
+    texts = {sms["address"]: sms["text"] for sms in recorder.wait(2, "sms")}
+    assert "Reply OK" in texts[calls.MUM]
+    assert "Reply" not in texts[india]
+    assert "/alert#" in texts[india]
