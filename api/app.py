@@ -63,7 +63,13 @@ class Application:
             # time.
             *Tiles(backend.servers, backend.catalogue, backend.admission, style).routes(),
             *self._auth.routes(),
-            *pages(style, settings.map_style_origins, public_push_key(settings)),
+            *pages(
+                style,
+                settings.map_style_origins,
+                public_push_key(settings),
+                terms_url=settings.terms_url,
+                privacy_url=settings.privacy_url,
+            ),
             *callbacks.routes(),
             reports.route(),
             description.route(),

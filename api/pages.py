@@ -36,7 +36,12 @@ _CSP = (
 
 
 def pages(
-    map_style_url: str | None = None, map_style_origins: str = "", push_key: str = ""
+    map_style_url: str | None = None,
+    map_style_origins: str = "",
+    push_key: str = "",
+    *,
+    terms_url: str | None = None,
+    privacy_url: str | None = None,
 ) -> list[Route]:
     """Read the files and return the routes. Pages with a map may load the operator's map style."""
     outside = ""
@@ -50,6 +55,7 @@ def pages(
     )
     templates.policies["json.dumps_kwargs"] = {"ensure_ascii": False}
     templates.globals.update(file=files.address, modules=files.modules, push_key=push_key)
+    templates.globals.update(policies={"terms": terms_url, "privacy": privacy_url})
     return [
         *(_page(name, _render(templates, name, "shared"), outside) for name in NAMES),
         *(_page(name, _render(templates, name, "shared", "console"), outside) for name in CONSOLE),

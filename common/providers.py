@@ -94,6 +94,16 @@ class Providers(BaseSettings):
         description="Requests a second that all workers together send to Twilio. Three "
         "quarters are for alerts.",
     )
+    terms_url: str | None = Field(
+        default=None,
+        pattern=r"^https?://\S+$",
+        description="Address of your terms. The sign-up and a contact's invitation link to it.",
+    )
+    privacy_url: str | None = Field(
+        default=None,
+        pattern=r"^https?://\S+$",
+        description="Address of your privacy notice, which is linked beside the terms.",
+    )
     smtp_url: SecretStr | None = Field(
         default=None,
         description="Mail server: `smtp+starttls://user:password@host:587`, `smtps://...:465`, "

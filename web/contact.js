@@ -2,6 +2,13 @@
 var BUTTONS = { invited: ["accept", "decline"], accepted: ["withdraw"], declined: ["accept"], withdrawn: ["accept"] };
 var last = "contact_invitation";
 
+// Translates the links to the operator's terms and privacy notice. A link is missing if the operator has not set it.
+function namePolicies() {
+  ["terms", "privacy"].filter(element).forEach(function (id) {
+    put(id, words[id]);
+  });
+}
+
 function ask(name) {
   last = name;
   call(name, function (status, answer) {
@@ -13,6 +20,7 @@ function ask(name) {
       element("banner").className = isAccepted ? "banner good" : "banner";
       link("connect", isAccepted ? words.connect : "", "contacts#connect=" + token);
       put("statement", answer.statement);
+      namePolicies();
       put("outcome", answer.is_asked_again ? words.asked_again : words[answer.state] || "");
       put("blocked", answer.text_start_to ? fill(words.blocked, { number: answer.text_start_to }) : "");
       offer(answer.is_asked_again ? ["confirm", "withdraw"] : BUTTONS[answer.state]);

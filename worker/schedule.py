@@ -23,7 +23,9 @@ ENTRIES = {
     # This task runs every 15 s, but it polls Twilio only if `tasks.claim_reply_look` says that a
     # poll is due.
     "fetch_replies": _entry("fetch_replies", "default", schedule(timedelta(seconds=15)), 15),
-    # Register the language models every 30 s, because a registration expires after two minutes.
+    # Register the channels and language models every 30 s, because a registration expires after two
+    # minutes.
+    "offer_channels": _entry("offer_channels", "default", schedule(timedelta(seconds=30)), 30),
     "offer_models": _entry("offer_models", "default", schedule(timedelta(seconds=30)), 30),
     # Submit the overnight batch of risk explanations late in the UTC day, to use what is left of
     # that day's budget for language models.

@@ -25,6 +25,7 @@ from api.errors import RequestError
 
 _PURPOSES = ("sign_up", "reset_password", "verify")
 _SENT = {"expires_in": 600}
+_NO_PROVIDER = _SENT | {"has_provider": False}
 
 
 class Auth(AccountRoutes, AccessRoutes):
@@ -51,12 +52,12 @@ class Auth(AccountRoutes, AccessRoutes):
         address = given.address()
         language = given.language()
         await self._admit(request, address.text)
-        await self._sql(
+        row = await self._sql(
             request,
-            "select auth.request_code($1, $2, $3, $4, $5)",
+            "select auth.request_code($1, $2, $3, $4, $5), auth.has_provider($2, $3)",
             *(purpose, address.channel, address.text, language, user_id),
         )
-        return json_response(_SENT, 202)
+        return json_response(_NO_PROVIDER if row["has_provider"] is False else _SENT, 202)
 
     async def _sign_up(self, request: Request) -> Response:
         given = await self._given(request, *ADDRESS, "code", "password", "language", "device")

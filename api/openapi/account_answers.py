@@ -108,7 +108,7 @@ PATHS: dict[str, dict[str, Operation]] = {
         "post": _route(
             "request_code",
             "Send a code to a phone or a mailbox. The purpose verify needs a token.",
-            {202: as_json(record(expires_in=WHOLE))},
+            {202: as_json(with_more(record(expires_in=WHOLE), has_provider=FLAG))},
             body=_body(
                 {"purpose": one_of("sign_up", "reset_password", "verify")},
                 **_ADDRESS,

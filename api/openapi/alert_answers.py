@@ -155,6 +155,7 @@ COMPONENTS: dict[str, Schema] = {
         state=one_of("invited", "accepted", "declined", "withdrawn"),
         invited_at=nullable(TIME),
         answered_at=nullable(TIME),
+        has_provider=nullable(FLAG),
         texts_blocked=FLAG,
         text_start_to=nullable(TEXT),
         is_asked_again=FLAG,

@@ -16,7 +16,7 @@ comment on column core.message_templates.subject is 'The subject of an e-mail, o
 comment on column core.message_templates.body is 'The message, as plain text.';
 grant select on core.message_templates to saferoute_api, saferoute_auth, saferoute_tasks;
 
--- Messages that are not about an alert. The SMS and the e-mail have the same text.
+-- Messages that are not about an alert. The SMS and the e-mail have the same text, except for an invitation's end.
 with texts (template, language, subject, body) as (
     values
     ('sign_up', 'en', 'Your Safe Route code', '{code} is your Safe Route code for a new account. Do not give it to anyone. If you did not ask for it, ignore this message.'),
@@ -49,6 +49,12 @@ with texts (template, language, subject, body) as (
     ('address_changed', 'de', 'Ihr Safe-Route-Konto hat neue Kontaktdaten', 'Ihr Safe-Route-Konto hat neue Kontaktdaten anstelle dieser. Wenn Sie sie nicht geändert haben, setzen Sie sofort Ihr Passwort zurück.'),
     ('address_changed', 'pt', 'Sua conta do Safe Route tem novos dados', 'Sua conta do Safe Route não usa mais estes dados de contato. Se não foi você que mudou, redefina sua senha agora.'),
     ('address_changed', 'hi', 'आपके Safe Route खाते का नया पता', 'आपके Safe Route खाते में अब यह पता नहीं है। यदि इसे आपने नहीं बदला, तो अभी अपना पासवर्ड बदलें।'),
+    ('test', 'en', 'Safe Route test {mark}', 'Safe Route TEST {mark}: this message only checks that we can reach you. Nobody is in danger, and you need not do anything.'),
+    ('test', 'es', 'Prueba {mark} de Safe Route', 'PRUEBA {mark} de Safe Route: este mensaje solo comprueba que podemos contactarte. Nadie corre peligro y no tienes que hacer nada.'),
+    ('test', 'fr', 'Test {mark} de Safe Route', 'TEST {mark} de Safe Route : ce message vérifie seulement que nous pouvons vous joindre. Personne n''est en danger, vous n''avez rien à faire.'),
+    ('test', 'de', 'Safe-Route-Test {mark}', 'Safe-Route-TEST {mark}: Diese Nachricht prüft nur, ob wir Sie erreichen. Niemand ist in Gefahr, und Sie müssen nichts tun.'),
+    ('test', 'pt', 'Teste {mark} do Safe Route', 'TESTE {mark} do Safe Route: esta mensagem só verifica se conseguimos falar com você. Ninguém está em perigo, e você não precisa fazer nada.'),
+    ('test', 'hi', 'Safe Route परीक्षण {mark}', 'Safe Route परीक्षण {mark}: यह संदेश सिर्फ़ जाँचता है कि हम आप तक पहुँच सकते हैं। कोई ख़तरे में नहीं है, और आपको कुछ नहीं करना है।'),
     ('contact_confirmation', 'en', 'Are you still {from_name}''s emergency contact?', 'Safe Route: you are {from_name}''s emergency contact. We ask once a year whether that is still right. Confirm or withdraw with this link, not by reply: {link}'),
     ('contact_confirmation', 'es', '¿Sigues siendo el contacto de emergencia de {from_name}?', 'Safe Route: eres el contacto de emergencia de {from_name}. Una vez al año preguntamos si quieres seguir. Confirma o date de baja con este enlace, sin responder: {link}'),
     ('contact_confirmation', 'fr', 'Restez-vous le contact d''urgence de {from_name} ?', 'Safe Route: {from_name} vous a comme contact d''urgence. Nous le vérifions une fois par an. Confirmez ou retirez-vous avec ce lien, sans répondre : {link}'),
@@ -79,12 +85,23 @@ with texts (template, language, subject, body) as (
     ('ended_without_code', 'de', 'Bitte fragen Sie bei {from_name} nach', 'Safe Route: Der Weg von {from_name} wurde ohne den Code beendet ({time}), verspätet oder fern vom Ziel. Bitte prüfen Sie, ob {from_name} in Sicherheit ist.'),
     ('ended_without_code', 'pt', 'Veja se {from_name} está bem', 'Safe Route: a caminhada de {from_name} foi encerrada sem o código ({time}), com atraso ou longe do destino. Veja se {from_name} está bem.'),
     ('ended_without_code', 'hi', '{from_name} की ख़बर लें', 'Safe Route: {from_name} का सफ़र बिना कोड के ख़त्म किया गया ({time}), देर से या मंज़िल से दूर। पता करें कि {from_name} सुरक्षित हैं।'),
-    ('contact_invitation', 'en', '{from_name} asks you to be an emergency contact', '{from_name} would like you to be their emergency contact on Safe Route. Say yes or no: {link} Or accept by giving {from_name} the code {code}. If you do nothing, you will get no messages.'),
-    ('contact_invitation', 'es', '{from_name} quiere que seas su contacto de emergencia', '{from_name} quiere que seas su contacto de emergencia en Safe Route. Tu respuesta: {link} O acepta dando a {from_name} la clave {code}. Si no haces nada, no te escribiremos.'),
-    ('contact_invitation', 'fr', '{from_name} souhaite vous nommer contact d''urgence', '{from_name} souhaite vous avoir comme contact d''urgence sur Safe Route. Votre réponse : {link} Ou acceptez en donnant à {from_name} le code {code}. Sans réponse, vous ne recevrez aucun message.'),
-    ('contact_invitation', 'de', '{from_name} möchte Sie als Notfallkontakt angeben', '{from_name} möchte Sie bei Safe Route als Notfallkontakt angeben. Ihre Antwort: {link} Oder stimmen Sie zu, indem Sie {from_name} den Code {code} nennen. Wenn Sie nichts tun, erhalten Sie keine Nachrichten.'),
-    ('contact_invitation', 'pt', '{from_name} quer indicar você como contato de emergência', '{from_name} quer indicar você como contato de emergência no Safe Route. Sua resposta: {link} Ou aceite dando a {from_name} o código {code}. Sem resposta, não receberá nada.'),
-    ('contact_invitation', 'hi', '{from_name} आपको आपातकालीन संपर्क बनाना चाहते हैं', '{from_name} आपको Safe Route पर अपना आपातकालीन संपर्क बनाना चाहते हैं। आपका जवाब: {link} या सहमत हों तो {from_name} को कोड {code} बताएँ। कुछ न करने पर आपको कोई संदेश नहीं मिलेगा।')
+    ('contact_invitation', 'en', '{from_name} asks you to be an emergency contact', '{from_name} would like you to be their emergency contact on Safe Route. Say yes or no: {link} Or accept by giving {from_name} the code {code}. {terms}'),
+    ('contact_invitation', 'es', '{from_name} quiere que seas su contacto de emergencia', '{from_name} quiere que seas su contacto de emergencia en Safe Route. Tu respuesta: {link} O acepta dando a {from_name} la clave {code}. {terms}'),
+    ('contact_invitation', 'fr', '{from_name} souhaite vous nommer contact d''urgence', '{from_name} souhaite vous avoir comme contact d''urgence sur Safe Route. Votre réponse : {link} Ou acceptez en donnant à {from_name} le code {code}. {terms}'),
+    ('contact_invitation', 'de', '{from_name} möchte Sie als Notfallkontakt angeben', '{from_name} möchte Sie bei Safe Route als Notfallkontakt angeben. Ihre Antwort: {link} Oder stimmen Sie zu, indem Sie {from_name} den Code {code} nennen. {terms}'),
+    ('contact_invitation', 'pt', '{from_name} quer indicar você como contato de emergência', '{from_name} quer indicar você como contato de emergência no Safe Route. Sua resposta: {link} Ou aceite dando a {from_name} o código {code}. {terms}'),
+    ('contact_invitation', 'hi', '{from_name} आपको आपातकालीन संपर्क बनाना चाहते हैं', '{from_name} आपको Safe Route पर अपना आपातकालीन संपर्क बनाना चाहते हैं। आपका जवाब: {link} या सहमत हों तो {from_name} को कोड {code} बताएँ। {terms}')
+),
+
+-- Carriers require the first SMS to name what will be sent, the rates and STOP.
+terms (language, email, sms) as (
+    values
+    ('en', 'If you do nothing, you will get no messages.', 'We send alerts by SMS and call only if you accept. Rates may apply. Reply STOP to opt out.'),
+    ('es', 'Si no haces nada, no te escribiremos.', 'Solo si aceptas te avisaremos por SMS y llamada. Pueden aplicarse tarifas. Baja: responde STOP.'),
+    ('fr', 'Sans réponse, vous ne recevrez aucun message.', 'Alertes par SMS et appel seulement si vous acceptez. Frais possibles. Pour refuser, répondez STOP.'),
+    ('de', 'Wenn Sie nichts tun, erhalten Sie keine Nachrichten.', 'Nur dann alarmieren wir Sie per SMS und Anruf. Es können Gebühren anfallen. Abmelden: Antworten Sie STOP.'),
+    ('pt', 'Sem resposta, não receberá nada.', 'Se aceitar: SMS e ligações. Pode haver tarifas. Para sair, envie STOP.'),
+    ('hi', 'कुछ न करने पर आपको कोई संदेश नहीं मिलेगा।', 'सहमति पर ही SMS और कॉल से अलर्ट मिलेंगे। शुल्क लग सकता है। रोकने के लिए STOP लिखें।')
 )
 
 insert into core.message_templates (template, channel, language, subject, body)
@@ -92,8 +109,9 @@ select
     t.template,
     c.channel,
     t.language,
-    case c.channel when 'email' then t.subject end,
-    t.body
+    case c.channel when 'email' then t.subject end as subject,
+    replace(t.body, '{terms}', case c.channel when 'sms' then e.sms else e.email end) as body
 from texts as t
+inner join terms as e on t.language = e.language
 cross join (values ('sms'), ('email')) as c (channel)
 on conflict do nothing;

@@ -32,6 +32,7 @@ GIVEN: dict[str, dict[str, object]] = {
     "sign_up": {"code": "123456"},
     "reset_password": {"code": "123456"},
     "verify": {"code": "123456"},
+    "test": {"mark": "123456"},
     "no_account": {},
     "address_changed": {},
     "contact_invitation": {"from_name": ALERT["from_name"], "link": LINK, "code": "123456"},

@@ -80,6 +80,7 @@ function contactRow(contact, i) {
       make("span", { class: "soft" }, address),
       make("span", { class: `tag ${state}` }, t(`state_${state}`)),
       contact.is_asked_again ? make("span", { class: "soft" }, t("state_asked_again")) : null,
+      contact.has_provider === false ? make("span", { class: "urgent" }, t(`no_provider_${contact.channel}`)) : null,
       contact.texts_blocked ? make("span", { class: "urgent" }, t("blocked", { number: contact.text_start_to ?? "" })) : null,
     ),
     people.length > 1 ? orderButtons(name, i) : null,
@@ -93,8 +94,9 @@ function contactRow(contact, i) {
   );
 }
 
-function announceInvitation({ name, address }) {
-  say(byId("invited"), t("invitation_sent", { name, address }));
+function announceInvitation({ name, channel, address, has_provider }) {
+  const failure = `${t("invitation_not_sent", { name })} ${t(`no_provider_${channel}`)}`;
+  say(byId("invited"), has_provider === false ? failure : t("invitation_sent", { name, address }));
   byId("invited").scrollIntoView({ block: "nearest" });
 }
 

@@ -156,7 +156,11 @@ onSubmit("change", async () => {
 onSubmit("add", async () => {
   const address = addressArgument(await withCallingCode(inputById("add-address").value));
   if (!isCodeSent) {
-    await accountRequest("POST", "/auth/codes", { ...address, purpose: "verify", language });
+    const answer = await accountRequest("POST", "/auth/codes", { ...address, purpose: "verify", language });
+    if (answer.has_provider === false) {
+      say(byId("add-trouble"), t(address.email ? "no_provider_email" : "no_provider_sms"));
+      return;
+    }
     drawAdd(true);
     byId("add-code").focus();
     return;

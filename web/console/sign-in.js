@@ -25,6 +25,7 @@ function draw() {
   const needsPassword = form === "sign_in" || isCodeSent;
   say(byId("sign-in-title"), t(form));
   say(byId("sign-in-trouble"), "");
+  byId("sign-up-consent").hidden = form !== "sign_up" || isCodeSent;
   byId("code-field").hidden = !isCodeSent;
   byId("password-field").hidden = !needsPassword;
   byId("password").autocomplete = form === "sign_in" ? "current-password" : "new-password";
@@ -40,7 +41,11 @@ async function go() {
   if (form === "sign_in") {
     await signIn(await address(), password);
   } else if (!isCodeSent) {
-    await askCode(await address(), form, language);
+    const recipient = await address();
+    if ((await askCode(recipient, form, language)).has_provider === false) {
+      say(byId("sign-in-trouble"), t(recipient.email ? "no_provider_email" : "no_provider_sms"));
+      return false;
+    }
     isCodeSent = true;
     draw();
     byId("code").focus();

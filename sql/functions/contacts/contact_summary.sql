@@ -1,5 +1,5 @@
 create or replace function core.contact_summary(p_contact core.contacts) returns json
-language sql immutable parallel safe security invoker
+language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 select json_build_object(
@@ -14,11 +14,12 @@ select json_build_object(
     'is_asked_again', coalesce(p_contact.state = 'accepted' and p_contact.times_asked > 0, false),
     'invited_at', p_contact.invited_at,
     'answered_at', p_contact.answered_at,
+    'has_provider', core.has_provider(p_contact.channel, p_contact.address),
     'texts_blocked', p_contact.blocked_by is not null,
     'text_start_to', substring(p_contact.blocked_by from '^\+?[0-9]+$')
 )
 $$;
 
-comment on function core.contact_summary(core.contacts) is 'Returns a contact as the walker sees it. texts_blocked means that the contact has blocked our SMS. To lift the block, they must send START to the number text_start_to, which is null if it is unknown.';
+comment on function core.contact_summary(core.contacts) is 'Returns a contact as the walker sees it. has_provider is false if the platform cannot send to the address, and null if that is unknown. texts_blocked means that the contact has blocked our SMS. To lift the block, they must send START to the number text_start_to, which is null if it is unknown.';
 revoke all on function core.contact_summary(core.contacts) from public;
 grant execute on function core.contact_summary(core.contacts) to saferoute_api;

@@ -16,6 +16,7 @@ from tests.support.serving import database_to_serve, serve
 from tests.support.waiting import PATIENCE_S
 
 ADDRESSES = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+TERMS, PRIVACY = "https://walks.example/terms?a=1&b=2", "https://walks.example/privacy"
 RECORD_SIGNALS = """
 window.signals = [];
 navigator.vibrate = () => signals.push("vibration");
@@ -49,6 +50,8 @@ def town(
             SAFEROUTE_SESSION_SECRET="the-session-secret-of-the-contract-tests",
             SAFEROUTE_VAPID_PRIVATE_KEY="AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8",
             SAFEROUTE_VAPID_CONTACT="mailto:ops@example.org",
+            SAFEROUTE_TERMS_URL=TERMS,
+            SAFEROUTE_PRIVACY_URL=PRIVACY,
             SAFEROUTE_SIGNING_KEYS_DIRECTORY=str(keys),
             **redis_cluster.settings,
         ) as api,
