@@ -13,6 +13,7 @@ from ops import (
     api_keys,
     checklist,
     keys,
+    messages,
     psql,
     quarantine,
     replicas,
@@ -105,6 +106,7 @@ app.add_typer(replicas.app, name="replicas")
 app.add_typer(users.app, name="users")
 app.add_typer(expiry.app, name="retention")
 app.add_typer(alerts.app, name="alerts")
+app.add_typer(messages.app, name="messages")
 app.add_typer(ai.app, name="ai")
 app.add_typer(backup.app, name="backup")
 app.add_typer(keys.app, name="keys")

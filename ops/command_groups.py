@@ -13,7 +13,9 @@ TASKS = {
     ),
     "Operate the database": ("migrate", "restore", "partitions", "replicas", "pooler"),
     "Operate a cluster": ("ha",),
-    "People, keys and alerts": ("users", "retention", "api-keys", "keys", "token", "alerts"),
+    "People, keys and alerts": (
+        *("users", "retention", "api-keys", "keys", "token", "alerts", "messages"),
+    ),
     "Serve analysts": ("export", "refresh-analytics"),
     "Plan and limit costs": ("plan", "ai"),
     "Develop": ("reference",),
