@@ -8,7 +8,8 @@ begin
     ),
 
     seen (title, is_from_check, is_red, says) as (
-        select c.title, false, c.state = 'red', format('%s (docs/%s.md)', array_to_string(c.says, ' '), c.manual)
+        -- One user's dead webhook turns "services" red. `saferoute check` tries our own providers.
+        select c.title, false, c.state = 'red' and c.concern <> 'services', format('%s (docs/%s.md)', array_to_string(c.says, ' '), c.manual)
         from concerns as c
         union all
         select f.subject, true, true, string_agg(f.text, E'\n')

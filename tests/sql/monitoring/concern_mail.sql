@@ -54,10 +54,12 @@ select is(core.begin_concern_look(now() + interval '1507 min') ->> 'is_check_due
 select is(pg_temp.look(1520, '[]', 'b') || pg_temp.look(1530), '', 'another machine cannot end the problem of a disk');
 select is(pg_temp.look(1540, '[]') || pg_temp.look(1545), 'ended disks', 'the machine itself can');
 
-insert into core.outbound_services (service, account, failures, failing_since, error) values ('sms', '', 1, now(), 'no answer');
-select is(pg_temp.look(1550) || pg_temp.look(1551) || pg_temp.look(3000), 'began Services outside', 'a yellow concern gets no reminder');
-update core.outbound_services set opened_at = now(), open_until = now();
-select is(pg_temp.look(3001), 'began Services outside', 'it is mailed again when it turns red');
+select core.enqueue_task('default', 'tidy', '[]');
+update pgmq.q_default set vt = vt - interval '5 minutes';
+select is(pg_temp.look(1550) || pg_temp.look(1551) || pg_temp.look(3000), 'began Workers', 'a yellow concern gets no reminder');
+select core.enqueue_task('alarm', 'sweep', '[]');
+update pgmq.q_alarm set vt = vt - interval '5 minutes';
+select is(pg_temp.look(3001), 'began Workers', 'it is mailed again when it turns red');
 select is(pg_temp.look(0), '', 'a clock that was set back does not stop the looks');
 
 select * from finish();
