@@ -7,7 +7,6 @@ the SOS like any other, and `ops.finish_self_test` judges the result.
 import logging
 import ssl
 import time
-from functools import cache
 
 import httpx
 from tenacity import retry, retry_if_exception_type, stop_before_delay, wait_fixed
@@ -138,7 +137,6 @@ def _client() -> httpx.Client:
     return httpx.Client(verify=_trust(), timeout=_CALL_S, trust_env=False)
 
 
-@cache
 def _trust() -> ssl.SSLContext:
     """Trust the machine's authorities, as `saferoute check` does, and the cluster's own."""
     context = ssl.create_default_context()
