@@ -21,8 +21,10 @@ select t.what, t.number
 from (
     select 'walks' as what, count(*) as number from core.journeys where started_at > %(moment)s
     union all select 'alerts', count(*) from core.alerts where raised_at > %(moment)s
+        and user_id is distinct from core.self_test_user()
     union all select 'accounts', count(*) from core.users where created_at > %(moment)s
     union all select 'contacts', count(*) from core.contacts where added_at > %(moment)s
+        and user_id <> core.self_test_user()
 ) as t where t.number > 0
 """
 

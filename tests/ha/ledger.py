@@ -14,12 +14,16 @@ select distinct a.alert_id::text
 from core.alerts as a
 cross join lateral core.ways_to_tell(a.user_id) as w
 where w.channel = any((select channels from core.escalation_steps where cause = '*')::text[])
+    and a.user_id is distinct from core.self_test_user()
     and not exists (
         select from core.alert_deliveries as d
         where d.alert_id = a.alert_id and d.contact_id = w.contact_id and d.channel = w.channel
             and d.address is not distinct from w.address
             and d.state in ('sent', 'delivered', 'read')
     )
+"""
+_ALERTS = """
+select alert_id::text from core.alerts where user_id is distinct from core.self_test_user()
 """
 _DELIVERIES = "select alert_id::text, count(*) from core.alert_deliveries group by alert_id"
 _RAISED = """
@@ -66,7 +70,7 @@ def ledger_of(db: psycopg.Connection) -> Ledger:
     row = db.execute("select count(*) from ops.verify_alert_chain()").fetchone()
     assert row is not None
     return Ledger(
-        alerts=_keys(db, "select alert_id::text from core.alerts"),
+        alerts=_keys(db, _ALERTS),
         deliveries=_counts(db, _DELIVERIES),
         untold=_keys(db, _UNTOLD),
         raised=_counts(db, _RAISED),

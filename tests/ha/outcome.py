@@ -16,6 +16,7 @@ select count(*)
 from core.alerts as a
 cross join lateral core.ways_to_tell(a.user_id) as w
 where w.channel = any((select channels from core.escalation_steps where cause = '*')::text[])
+    and a.user_id is distinct from core.self_test_user()
     and not exists (
         select from core.alert_deliveries as d
         where d.alert_id = a.alert_id and d.contact_id = w.contact_id and d.channel = w.channel
@@ -111,7 +112,8 @@ def inboxes(db: psycopg.Connection) -> dict[str, list[int]]:
     """Return the sequence numbers in each account's inbox."""
     found: dict[str, list[int]] = defaultdict(list)
     for account, sequence in db.execute(
-        "select user_id::text, sequence from core.inbox_entries order by user_id, sequence"
+        "select user_id::text, sequence from core.inbox_entries "
+        "where user_id <> core.self_test_user() order by user_id, sequence"
     ):
         found[account].append(sequence)
     return found

@@ -175,6 +175,11 @@ def _processes(machine: Machine, script: str) -> str:
     return machine.run(f"for pid in {pids}; do {script} 2>&- || true; done")
 
 
+def test_the_self_test_passes_through_the_public_address(server: Machine) -> None:
+    passed = "saferoute psql -- -Atc 'select passed_at from ops.self_test'"
+    wait_for(lambda: server.run(passed).strip(), "a passed self-test", 150)
+
+
 def test_nothing_runs_as_root(server: Machine) -> None:
     assert set(_processes(server, "stat -c %U /proc/$pid/fd/..").split()) == {"saferoute"}
     assert server.run(f"find {STATE} ! -user saferoute") == ""
