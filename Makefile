@@ -107,6 +107,7 @@ test: ## run the main test suite on temporary servers (PROCESSES=3)
 test-servers: ## run the tests that kill, stop or promote servers, have a time limit, or need WebKit (root, idle machine)
 	@deploy/local/packages.sh test-servers
 	@$(MAKE) -s venv
+	@[ -d $(VENV)/ntfy ] || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(CURDIR)/$(VENV)/ntfy -c conda-forge ntfy
 	$(BIN)/pytest -m "servers and not chaos"
 
 test-matrix: venv ## run the SQL, maintenance and PgBouncer tests on each PostgreSQL (root; PG=17, SUITES=sql|partitions, MIRROR=url)

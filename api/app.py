@@ -26,6 +26,7 @@ from api.pages import pages
 from api.push_key import public_push_key
 from api.reports import Reports
 from api.rpc.endpoint import PREFIX, SUPABASE_PREFIX
+from api.telegram import TelegramCallbacks
 from api.tiles import Tiles
 from api.trackers import endpoint as trackers
 from common.settings import Settings
@@ -71,6 +72,7 @@ class Application:
                 privacy_url=settings.privacy_url,
             ),
             *callbacks.routes(),
+            *TelegramCallbacks(settings, backend.servers, backend.catalogue).routes(),
             reports.route(),
             description.route(),
             *page(),

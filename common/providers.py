@@ -140,6 +140,19 @@ class Providers(BaseSettings):
         pattern=r"^https?://[^?#\s]+$",
         description="Address of Firebase Cloud Messaging.",
     )
+    ntfy_url: SecretStr | None = Field(
+        default=None,
+        description="ntfy server that contacts may connect, as `https://ntfy.sh` or "
+        "`https://user:password@ntfy.example.org`.",
+    )
+    telegram_bot_token: SecretStr | None = Field(
+        default=None, description="Token of the Telegram bot that contacts may connect."
+    )
+    telegram_url: str = Field(
+        default="https://api.telegram.org",
+        pattern=r"^https?://[^?#\s]+$",
+        description="Address of Telegram's Bot API.",
+    )
     ai_provider: Literal["gemini", "openai", "stand-in"] | None = Field(
         default=None,
         description="Provider of models that explain risk: `gemini`, `openai` (any server with "

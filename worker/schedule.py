@@ -31,6 +31,7 @@ ENTRIES = {
     # that day's budget for language models.
     "prepare_texts": _entry("prepare_texts", "bulk", crontab(hour=23, minute=10), 1800),
     "fetch_texts": _entry("fetch_texts", "bulk", crontab(minute="*/10"), 600),
+    "offer_messengers": _entry("offer_messengers", "default", crontab(minute="*/10"), 600),
     "tidy": _entry("tidy", "default", crontab(minute="*/10"), 600),
     "sweep_access": _entry("sweep_access", "default", crontab(), 60),
     # The database decides whether a test is due. The old `last_run_at` makes beat ask as soon as it

@@ -165,6 +165,11 @@ COMPONENTS: dict[str, Schema] = {
         state=one_of("invited", "accepted", "declined", "withdrawn"),
         language=TEXT,
         statement=TEXT,
+        messengers=list_of(
+            record(
+                channel=TEXT, state=one_of("offered", "waiting", "connected"), url=nullable(TEXT)
+            )
+        ),
         wording_version=WHOLE,
         text_start_to=nullable(TEXT),
         is_asked_again=FLAG,
@@ -233,5 +238,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "decline_contact": ref("Invitation"),
         "withdraw_contact": ref("Invitation"),
         "connect_contact": ref("Invitation"),
+        "connect_messenger": ref("Invitation"),
+        "disconnect_messenger": ref("Invitation"),
     },
 }

@@ -26,7 +26,9 @@ insert into core.channels (channel, address_kind, is_billed, takes_replies, take
 ('email', 'email', true, false, true, 'email', 'email'),
 ('web_push', 'device', false, false, true, 'web_push', 'web_push'),
 ('fcm', 'device', false, false, true, 'web_push', 'web_push'),
-('webhook', 'url', false, false, true, 'web_push', 'webhook')
+('webhook', 'url', false, false, true, 'web_push', 'webhook'),
+('ntfy', 'topic', false, false, true, 'web_push', 'web_push'),
+('telegram', 'chat', false, false, true, 'web_push', 'web_push')
 on conflict (channel) do update set
     address_kind = excluded.address_kind,
     is_billed = excluded.is_billed,

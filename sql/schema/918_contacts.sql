@@ -32,3 +32,13 @@ using (channel = 'sms');
 drop policy if exists by_reply on core.contact_consents;
 create policy by_reply on core.contact_consents for insert to saferoute_tasks
 with check (means = 'reply');
+
+alter table core.contact_messengers enable row level security;
+drop policy if exists own_rows on core.contact_messengers;
+create policy own_rows on core.contact_messengers for select to saferoute_api
+using (user_id = (select core.current_user_id()));
+drop policy if exists by_link on core.contact_messengers;
+create policy by_link on core.contact_messengers to saferoute_api
+using (contact_id = (select core.linked_contact_id()));
+drop policy if exists every_row on core.contact_messengers;
+create policy every_row on core.contact_messengers to saferoute_tasks using (true);

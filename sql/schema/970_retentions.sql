@@ -34,6 +34,12 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 ('live_positions', '{core.live_positions}', 'The newest position of a walk, for those who watch it', '1 day', 'after it was recorded', 'recorded_at < $1'),
 ('message_counts', '{core.message_counts}', 'The number of messages for each person and address', null, 'until its limit no longer counts it', 'expires_at < now()'),
 ('messages', '{core.outbound_messages}', 'Messages that are not about alerts, with their address', '30 days', 'after they were queued', 'created_at < $1'),
+(
+    'messengers', '{core.contact_messengers}', 'The ntfy topic or Telegram chat of a contact', null,
+    'until the contact disconnects it, withdraws or is removed',
+    'not exists (select from core.contacts as c where c.contact_id = t.contact_id and c.address = t.contact_address and c.state = ''accepted'')
+        and not exists (select from core.held_contacts as h where h.contact_id = t.contact_id and h.address = t.contact_address)'
+),
 ('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= now()'),
 -- The row is needed to revoke the key again if a backup that contains it is restored.
 ('trackers', '{core.trackers}', 'Tracker apps, and when each was last heard', '90 days', 'after the person has removed them', 'revoked_at < $1');

@@ -150,6 +150,9 @@ class Story:
         for name in ("contact_invitation", "accept_contact"):
             self.anybody.call(name, token=sam["token"])
         self.sam.call("connect_contact", token=sam["token"])
+        self.database.execute("select tasks.offer_messenger('telegram', 'https://t.me/a?start=')")
+        for name in ("connect_messenger", "disconnect_messenger"):
+            self.anybody.call(name, token=sam["token"], channel="telegram")
         for name in ("decline_contact", "accept_contact", "withdraw_contact"):
             self.anybody.call(name, token=rui["token"])
         self.robin.call("my_contacts")

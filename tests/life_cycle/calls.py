@@ -203,6 +203,10 @@ _PHONE: dict[str, Arguments] = {
         f"api.{name}": lambda w, d: {"token": w.invitation("Holder")}
         for name in ("accept_contact", "connect_contact", "decline_contact", "withdraw_contact")
     },
+    **{
+        f"api.{name}_messenger": lambda w, d: {"token": w.invitation("Holder"), "channel": "ntfy"}
+        for name in ("connect", "disconnect")
+    },
     "api.contact_invitation": lambda w, d: {"token": w.invitation("Holder")},
     **{
         f"api.{name}_by_link": lambda w, d: {"token": w.link("Holder")}
@@ -286,6 +290,12 @@ _CONTACT: dict[str, Arguments] = {
     "tasks.note_keypress": lambda w, d: {
         "p_delivery_id": w.delivery("Mum", "voice"),
         "p_digits": "1",
+    },
+    "tasks.note_chat_update": lambda w, d: {
+        "p_channel": "ntfy",
+        "p_chat": "unknown",
+        "p_text": "/stop",
+        "p_delivery_id": d.one(None, w.delivery("Mum", "voice")),
     },
     "tasks.note_inbox_read": lambda w, d: {"p_user_id": w.mum_id, "p_sequence": 100},
 }

@@ -24,7 +24,8 @@ _REASONS = {
         tasks.sweep_reports, tasks.claim_segment_texts, tasks.note_segment_texts,
         tasks.prepare_segment_texts, tasks.put_back_segment_texts, tasks.note_text_batch,
         tasks.note_ai_trouble, tasks.offer_ai_model, tasks.reserve_ai_call, tasks.settle_ai_call,
-        tasks.begin_outbound, tasks.end_outbound, tasks.claim_reply_look, tasks.note_reply_look
+        tasks.begin_outbound, tasks.end_outbound, tasks.claim_reply_look, tasks.note_reply_look,
+        tasks.offer_messenger
     """,
     "It writes only the rows of the self-test's built-in account, which is no walker.": """
         tasks.begin_self_test, tasks.finish_self_test
@@ -33,7 +34,7 @@ _REASONS = {
         tasks.begin_concern_look, tasks.note_concerns, tasks.finish_concern_look
     """,
     "Only the provider can call it. The function in schema tasks that it runs is called.": """
-        POST /callbacks/twilio/status, POST /callbacks/twilio/voice
+        POST /callbacks/twilio/status, POST /callbacks/twilio/voice, POST /callbacks/telegram/update
     """,
     "It sends the snapshot, inbox entries and published messages, which are all compared.": """
         GET /live

@@ -136,3 +136,5 @@ begin
     );
 end
 $$;
+
+select tasks.offer_messenger('ntfy', 'https://ntfy.example/');

@@ -53,6 +53,7 @@ class Walker:
         self.invitations = {name: self._invite(name) for name in (*CONTACTS, "Invited")}
         for name in CONTACTS:
             town.call("api.accept_contact", token=self.invitation(name))
+        town.call("api.connect_messenger", token=self.invitation("Ben"), channel="ntfy")
         town.call("api.connect_contact", self.mum_id, token=self.invitation("Mum"))
         # `tests.pass` moves alerts into the past, where they must not overtake these invitations.
         town.database.execute(

@@ -51,6 +51,7 @@ EVERYWHERE = {
     "journey_shares": 1,
     "geofences": 1,
     "contact_links": 1,
+    "contact_messengers": 1,
     "contacts": 1,
     "contact_consents": 1,
     "alert_links": 1,
@@ -215,6 +216,12 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
         [user_id],
     )
     db.execute("update core.contacts set code_digest = %s, state = 'accepted'", [SECRET.encode()])
+    db.execute(
+        """insert into core.contact_messengers
+        select contact_id, address, 'telegram', user_id, language, %s || user_id
+        from core.contacts where user_id = %s""",
+        [SECRET, user_id],
+    )
     db.execute(
         """select core.raise_alert(
             gen_random_uuid(), %s, null, 'sos', -77.03, 38.91, 'by the river', false, false)""",

@@ -2,7 +2,7 @@
 
 import logging
 from collections.abc import Callable
-from functools import cache
+from functools import cache, partial
 
 from celery import signals
 
@@ -10,14 +10,18 @@ from common.settings import Settings, settings
 from worker.channels import Channels, Client
 from worker.channels.fcm import Fcm, key_file_problem
 from worker.channels.mail import Mail
+from worker.channels.ntfy import Ntfy
 from worker.channels.outbox import Outbox
 from worker.channels.sms import Sms
+from worker.channels.telegram import Telegram
 from worker.channels.twilio import Account, lacking
 from worker.channels.voice import Voice
 from worker.channels.web_push import WebPush
 from worker.channels.webhook import Webhook
 from worker.outside.outgoing import Outgoing
 
+MESSENGERS: dict[str, type[Ntfy | Telegram]] = {"ntfy": Ntfy, "telegram": Telegram}
+"""The clients of the channels that contacts connect themselves."""
 _LOG = logging.getLogger("saferoute.worker")
 
 
@@ -32,6 +36,9 @@ def channels_of(values: Settings) -> Channels:
     def account() -> Account:
         return Account(values, outgoing())
 
+    def messenger(name: str) -> Client:
+        return MESSENGERS[name](values, outgoing())
+
     clients: dict[str, Callable[[], Client]] = {
         "sms": lambda: Sms(account()),
         "voice": lambda: Voice(account()),
@@ -39,6 +46,7 @@ def channels_of(values: Settings) -> Channels:
         "web_push": lambda: WebPush(values, outgoing()),
         "fcm": lambda: Fcm(values, outgoing()),
         "webhook": lambda: Webhook(outgoing()),
+        **{name: partial(messenger, name) for name in MESSENGERS},
     }
     folder = values.outbox_directory
     if folder is not None:

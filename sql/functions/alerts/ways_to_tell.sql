@@ -20,6 +20,10 @@ cross join lateral (
     select 'voice', p.address, null
     where p.channel = 'sms'
     union all
+    select m.channel, p.address, null
+    from core.contact_messengers as m
+    where m.contact_id = p.contact_id and m.contact_address = p.address and m.address is not null
+    union all
     select 'live', null, null
     where p.contact_user_id is not null
     union all

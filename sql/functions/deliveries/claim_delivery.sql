@@ -15,7 +15,10 @@ begin
     if not found then
         return null;
     end if;
-    if not core.has_consent(v_delivery.alert_id, v_delivery.contact_id, v_delivery.recipient_id, v_delivery.address, true) then
+    if not core.has_consent(v_delivery.alert_id, v_delivery.contact_id, v_delivery.recipient_id, v_delivery.address, true)
+        or v_delivery.channel in (select k.channel from core.channels as k where k.address_kind in ('topic', 'chat'))
+        and core.messenger_address(v_delivery) is null
+    then
         update core.alert_deliveries as d set state = 'cancelled', attempts = d.attempts - 1, claimed_until = null
         where d.delivery_id = p_delivery_id;
         return null;

@@ -6,6 +6,7 @@ declare
     v_alert core.alerts;
     v_endpoint core.notification_endpoints;
     v_link text := core.make_alert_link(p_delivery);
+    v_chat constant text := core.messenger_address(p_delivery);
     v_warned core.alert_deliveries;
     v_city core.cities;
     v_point core.journey_points;
@@ -67,7 +68,7 @@ begin
         'delivery_id', p_delivery.delivery_id,
         'claim_id', p_delivery.claim_id,
         'channel', p_delivery.channel,
-        'address', p_delivery.address,
+        'address', coalesce(v_chat, p_delivery.address),
         'language', p_delivery.language,
         'kind', p_delivery.kind,
         'template', v_template,
@@ -106,7 +107,11 @@ begin
         -- because an earlier escalation step may have sent the same text.
         'queued_at', greatest(p_delivery.queued_at, p_delivery.due_at),
         'keys', json_strip_nulls(json_build_object(
-            'p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth, 'secret', v_endpoint.secret
+            'p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth, 'secret', v_endpoint.secret,
+            'button', case
+                when v_chat is not null and v_alert.ended_at is null and p_delivery.kind <> 'acknowledged'
+                    then core.message_template('help_button', p_delivery.channel, p_delivery.language) ->> 'body'
+            end
         )),
         'event', json_build_object(
             'type', 'alert', 'alert_id', v_alert.alert_id,

@@ -22,6 +22,9 @@ begin
     if p_is_final and p_error = 'endpoint gone' and v_delivery.channel in (select k.channel from core.channels as k where k.address_kind = 'device') then
         delete from core.notification_endpoints as e where e.endpoint_id = v_delivery.endpoint_id and e.url = v_delivery.address;
     end if;
+    delete from core.contact_messengers as m
+    where p_is_final and p_error = 'endpoint gone'
+        and m.contact_id = v_delivery.contact_id and m.contact_address = v_delivery.address and m.channel = v_delivery.channel;
     -- Record a problem with our account at the provider only once in the alert's event log, because the message can be
     -- retried hundreds of times with the same error.
     if p_is_account_problem and not v_is_dead and v_delivery.error = left(p_error, 200) then
@@ -35,6 +38,6 @@ end
 $$;
 
 comment on function core.note_failed(uuid, text, float8, boolean, boolean) is
-'Records a failed attempt of a delivery, and schedules the retry with core.put_off_delivery. A delivery that is given up appears in ops.dead_letters. A browser or app that no longer exists is unregistered. p_error must not contain an address. Returns false if another worker now holds the lease.';
+'Records a failed attempt of a delivery, and schedules the retry with core.put_off_delivery. A delivery that is given up appears in ops.dead_letters. A browser, app or chat that no longer exists is unregistered. p_error must not contain an address. Returns false if another worker now holds the lease.';
 revoke all on function core.note_failed(uuid, text, float8, boolean, boolean) from public;
 grant execute on function core.note_failed(uuid, text, float8, boolean, boolean) to saferoute_tasks;

@@ -12,14 +12,7 @@ begin
     if found then
         return core.reply_answer(jsonb_build_object('result', case
             when p_digits is distinct from '1' then 'not_understood'
-            -- A repeated callback, or a call from before the duress code, says nothing about the alert as it is now.
-            when (
-                select a.ended_at is null and (d.state = 'acknowledged' or d.kind <> core.alert_kind(a))
-                from core.lock_alert(v_delivery.alert_id) as a, core.alert_deliveries as d
-                where d.delivery_id = p_delivery_id
-            ) then 'acknowledged'
-            when core.acknowledge(v_delivery.alert_id, v_delivery.contact_id, 'voice') then 'acknowledged'
-            else 'ended'
+            else core.acknowledge_message(v_delivery)
         end), array[p_delivery_id]);
     end if;
     -- The link of a warning is made just before its messages.

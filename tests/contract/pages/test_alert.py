@@ -284,3 +284,19 @@ async def test_a_truncated_link_is_explained(town: Town, page: Page) -> None:
         await expect(page.get_by_role("status")).to_contain_text("This link is not complete.")
     await page.goto(f"{town.api.url}/alert#half")
     await expect(page.get_by_role("status")).to_contain_text("may need help: call them.")
+
+
+async def test_a_contact_connects_a_messenger_after_agreeing(town: Town, page: Page) -> None:
+    town.one("select tasks.offer_messenger('ntfy', 'https://ntfy.example/')")
+    screen = Phone(page, town.api.url)
+    await page.set_viewport_size(PHONE)
+    await page.goto(town.invite(town.walk())[0])
+    await screen.tap("I agree")
+    await page.get_by_role("button", name="Also get alerts in ntfy").dblclick()
+    topic = page.get_by_role("link", name="Open ntfy")
+    await expect(topic).to_have_attribute("href", re.compile(r"https://ntfy\.example/.{43}$"))
+    await screen.check("contact-messenger")
+    await page.reload()
+    await screen.button("Disconnect ntfy").click()
+    await expect(topic).to_be_hidden()
+    town.one("select tasks.offer_messenger('ntfy', null)")

@@ -27,7 +27,7 @@ select is(
 );
 select is(
     (select array_agg(k order by k) from json_object_keys(api.contact_invitation(current_setting('tests.token'))) as k),
-    '{from_name,is_asked_again,language,state,statement,text_start_to,wording_version}', 'the invitation reveals neither the contact''s address nor the name under which the walker saved the contact'
+    '{from_name,is_asked_again,language,messengers,state,statement,text_start_to,wording_version}', 'the invitation reveals neither the contact''s address nor the name under which the walker saved the contact'
 );
 select matches(
     api.contact_invitation(current_setting('tests.token')) ->> 'statement', '^Zoë souhaite vous ajouter.*Zoë appelle à l’aide',

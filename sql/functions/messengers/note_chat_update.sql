@@ -1,0 +1,36 @@
+create or replace function core.note_chat_update(p_channel text, p_chat text, p_text text, p_delivery_id uuid) returns json
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_delivery core.alert_deliveries;
+    v_language text;
+    v_template text;
+begin
+    if p_delivery_id is not null then
+        select d.* into v_delivery from core.alert_deliveries as d
+        where d.delivery_id = p_delivery_id and d.channel = p_channel and core.messenger_address(d) = p_chat
+            and core.has_consent(d.alert_id, d.contact_id, null, d.address);
+        return core.reply_answer(
+            jsonb_build_object('result', case when found then core.acknowledge_message(v_delivery) else 'unknown' end), array[p_delivery_id]
+        );
+    end if;
+    -- A code works for one chat only, so that a copy of it cannot take the alerts away from the contact.
+    update core.contact_messengers as m set address = p_chat
+    where m.secret = substring(p_text from '^/start +(\S+)$') and m.channel = p_channel and coalesce(m.address, p_chat) = p_chat
+    returning m.language, 'messenger_connected' into v_language, v_template;
+    if not found then
+        select min(m.language) into v_language from core.contact_messengers as m where m.channel = p_channel and m.address = p_chat;
+        if p_text ~* '^\s*/?stop\s*$' then
+            delete from core.contact_messengers as m where m.channel = p_channel and m.address = p_chat;
+        end if;
+        v_template := case when v_language is null or p_text ~* '^\s*/?stop\s*$' then 'messenger_not_connected' else 'messenger_not_read' end;
+    end if;
+    return json_build_object('result', v_template, 'template', v_template, 'language', v_language);
+end
+$$;
+
+comment on function core.note_chat_update(text, text, text, uuid) is
+'Processes what a person did in a chat with our bot: a press on the button of the delivery p_delivery_id, or else a text. The text /start with a code connects the chat, and /stop disconnects it. Any other text acknowledges nothing, and the answer says so. Returns an answer like core.note_reply.';
+revoke all on function core.note_chat_update(text, text, text, uuid) from public;
+grant execute on function core.note_chat_update(text, text, text, uuid) to saferoute_tasks;
