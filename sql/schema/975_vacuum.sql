@@ -1,0 +1,26 @@
+-- Vacuum and statistics settings of the tables whose rows are rewritten all the time. They stand here, and not in the
+-- tables' definitions, so that they also reach existing databases. None of these statements blocks a read or a write.
+--
+-- By default a table is vacuumed once a fifth of its rows are dead. In these tables a few current rows are rewritten
+-- among many old ones, so the index entries that every sweep reads would be mostly dead by then.
+alter table core.watches set (autovacuum_vacuum_threshold = 1000, autovacuum_vacuum_scale_factor = 0.02);
+alter table core.alert_deliveries set (autovacuum_vacuum_threshold = 1000, autovacuum_vacuum_scale_factor = 0.02);
+alter table core.outbound_messages set (autovacuum_vacuum_threshold = 1000, autovacuum_vacuum_scale_factor = 0.02);
+
+-- By default a table is analysed once a tenth of its rows have changed, which here is at every visit of autovacuum.
+-- The updates hardly change the statistics, so wait until there have been five changes for each row.
+alter table core.watches set (autovacuum_analyze_scale_factor = 5);
+alter table core.live_positions set (autovacuum_analyze_scale_factor = 5);
+alter table core.trackers set (autovacuum_analyze_scale_factor = 5);
+
+-- No query searches these geometries. Sampling them took most of the time of an analysis, because every route had to be
+-- fetched from out-of-line storage.
+alter table core.watches
+alter column route set statistics 0,
+alter column route_m set statistics 0,
+alter column destination_m set statistics 0,
+alter column last_position set statistics 0,
+alter column start_m set statistics 0,
+alter column checkpoints_m set statistics 0,
+alter column still_at set statistics 0;
+alter table core.live_positions alter column geom set statistics 0;
