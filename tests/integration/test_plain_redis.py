@@ -9,6 +9,7 @@ import pytest
 from api.live.subscriber import Subscriber
 from api.monitoring.sign_in import SignIn
 from api.redis_pipeline import RedisPipeline
+from bench.sessions import fill
 from common.redis import Redis, RedisGoneError
 from common.settings import Settings
 from tests.support.plain_redis import PASSWORD, connect, plain_redis
@@ -65,6 +66,12 @@ async def test_a_full_redis_is_named_in_the_log_and_as_an_obstacle_to_signing_in
             assert await client.delete("ballast") == 1
             await obstacles_once(is_full=False)
             assert "has room again" in caplog.text
+
+
+async def test_the_sessions_of_a_million_people_fit_the_redis_of_8_gb(tmp_path):
+    used, limit = await fill(tmp_path, people=2000, devices=1)
+    # Leave a quarter for further devices, rate limits and positions.
+    assert used * 500 < 0.75 * limit
 
 
 async def assert_everything_works(client):
