@@ -75,7 +75,6 @@ class Consumer(CeleryConsumer):
 def application(values: Settings) -> Celery:
     """Create the Celery application for these settings."""
     tasks = ["worker.tasks", "worker.report_tasks", "worker.replies", "worker.offers"]
-    tasks += ["worker.messengers"]
     tasks += ["worker.self_test", "worker.concern_mail"]
     tasks += ["worker.analyses.writing", "worker.analyses.overnight"]
     app = Celery("saferoute", include=tasks)

@@ -1,4 +1,9 @@
-"""Tells the database which channels have a provider, so that the API can warn a walker."""
+"""Tells the database which channels have a provider, so that the API can warn a walker, and
+offer a messenger to a contact.
+"""
+
+import logging
+from functools import cache
 
 from celery import signals
 
@@ -6,7 +11,11 @@ from common.senders import senders
 from common.settings import settings
 from worker import database
 from worker.app import app
+from worker.channels import RefusedError, TryAgainError
+from worker.channels.clients import MESSENGERS
+from worker.outside.outgoing import Outgoing
 
+_LOG = logging.getLogger("saferoute.worker")
 _CHANNELS = ("sms", "email")
 """The channels on which people give an address."""
 _EVERY_ADDRESS = ("",)
@@ -21,8 +30,29 @@ def offer_channels() -> None:
         database.call("offer_channel", channel, sorted(prefixes))
 
 
+@app.task(name="offer_messengers")
+def offer_messengers() -> None:
+    """Store each messenger's URL. If a provider fails, its offer stays as it is."""
+    for channel, client_of in MESSENGERS.items():
+        try:
+            client = client_of(settings(), _outgoing())
+        except RefusedError:
+            database.call("offer_messenger", channel, None)
+            continue
+        try:
+            database.call("offer_messenger", channel, client.connect_url())
+        except (TryAgainError, RefusedError) as error:
+            _LOG.warning("Could not set up %s, will retry in 10 minutes: %s", channel, error.reason)
+
+
+@cache
+def _outgoing() -> Outgoing:
+    return Outgoing()
+
+
 @signals.worker_ready.connect
 def _offer_at_start(sender: object, **_: object) -> None:
-    """Register the channels at start-up, instead of waiting up to 30 s for Celery beat."""
+    """Register the channels at start-up, instead of waiting for Celery beat."""
     if getattr(sender, "hostname", "").startswith("default@"):
-        app.send_task("offer_channels", queue="default")
+        for task in ("offer_channels", "offer_messengers"):
+            app.send_task(task, queue="default")

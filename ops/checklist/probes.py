@@ -16,7 +16,7 @@ import httpx
 from py_vapid import Vapid02
 from pydantic import SecretStr
 
-from common import firebase, smtp
+from common import firebase, smtp, telegram
 from common.gateways import Gateway
 from common.providers import GEMINI_URL, OPENAI_URL
 from common.providers_file import MailServer, ProvidersFileError, providers_file
@@ -198,6 +198,30 @@ def models(values: Settings) -> Verdicts:
         return
     _accepted(answer, name, "SAFEROUTE_AI_KEY")
     yield "ok", f"{name} accepts the login"
+
+
+def ntfy(values: Settings) -> Verdicts:
+    """Ask the ntfy server for our account, which it also describes for anonymous callers."""
+    assert values.ntfy_url is not None
+    url = f"{values.ntfy_url.get_secret_value().rstrip('/')}/v1/account"
+    _accepted(_request("ntfy", "SAFEROUTE_NTFY_URL", "GET", url), "ntfy", "SAFEROUTE_NTFY_URL")
+    yield "ok", "ntfy answers"
+
+
+def telegram_bot(values: Settings) -> Verdicts:
+    """Ask Telegram where it sends the bot's updates, and whether they pile up."""
+    assert values.telegram_bot_token is not None
+    url = f"{values.telegram_url}/bot{values.telegram_bot_token.get_secret_value()}/getWebhookInfo"
+    answer = _request("Telegram", "SAFEROUTE_TELEGRAM_URL", "POST", url, json={})
+    webhook = _accepted(answer, "Telegram", "SAFEROUTE_TELEGRAM_BOT_TOKEN").get("result", {})
+    wanted = f"{values.public_url or ''}{telegram.CALLBACK_PATH}"
+    if not webhook.get("url", "").endswith(wanted):
+        raise ProbeError(
+            "the bot's buttons do not lead here: restart the workers, and read their log"
+        )
+    if webhook.get("pending_update_count") and webhook.get("last_error_message"):
+        raise ProbeError(f"Telegram cannot reach {wanted}: give the API the bot's token too")
+    yield "ok", "Telegram accepts the bot's token, and calls us back"
 
 
 def routing_engine(values: Settings) -> Verdicts:

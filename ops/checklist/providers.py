@@ -84,6 +84,8 @@ PROVIDERS = (
         "browsers show no notification",
     ),
     Provider("app push", ("fcm_service_account",), probes.fcm, "native apps show no notification"),
+    Provider("ntfy", ("ntfy_url",), probes.ntfy),
+    Provider("Telegram", ("telegram_bot_token",), probes.telegram_bot),
     Provider("providers file", ("providers_file",), probes.listed_providers),
     Provider("models", ("ai_provider",), probes.models, hints=("ai_key",)),
     Provider("other routes", ("routes_engine", "routes_url"), probes.routing_engine),

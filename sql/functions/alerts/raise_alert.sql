@@ -89,7 +89,10 @@ begin
         v_alert := core.open_alert(v_call, v_event, v_read.position_from, v_left_out);
         perform core.add_deliveries(v_alert);
     end if;
-    perform core.share_newest_position(p_user_id);
+    -- A new alert with a position of its own needs no other, and an SOS must not wait for the search.
+    if v_joined.alert_id is not null or v_read.position_from is distinct from 'app' then
+        perform core.share_newest_position(p_user_id);
+    end if;
     if v_alert.due_at > clock_timestamp() and v_joined.alert_id is null then
         perform core.enqueue_task('alarm', 'escalate', '[]', v_alert.due_at - v_alert.raised_at);
     end if;

@@ -11,6 +11,7 @@ import pytest
 
 from common.settings import Settings
 from ops.checklist import probes, providers
+from tests.fixtures import telegram
 from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.providers.messages import settings_of
@@ -32,6 +33,16 @@ def test_working_providers_are_ok_and_get_no_message(stand_ins: StandIns, tmp_pa
     for subject in ("SMS", "calls", "e-mail", "push", "app push"):
         assert verdict(subject, values).startswith("ok: ")
     assert stand_ins.recorder.records("", "", 0) == []
+
+
+def test_a_telegram_bot_must_call_us_back(stand_ins: StandIns) -> None:
+    bot = {"telegram_url": stand_ins.url, "public_url": "https://walks.example"}
+    values = settings_of(stand_ins, telegram_bot_token=telegram.TOKEN, **bot)
+    assert "buttons do not lead here" in verdict("Telegram", values)
+    stand_ins.telegram.webhook = {"url": "https://walks.example/callbacks/telegram/update"}
+    assert verdict("Telegram", values).startswith("ok: ")
+    wrong = settings_of(stand_ins, telegram_bot_token="1:wrong", **bot)
+    assert "check SAFEROUTE_TELEGRAM_BOT_TOKEN" in verdict("Telegram", wrong)
 
 
 def test_one_channel_is_enough_but_none_is_a_problem(stand_ins: StandIns) -> None:
