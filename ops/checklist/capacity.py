@@ -39,7 +39,7 @@ def redis_memory(values: Settings) -> Verdicts:
         return
     share, limit, name = max(fills)
     text = f"{name} uses {min(share, 1):.0%} of its {limit / 2**20:,.0f} MB"
-    remedy = "raise its limit (docs/how-to/redis-cluster.md)"
+    remedy = "raise its limit (docs/how-to/tune-the-servers.md)"
     if share >= _REDIS_PROBLEM:
         yield "problem", f"Redis is full, which stops every sign-in. {text}: {remedy}"
     elif share >= _REDIS_WARNING:
