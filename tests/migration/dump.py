@@ -42,7 +42,7 @@ def schema_text(connection: psycopg.Connection, *options: str) -> str:
 def rows(connection: psycopg.Connection, *more: str) -> str:
     """Return the tables' rows, except for time partitions, queues and installation records."""
     options = ("--data-only", "--inserts", "--exclude-table", PERIODS, *WITHOUT_QUEUES, *more)
-    noted = ("core.migrations", "core.installed_files")
+    noted = ("core.migrations", "core.installed_files", "core.self_test")
     text = dump(connection, *options, *(f"--exclude-table-data={table}" for table in noted))
     return "\n".join(sorted(_normal(text).splitlines()))
 
