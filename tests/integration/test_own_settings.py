@@ -1,0 +1,68 @@
+"""The operator's own settings of PostgreSQL and Redis, on running servers."""
+
+import secrets
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from ops import logins
+from ops.errors import OperatorError
+from ops.local import databases
+from ops.servers import postgres, redis_cluster
+from ops.servers.nodes import Node
+from ops.servers.postgres import HBA, Server
+from ops.servers.redis_cluster import RedisNode
+from tests.support.ports import free_port
+from tests.support.postgres import OPTIONS
+from tests.support.waiting import wait_for
+
+
+def test_postgres_reads_the_operators_file_last(
+    cluster_directory: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server = Server(cluster_directory / "own-settings" / "primary", free_port())
+    password, own = secrets.token_hex(16), server.data.with_name(postgres.OWN_SETTINGS)
+    conninfo = f"host=127.0.0.1 port={server.port} user=postgres password={password}"
+    monkeypatch.setattr(logins, "server_conninfo", lambda _: conninfo)
+    server.create_primary(password, OPTIONS)
+    assert postgres.run("postgres", "-D", server.data, "-C", "data_checksums").strip() == "on"
+    server.check_settings()
+    server.start()
+    try:
+        node = Node("primary", server, OPTIONS, HBA)
+        assert databases.pending_restart(node) == []
+        own.write_text("shared_buffers = '136MB'\nwork_mem = '5MB'\n")
+        server.configure(OPTIONS)
+        server.check_settings()
+        assert databases.pending_restart(node) == ["shared_buffers"]
+        own.write_text("work_mem = plenty\n")
+        with pytest.raises(OperatorError, match=f"correct {own}.*work_mem"):
+            server.check_settings()
+    finally:
+        server.stop("immediate")
+
+
+def test_redis_takes_a_new_limit_without_a_restart(tmp_path: Path) -> None:
+    password, own = secrets.token_hex(16), tmp_path / redis_cluster.OWN_SETTINGS
+    node = RedisNode(
+        tmp_path / "redis", free_port(), None, settings={"maxmemory": "70mb"}, own_file=own
+    )
+    own.write_text("maxmemory 71mb\n")
+    node.configure(password)
+    command = [redis_cluster.program(), node.configuration]
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+        try:
+            wait_for(lambda: node.answers(password), "Redis")
+            with node.connect(password) as client:
+                assert client.info("memory")["maxmemory"] == 71 * 2**20
+                # Redis reads `databases` only when it starts, which is no mistake.
+                for text, megabytes in (("# Bo's\nmaxmemory 77mb\ndatabases 1\n", 77), ("", 70)):
+                    own.write_text(text)
+                    assert node.apply(password)
+                    assert client.info("memory")["maxmemory"] == megabytes * 2**20
+            own.write_text("maxmemroy 1gb\n")
+            with pytest.raises(OperatorError, match=f"maxmemroy, so correct {own}"):
+                node.apply(password)
+        finally:
+            process.kill()
