@@ -28,6 +28,7 @@ from tenacity import (
 
 from ops.errors import OperatorError
 from ops.schema import installed, migrations, queues, sources
+from ops.schema.locks import NeededLocks
 from ops.schema.migrations import Migration
 from ops.schema.sources import Source
 
@@ -236,17 +237,21 @@ def _run_with_retries(
     on_progress: OnProgress,
 ) -> list[Done]:
     """Run the steps, in one transaction if they allow it, and retry after lock timeouts."""
-    current = steps[0]
+    current, locks = steps[0], NeededLocks(connection)
+    notes: list[str] = []
 
     def report_retry(state: RetryCallState) -> None:
+        # Remember the statement that needs the lock, because later attempts fail before it runs.
+        notes.extend(getattr(state.outcome and state.outcome.exception(), "__notes__", []))
         on_progress(f"{current.name}: a lock was not free, attempt {state.attempt_number + 1}")
 
     def attempt() -> list[Done]:
         if not steps[0].in_transaction:
             return list(each())
-        with connection.transaction():
+        with locks.watched(), connection.transaction():
             sources.prepare(connection)
             connection.execute(f"set local lock_timeout = {round(patience.lock_timeout * 1000)}")
+            locks.take()
             return list(each())
 
     def each() -> Iterator[Done]:
@@ -266,6 +271,8 @@ def _run_with_retries(
             reraise=True,
         )(attempt)
     except psycopg.Error as error:
+        if notes and isinstance(error, _LOCK_ERRORS):
+            error.add_note(notes[-1])
         raise OperatorError(_failure_message(current, patience, error)) from error
     connection.execute("notify saferoute_catalogue")  # Make the API reload its list of functions.
     return done

@@ -1,7 +1,7 @@
 """`saferoute migrate` as an operator runs it."""
 
 import json
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 from functools import partial
 
 import psycopg
@@ -188,6 +188,26 @@ def test_the_command_retries_until_a_lock_is_released(
         _until(lambda: other.execute(waits).rowcount == 0)
         session.rollback()
         assert applied.result(60) == [path.stem]
+
+
+def test_calls_that_lock_tables_in_the_other_order_do_not_starve_a_migration(
+    new_checkout: Checkout, session: psycopg.Connection
+) -> None:
+    """In every pause, a call takes `cities` and then waits for `parks`."""
+    new_checkout.add("parks", "create table core.parks (name text);")
+    new_checkout.migrate()
+    path = new_checkout.add(
+        "paint",
+        "alter table core.parks add colour text;\n"
+        "select pg_sleep(0.2);\n"
+        "alter table core.cities add colour text;",
+    )
+    with ThreadPoolExecutor(1) as thread:
+        applied = thread.submit(new_checkout.migrate, patience=Patience(0.2, 6))
+        while not wait([applied], 0.02).done:
+            session.execute("select 1 from core.cities, core.parks")
+            session.rollback()
+        assert applied.result() == [path.stem]
 
 
 def add_index(checkout: Checkout) -> str:
