@@ -23,6 +23,7 @@ from ops import (
     status_command,
     target,
     token,
+    upgrade_command,
 )
 from ops.ai import command as ai
 from ops.analysts import counts as analytics
@@ -125,6 +126,7 @@ app.command()(roll_command.roll)
 stack.app.command("roll", hidden=True, help="The same as `saferoute roll`.")(roll_command.roll)
 app.command()(status_command.status)
 app.command(context_settings=psql.PASSES_OPTIONS)(psql.psql)
+app.command()(upgrade_command.upgrade)
 app.command()(install.install)
 app.command()(checklist.check)
 app.command()(run.run)

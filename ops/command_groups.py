@@ -5,7 +5,7 @@ from typing import Any
 from typer.core import TyperGroup
 
 TASKS = {
-    "Every day": ("status", "check", "stack", "psql", "backup"),
+    "Every day": ("status", "check", "stack", "psql", "backup", "upgrade"),
     "Run the platform": ("install", "run", "roll", "demo"),
     "Load data": (
         *("import", "cities", "feeds", "crime-names", "crime-precision"),

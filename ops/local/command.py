@@ -26,6 +26,7 @@ from ops.local import (
     databases,
     first_city,
     first_route,
+    interruptions,
     recovery,
     route_engine,
     service,
@@ -47,6 +48,14 @@ app = typer.Typer(
 _progress = Console(stderr=True, highlight=False, soft_wrap=True)
 _ACCESS_LOGS = 14
 """Days for which a public server keeps its access log."""
+Restart = Annotated[
+    bool | None,
+    typer.Option(
+        "--restart/--no-restart",
+        help="Allow or put off a restart that interrupts the service. Default: ask. Without a "
+        "terminal, it is put off while an alert is open or a walk is watched.",
+    ),
+]
 
 
 class _Up(TyperCommand):
@@ -135,13 +144,14 @@ def up(
         Path | None,
         _backups("Replace a lost server: take its saferoute.env, and restore its data.", "FILE"),
     ] = None,
+    restart: Restart = None,
     settings_only: Annotated[bool, typer.Option(hidden=True)] = False,
 ) -> None:
     """Start the local profile, or a public server with --public.
 
     The local profile is an installation on this machine for trials and development. It loads a demo
-    city if it has no city, and shows a sample walk. Programs that are already running are left
-    alone, and options are saved for later runs.
+    city if it has no city, and shows a sample walk. Running programs are replaced one at a time
+    if their code or settings have changed, and options are saved for later runs.
     """
     wish = first_city.Wish(osm, crime, city)
     site = publishing.Options(public, certificate, behind_proxy, acme_url, acme_email, acme_ca)
@@ -155,7 +165,7 @@ def up(
     if service.is_meant() and os.geteuid() == 0:
         if backup_to and backup_to.startswith("/"):
             service.refuse_hidden(Path(backup_to))
-        service.set_up([*sys.argv[1:], "--settings-only"])
+        service.set_up([*sys.argv[1:], "--settings-only"], lambda: _may_restart_service(restart))
         service.continue_as_user()
     profile = choices.apply(chosen)
     if settings_only:
@@ -169,7 +179,7 @@ def up(
     if from_backup and (not profile.primary.server.exists or unfinished.note(profile).exists()):
         archiving.configure(profile.servers, profile.primary.server, profile.destination)
         recovery.restore(profile, find_way(pgbackrest.open_repository(), None))
-    _report(profile, _start(profile, wish))
+    _report(profile, _start(profile, wish, restart))
 
 
 @app.command()
@@ -291,14 +301,11 @@ def _select_platform(*, changes: bool, makes_server: bool = False) -> None:
     settings_file.read_from(service.SETTINGS)
 
 
-def _start(profile: Profile, wish: first_city.Wish) -> City | None:
+def _start(profile: Profile, wish: first_city.Wish, restart: bool | None) -> City | None:
     """Start all programs and load the requested files. Return the city for the sample walk."""
     with profile.lock():
         unfinished.refuse_unfinished(profile)
-        startup.start_supervisor(profile)
-        changed = startup.start_database(profile)
-        startup.start_followers(profile)
-        startup.start_services(profile, changed)
+        startup.start_or_update(profile, restart)
         demo_folder = None if _is_public(profile) else profile.folder / "demo"
         city = first_city.load(settings().owner_conninfo, wish, demo_folder)
         databases.wait_for_replay(profile)
@@ -306,6 +313,15 @@ def _start(profile: Profile, wish: first_city.Wish) -> City | None:
             route_engine.wait_for_streets(profile)
         backups.make_first(profile)
     return city
+
+
+def _may_restart_service(restart: bool | None) -> bool:
+    settings.cache_clear()  # Another process has just written the settings.
+    what = f"The unit {service.UNIT} has changed, so everything must restart, and calls will fail."
+    if interruptions.is_allowed(find_profile(), what, restart):
+        return True
+    _progress.print(f"The old unit stays. At a quiet moment, run `{interruptions.RESTART_NOW}`.")
+    return False
 
 
 def _report(profile: Profile, city: City | None) -> None:

@@ -120,6 +120,28 @@ def pending_restart(node: Node) -> list[str]:
         return [name for (name,) in connection.execute(query)]
 
 
+def must_stop(profile: Profile) -> bool:
+    """Return whether `configure` would stop the running primary."""
+    node, supervisor = profile.primary, profile.supervisor
+    processes = supervisor.processes() if supervisor.runs else []
+    if not any(each.runs for each in processes if each.name == node.name):
+        return False
+    values = {**node.options, "port": str(node.server.port)}
+    wanted = {f"{name} = '{values[name]}'" for name in _NEEDED_AT_ONCE if name in values}
+    return node.server.written(_NEEDED_AT_ONCE) != wanted
+
+
+def restart(profile: Profile, node: Node) -> None:
+    """Restart a running server, and wait until it answers."""
+    with step(f"Restarting PostgreSQL: {node.name}"):
+        # A checkpoint beforehand shortens the one of the shutdown, during which nobody is served.
+        with psycopg.connect(_admin(node), autocommit=True) as connection:
+            connection.execute("checkpoint")
+        profile.supervisor.stop_process(node.name)
+        profile.supervisor.start_process(node.name)
+        profile.supervisor.wait(node.name, lambda: logins.answers(_admin(node)))
+
+
 def configure_redis(profile: Profile) -> None:
     """Write the Redis nodes' settings, and apply them to running nodes without a restart.
 

@@ -9,7 +9,7 @@ import pwd
 import shutil
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import NoReturn
 
@@ -65,11 +65,12 @@ def refuse_hidden(path: Path) -> None:
         raise OperatorError(f"the service cannot see {path}: use a place in /mnt or /srv")
 
 
-def set_up(arguments: Sequence[str]) -> None:
+def set_up(arguments: Sequence[str], may_restart: Callable[[], bool]) -> None:
     """Create the service's user and folder, write its settings, and start it.
 
     The settings are written by running `saferoute` with `arguments` as that user. If this fails, a
-    newly created user and folder are removed again.
+    newly created user and folder are removed again. `may_restart` is asked before a running service
+    is restarted because its unit has changed.
     """
     _refuse_unreachable_code()
     is_new_user, is_new_folder = not _user_exists(), not FOLDER.exists()
@@ -91,8 +92,12 @@ def set_up(arguments: Sequence[str]) -> None:
         _LINK.unlink(missing_ok=True)
         _LINK.symlink_to(_PROGRAM)
     if has_systemd():
+        units = _render_units()
+        if _is_running_with_another(units[UNIT]) and not may_restart():
+            # Keep the old unit, so that the next run notices the change and asks again.
+            del units[UNIT]
         with step(f"Service {UNIT}"):
-            _install_units()
+            _install_units(units)
     start()
 
 
@@ -195,7 +200,7 @@ def _refuse_unreachable_code() -> None:
                 )
 
 
-def _install_units() -> None:
+def _render_units() -> dict[str, str]:
     site = public.read(environment.read(SETTINGS))
     is_given = site is not None and site.https is public.Https.CERTIFICATE
     values = {
@@ -206,14 +211,26 @@ def _install_units() -> None:
         "mounted": [folder for folder in _code_folders() if _is_in_a_home(folder)],
         "certificate": site.certificate_folder if site and is_given else None,
     }
-    changed = {
-        name: private.write(
-            _UNIT_FOLDER / name,
-            templates.render(FILES / "deploy" / "local" / f"{name}.j2", **values),
-            mode=0o644,
-        )
-        for name in _UNITS
-    }
+    folder = FILES / "deploy" / "local"
+    return {name: templates.render(folder / f"{name}.j2", **values) for name in _UNITS}
+
+
+def _is_running_with_another(unit: str) -> bool:
+    """Return whether the service is running, and its installed unit has other settings."""
+    path = _UNIT_FOLDER / UNIT
+    return Supervisor(FOLDER).runs and path.exists() and _lines(path.read_text()) != _lines(unit)
+
+
+def _lines(unit: str) -> list[str]:
+    """Return a unit's lines without comments, whose wording is no reason for a restart."""
+    return [line for line in unit.splitlines() if line and not line.startswith("#")]
+
+
+def _install_units(units: Mapping[str, str]) -> None:
+    path = _UNIT_FOLDER / UNIT
+    before = _lines(path.read_text()) if path.exists() else []
+    for name, text in units.items():
+        private.write(_UNIT_FOLDER / name, text, mode=0o644)
     # Precompile, because the service cannot write bytecode and would compile at every start.
     if IS_CLONE:
         packages = [REPOSITORY / name for name in ("api", "common", "ops", "routing", "worker")]
@@ -221,7 +238,7 @@ def _install_units() -> None:
     _systemctl("daemon-reload")
     _systemctl("enable", UNIT, _TIMER)
     _systemctl("start", _TIMER)
-    if changed[UNIT]:
+    if _lines(path.read_text()) != before:
         _systemctl("restart", UNIT)
 
 

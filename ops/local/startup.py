@@ -3,9 +3,11 @@
 import time
 from functools import partial
 
+import typer
+
 from ops import logins
 from ops.errors import OperatorError
-from ops.local import backups, databases, unfinished
+from ops.local import backups, databases, interruptions, unfinished
 from ops.local.profile import Profile, find_profile
 from ops.progress import step
 from ops.schema import installation
@@ -14,6 +16,9 @@ from ops.servers import roll as rolling
 from ops.servers.ports import listens, refuse_taken_ports
 from ops.servers.processes import STAND_IN
 from ops.servers.roll import Member
+
+_CAN_WAIT = ("routing", "worker", "mirror", "model")
+"""The kinds of program whose restart fails no call: their work waits, or is done elsewhere."""
 
 
 def boot() -> None:
@@ -39,6 +44,49 @@ def boot() -> None:
         start_followers(profile)
 
 
+def start_or_update(profile: Profile, restart: bool | None) -> None:
+    """Start all programs, or bring running ones to this code and these settings while they serve.
+
+    `restart` is explained in `interruptions.is_allowed`.
+    """
+    if databases.must_stop(profile):
+        what = "PostgreSQL must restart to apply its new settings, so calls will fail."
+        _require_consent(profile, what, restart)
+    start_supervisor(profile, restart)
+    # The phase `post` drops what the previous code uses, so it waits until that code has stopped.
+    is_rolling = _is_serving(profile)
+    changed = start_database(profile, "pre" if is_rolling else None)
+    start_followers(profile)
+    start_services(profile, changed)
+    if is_rolling:
+        installation.finish()
+    _restart_databases(profile, restart)
+
+
+def _restart_databases(profile: Profile, restart: bool | None) -> None:
+    """Restart the PostgreSQL servers whose new settings need it, if the operator allows that."""
+    # The standbys come first, because a standby stops replaying if limits such as max_connections
+    # are lower than the primary's.
+    nodes = (*profile.standbys, profile.primary)
+    pending = [(node, names) for node in nodes if (names := databases.pending_restart(node))]
+    if not pending:
+        return
+    changed = ", ".join(sorted({name for _, names in pending for name in names}))
+    what = f"PostgreSQL must restart to apply {changed}. Meanwhile calls fail, even an SOS."
+    if not interruptions.is_allowed(profile, what, restart):
+        typer.echo(
+            "PostgreSQL keeps its old values, and everything else is up to date. At a quiet "
+            f"moment, run `{interruptions.RESTART_NOW}`.",
+            err=True,
+        )
+        return
+    for node, _ in pending:
+        databases.restart(profile, node)
+    with step("Waiting for the processes to reconnect"):
+        for member in members(profile):
+            profile.supervisor.wait(member.program, member.is_ready)
+
+
 def members(profile: Profile) -> list[Member]:
     """Return Safe Route's own processes, in the order in which they are started and restarted."""
     is_small = len(profile.redis) == 1
@@ -49,15 +97,21 @@ def members(profile: Profile) -> list[Member]:
     ]
 
 
-def start_database(profile: Profile) -> bool:
+def _is_serving(profile: Profile) -> bool:
+    """Return whether any of Safe Route's own processes is running."""
+    ours = {process.name for process in profile.processes}
+    return any(each.runs and each.name in ours for each in profile.supervisor.processes())
+
+
+def start_database(profile: Profile, phase: str | None = None) -> bool:
     """Start the primary, prepare the backup repository, and install or update the schema.
 
-    Return whether the schema changed.
+    `phase` limits the migration to that phase. Return whether the schema changed.
     """
     backups.refuse_to_start_empty(profile)
     databases.start_primary(profile)
     backups.prepare(profile)
-    return installation.install()
+    return installation.install(phase)
 
 
 def start_followers(profile: Profile) -> None:
@@ -86,16 +140,21 @@ def stop_services(profile: Profile) -> None:
         time.sleep(0.1)
 
 
-def start_supervisor(profile: Profile) -> None:
-    """Start supervisord without its programs, or restart it if its configuration changed."""
+def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
+    """Start supervisord without its programs, or give it the new configuration.
+
+    Raise OperatorError if that would interrupt the service, and the operator does not allow it.
+    `restart` is explained in `interruptions.is_allowed`.
+    """
     supervisor = profile.supervisor
     configuration = profile.supervisors_configuration()
     if supervisor.runs and supervisor.configuration != configuration:
-        if supervisor.is_in_foreground:
+        affected = supervisor.affected_by(configuration)
+        if needed := [name for name in affected if not name.startswith(_CAN_WAIT)]:
+            what = f"These programs must restart together, so calls will fail: {', '.join(needed)}."
+            _require_consent(profile, what, restart)
+        with step("Applying the new list of programs"):
             supervisor.update(configuration)
-        else:
-            with step("Stopping the profile: its configuration has changed"):
-                supervisor.stop()
     if supervisor.runs:
         down = {process.name for process in supervisor.processes() if not process.runs}
         refuse_taken_ports(profile.ports_of(down), patience=0)
@@ -106,6 +165,15 @@ def start_supervisor(profile: Profile) -> None:
         profile.ports_of(profile.programs), patience=5 if profile.nodes[0].server.exists else 0
     )
     supervisor.start(configuration, profile.variables, without=profile.settled)
+
+
+def _require_consent(profile: Profile, what: str, restart: bool | None) -> None:
+    """Raise OperatorError unless the operator allows a restart without which we cannot go on."""
+    if not interruptions.is_allowed(profile, what, restart):
+        raise OperatorError(
+            "this change cannot be made one process at a time, so everything runs as before: at a "
+            f"quiet moment, run `{interruptions.RESTART_NOW}`"
+        )
 
 
 def _start_redis(profile: Profile) -> None:
@@ -148,7 +216,8 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
         wanted, mark = profile.code_digest(package), f"{package}-code"
         is_outdated = schema_changed or profile.remembered(mark) != wanted
         with step(title):
-            for member in members(profile):
+            # Wait for the processes that were down first, so that they serve while a peer restarts.
+            for member in sorted(members(profile), key=lambda each: each.program in running):
                 if member.package != package:
                     continue
                 if is_outdated and member.program in running:

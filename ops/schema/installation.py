@@ -9,11 +9,14 @@ from ops.schema import command as migrate
 from ops.schema import sources
 
 
-def install() -> bool:
-    """Install the schema or apply pending migrations. Return whether anything changed."""
+def install(phase: str | None = None) -> bool:
+    """Install the schema, or apply the pending migrations of `phase`, by default of all phases.
+
+    Return whether anything changed.
+    """
     values = settings()
     sources.create_database(values.admin_conninfo, values.database)
-    changed = bool(list(migrate.apply(values.admin_conninfo)))
+    changed = bool(list(migrate.apply(values.admin_conninfo, phase)))
     with step("Roles and periods"):
         roles = {
             "saferoute_owner": "owner_password",
@@ -33,3 +36,8 @@ def install() -> bool:
             # need today's partition.
             connection.execute("select core.ensure_partitions()")
     return changed
+
+
+def finish() -> None:
+    """Apply the migrations that had to wait until no process runs the previous code."""
+    list(migrate.apply(settings().admin_conninfo, "post"))

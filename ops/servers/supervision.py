@@ -135,6 +135,20 @@ class Supervisor:
         why_not = f"supervisord does not stop; see {self.log('supervisor')}"
         wait(lambda: not pid.exists(), _SECONDS_TO_STOP, why_not)
 
+    def affected_by(self, configuration: str) -> list[str]:
+        """Return the running programs that `update` would restart or remove.
+
+        supervisord compares the parsed settings, so a changed comment affects nothing.
+        """
+        before = self.configuration
+        self._configuration_file.write_text(configuration)
+        try:
+            [[_, changed, removed]] = self._call("reloadConfig")
+        finally:
+            self._configuration_file.write_text(before or "")
+        running = [process.name for process in self.processes() if process.runs]
+        return [name for name in running if name.partition("-")[0] in (*changed, *removed)]
+
     def update(self, configuration: str) -> None:
         """Apply a new configuration. Unchanged programs keep running, and new ones stay stopped."""
         self._configuration_file.write_text(configuration)

@@ -8,6 +8,7 @@ import httpx
 import psycopg
 from dotenv import dotenv_values
 
+from ops import upgrade_plan
 from ops.install import needs
 from ops.partitions import client_programs
 from tests.contract.accounts.person import Person, signed
@@ -35,7 +36,9 @@ def grant_what_providers_grant(provider):
         )
 
 
-def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(provider):
+def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
+    provider, monkeypatch
+):
     grant_what_providers_grant(provider)
     provider.run("create role analyst login password 'theirs'")
     provider.run("create database shop owner analyst")
@@ -78,6 +81,10 @@ def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
         answer = saferoute_here("--on", provider.file, *command)
         assert (answer.returncode, "your provider" in answer.stderr) == (2, True), answer.stderr
 
+    # Without this, the upgrade would install packages into the environment that runs the tests.
+    monkeypatch.setattr(upgrade_plan, "REPOSITORY", provider.file.parent)
+    upgrade_from_an_outdated_function(provider)
+
     # A second installation is refused: it would share the roles, and its new passwords would lock
     # the first one out.
     before, first = provider.outside(), provider.file
@@ -85,6 +92,32 @@ def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
     provider.file = first.with_name("second.env")
     assert "would lock it out" in provider.install(database_url=provider.url("second")).stderr
     assert provider.outside() == before
+
+
+def upgrade_from_an_outdated_function(provider):
+    def is_outdated():
+        return bool(
+            provider.run("select 1 from core.installed_files where digest = 'old'", "walks")
+        )
+
+    outdate = "update core.installed_files set digest = 'old' where path like '%/api/raise_sos.sql'"
+    provider.run(outdate, "walks")
+    further_host = provider.file.with_name("further.env")
+    lines = provider.file.read_text().splitlines(keepends=True)
+    further_host.write_text("".join(line for line in lines if "ADMIN_PASSWORD" not in line))
+
+    assert "not ready for this version" in saferoute_here("--on", further_host, "upgrade").stderr
+    assert "raise_sos.sql" in saferoute_here("--on", provider.file, "upgrade", "--dry-run").stdout
+    unsaved = saferoute_here("--on", provider.file, "upgrade")
+    assert (unsaved.returncode, "make the backup" in unsaved.stderr) == (2, True)
+    assert is_outdated()
+
+    done = saferoute_here("--on", provider.file, "upgrade", "--no-backup")
+    assert (done.returncode, is_outdated()) == (0, False), done.stderr
+    remaining = done.stdout.partition("These steps are yours")[2]
+    assert remaining.index("Restart") < remaining.index("saferoute migrate --phase post")
+    assert saferoute_here("--on", further_host, "upgrade").returncode == 0
+    assert "primary" in saferoute_here("--on", provider.file, "status").stdout
 
 
 def sign_up_walk_and_call_for_help(api, client, database):

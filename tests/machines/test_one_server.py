@@ -10,20 +10,23 @@ import os
 import re
 import shlex
 import shutil
-import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import pytest
 
 from common.places import REPOSITORY
 from tests.machines.machine import Machine, copies
 from tests.matrix.chroot import CACHE, Chroot, chroot, mirror
+from tests.migration.releases import PREVIOUS
+from tests.support import named_town
 from tests.support.certificates import write_certificate
 from tests.support.shared import SHARED, shared
+from tests.support.upgrading import TRAFFIC, calls, check_out, failed, summary
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.machines
@@ -35,6 +38,7 @@ It is under /root on purpose: this tests the harder case, in which the service's
 the folder.
 """
 STATE = "/var/lib/saferoute/server"
+WHEELS = "/root/wheels"
 ACME = "--acme-url https://localhost:14000/dir --acme-ca /etc/pebble/fullchain.pem"
 MAIL = "SAFEROUTE_SMTP_URL=smtp://127.0.0.1:2525 SAFEROUTE_MAIL_FROM=alerts@walks.example"
 STREETS = "data/osm/washington-dc-nw.osm.pbf"
@@ -95,13 +99,10 @@ def install(system: Chroot) -> None:
     )
     trusted = Path("etc/ssl/certs/ca-certificates.crt")
     shutil.copy("/" / trusted, system.root / trusted)
-    names = subprocess.check_output(["git", "ls-files", "-z"], cwd=REPOSITORY, text=True)
-    for name in filter(None, names.split("\0")):
-        source, copy = REPOSITORY / name, system.root / CLONE.lstrip("/") / name
-        if not copy.exists() or copy.read_bytes() != source.read_bytes():
-            copy.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(source, copy)
+    check_out(system.root / CLONE.lstrip("/"), None)
     steps = "deploy/local/packages.sh server && make .venv/.serving"
+    # An upgrade installs the clone again, for which pip needs its build backend.
+    steps += f" && .venv/bin/pip download --quiet --dest {WHEELS} setuptools"
     system.run("env", f"PIP_CERT=/{trusted}", "sh", "-c", f"cd {CLONE} && {steps}")
 
 
@@ -136,6 +137,21 @@ def served_certificate(machine: Machine) -> str:
 def findings(machine: Machine) -> set[tuple[str, str]]:
     printed = machine.run("saferoute check --json || test $? = 1", 120)
     return {(each["subject"], each["level"]) for each in json.loads(printed)}
+
+
+def ask(machine: Machine, query: str) -> str:
+    return machine.run(f"saferoute psql -U postgres -XAtc {shlex.quote(query)}").strip()
+
+
+def wait_for_self_test(machine: Machine) -> None:
+    """Wait until the test SOS has gone through HTTPS, the queue and a worker in the sandbox."""
+    wait_for(
+        lambda: ask(machine, "select passed_at is not null from core.self_test") == "t",
+        lambda: f"a passed self-test: {ask(machine, 'table core.self_test')}",
+        240,
+        pause_s=5,
+    )
+    assert ask(machine, "select state from ops.concerns() where concern = 'self_test'") == "green"
 
 
 def test_up_refuses_a_domain_that_points_elsewhere_and_installs_nothing(server: Machine) -> None:
@@ -175,9 +191,8 @@ def _processes(machine: Machine, script: str) -> str:
     return machine.run(f"for pid in {pids}; do {script} 2>&- || true; done")
 
 
-def test_the_self_test_passes_through_the_public_address(server: Machine) -> None:
-    passed = "saferoute psql -- -Atc 'select passed_at from ops.self_test'"
-    wait_for(lambda: server.run(passed).strip(), "a passed self-test", 150)
+def test_the_alarm_passes_its_self_test(server: Machine) -> None:
+    wait_for_self_test(server)
 
 
 def test_nothing_runs_as_root(server: Machine) -> None:
@@ -256,3 +271,56 @@ def test_a_supplied_certificate_is_reloaded_daily(server: Machine) -> None:
 def test_status_fails_when_the_server_is_down(server: Machine) -> None:
     server.run("saferoute stack down", 200)
     assert "Down: primary" in server.run("saferoute stack status && exit 2 || test $? = 1")
+
+
+def test_the_previous_release_is_upgraded_under_calls_and_with_an_open_alert(
+    server: Machine,
+) -> None:
+    clone, log = server.root / CLONE.lstrip("/"), server.root / "root/calls"
+    offline = f"export PIP_NO_INDEX=1 PIP_FIND_LINKS={WHEELS}; cd {CLONE}"
+    server.run(f"test ! -e {STATE} || saferoute stack clean --yes", 200)
+    check_out(clone, PREVIOUS)
+    write_certificate(server.root / "root/previous", "walks.example")
+    town = named_town.write(server.root / "root").name
+    server.run(
+        f"{offline}; cat /root/previous/fullchain.pem >> /etc/ssl/certs/ca-certificates.crt\n"
+        f"{MAIL} make -s up PUBLIC={URL} OSM=/root/{town} OPTIONS='--certificate /root/previous'",
+        400,
+    )
+    shutil.copy(TRAFFIC, server.root / "root/traffic.py")
+    tokens = " ".join(f"$(saferoute token --sub {uuid4()})" for _ in range(2))
+    server.run(
+        "systemd-run --unit traffic -p StandardOutput=file:/root/calls"
+        f" -E SSL_CERT_FILE=/root/previous/fullchain.pem python3 /root/traffic.py {URL} {tokens}"
+    )
+    wait_for(lambda: len(calls(log)) > 30, "calls to the previous release", 60)
+    check_out(clone, None)
+
+    said = server.run(f"{offline}; saferoute upgrade 2>&1 </dev/null", 600)
+    count = len(calls(log))
+    wait_for(lambda: len(calls(log)) > count + 30, "calls to the new version", 60)
+    server.run("systemctl stop traffic")
+    print(said, summary(calls(log)))
+    assert not failed(calls(log))
+    assert "installing Python packages" in said
+    assert "nothing to apply" in server.run("saferoute migrate --dry-run")
+    assert "saferoute stack up --restart" in said
+
+    assert "must restart" in server.run("saferoute stack up --restart 2>&1", 300)
+    assert ask(server, "select count(*) from pg_settings where pending_restart") == "0"
+    assert ask(server, "select state from core.alerts where journey_id is not null") == "active"
+
+
+def test_the_upgraded_server_passes_its_self_test(server: Machine) -> None:
+    wait_for_self_test(server)
+
+
+def test_the_everyday_commands_work_as_the_manual_writes_them(server: Machine) -> None:
+    assert "api-1" in server.run("saferoute status")
+    assert server.run("saferoute psql -XAtc 'select current_user'") == "saferoute_owner\n"
+    assert server.run("saferoute psql analysts -XAtc 'select current_user'") == "analyst\n"
+    assert "has no standby" in server.run("saferoute psql standby 2>&1 || test $? = 2")
+    assert '"message"' in server.run("timeout 15 saferoute stack logs api-1 -f || test $? = 124")
+    page = (REPOSITORY / "docs/how-to/disk-nearly-full.md").read_text()
+    first_block = re.findall(r"^\$ (.*)", page.partition("## What to free")[0], re.M)
+    assert "pg_wal" in server.run("\n".join(first_block))

@@ -1,0 +1,168 @@
+"""Upgrade the previous release on one server, under calls and with an open alert.
+
+The server is a public one with its own settings file, so it needs no system user and no unit.
+`tests/machines/test_one_server.py` covers those. The tests run in order on one server.
+"""
+
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from ops.servers.supervision import Supervisor
+from tests.migration.releases import PREVIOUS
+from tests.support import named_town
+from tests.support.stack import Stack, four_ports
+from tests.support.upgrading import TRAFFIC, Call, calls, check_out, failed, summary
+from tests.support.waiting import wait_for
+
+pytestmark = pytest.mark.servers
+STAKE = "Watched walks: 1."
+
+
+@dataclass
+class Server:
+    """A server that runs the code in `clone`, and the log of the calls that it gets."""
+
+    stack: Stack
+    clone: Path
+    log: Path
+
+    def attempt(self, *arguments: object, stdin: int = subprocess.DEVNULL) -> tuple[int, str]:
+        """Run the clone's `saferoute`, and return its exit code and all that it printed."""
+        known = self.stack.environment
+        if (self.stack.folder / "saferoute.env").exists():
+            known = {"SAFEROUTE_ENV_FILE": known["SAFEROUTE_ENV_FILE"]}
+        else:
+            primary = f"127.0.0.1:{self.stack.ports[0]}"
+            known |= dict.fromkeys(
+                ("SAFEROUTE_DATABASE_HOSTS", "SAFEROUTE_ANALYST_ADDRESS"), primary
+            )
+            known["SAFEROUTE_REDIS_HOSTS"] = f"127.0.0.1:{self.stack.redis_ports[0]}"
+        done = subprocess.run(
+            [Path(sys.executable).with_name("saferoute"), *map(str, arguments)],
+            env={**os.environ, **known, "PYTHONPATH": str(self.clone)},
+            stdin=stdin,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            check=False,
+        )
+        return done.returncode, done.stdout
+
+    def run(self, *arguments: object, stdin: int = subprocess.DEVNULL) -> str:
+        code, said = self.attempt(*arguments, stdin=stdin)
+        assert code == 0, said
+        return said
+
+    def ask(self, query: str) -> Any:
+        with self.stack.connect("admin", "primary") as admin:
+            return admin.execute(query).fetchone()[0]
+
+    def pids(self) -> dict[str, int]:
+        return {each.name: each.pid for each in Supervisor(self.stack.folder).processes()}
+
+    def calls_after(self, moment: float) -> list[Call]:
+        """Wait for 30 further calls, and return all that began after `moment`."""
+        count = len(calls(self.log))
+        wait_for(lambda: len(calls(self.log)) >= count + 30, "further calls", 60)
+        return [call for call in calls(self.log) if call.began > moment]
+
+
+@pytest.fixture(scope="module")
+def folder() -> Iterator[Path]:
+    """Yield a folder that other users can enter, because nginx's user runs the clone's script."""
+    with tempfile.TemporaryDirectory(prefix="saferoute-upgrade-") as name:
+        Path(name).chmod(0o755)
+        yield Path(name)
+
+
+@pytest.fixture(scope="module")
+def server(folder: Path) -> Iterator[Server]:
+    server = Server(Stack(folder / "state", four_ports()), folder / "clone", folder / "calls")
+    check_out(server.clone, PREVIOUS)
+    try:
+        public = ("--public", "https://localhost", "--behind-proxy")
+        server.run("stack", "up", *public, "--osm", named_town.write(folder))
+        tokens = [server.run("token", "--sub", uuid4()).strip() for _ in range(2)]
+        command = [sys.executable, TRAFFIC, f"http://127.0.0.1:{server.stack.ports[3]}", *tokens]
+        with server.log.open("ab") as log, subprocess.Popen(command, stdout=log) as traffic:
+            try:
+                assert not failed(server.calls_after(0))
+                check_out(server.clone, None)
+                yield server
+            finally:
+                traffic.kill()
+    finally:
+        server.attempt("stack", "clean", "--yes")
+
+
+def test_a_dry_run_lists_the_steps_and_changes_nothing(server: Server) -> None:
+    state = "select max(number) from core.migrations"
+    before = server.pids(), server.ask(state), server.run("backup", "list", "--json")
+    said = server.run("upgrade", "--dry-run")
+    print(said)
+    assert said.index("saferoute backup") < said.index("saferoute stack up")
+    assert "files of sql/" in said
+    assert STAKE in said
+    assert (server.pids(), server.ask(state), server.run("backup", "list", "--json")) == before
+
+
+def test_the_upgrade_fails_no_call_and_puts_off_the_restart_of_postgresql(server: Server) -> None:
+    before, backups = server.pids(), server.run("backup", "list", "--json").count('"backup"')
+    said = server.run("upgrade")
+    made = server.calls_after(0)
+    print(said, summary(made))
+    assert not failed(made)
+    kept = {name for name, pid in server.pids().items() if before.get(name) == pid}
+    assert kept == {"primary", "redis-1", "gateway"}
+    assert server.run("backup", "list", "--json").count('"backup"') == backups + 1
+    assert "nothing to apply" in server.run("migrate", "--dry-run")
+    assert "PostgreSQL must restart" in said
+    assert STAKE in said
+    assert "saferoute stack up --restart" in said
+
+
+def test_a_terminal_is_asked_and_enter_puts_the_restart_off(server: Server) -> None:
+    before = server.pids()
+    keyboard, terminal = os.openpty()
+    try:
+        os.write(keyboard, b"\n")
+        assert "Restart now? [y/N]" in server.run("stack", "up", stdin=terminal)
+    finally:
+        os.close(keyboard)
+        os.close(terminal)
+    assert server.pids() == before
+
+
+def test_a_change_that_cannot_be_rolled_is_refused_without_a_terminal(server: Server) -> None:
+    before, began = server.pids(), time.time()
+    template = server.clone / "deploy/local/supervisord.conf.j2"
+    text = template.read_text()
+    template.write_text(text.replace("seconds_to_stop=20", "seconds_to_stop=21"))
+    try:
+        code, said = server.attempt("stack", "up")
+    finally:
+        template.write_text(text)
+    assert (code, STAKE in said, "api-1, api-2" in said) == (2, True, True), said
+    assert server.pids() == before
+    assert not failed(server.calls_after(began))
+
+
+def test_the_alert_outlives_the_restart_that_the_operator_allows(server: Server) -> None:
+    before, began = server.pids(), time.time()
+    server.run("stack", "up", "--restart")
+    ended = time.time()
+    assert not failed(server.calls_after(ended))
+    print("While PostgreSQL restarted:", summary(server.calls_after(began)))
+    assert {name for name, pid in server.pids().items() if before[name] != pid} == {"primary"}
+    assert "must restart" not in server.run("stack", "up")
+    assert server.ask("select state from core.alerts where journey_id is not null") == "active"
