@@ -90,7 +90,8 @@ def server(folder: Path) -> Iterator[Server]:
     server = Server(Stack(folder / "state", four_ports()), folder / "clone", folder / "calls")
     check_out(server.clone, PREVIOUS)
     try:
-        public = ("--public", "https://localhost", "--behind-proxy")
+        # The self-test calls the public address, so that must be a port of this test's own.
+        public = ("--public", f"https://localhost:{server.stack.ports[3]}", "--behind-proxy")
         server.run("stack", "up", *public, "--osm", named_town.write(folder))
         tokens = [server.run("token", "--sub", uuid4()).strip() for _ in range(2)]
         command = [sys.executable, TRAFFIC, f"http://127.0.0.1:{server.stack.ports[3]}", *tokens]
