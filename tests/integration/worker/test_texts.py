@@ -80,3 +80,20 @@ def test_an_alert_asks_for_a_reply_only_where_one_can_arrive(
     assert "Reply OK" in texts[calls.MUM]
     assert "Reply" not in texts[india]
     assert "/alert#" in texts[india]
+
+
+def test_an_alert_asks_for_no_reply_if_a_provider_without_replies_may_send_it(
+    workers: Workers, recorder: Recorder
+) -> None:
+    file, stand_in = workers.folder / "providers.toml", workers.environment["SAFEROUTE_TWILIO_URL"]
+    file.write_text(
+        f'[[sms]]\npreset = "vonage"\nurl = "{stand_in}/unused"\ncountries = ["+44"]\n'
+        'user = "key"\npassword = "secret"\nsender = "SafeRoute"\n'
+    )
+    elsewhere = "+12025550144"
+    calls.add_contact(workers.db, calls.MUM)
+    calls.add_contact(workers.db, elsewhere)
+    calls.raise_sos(workers.db)
+    workers.start("alarm", SAFEROUTE_PROVIDERS_FILE=str(file))
+    asks = {sms["address"]: "Reply OK" in sms["text"] for sms in recorder.wait(2, "sms")}
+    assert asks == {calls.MUM: False, elsewhere: True}
