@@ -127,7 +127,7 @@ groups:
         annotations:
           summary: A disk is 80 % full. See docs/how-to/disk-nearly-full.md.
       - alert: SafeRouteProviderFailing
-        expr: max by (subject) (saferoute_check_state{subject=~"SMS|calls|e-mail|push|app push|providers file"}) == 2
+        expr: max by (subject) (saferoute_check_state{subject=~"SMS|calls|e-mail|push|app push|ntfy|Telegram|providers file"}) == 2
         for: 3m
         labels: {severity: page}
         annotations:
@@ -158,7 +158,7 @@ groups:
       - alert: SafeRouteCheckFindsProblem
         expr: |
           max by (subject) (saferoute_check_state{
-            subject!~"SMS|calls|e-mail|push|app push|providers file",
+            subject!~"SMS|calls|e-mail|push|app push|ntfy|Telegram|providers file",
             subject!~"Redis memory|disks|messages|backups|settings|certificate|self-test"
           }) == 2
         for: 5m
