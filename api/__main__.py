@@ -10,7 +10,7 @@ from api.app import Application
 from api.http.connection import Connection
 from api.http.process import AdminServer, allow_files, check_connections
 from api.http.server import HttpServer
-from common import logs, tls
+from common import logs, providers_file, tls
 from common.settings import Settings, settings
 
 
@@ -61,6 +61,7 @@ def main() -> None:
     known = settings()
     check_connections(known)
     tls.check(known)
+    providers_file.check(known)
     uvloop.run(_serve(known))
 
 

@@ -10,6 +10,7 @@ from api.accounts.endpoints import Auth
 from api.backend import Backend
 from api.callbacks import Callbacks
 from api.errors import RequestError
+from api.gateway_callbacks import GatewayCallbacks
 from api.http import cors
 from api.http.routing import Web
 from api.http.traffic import Traffic
@@ -73,6 +74,7 @@ class Application:
             ),
             *callbacks.routes(),
             *TelegramCallbacks(settings, backend.servers, backend.catalogue).routes(),
+            *GatewayCallbacks(settings, backend.servers, backend.catalogue).routes(),
             reports.route(),
             description.route(),
             *page(),

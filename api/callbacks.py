@@ -25,10 +25,10 @@ from common.settings import Settings
 
 BODY_LIMIT = 32 * 1024
 """The maximum form size in bytes. The longest SMS (1,600 characters) takes at most 15,000."""
-_FIELDS = 100
+FIELDS = 100
 _TIMEOUT = 5.0
 _PAUSES_S = (0.3, 1.0)
-"""The pauses, in seconds, before each retry of a status callback whose Twilio message id is not in
+"""The pauses, in seconds, before each retry of a status callback whose message id is not in
 the database.
 
 We retry because the callback can arrive before the worker that sent the message has stored that id.
@@ -65,7 +65,56 @@ logger = logging.getLogger("saferoute.api")
 Form = dict[str, str]
 
 
-class Callbacks:
+class CallbackRoutes:
+    """What the callbacks of all providers share."""
+
+    def __init__(self, servers: Servers, catalogue: Catalogue) -> None:
+        self._servers = servers
+        self._catalogue = catalogue
+
+    async def _body(self, request: Request) -> bytes:
+        body = b""
+        try:
+            async for chunk in request.stream():
+                body += chunk
+                if len(body) > BODY_LIMIT:
+                    raise self._refusal("SR030")
+        except ClientDisconnect:
+            raise self._refusal("SR035") from None
+        return body
+
+    async def _note_status(self, provider: str, *report: Any) -> None:
+        """Record a message's status. `report` has the arguments of `tasks.note_provider_status`."""
+        for pause in (*_PAUSES_S, None):
+            is_known = await self._call_task_function("note_provider_status", provider, *report)
+            if is_known or pause is None:
+                break
+            await asyncio.sleep(pause)
+
+    async def _call_task_function(self, function: str, *arguments: Any) -> Any:
+        """Call a function of schema `tasks` and return its parsed result."""
+        places = ", ".join(f"${number + 1}" for number in range(len(arguments)))
+        # Emit a WAL message, because a commit waits for a standby only if it wrote WAL. A repeated
+        # callback may write nothing else. It must still wait, because the first attempt may have
+        # committed without reaching a standby.
+        statement = (
+            f"select tasks.{function}({places})::text as answer, "
+            "pg_logical_emit_message(true, 'saferoute', '')"
+        )
+        # During a failover, wait for a primary instead of failing. We cannot rely on Twilio to
+        # repeat the callback: it retries for at most 15 s, and only if the callback URL enables
+        # retries. Repeating the write is safe, because it is idempotent.
+        rows = await self._servers.write(
+            statement, arguments, _TIMEOUT, is_priority=True, is_repeatable=True
+        )
+        answer = rows[0]["answer"]
+        return None if answer is None else orjson.loads(answer)
+
+    def _refusal(self, code: str) -> RequestError:
+        return self._catalogue.contents.error(code)
+
+
+class Callbacks(CallbackRoutes):
     """The routes that receive Twilio's callbacks."""
 
     def __init__(self, settings: Settings, servers: Servers, catalogue: Catalogue) -> None:
@@ -75,8 +124,7 @@ class Callbacks:
         token = settings.twilio_auth_token
         self._token = token.get_secret_value() if token else None
         self._public_url = settings.public_url
-        self._servers = servers
-        self._catalogue = catalogue
+        super().__init__(servers, catalogue)
 
     def routes(self) -> list[Route]:
         handlers = {"status": self._status, "sms": self._sms, "voice": self._voice}
@@ -103,14 +151,10 @@ class Callbacks:
         if problem := twilio_codes.account_problem(code, form.get("To", "")):
             logger.error("%s", problem)
             error, retry_s = problem, twilio_codes.ACCOUNT_RETRY_S
+        if status == "failed" and code == str(twilio_codes.BLOCKED):
+            status = "blocked"
         known = [sid, status, _delivery_id(request), error, retry_s, problem is not None]
-        for pause in (*_PAUSES_S, None):
-            if (
-                await self._call_task_function("note_provider_status", "twilio", *known)
-                or pause is None
-            ):
-                break
-            await asyncio.sleep(pause)
+        await self._note_status("twilio", *known)
         return Response(status_code=204)
 
     async def _sms(self, _request: Request, form: Form) -> Response:
@@ -151,39 +195,13 @@ class Callbacks:
         found = await self._call_task_function("message_template", template, channel, language)
         return replies.filled(found["body"], answer)
 
-    async def _call_task_function(self, function: str, *arguments: Any) -> Any:
-        """Call a function of schema `tasks` and return its parsed result."""
-        places = ", ".join(f"${number + 1}" for number in range(len(arguments)))
-        # Emit a WAL message, because a commit waits for a standby only if it wrote WAL. A repeated
-        # callback may write nothing else. It must still wait, because the first attempt may have
-        # committed without reaching a standby.
-        statement = (
-            f"select tasks.{function}({places})::text as answer, "
-            "pg_logical_emit_message(true, 'saferoute', '')"
-        )
-        # During a failover, wait for a primary instead of failing. We cannot rely on Twilio to
-        # repeat the callback: it retries for at most 15 s, and only if the callback URL enables
-        # retries. Repeating the write is safe, because it is idempotent.
-        rows = await self._servers.write(
-            statement, arguments, _TIMEOUT, is_priority=True, is_repeatable=True
-        )
-        answer = rows[0]["answer"]
-        return None if answer is None else orjson.loads(answer)
-
     async def _signed(self, request: Request) -> Form:
         """Verify Twilio's signature and return the form's fields. Raises SR099 if the form is
         malformed or its signature is invalid.
         """
-        body = b""
+        body = await self._body(request)
         try:
-            async for chunk in request.stream():
-                body += chunk
-                if len(body) > BODY_LIMIT:
-                    raise self._refusal("SR030")
-        except ClientDisconnect:
-            raise self._refusal("SR035") from None
-        try:
-            fields = parse_qsl(body.decode(), keep_blank_values=True, max_num_fields=_FIELDS)
+            fields = parse_qsl(body.decode(), keep_blank_values=True, max_num_fields=FIELDS)
         except ValueError:
             raise self._refusal("SR099") from None
         signature = request.headers.get("x-twilio-signature", "")
@@ -202,14 +220,16 @@ class Callbacks:
 
         return answer
 
-    def _refusal(self, code: str) -> RequestError:
-        return self._catalogue.contents.error(code)
-
 
 def _delivery_id(request: Request) -> UUID | None:
     """Return the delivery id from the callback URL that we gave to Twilio, if it is valid."""
+    return uuid_or_none(request.query_params.get("id", ""))
+
+
+def uuid_or_none(text: str) -> UUID | None:
+    """Return the UUID that `text` spells, if it is one."""
     try:
-        return UUID(request.query_params.get("id", ""))
+        return UUID(text)
     except ValueError:
         return None
 

@@ -10,11 +10,11 @@ from typing import Any, Literal, TypeVar
 
 from pydantic import SecretStr, ValidationError, field_validator
 
+from common import smtp
 from common.gateways import CallingCode, Gateway, Name, Section, with_preset
 from common.places import HOME
 from common.providers import Providers
 
-SMTP_SCHEMES = ("smtp+starttls", "smtps", "smtp")
 _RESERVED = ("twilio", "smtp", "outbox", "web_push", "fcm", "webhook", "ntfy", "telegram")
 """Names that the ledger and the circuit breakers already use for other services."""
 _REMEDIES = {"missing": "add this key", "extra_forbidden": "remove this key, or correct its name"}
@@ -43,7 +43,7 @@ class MailServer(Section):
     @field_validator("url")
     @classmethod
     def _check_scheme(cls, url: SecretStr) -> SecretStr:
-        if url.get_secret_value().partition("://")[0] not in SMTP_SCHEMES:
+        if url.get_secret_value().partition("://")[0] not in smtp.SCHEMES:
             raise ValueError("write an address as smtp+starttls://user:password@host:587")
         return url
 

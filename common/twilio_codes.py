@@ -12,12 +12,19 @@ BLOCKED = 21610
 """The recipient has opted out by texting STOP. Twilio rejects messages to them from that sender
 until they text START.
 """
+WRONG_SENDER = frozenset({21606, 21612, 21659})
+"""This sender cannot reach this number, but another of our senders may."""
 ACCOUNT_RETRY_S = 60
 """Seconds between attempts to send a message that fails because of a problem with our Twilio
 account, such as missing credit. Only an operator can fix such a problem.
 """
 _UNREGISTERED = "the sender is not registered for {country}: "
+_UNREACHABLE = (
+    "the sender cannot reach {country}: set SAFEROUTE_TWILIO_CODES_NUMBER to a number that can, "
+    "or add a provider for that country"
+)
 _ACCOUNT_PROBLEMS = {
+    **dict.fromkeys(map(str, WRONG_SENDER), _UNREACHABLE),
     "20005": "the account is not active: add credit, or ask Twilio's support",
     "30002": "the account is suspended: add credit, or ask Twilio's support",
     "21215": "calls to {country} are blocked: allow them in Twilio's Voice Geo Permissions",
@@ -49,3 +56,13 @@ def _country(number: str) -> str:
         return "the recipient's country"
     region = phonenumbers.region_code_for_number(parsed)
     return f"{region} (+{parsed.country_code})" if region else f"+{parsed.country_code}"
+
+
+def region_of(number: str) -> str | None:
+    """Return the country of a phone number, such as US or CA, or None if it is not a number."""
+    try:
+        parsed = phonenumbers.parse(number)
+    except phonenumbers.NumberParseException:
+        return None
+    region = phonenumbers.region_code_for_number(parsed)
+    return region or phonenumbers.region_code_for_country_code(parsed.country_code or 0)

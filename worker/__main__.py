@@ -13,7 +13,7 @@ import psycopg
 from celery.apps.beat import Beat
 from celery.exceptions import CPendingDeprecationWarning
 
-from common import logs, tls
+from common import logs, providers_file, tls
 from common.settings import settings
 from worker import database, health, metrics
 from worker.app import QUEUES, app, transport_options
@@ -23,6 +23,7 @@ def main(words: list[str]) -> int | None:
     """Run the command given by the command-line arguments `words`. Return an exit code or None."""
     logs.configure()
     tls.check(settings())
+    providers_file.check(settings())
     # At every failover, Celery warns that it does not cancel running tasks when it loses the broker
     # connection. Silence that warning: we want the tasks to continue, because their state is in the
     # database and not in the broker.

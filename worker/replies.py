@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from functools import cache
 from typing import Any
+from uuid import uuid4
 
 import psycopg
 
@@ -72,6 +73,12 @@ def _text(entry: Mapping[str, Any], name: str) -> str:
     return str(entry.get(name) or "").encode(errors="replace").decode().replace("\0", "?")
 
 
+@app.task(name="confirm_reply")
+def confirm_reply(number: str, answer: Mapping[str, Any]) -> None:
+    """Answer an SMS that arrived through an HTTP gateway."""
+    _confirm_reply(number, str(uuid4()), answer)
+
+
 def _confirm_reply(number: str, key: str, answer: Mapping[str, Any]) -> None:
     """Send the contact an SMS that confirms their reply, as the callback would have done. If
     sending fails, it is not retried.
@@ -79,7 +86,9 @@ def _confirm_reply(number: str, key: str, answer: Mapping[str, Any]) -> None:
     language = answer["language"]
     template = database.call("message_template", replies.template_of(answer), "sms", language)
     text = replies.filled(template["body"], answer)
-    message = Message("sms", number, language, "", text, key, datetime.now(UTC), is_alarm=True)
+    message = Message(
+        "sms", number, language, "", text, key, datetime.now(UTC), is_alarm=True, is_urgent=True
+    )
     try:
         channels().send(message)
     except (TryAgainError, RefusedError) as error:

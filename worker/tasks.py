@@ -42,6 +42,8 @@ _AT_ONCE = 500
 """The maximum number of rows that `sweep` and `tidy` handle per query. One machine's workers send
 about this many messages in the two seconds between two runs of `sweep`.
 """
+_ENDINGS = ("cancelled", "resolved", "lapsed")
+"""The kinds of message which say that an alert is over."""
 
 
 @app.task(name="deliver")
@@ -69,6 +71,7 @@ def sweep() -> None:
     """
     steps: list[Callable[[], object]] = [
         lambda: database.call("nudge", _AT_ONCE),
+        _resend_unconfirmed,
         relay.forward_tasks,
         _watch_journeys,
         _sound_alarms,
@@ -79,6 +82,12 @@ def sweep() -> None:
         except psycopg.Error:
             # A failed step must not stop the others. The next sweep retries it in 2 s.
             _LOG.exception("a sweep failed")
+
+
+def _resend_unconfirmed() -> None:
+    """Queue each call for help whose receipt is overdue for its next provider."""
+    while database.call("resend_unconfirmed"):
+        pass
 
 
 def _watch_journeys() -> None:
@@ -214,7 +223,7 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
 def _send(claim: Mapping[str, Any], message: Message, begun: float) -> Sent:
     # On a retry, first look for an earlier attempt: it may have reached the provider even though
     # its worker saw a failure.
-    if claim["attempts"] > 1 and (found := channels().find(message)) is not None:
+    if message.is_retry and (found := channels().find(message)) is not None:
         return found
     if time.monotonic() - begun > _LEASE_S - TOTAL_S:
         raise TryAgainError("too late to send within the lease", 0)
@@ -251,6 +260,9 @@ def _message(claim: Mapping[str, Any]) -> Message:
         not_after=datetime.fromisoformat(expires_at) if expires_at else None,
         # The claim has a provider id only if the provider reported an earlier attempt as failed.
         failed_id=claim.get("provider_id"),
+        claim_id=claim["claim_id"],
+        is_retry=claim["attempts"] > 1,
+        is_urgent=bool(claim.get("event")) and claim.get("kind") not in _ENDINGS,
     )
 
 

@@ -130,6 +130,9 @@ COMPONENTS: dict[str, Schema] = {
             countries=list_of(
                 record(country=TEXT, channel=TEXT, messages=WHOLE, parts=WHOLE, cost=NUMBER)
             ),
+            providers=list_of(
+                record(provider=TEXT, channel=TEXT, messages=WHOLE, parts=WHOLE, cost=NUMBER)
+            ),
         ),
         manual=_PAGE,
     ),

@@ -7,7 +7,7 @@ import os
 import subprocess
 import sys
 import uuid
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -88,9 +88,16 @@ class Helper:
 
 
 @contextmanager
-def platform(folder: Path) -> Iterator[Platform]:
-    """Start the platform, and kill and remove it on exit."""
+def platform(folder: Path, providers: Callable[[str], str] | None = None) -> Iterator[Platform]:
+    """Start the platform, and kill and remove it on exit.
+
+    `providers` is given the stand-ins' URL, and returns the text of a providers file.
+    """
     with stand_ins() as services, bench_redis() as redis, pair() as servers:
+        settings = services.settings
+        if providers is not None:
+            (file := folder / "providers.toml").write_text(providers(services.url))
+            settings["SAFEROUTE_PROVIDERS_FILE"] = str(file)
         primary = servers.primary
         sources.set_passwords(primary.conninfo(), {"worker": primary.password})
         with psycopg.connect(primary.conninfo(), autocommit=True) as db:
@@ -100,9 +107,7 @@ def platform(folder: Path) -> Iterator[Platform]:
             db.execute("delete from core.rate_limits")
             db.execute("vacuum analyze")
             ports = [primary.port, servers.standby_port]
-            with stack_on(
-                ports, "saferoute", primary.password, redis, folder, **services.settings
-            ) as stack:
+            with stack_on(ports, "saferoute", primary.password, redis, folder, **settings) as stack:
                 yield Platform(db, redis, stack, people, services, journeys)
 
 

@@ -11,6 +11,8 @@ from bench.report import Result, write_result
 
 FALSE_ALARMS = "simulated walks: "
 """The prefix of the measures that `false_alarms` records."""
+FAILOVER = "the first SMS provider "
+"""The prefix of the measures that `failover` records."""
 
 
 def record(results: Sequence[Result]) -> None:
@@ -30,4 +32,4 @@ def record(results: Sequence[Result]) -> None:
 
 def _part(entry: dict[str, Any]) -> tuple[bool, ...]:
     measure: str = entry["measure"]
-    return tuple(measure.startswith(part) for part in (PREFIX, FALSE_ALARMS, WHAT))
+    return tuple(measure.startswith(part) for part in (PREFIX, FALSE_ALARMS, FAILOVER, WHAT))

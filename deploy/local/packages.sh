@@ -34,6 +34,7 @@ wanted() {
     if [ "$1" = test-servers ]; then
         wanted test "$2"
         echo webkit2gtk-driver xvfb # for the browser tests in Safari's engine
+        echo kannel kannel-extras # an SMS gateway, and its fake SMS centre
         return
     fi
     echo python3 python3-venv
@@ -90,7 +91,7 @@ without_services() {
     as_root tee "$policy" >/dev/null <<'END'
 #!/bin/sh
 # of saferoute, for the length of an installation
-case " $* " in *" redis-server "* | *" nginx "* | *" etcd "* | *" haproxy "* | *" keepalived "* | *" prometheus "*) exit 101 ;; esac
+case " $* " in *" redis-server "* | *" nginx "* | *" etcd "* | *" haproxy "* | *" keepalived "* | *" prometheus "* | *" kannel "*) exit 101 ;; esac
 END
     as_root chmod 755 "$policy"
 }
@@ -116,7 +117,7 @@ add() {
     echo "saferoute: adding with apt-get: ${packages[*]}"
     trap '[ ${#temporary[@]} = 0 ] || as_root rm -f "${temporary[@]}"' EXIT
     case " ${packages[*]} " in *" postgresql-$major "*) without_main_cluster ;; esac
-    for package in redis-server nginx etcd-server haproxy keepalived prometheus; do
+    for package in redis-server nginx etcd-server haproxy keepalived prometheus kannel; do
         case " ${packages[*]} " in *" $package "*) services+=("$package") ;; esac
     done
     [ ${#services[@]} = 0 ] || without_services "${services[@]}"

@@ -70,7 +70,8 @@ create table if not exists core.alert_charges (
     channel text not null,
     country text,
     parts smallint not null,
-    cost numeric not null
+    cost numeric not null,
+    provider text
 );
 comment on table core.alert_charges is 'The cost of the SMS, calls and e-mails about alerts in the last 30 days. Sending limits never apply to these messages. No row identifies a person.';
 comment on column core.alert_charges.charge_id is 'The id of the worker''s lease on the message when it was sent. Using it as the key ensures that the message is counted only once.';
@@ -79,6 +80,7 @@ comment on column core.alert_charges.channel is 'sms, voice or email.';
 comment on column core.alert_charges.country is 'Calling code of the number, as in core.outbound_messages.';
 comment on column core.alert_charges.parts is 'How many parts the provider bills, as in core.outbound_messages.';
 comment on column core.alert_charges.cost is 'The estimated cost of all parts, as in core.outbound_messages.';
+comment on column core.alert_charges.provider is 'The provider that accepted the message; null for our answers to SMS replies.';
 create index if not exists alert_charges_old on core.alert_charges (charged_at);
 grant select, insert, update on core.alert_charges to saferoute_tasks;
 

@@ -286,6 +286,12 @@ _CONTACT: dict[str, Arguments] = {
     "api.withdraw_contact": lambda w, d: {"token": w.invitation("Joe")},
     "api.leave_walker": lambda w, d: {"contact_id": w.contacts["Mum"]},
     "tasks.note_reply": lambda w, d: _reply(w, "Joe", "OK"),
+    "tasks.take_reply": lambda w, d: {
+        "p_provider": "kannel",
+        "p_from": w.address("Joe"),
+        "p_text": "OK",
+        "p_reply_id": w.address("Joe"),
+    },
     "tasks.withdraw_by_reply": lambda w, d: {"p_number": w.address("Joe"), "p_text": "STOP"},
     "tasks.note_keypress": lambda w, d: {
         "p_delivery_id": w.delivery("Mum", "voice"),
@@ -311,6 +317,18 @@ _SERVER: dict[str, Arguments] = {
     "tasks.keep_claims": lambda w, d: {"p_claim_ids": [w.newest("claim_id")]},
     "tasks.note_sent": lambda w, d: _success(w, "claim_id"),
     "tasks.note_failed": lambda w, d: _failure(w, "claim_id"),
+    "tasks.plan_providers": lambda w, d: {
+        "p_claim_id": w.newest("claim_id"),
+        "p_providers": ["twilio", "kannel"],
+        "p_with_receipts": ["twilio"],
+    },
+    "tasks.note_provider_failed": lambda w, d: {
+        "p_claim_id": w.newest("claim_id"),
+        "p_provider": "kannel",
+        "p_error": "no connection",
+        "p_is_final": False,
+    },
+    "tasks.resend_unconfirmed": lambda w, d: {"p_now": _in_minutes(w, 2)},
     "tasks.put_back": lambda w, d: {
         "p_claim_id": w.newest("claim_id"),
         "p_why": "the provider is down",

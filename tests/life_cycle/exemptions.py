@@ -24,6 +24,7 @@ _REASONS = {
         tasks.sweep_reports, tasks.claim_segment_texts, tasks.note_segment_texts,
         tasks.prepare_segment_texts, tasks.put_back_segment_texts, tasks.note_text_batch,
         tasks.note_ai_trouble, tasks.offer_ai_model, tasks.reserve_ai_call, tasks.settle_ai_call,
+        tasks.offer_channel,
         tasks.begin_outbound, tasks.end_outbound, tasks.claim_reply_look, tasks.note_reply_look,
         tasks.offer_messenger
     """,
@@ -34,6 +35,8 @@ _REASONS = {
         tasks.begin_concern_look, tasks.note_concerns, tasks.finish_concern_look
     """,
     "Only the provider can call it. The function in schema tasks that it runs is called.": """
+        GET /callbacks/gateway/receipt, POST /callbacks/gateway/receipt,
+        GET /callbacks/gateway/reply, POST /callbacks/gateway/reply,
         POST /callbacks/twilio/status, POST /callbacks/twilio/voice, POST /callbacks/telegram/update
     """,
     "It sends the snapshot, inbox entries and published messages, which are all compared.": """

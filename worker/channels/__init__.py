@@ -10,6 +10,9 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Protocol
 
+HURRIED_S = 2.5
+"""The timeout for an SMS provider, if `Message.is_hurried`."""
+
 
 class TryAgainError(Exception):
     """A temporary failure. The provider may or may not have received the message."""
@@ -105,6 +108,21 @@ class Message:
     """
     failed_id: str | None = None
     """The provider's id of an earlier attempt that the provider accepted but could not deliver."""
+    claim_id: str | None = None
+    """The worker's lease on the message, or None if the message has no row in the database."""
+    is_retry: bool = False
+    """True if an earlier attempt may have reached a provider."""
+    is_urgent: bool = False
+    """True for calls for help and warnings, but not for the news that an alert has ended."""
+    has_fallback: bool = False
+    """True if another provider is tried should this one fail."""
+
+    @property
+    def is_hurried(self) -> bool:
+        """Whether a duplicate is better than a delay. Such a message has a shorter timeout, and
+        does not test a provider whose circuit breaker is open, because it may still hang.
+        """
+        return self.is_urgent and self.has_fallback
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,9 +6,13 @@ from functools import cache, partial
 
 from celery import signals
 
+from common.providers_file import providers_file
+from common.senders import Sender, senders
 from common.settings import Settings, settings
 from worker.channels import Channels, Client
+from worker.channels.failover import Failover, Provider
 from worker.channels.fcm import Fcm, key_file_problem
+from worker.channels.gateway import GatewaySms
 from worker.channels.mail import Mail
 from worker.channels.ntfy import Ntfy
 from worker.channels.outbox import Outbox
@@ -39,21 +43,36 @@ def channels_of(values: Settings) -> Channels:
     def messenger(name: str) -> Client:
         return MESSENGERS[name](values, outgoing())
 
+    def outbox() -> Outbox:
+        assert values.outbox_directory is not None
+        return Outbox(values.outbox_directory)
+
+    def provider(sender: Sender) -> Provider:
+        listed, name = providers_file(values), sender.provider
+        if name == "outbox":
+            return Provider(sender, outbox)
+        if gateway := listed.gateways.get(name):
+            create = partial(GatewaySms, gateway, values.public_url, outgoing())
+            return Provider(sender, create, gateway.sender)
+        if sender.channel == "sms":
+            return Provider(sender, lambda: Sms(account()))
+        server = next((server for server in listed.email if server.name == name), None)
+        return Provider(sender, partial(Mail, values, server))
+
+    def in_order(channel: str) -> Failover:
+        return Failover([provider(sender) for sender in senders(values, channel)])
+
     clients: dict[str, Callable[[], Client]] = {
-        "sms": lambda: Sms(account()),
+        "sms": lambda: in_order("sms"),
         "voice": lambda: Voice(account()),
-        "email": lambda: Mail(values),
+        "email": lambda: in_order("email"),
         "web_push": lambda: WebPush(values, outgoing()),
         "fcm": lambda: Fcm(values, outgoing()),
         "webhook": lambda: Webhook(outgoing()),
         **{name: partial(messenger, name) for name in MESSENGERS},
     }
-    folder = values.outbox_directory
-    if folder is not None:
-        if values.twilio_account_sid is None:
-            clients["sms"] = clients["voice"] = lambda: Outbox(folder)
-        if values.smtp_url is None:
-            clients["email"] = lambda: Outbox(folder)
+    if any(sender.provider == "outbox" for sender in senders(values, "voice")):
+        clients["voice"] = outbox
     return Channels(clients)
 
 

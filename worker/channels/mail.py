@@ -1,5 +1,6 @@
 """The e-mail channel, which sends by SMTP."""
 
+import logging
 import re
 import smtplib
 from email.message import EmailMessage
@@ -10,18 +11,27 @@ from urllib.parse import urlsplit
 import idna
 
 from common import smtp
+from common.providers_file import MailServer
 from common.settings import Settings
 from worker.channels import Message, RefusedError, Sent, TakenLaterError, TryAgainError
 from worker.outside.outbound import Service, turn
 from worker.outside.outgoing import CONNECT_S
 
 PROVIDER = "smtp"
-_SERVICE = Service(PROVIDER)
+_LOG = logging.getLogger("saferoute.worker")
 _FINAL_REPLY_S = 600.0
 """Timeout for the reply to the e-mail's body, as in RFC 5321, 4.5.3.2.6. If we gave up sooner, the
 server might still deliver the e-mail, and our retry would be a duplicate.
 """
+_HURRIED_REPLY_S = 30.0
+"""The same timeout if another server can send a call for help. A duplicate is the lesser harm."""
 _NOT_AVAILABLE = 421
+_NOT_SIGNED_IN = (530, 534, 535, 538)
+_ACCOUNT_RETRY_S = 60
+_ENHANCED_CODE = re.compile(rb"[45]\.[0-9]{1,3}\.[0-9]{1,3}(?![.0-9])")
+_LOGIN = "not signed in: correct the user, the password and the scheme in the server's address"
+_QUOTA = "the account's quota is used up: wait, or have it raised"
+_SENDER = "the server rejects our sender: check SAFEROUTE_MAIL_FROM, the account, SPF and DKIM"
 # Encode non-ASCII content, because not every server accepts 8-bit data.
 _POLICY = SMTP.clone(cte_type="7bit")
 
@@ -29,20 +39,32 @@ _POLICY = SMTP.clone(cte_type="7bit")
 class Mail:
     """The SMTP client. It opens a new connection for each message."""
 
-    def __init__(self, settings: Settings) -> None:
-        """Raises RefusedError if the server or the sender is missing or invalid."""
-        if settings.smtp_url is None or settings.mail_from is None:
+    def __init__(self, settings: Settings, server: MailServer | None = None) -> None:
+        """Send through `server` of the providers file, or else through `SAFEROUTE_SMTP_URL`.
+
+        Raises RefusedError if the server or the sender is missing or invalid.
+        """
+        self._name = server.name if server else PROVIDER
+        self._setting = (
+            f"{server.name} in SAFEROUTE_PROVIDERS_FILE" if server else "SAFEROUTE_SMTP_URL"
+        )
+        url = server.url if server else settings.smtp_url
+        mail_from = (server.mail_from if server else None) or settings.mail_from
+        if url is None or mail_from is None:
             raise RefusedError("channel not configured")
-        self._url = urlsplit(settings.smtp_url.get_secret_value())
+        self._url = urlsplit(url.get_secret_value())
         # Reject an unknown scheme: treating it as smtp:// would send the password unencrypted.
         if self._url.scheme not in smtp.SCHEMES:
-            schemes = ", ".join(smtp.SCHEMES)
-            raise RefusedError(f"SAFEROUTE_SMTP_URL begins with none of {schemes}")
-        address = parseaddr(settings.mail_from)[1]
+            raise RefusedError(f"{self._setting} begins with none of {', '.join(smtp.SCHEMES)}")
+        try:
+            self._host = f"{self._url.hostname or 'localhost'}:{smtp.port(self._url)}"
+        except ValueError:
+            raise RefusedError(f"the port of {self._setting} is not a number") from None
+        address = parseaddr(mail_from)[1]
         if "@" not in address:
             raise RefusedError("SAFEROUTE_MAIL_FROM holds no address")
         self._sender = _deliverable(address)
-        self._from = settings.mail_from.replace(address, self._sender)
+        self._from = mail_from.replace(address, self._sender)
 
     def send(self, message: Message) -> Sent:
         """Send the e-mail. Raises TryAgainError or RefusedError.
@@ -51,29 +73,52 @@ class Mail:
         """
         recipient = _deliverable(message.address)
         mail = self._mail(message, recipient)
-        with turn(_SERVICE, within_s=_FINAL_REPLY_S, is_alarm=message.is_alarm):
-            self._send(recipient, mail)
-        return Sent(PROVIDER, str(mail["Message-ID"]))
-
-    def _send(self, recipient: str, mail: EmailMessage) -> None:
+        final_s = _HURRIED_REPLY_S if message.is_hurried else _FINAL_REPLY_S
         try:
-            server = smtp.connect(self._url, CONNECT_S)
+            with turn(
+                Service(self._name),
+                within_s=final_s,
+                is_alarm=message.is_alarm,
+                may_be_trial=not message.is_hurried,
+            ):
+                self._send(recipient, mail, final_s)
+        except TryAgainError as error:
+            if error.is_account_problem:
+                _LOG.error(
+                    "%s. The server is %s, set by %s.", error.reason, self._host, self._setting
+                )
+            raise
+        return Sent(self._name, str(mail["Message-ID"]))
+
+    def _send(self, recipient: str, mail: EmailMessage, final_s: float) -> None:
+        try:
+            server = self._connect()
             try:
-                _transmit(server, self._sender, recipient, mail)
+                _transmit(server, self._sender, recipient, mail, final_s)
             finally:
                 smtp.close(server)
         # It is safe to store this error's text, because smtplib writes it and it contains no e-mail
         # address. The text of the other errors is not stored.
         except smtplib.SMTPNotSupportedError as error:
             raise RefusedError(f"smtp: {error}") from None
-        except smtplib.SMTPAuthenticationError as error:
-            raise TryAgainError(f"smtp: {error.smtp_code}, not signed in") from None
         except smtplib.SMTPResponseException as error:
-            raise _error(error.smtp_code) from None
+            raise _error((error.smtp_code, b""), is_about_us=True) from None
         except TimeoutError:
             raise TryAgainError("no answer in time") from None
         except (OSError, smtplib.SMTPException) as error:
             raise TryAgainError(f"the connection broke: {type(error).__name__}") from None
+
+    def _connect(self) -> smtp.Connection:
+        try:
+            return smtp.connect(self._url, CONNECT_S)
+        except smtplib.SMTPAuthenticationError as error:
+            raise _account_problem(f"smtp: {error.smtp_code}", _LOGIN) from None
+        except OSError as error:
+            _LOG.warning(
+                "Cannot connect to the mail server %s (%s). Check %s.",
+                *(self._host, type(error).__name__, self._setting),
+            )
+            raise
 
     def find(self, message: Message) -> Sent | None:
         """Return None, because SMTP cannot look up sent e-mails. Mailboxes can detect a duplicate
@@ -110,7 +155,9 @@ def _deliverable(address: str) -> str:
         raise RefusedError("the domain of the address cannot exist") from None
 
 
-def _transmit(server: smtp.Connection, sender: str, recipient: str, mail: EmailMessage) -> None:
+def _transmit(
+    server: smtp.Connection, sender: str, recipient: str, mail: EmailMessage, final_s: float
+) -> None:
     """Run the SMTP transaction, and return once the server has accepted the e-mail."""
     server.ehlo_or_helo_if_needed()
     policy, options = _POLICY, []
@@ -118,27 +165,45 @@ def _transmit(server: smtp.Connection, sender: str, recipient: str, mail: EmailM
         if not server.has_extn("smtputf8"):
             raise RefusedError("smtp: without SMTPUTF8 the server takes only ASCII before the @")
         policy, options = _POLICY.clone(utf8=True), ["SMTPUTF8", "BODY=8BITMIME"]
-    _expect(250, server.mail(sender, options))
+    _expect(250, server.mail(sender, options), is_about_us=True)
     _expect(250, server.rcpt(recipient))
     _expect(354, server.docmd("DATA"))
     server.send(re.sub(rb"(?m)^\.", b"..", mail.as_bytes(policy=policy)) + b".\r\n")
-    server.reply_timeout_s = _FINAL_REPLY_S
+    server.reply_timeout_s = final_s
     _expect(250, server.getreply())
 
 
-def _expect(code: int, reply: tuple[int, bytes]) -> None:
+def _expect(code: int, reply: tuple[int, bytes], *, is_about_us: bool = False) -> None:
     # 251 ("will forward") is a success too.
     if reply[0] != code and (code, reply[0]) != (250, 251):
-        raise _error(reply[0])
+        raise _error(reply, is_about_us=is_about_us)
 
 
-def _error(code: int) -> TryAgainError | RefusedError:
-    """Map a reply code to an error: 5xx is permanent, and the rest is temporary (RFC 5321).
+def _account_problem(reason: str, remedy: str) -> TryAgainError:
+    return TryAgainError(f"{reason}, {remedy}", _ACCOUNT_RETRY_S, is_account_problem=True)
 
-    The reply's text is left out because it may contain the address.
+
+def _error(reply: tuple[int, bytes], *, is_about_us: bool) -> TryAgainError | RefusedError:
+    """Map a reply to an error. 5xx is permanent (RFC 5321), unless an operator can mend its cause.
+
+    `is_about_us` means that the server does not know the recipient yet. Of the reply's text, only
+    the enhanced status code (RFC 3463) is kept, because the rest may contain the address.
     """
-    reason = f"smtp: {code}"
+    code, found = reply[0], _ENHANCED_CODE.match(reply[1])
+    enhanced = found[0].decode() if found else ""
+    reason = f"smtp: {code} {enhanced}".rstrip()
     if 500 <= code < 600:
+        if code in _NOT_SIGNED_IN:
+            return _account_problem(reason, _LOGIN)
+        if enhanced == "5.4.5":
+            return _account_problem(reason, _QUOTA)
+        if is_about_us:
+            return _account_problem(reason, _SENDER)
+        # A policy may concern only this recipient's domain, so it must not open the breaker.
+        if enhanced.startswith("5.7."):
+            return TakenLaterError(
+                f"{reason}, {_SENDER}", _ACCOUNT_RETRY_S, is_account_problem=True
+            )
         return RefusedError(reason)
     # Only 421 means that the whole server is unavailable, so only it counts for the circuit
     # breaker. Other codes concern a single e-mail, sender or mailbox.

@@ -1,4 +1,4 @@
-"""The SMS channel, which sends through Twilio."""
+"""SMS through Twilio."""
 
 import re
 from datetime import UTC, datetime
@@ -34,7 +34,7 @@ class Sms:
         form: dict[str, Any] = {"Body": message.text}
         if (callback := self._account.callback("status", message)) is not None:
             form["StatusCallback"] = callback
-        if (seconds := _valid_s(message)) is not None:
+        if (seconds := valid_s(message)) is not None:
             form["ValidityPeriod"] = str(seconds)
         return Sent(PROVIDER, self._account.make("Messages", message, form))
 
@@ -60,8 +60,8 @@ class Sms:
         return None
 
 
-def _valid_s(message: Message) -> int | None:
-    """Return how many seconds the SMS may wait in Twilio's queue, or None for no limit."""
+def valid_s(message: Message) -> int | None:
+    """Return how many seconds the SMS may wait in the provider's queue, or None for no limit."""
     if message.not_after is None:
         return _ALERT_LASTS_S if message.is_alarm else None
     left = (message.not_after - datetime.now(UTC)).total_seconds()

@@ -8,12 +8,16 @@ _GSM_TWO = frozenset("\f^{}\\[~]|€")
 """The extension table of GSM 03.38. Each of these characters counts as two."""
 
 
+def is_gsm(text: str) -> bool:
+    """Return whether the GSM alphabet has every character of `text`."""
+    return set(text) <= _GSM | _GSM_TWO
+
+
 def parts_of(text: str) -> int:
     """Return the number of SMS parts that `text` needs. A single character outside the GSM alphabet
     switches the whole text to UCS-2, which fits fewer characters in a part.
     """
-    letters = set(text)
-    if letters <= _GSM | _GSM_TWO:
+    if is_gsm(text):
         size, alone, each = len(text) + sum(letter in _GSM_TWO for letter in text), 160, 153
     else:
         size, alone, each = len(text.encode("utf-16-le")) // 2, 70, 67

@@ -5,6 +5,7 @@ and one signature, and its timeouts apply per socket operation instead of per re
 """
 
 import logging
+import time
 from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager
 from datetime import UTC, datetime, timedelta
@@ -16,6 +17,7 @@ from common import twilio_codes
 from common.settings import Settings
 from common.twilio import REPEATED
 from worker.channels import (
+    HURRIED_S,
     BlockedError,
     HeldBackError,
     Message,
@@ -69,6 +71,10 @@ the circuit breaker treats it as an outage of Twilio.
 """
 
 
+class _WrongSenderError(TakenLaterError):
+    """The sender cannot reach the recipient's country."""
+
+
 class Account:
     """Our Twilio account: its credentials, senders and rate limits."""
 
@@ -95,13 +101,44 @@ class Account:
         RefusedError.
         """
         sender = self._sender(resource, message)
-        with self._turn(_SEND_S, is_alarm=message.is_alarm):
+        other = self._instead_of(sender)
+        if other is not None and self._is_abroad(message.address):
+            sender, other = other, sender
+        within_s = HURRIED_S if message.is_hurried else _SEND_S
+        until = time.monotonic() + within_s
+        try:
+            return self._make(resource, message, form, sender, within_s)
+        except _WrongSenderError:
+            # We only guess the short code's country, so Twilio has the last word.
+            if other is None:
+                raise
+        return self._make(resource, message, form, other, until - time.monotonic())
+
+    def _instead_of(self, sender: str) -> str | None:
+        """Return the sender that replaces a short code abroad, or None if there is none."""
+        if not _is_short_code(sender):
+            return None
+        own = (self._alerts, self._codes, self._calls)
+        return next((each for each in own if each and not _is_short_code(each)), None)
+
+    def _is_abroad(self, number: str) -> bool:
+        """Return whether `number` is outside the country of our other sender of SMS. A short code
+        works in one country, and does not show which.
+        """
+        own = (self._alerts, self._codes)
+        homes = {twilio_codes.region_of(each) for each in own if each} - {None}
+        return bool(homes) and twilio_codes.region_of(number) not in homes
+
+    def _make(
+        self, resource: str, message: Message, form: Mapping[str, Any], sender: str, within_s: float
+    ) -> str:
+        with self._turn(within_s, is_alarm=message.is_alarm, may_be_trial=not message.is_hurried):
             if not message.is_alarm and sender == self._alerts and not _is_short_code(sender):
                 _keep_number_free(parts_of(message.text))
             answer = self._outgoing.request(
                 "POST",
                 f"{self._url}{self._path}/{resource}.json",
-                within_s=_SEND_S,
+                within_s=within_s,
                 data={
                     "To": message.address,
                     "MessagingServiceSid" if _is_service(sender) else "From": sender,
@@ -120,7 +157,8 @@ class Account:
                     # This problem with our account may affect only one country or sender. Raise an
                     # error that does not trip the circuit breaker, so that other messages are still
                     # sent.
-                    raise TakenLaterError(
+                    is_sender = answer.json().get("code") in twilio_codes.WRONG_SENDER
+                    raise (_WrongSenderError if is_sender else TakenLaterError)(
                         problem, twilio_codes.ACCOUNT_RETRY_S, is_account_problem=True
                     )
                 raise _error(answer)
@@ -133,7 +171,9 @@ class Account:
         """List our SMS or voice calls to `message.address` that Twilio has created since the
         message became due, newest first.
         """
-        with self._turn(_FIND_S, is_alarm=message.is_alarm, is_look=True):
+        with self._turn(
+            _FIND_S, is_alarm=message.is_alarm, is_look=True, may_be_trial=not message.is_hurried
+        ):
             answer = self._outgoing.request(
                 "GET",
                 f"{self._url}{self._path}/{resource}.json",
@@ -196,7 +236,7 @@ class Account:
                 return
 
     def _turn(
-        self, within_s: float, *, is_alarm: bool, is_look: bool = False
+        self, within_s: float, *, is_alarm: bool, is_look: bool = False, may_be_trial: bool = True
     ) -> AbstractContextManager[None]:
         return turn(
             self._alarms if is_alarm else self._others,
@@ -204,6 +244,7 @@ class Account:
             is_alarm=is_alarm,
             is_look=is_look,
             patience_s=_ALERT_WAIT_S if is_alarm else 0,
+            may_be_trial=may_be_trial,
         )
 
     def callback(self, path: str, message: Message) -> str | None:

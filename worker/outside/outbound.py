@@ -77,6 +77,7 @@ def turn(
     is_look: bool = False,
     cost: int = 1,
     patience_s: float = 0,
+    may_be_trial: bool = True,
 ) -> Iterator[None]:
     """Wait until the service may be called, and record the outcome of the call.
 
@@ -88,6 +89,7 @@ def turn(
         may list messages while it accepts none.
       cost: how many calls this one counts as.
       patience_s: the longest wait for a turn.
+      may_be_trial: whether the call may be the one that tests a service whose breaker is open.
 
     Raises HeldBackError if the service may not be called now.
 
@@ -98,6 +100,9 @@ def turn(
     given = _begin(service, account, within_s, is_alarm, cost, patience_s)
     if (refused := given.get("refused")) is not None:
         raise HeldBackError(_REASONS[refused].format(service.name), given["retry_after_s"])
+    if given.get("is_trial") and not may_be_trial:
+        _end(service, account, given, "unused")
+        raise HeldBackError(_REASONS["down"].format(service.name), 0.5)
     time.sleep(given["wait_s"])
     answered = "unused" if is_look else "answered"
     try:

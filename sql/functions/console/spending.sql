@@ -52,6 +52,15 @@ begin
                     where s.country is not null
                     group by 1, 2
                 ) as c
+            ),
+            'providers', (
+                select coalesce(json_agg(to_json(p) order by p.cost desc, p.provider, p.channel), '[]')
+                from (
+                    select s.provider, s.channel, sum(s.messages) as messages, sum(s.parts) as parts, sum(s.cost) as cost
+                    from core.message_spending(v_since) as s
+                    where s.provider is not null
+                    group by 1, 2
+                ) as p
             )
         ),
         'manual', 'how-to/look-after-spending'

@@ -18,12 +18,12 @@ begin
             'sms', 'alert_sos', p_delivery.language, jsonb_build_object('from_name', p_delivery.from_name, 'link', repeat('x', 75))
         ));
     end if;
-    insert into core.alert_charges (charge_id, channel, country, parts, cost)
-    values (p_delivery.claim_id, p_delivery.channel, v_country, v_parts, v_parts * core.message_price(p_delivery.channel, v_country))
-    on conflict (charge_id) do update set parts = excluded.parts, cost = excluded.cost where p_parts is not null;
+    insert into core.alert_charges (charge_id, channel, country, parts, cost, provider)
+    values (p_delivery.claim_id, p_delivery.channel, v_country, v_parts, v_parts * core.message_price(p_delivery.channel, v_country), p_delivery.provider)
+    on conflict (charge_id) do update set parts = excluded.parts, cost = excluded.cost, provider = excluded.provider where p_parts is not null;
 end
 $$;
 comment on function core.charge_delivery(core.alert_deliveries, integer) is
-'Records the cost of a message about an alert, once for each claim of the delivery by a worker. p_parts is the number of SMS parts that the worker counted. It is null if the provider''s status callback arrives before the worker''s report, and the number is then estimated.';
+'Records the cost and the provider of a message about an alert, once for each claim of the delivery by a worker. p_parts is the number of SMS parts that the worker counted. It is null if the provider''s status callback arrives before the worker''s report, and the number is then estimated.';
 revoke all on function core.charge_delivery(core.alert_deliveries, integer) from public;
 grant execute on function core.charge_delivery(core.alert_deliveries, integer) to saferoute_tasks;

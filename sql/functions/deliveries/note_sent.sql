@@ -6,6 +6,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_delivery core.alert_deliveries;
+    v_is_new boolean;
 begin
     perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d where d.claim_id = p_claim_id;
     update core.alert_deliveries as d set
@@ -13,12 +14,17 @@ begin
         claimed_until = null, error = null
     where d.claim_id = p_claim_id and d.state = 'queued'
     returning d.* into v_delivery;
-    if not found then
-        select d.* into v_delivery from core.alert_deliveries as d where d.claim_id = p_claim_id;
-        perform core.charge_delivery(v_delivery, p_parts);
-        return v_delivery.delivery_id is not null;
+    v_is_new := found;
+    if not v_is_new then
+        select d.* into v_delivery from core.alert_deliveries as d where d.claim_id = p_claim_id for no key update;
+        -- A late callback may have named an earlier provider, but this one has sent the message too.
+        v_delivery.provider := p_provider;
     end if;
     perform core.charge_delivery(v_delivery, p_parts);
+    v_is_new := core.note_provider_accepted(v_delivery, p_provider) or v_is_new;
+    if not v_is_new then
+        return v_delivery.delivery_id is not null;
+    end if;
     perform core.append_alert_event(v_delivery.alert_id, 'sent', v_delivery.delivery_id, jsonb_build_object(
         'channel', v_delivery.channel, 'provider', p_provider, 'attempt', v_delivery.attempts
     ));

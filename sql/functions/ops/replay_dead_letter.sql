@@ -21,6 +21,7 @@ begin
     if not found then
         return false;
     end if;
+    delete from core.delivery_providers as p where p.delivery_id = p_delivery_id;
     perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(p_delivery_id));
     perform core.append_alert_event(v_delivery.alert_id, 'replayed', p_delivery_id, jsonb_build_object('channel', v_delivery.channel));
     return true;
@@ -28,6 +29,6 @@ end
 $$;
 
 comment on function ops.replay_dead_letter(uuid) is
-'Queues an abandoned alert message (ops.dead_letters) again, with a new set of retries. Returns false if the delivery is not a dead letter, its address was erased, or it is a call for help whose alert has ended.';
+'Queues an abandoned alert message (ops.dead_letters) again, with a new set of retries at every provider. Returns false if the delivery is not a dead letter, its address was erased, or it is a call for help whose alert has ended.';
 revoke all on function ops.replay_dead_letter(uuid) from public;
 grant execute on function ops.replay_dead_letter(uuid) to operator;

@@ -59,12 +59,13 @@ begin
     return json_build_object(
         'call_id', coalesce(v_call_id, v_try_id),
         'wait_s', extract(epoch from v_wait),
+        'is_trial', v_try_id is not null,
         'is_noted', v_call_id is not null or v_try_id is not null or coalesce(v_state.failures, 0) > 0
     );
 end
 $$;
 
 comment on function core.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) is
-'Asks the circuit breaker and the rate limiter whether a request may be sent to an external service. p_within is the request''s timeout, and p_patience is the longest that the caller will wait before sending. p_per_second (null for no limit) and p_burst define the rate limit, and the request counts as p_cost requests against it. p_at_once limits the concurrent requests of all processes. If the request is allowed, returns call_id, wait_s (the seconds to wait before sending) and is_noted. The caller must report every failure to core.end_outbound. It need report a success only if is_noted is true, which means that there is stored state to clear. If the request is rejected, returns retry_after_s and "refused", which is "down" (the breaker is open), "limit" (our rate limit or the service''s) or "busy" (too many concurrent requests).';
+'Asks the circuit breaker and the rate limiter whether a request may be sent to an external service. p_within is the request''s timeout, and p_patience is the longest that the caller will wait before sending. p_per_second (null for no limit) and p_burst define the rate limit, and the request counts as p_cost requests against it. p_at_once limits the concurrent requests of all processes. If the request is allowed, returns call_id, wait_s (the seconds to wait before sending), is_trial (the breaker is open, and this request tests the service) and is_noted. The caller must report every failure to core.end_outbound. It need report a success only if is_noted is true, which means that there is stored state to clear. If the request is rejected, returns retry_after_s and "refused", which is "down" (the breaker is open), "limit" (our rate limit or the service''s) or "busy" (too many concurrent requests).';
 revoke all on function core.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) from public;
 grant execute on function core.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) to saferoute_tasks;

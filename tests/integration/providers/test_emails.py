@@ -130,6 +130,11 @@ def test_a_7bit_server_gets_7bit_content(stand_ins, channels) -> None:
         ({"name": "refuse"}, RefusedError, "smtp: 554"),
         ({"name": "refuse", "service": "email_rcpt"}, RefusedError, "smtp: 550"),
         (
+            {"name": "refuse", "service": "email_rcpt", "text": "5.1.1 User unknown"},
+            RefusedError,
+            "smtp: 550 5.1.1",
+        ),
+        (
             {"name": "refuse", "service": "email_rcpt", "status": 452},
             TryAgainError,
             "smtp: 452",
@@ -142,6 +147,28 @@ def test_the_reply_code_decides_whether_to_retry(
     stand_ins.recorder.behave(**behaviour)
     with pytest.raises(error, match=f"^{reason}$"):
         channels.send(a_message("email", MAILBOX))
+
+
+@pytest.mark.parametrize(
+    ("service", "status", "text", "remedy"),
+    [
+        ("email", 550, "5.4.5 Daily limit exceeded", "quota is used up"),
+        ("email_rcpt", 530, "Authentication required", "correct the user, the password"),
+        ("email_sender", 553, "Sender rejected", "check SAFEROUTE_MAIL_FROM"),
+        ("email", 550, "5.7.26 Unauthenticated sender", "SPF and DKIM"),
+    ],
+)
+def test_a_problem_of_our_account_is_retried_and_names_the_remedy(
+    stand_ins, channels, caplog, service, status, text, remedy
+) -> None:
+    stand_ins.recorder.behave("refuse", service=service, status=status, text=text, times=1)
+    message = a_message("email", MAILBOX)
+    with pytest.raises(TryAgainError, match=remedy) as raised:
+        channels.send(message)
+    assert raised.value.is_account_problem
+    assert "SAFEROUTE_SMTP_URL" in caplog.text
+    assert MAILBOX not in caplog.text
+    assert channels.send(message)
 
 
 def test_no_header_can_be_injected(stand_ins, channels) -> None:
@@ -171,12 +198,12 @@ def test_tls_is_used_if_the_server_requires_it(certificate: str, monkeypatch) ->
             values = settings_of(stand_ins, smtp_url=url.replace("HOST", where))
             return channels_of(values).send(a_message("email", MAILBOX))
 
-        with pytest.raises(RefusedError, match=r"^smtp: 530$"):
+        with pytest.raises(TryAgainError, match=r"^smtp: 530, not signed in"):
             send("smtp://HOST")
         with pytest.raises(TryAgainError, match="SSLCertVerificationError"):
             send(f"smtp+starttls://{USER}:{PASSWORD}@HOST")
         monkeypatch.setenv("SSL_CERT_FILE", f"{certificate}/cert")
-        with pytest.raises(TryAgainError, match=r"^smtp: 535, not signed in$"):
+        with pytest.raises(TryAgainError, match=r"^smtp: 535, not signed in: correct"):
             send(f"smtp+starttls://{USER}:wrong@HOST")
         send(f"smtp+starttls://{USER}:{PASSWORD}@HOST")
         [record] = stand_ins.recorder.records("email")

@@ -1,0 +1,112 @@
+"""Measure how fast the second SMS provider takes over while the first hangs, refuses or is down."""
+
+import argparse
+import asyncio
+import tempfile
+import time
+from contextlib import ExitStack, aclosing, suppress
+from pathlib import Path
+
+import httpx
+import uvloop
+
+from bench.alerts.latency import Measured, call_all, wait_until_sent
+from bench.alerts.platform import CONTACTS, Platform, percentile, platform, stand_ins
+from bench.alerts.results import FAILOVER, record
+from bench.report import Result, show
+from tests.fixtures import vonage
+from tests.ha.people import Caller
+
+ALERTS, RATE = 1000, 15
+FAULTS = {
+    "hangs": {"name": "hang", "service": "first"},
+    "refuses inside HTTP 200": {"name": "refuse", "code": 9, "service": "first"},
+}
+_PHONES = sum(channel == "sms" for channel, _ in CONTACTS)
+
+
+async def during(fault: str, running: Platform, alerts: int, rate: float) -> list[Result]:
+    """Raise alerts while the first provider has this fault. Its breaker is closed at first."""
+    running.db.execute("delete from core.outbound_services")
+    opening = asyncio.create_task(_opening(running))
+    async with aclosing(Caller(running.stack.apis)) as caller:
+        measured = await call_all(running, caller, alerts, rate)
+    assert opening.done(), "the breaker never opened: raise more alerts"
+    with suppress(AssertionError):  # What is still unsent counts as missed.
+        await asyncio.to_thread(wait_until_sent, running, 60)
+    took = _times(running, measured)
+    every = [seconds for _, seconds in took]
+    later = [seconds for began, seconds in took if began >= opening.result()]
+    what = f"{FAILOVER}{fault}"
+    return [
+        Result(f"{what}: alerts", alerts, "alerts", goal=">= 1000"),
+        Result(f"{what}: contacts missed", alerts * _PHONES - len(took), "contacts", goal="<= 0"),
+        Result(f"{what}: SOS to SMS, p99", percentile(every, 0.99), "s", goal="<= 15"),
+        Result(
+            f"{what}: the same with the breaker open", percentile(later, 0.99), "s", goal="<= 1"
+        ),
+    ]
+
+
+async def _opening(running: Platform) -> float:
+    """Wait until the first provider's breaker opens, and return the time."""
+    query = "select from core.outbound_services where service = 'first' and opened_at is not null"
+    while True:
+        if running.db.execute(query).rowcount:
+            return time.time()
+        await asyncio.sleep(0.05)
+
+
+def _times(running: Platform, measured: Measured) -> list[tuple[float, float]]:
+    """For each SMS that the second provider got, return when its SOS began and how long it took."""
+    arrived: dict[str, float] = {}
+    for each in running.records():
+        if each["service"] == "second":
+            arrived.setdefault(each["key"], each["at"])
+    query = (
+        "select delivery_id::text, alert_id::text from core.alert_deliveries"
+        " where channel = 'sms' and kind = 'alert' and tier = 1"
+    )
+    return [
+        (measured[alert_id][1], arrived[key] - measured[alert_id][1])
+        for key, alert_id in running.db.execute(query)
+        if alert_id in measured and key in arrived
+    ]
+
+
+async def _warm_up(running: Platform, rate: float) -> None:
+    async with aclosing(Caller(running.stack.apis)) as caller:
+        await call_all(running, caller, 50, rate)
+    await asyncio.to_thread(wait_until_sent, running, 60)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--alerts", type=int, default=ALERTS, help="alerts for each fault")
+    parser.add_argument("--rate", type=float, default=RATE, help="alerts a second")
+    parser.add_argument("--try", dest="is_try", action="store_true", help="record nothing")
+    given = parser.parse_args()
+    results = []
+    with tempfile.TemporaryDirectory(prefix="saferoute-bench-") as name, ExitStack() as its_process:
+        first = its_process.enter_context(stand_ins())
+
+        def providers(url: str) -> str:
+            # No number begins with +999, so Twilio is left out.
+            gateways = vonage.entry(first.url, "first") + vonage.entry(url, "second")
+            return gateways + '[[sms]]\nname = "twilio"\ncountries = ["+999"]\n'
+
+        with platform(Path(name), providers) as running:
+            uvloop.run(_warm_up(running, given.rate))
+            for fault, behaviour in FAULTS.items():
+                httpx.post(f"{first.url}/behaviours", json=behaviour).raise_for_status()
+                results += uvloop.run(during(fault, running, given.alerts, given.rate))
+            its_process.close()
+            results += uvloop.run(during("is down", running, given.alerts, given.rate))
+    if given.is_try:
+        show("Alerts", results)
+    else:
+        record(results)
+
+
+if __name__ == "__main__":
+    main()

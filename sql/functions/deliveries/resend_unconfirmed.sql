@@ -1,0 +1,48 @@
+create or replace function core.resend_unconfirmed(p_now timestamptz) returns boolean
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_due record;
+    v_delivery core.alert_deliveries;
+begin
+    for v_due in
+        select p.delivery_id, p.provider, d.user_id
+        from core.delivery_providers as p
+        inner join core.alert_deliveries as d using (delivery_id)
+        where p.receipt_due_at <= p_now
+        order by p.receipt_due_at
+    loop
+        continue when not core.lock_walker(v_due.user_id, 'try');
+        update core.delivery_providers as p set receipt_due_at = null
+        where p.delivery_id = v_due.delivery_id and p.provider = v_due.provider and p.receipt_due_at is not null;
+        if not found then
+            return true;
+        end if;
+        -- The claim is cleared, so that a repeated core.note_sent cannot mark the delivery as sent again. The next
+        -- provider always gets an attempt, even if this one needed the last.
+        update core.alert_deliveries as d set
+            state = 'queued', claim_id = null, next_attempt_at = clock_timestamp(), error = 'no receipt in time',
+            attempts = least(d.attempts, (select greatest(r.attempts - 1, 1) from core.delivery_policies as r where r.channel = d.channel))
+        where d.delivery_id = v_due.delivery_id and d.state = 'sent' and d.provider = v_due.provider and d.address is not null
+            and exists (select from core.alerts as a where a.alert_id = d.alert_id and a.ended_at is null)
+            and exists (
+                select from core.delivery_providers as o where o.delivery_id = d.delivery_id and o.outcome not in ('accepted', 'refused')
+            )
+        returning d.* into v_delivery;
+        if found then
+            perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(v_delivery.delivery_id));
+            perform core.append_alert_event(v_delivery.alert_id, 'failed', v_delivery.delivery_id, jsonb_build_object(
+                'channel', v_delivery.channel, 'provider', v_delivery.provider, 'error', v_delivery.error, 'final', false
+            ));
+        end if;
+        return true;
+    end loop;
+    return false;
+end
+$$;
+
+comment on function core.resend_unconfirmed(timestamptz) is
+'Takes one call for help whose receipt is overdue at p_now, and queues it for the next provider. Nothing is sent again if the message was delivered or acknowledged, the alert has ended, or no provider is left. Returns false if no receipt is overdue. Each call handles one walker, so that it holds only one lock.';
+revoke all on function core.resend_unconfirmed(timestamptz) from public;
+grant execute on function core.resend_unconfirmed(timestamptz) to saferoute_tasks;

@@ -1,0 +1,19 @@
+create or replace function core.take_reply(p_provider text, p_from text, p_text text, p_reply_id text) returns void
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- With a time of arrival, core.note_reply answers each SMS only once. Our own number is left out, because a
+    -- gateway does not block it after CANCEL or END as Twilio does.
+    v_answer constant json := core.note_reply(p_provider, p_from, p_text, null, p_reply_id, clock_timestamp());
+begin
+    if v_answer is not null and v_answer ->> 'result' <> 'unknown' then
+        perform core.enqueue_task('alarm', 'confirm_reply', jsonb_build_array(p_from, v_answer));
+    end if;
+end
+$$;
+
+comment on function core.take_reply(text, text, text, text) is
+'Processes an SMS that arrived through an HTTP gateway, and queues a task that sends our answer. A stranger gets no answer, and a known p_reply_id changes nothing.';
+revoke all on function core.take_reply(text, text, text, text) from public;
+grant execute on function core.take_reply(text, text, text, text) to saferoute_tasks;

@@ -1,0 +1,83 @@
+"""Real workers send an alert through the next provider."""
+
+from collections.abc import Iterator
+
+import pytest
+
+from tests.fixtures import vonage
+from tests.fixtures.stand_ins import StandIns
+from tests.fixtures.twilio import NUMBER
+from tests.integration.worker import calls
+from tests.integration.worker.conftest import Workers, wait_until
+
+SMS = """
+select state, provider from core.alert_deliveries
+where alert_id = %s and channel = 'sms' and tier = 1
+"""
+
+
+@pytest.fixture
+def stand_ins(workers: Workers) -> Iterator[StandIns]:
+    """Give the workers Twilio first, and Vonage second."""
+    with StandIns() as running:
+        (file := workers.folder / "providers.toml").write_text(vonage.entry(running.url))
+        workers.environment |= running.settings | {
+            "SAFEROUTE_PROVIDERS_FILE": str(file),
+            "SAFEROUTE_PUBLIC_URL": running.url,
+        }
+        calls.add_contact(workers.db, calls.MUM)
+        yield running
+
+
+def wait_for(workers: Workers, alert_id: str, state: str, provider: str | None) -> None:
+    wait_until(lambda: workers.db.execute(SMS, [alert_id]).fetchone() == (state, provider))
+
+
+def ledger(workers: Workers, alert_id: str) -> list[tuple[str, str]]:
+    query = (
+        "select event, content ->> 'provider' from core.alert_events"
+        " where alert_id = %s and content ? 'provider' order by number"
+    )
+    return workers.db.execute(query, [alert_id]).fetchall()
+
+
+def test_the_next_provider_sends_after_a_refusal_or_silence_but_not_after_a_stop(
+    workers: Workers, stand_ins: StandIns
+) -> None:
+    workers.start("alarm")
+    stand_ins.recorder.behave("refuse", code=21211, service="sms", times=1)
+    refused = calls.raise_sos(workers.db)
+    wait_for(workers, refused, "sent", "vonage")
+    assert ledger(workers, refused) == [("failed", "twilio"), ("sent", "vonage")]
+
+    silent = calls.raise_sos(workers.db)
+    wait_for(workers, silent, "sent", "twilio")
+    workers.db.execute(
+        "update core.delivery_providers set receipt_due_at = receipt_due_at - interval '1 min'"
+    )
+    workers.enqueue("alarm", "sweep")
+    wait_for(workers, silent, "sent", "vonage")
+    assert ledger(workers, silent) == [("sent", "twilio"), ("failed", "twilio"), ("sent", "vonage")]
+
+    workers.db.execute("select tasks.note_blocked_number(%s, %s)", [calls.MUM, NUMBER])
+    stand_ins.recorder.behave("broken", service="sms", times=1)
+    blocked = calls.raise_sos(workers.db)
+    wait_until(lambda: ("failed", "twilio") in ledger(workers, blocked))
+    wait_until(lambda: calls.events(workers.db, blocked).count("failed") == 2)
+    assert len(stand_ins.recorder.records("vonage")) == 2, "even while Twilio is down"
+
+
+@pytest.mark.servers
+def test_a_hanging_provider_costs_one_timeout(workers: Workers, stand_ins: StandIns) -> None:
+    workers.start("alarm")
+    stand_ins.recorder.behave("hang", service="sms")
+    alert_id = calls.raise_sos(workers.db)
+    wait_for(workers, alert_id, "sent", "vonage")
+    assert ("sms", "sent", 1) in calls.deliveries(workers.db, alert_id)
+
+
+def test_a_worker_does_not_start_with_a_wrong_template(workers: Workers) -> None:
+    text = vonage.entry("http://127.0.0.1:1", more='request.fields.text = "{body}"')
+    (file := workers.folder / "providers.toml").write_text(text)
+    assert workers.start("alarm", SAFEROUTE_PROVIDERS_FILE=str(file)).wait() == 2
+    assert "[[sms]] number 1: request: a placeholder is unknown: use only {to}" in workers.logs()
