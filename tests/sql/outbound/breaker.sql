@@ -23,7 +23,7 @@ grant all on calls to public;
 set local role worker;
 
 -- The service fails.
-select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_noted": false}', 'a call to a healthy service is allowed');
+select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_trial": false, "is_noted": false}', 'a call to a healthy service is allowed');
 select pg_temp.fail(4);
 select is(pg_temp.ask() ->> 'is_noted', 'true', 'after a failure, is_noted tells the next caller to report its outcome even if it succeeds');
 select is(pg_temp.state(), 'failing', 'operators see a service with failures as failing');
@@ -63,7 +63,7 @@ select pg_temp.wait('6 s');
 update calls set call = pg_temp.ask();
 select is(call ->> 'refused', null, 'the probe of a dead process expires') from calls;
 select tasks.end_outbound('gemini', '', (call ->> 'call_id')::uuid, 'answered') from calls;
-select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_noted": false}', 'a successful probe closes the breaker for all callers');
+select is(pg_temp.ask()::jsonb, '{"call_id": null, "wait_s": 0, "is_trial": false, "is_noted": false}', 'a successful probe closes the breaker for all callers');
 
 -- Calls for alerts have a shorter backoff.
 select pg_temp.fail(5);

@@ -16,6 +16,7 @@ insert into reasons values
     false, 'These positions are of crimes, and name nobody. A reported incident leaves them with its row in core.incident_reports.'
 ),
 ('{core.alert_chains,core.owed_messages}', false, 'They have only the id of an alert, which names nobody once the alert is anonymised.'),
+('{core.delivery_providers}', false, 'It has only providers'' names and the id of a message, which names nobody once the message is anonymised.'),
 ('{core.deleted_accounts,core.erasures}', true, 'They drive and prove an erasure, so they must outlast it.'),
 ('{core.message_counts}', true, 'If an erasure reset the limits, deleting an account would allow more messages to a stranger.'),
 ('{core.api_keys}', true, 'An integrator is not a user. The operator has a contract with them.');
