@@ -1,4 +1,4 @@
-"""Learn which locks a migration needs, so that its next attempt takes them all at the start.
+"""Take a migration's locks in a way that neither starves it nor breaks the calls that wait.
 
 A migration locks one table after another. On a busy platform, some call soon holds a later table
 while it waits for an earlier one, and the migration times out on that later table, in every
@@ -6,12 +6,18 @@ attempt. If all locks are taken at once, new calls queue before they hold any of
 """
 
 import threading
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 
 import psycopg
 
+from ops.schema import sources
+from ops.schema.sources import Source
+
 _POLL_S = 0.02
+_CALL = "core.call(text, boolean, text, text, text, text, text, text, json)"
+_GATE = "set local role saferoute_owner; lock table core.endpoints in access exclusive mode;"
+"""Every call of the API begins with a shared lock on this table, in core.call."""
 # LOCK TABLE on a view would also lock the tables behind it. Giving a view to its own owner changes
 # nothing, and locks only the view. The locks that were waited for come last.
 _STATEMENTS = """
@@ -40,14 +46,34 @@ order by l.granted desc
 class NeededLocks:
     """The locks that earlier attempts of one transaction held or waited for."""
 
-    def __init__(self, connection: psycopg.Connection) -> None:
+    def __init__(self, connection: psycopg.Connection, outdated: Sequence[Source]) -> None:
+        """`outdated` are the files of `sql/` that the transaction runs after changing tables."""
         self._connection = connection
+        self._gate: list[str] = []
         self._statements: list[str] = []
+        if outdated:
+            self._hold_calls(outdated)
+
+    def _hold_calls(self, outdated: Sequence[Source]) -> None:
+        """Make calls of the API wait at their start while the transaction runs.
+
+        An earlier release's core.call does not wait, so its new version is installed beforehand.
+        """
+        connection = self._connection
+        exists = "select from pg_proc where oid = to_regprocedure(%s)"
+        if not connection.execute(exists, [_CALL]).rowcount:
+            return
+        self._gate = [_GATE]
+        for source in outdated:
+            if "function core.call" in source.makes:
+                with suppress(psycopg.errors.InvalidFunctionDefinition), connection.transaction():
+                    sources.prepare(connection)
+                    connection.execute(f"set local role {source.role}; {source.text}".encode())
 
     def take(self) -> None:
         """Take the known locks in one round trip. The caller must have opened a transaction."""
-        if self._statements:
-            self._connection.execute(f"{' '.join(self._statements)} reset role".encode())
+        if statements := [*self._gate, *self._statements]:
+            self._connection.execute(f"{' '.join(statements)} reset role".encode())
 
     @contextmanager
     def watched(self) -> Iterator[None]:

@@ -138,7 +138,9 @@ def bring_up_to_date(
             installed.begin_notes(connection)
             state = state_of(connection, found)
         for steps in _group_by_transaction(due(state, phase)):
-            yield from _run_with_retries(connection, steps, patience, on_progress)
+            # A transaction of several steps changes tables, usually together with functions.
+            locks = NeededLocks(connection, state.outdated if len(steps) > 1 else [])
+            yield from _run_with_retries(connection, steps, locks, patience, on_progress)
         if _has_role(connection, "saferoute_tasks"):
             on_progress("the queues")
             queues.install(connection)
@@ -233,12 +235,12 @@ def _group_by_transaction(steps: Iterable[Step]) -> Iterator[list[Step]]:
 def _run_with_retries(
     connection: psycopg.Connection,
     steps: Sequence[Step],
+    locks: NeededLocks,
     patience: Patience,
     on_progress: OnProgress,
 ) -> list[Done]:
     """Run the steps, in one transaction if they allow it, and retry after lock timeouts."""
-    current, locks = steps[0], NeededLocks(connection)
-    notes: list[str] = []
+    current, notes = steps[0], list[str]()
 
     def report_retry(state: RetryCallState) -> None:
         # Remember the statement that needs the lock, because later attempts fail before it runs.
