@@ -18,7 +18,6 @@ from typing import Any
 import psycopg
 
 from common.redis import RedisGoneError
-from common.senders import senders
 from common.settings import settings
 from worker import command, database, masters, redis_files, relay
 from worker.app import app
@@ -236,11 +235,11 @@ def _message(claim: Mapping[str, Any]) -> Message:
     template = claim["text"]
     if template is None:
         raise RefusedError("no such text")
-    if "one_way_body" in template and not _takes_replies(channel, claim["address"]):
-        template = template | {"body": template["one_way_body"]}
     parameters = texts.shown(claim["parameters"], language, is_spoken=channel == "voice")
     try:
         subject, text = (texts.rendered(template[part], parameters) for part in ("subject", "body"))
+        one_way = template.get("one_way_body")
+        one_way_text = None if one_way is None else texts.rendered(one_way, parameters)
     except KeyError as error:
         raise RefusedError(f"the text names {error.args[0]}, which there is not") from error
     return Message(
@@ -249,6 +248,7 @@ def _message(claim: Mapping[str, Any]) -> Message:
         language=language,
         subject=subject,
         text=text,
+        one_way_text=one_way_text,
         idempotency_key=claim["idempotency_key"],
         queued_at=datetime.fromisoformat(claim["queued_at"]),
         # `is_alarm` is true for messages about alerts and watched walks. They are recognised by the
@@ -264,11 +264,6 @@ def _message(claim: Mapping[str, Any]) -> Message:
         is_retry=claim["attempts"] > 1,
         is_urgent=bool(claim.get("event")) and claim.get("kind") not in _ENDINGS,
     )
-
-
-def _takes_replies(channel: str, address: str) -> bool:
-    """Return whether a reply would arrive, whichever provider ends up sending the message."""
-    return all(sender.has_replies for sender in senders(settings(), channel, address))
 
 
 def _saferoute(*words: str, timeout_s: float) -> None:

@@ -108,6 +108,8 @@ class Message:
     """
     failed_id: str | None = None
     """The provider's id of an earlier attempt that the provider accepted but could not deliver."""
+    one_way_text: str | None = field(default=None, repr=False)
+    """For an SMS, the text without its request for a reply."""
     claim_id: str | None = None
     """The worker's lease on the message, or None if the message has no row in the database."""
     is_retry: bool = False

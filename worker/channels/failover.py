@@ -47,6 +47,12 @@ class Provider:
         """The client, which is created on first use. Raises RefusedError."""
         return self.create()
 
+    def worded(self, message: Message) -> Message:
+        """Return the message without its request for a reply, if this provider takes none."""
+        if self.sender.has_replies or message.one_way_text is None:
+            return message
+        return replace(message, text=message.one_way_text)
+
 
 class Failover:
     """A client that stands for all providers of one channel."""
@@ -60,7 +66,7 @@ class Failover:
         its turn, so that one that hangs cannot hold up the others.
         """
         serving = self._serving(message)
-        return serving[0].client.find(message) if len(serving) == 1 else None
+        return serving[0].client.find(serving[0].worded(message)) if len(serving) == 1 else None
 
     def send(self, message: Message) -> Sent:
         """Send the message. Raises RefusedError only if every provider has refused it, or if the
@@ -68,14 +74,14 @@ class Failover:
         """
         serving = self._serving(message)
         if len(serving) == 1:
-            return serving[0].client.send(message)
+            return serving[0].client.send(serving[0].worded(message))
         waiting = _remaining(message, serving)
         last = len(waiting) - 1
         tries = [(provider, place < last) for place, provider in enumerate(waiting)]
         failures: dict[str, Failure] = {}
         while tries:
             provider, has_fallback = tries.pop(0)
-            own = replace(message, has_fallback=has_fallback)
+            own = replace(provider.worded(message), has_fallback=has_fallback)
             try:
                 found = provider.client.find(own) if message.is_retry else None
                 return found or provider.client.send(own)

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.fixtures import vonage
 from tests.fixtures.recorder import Recorder
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.worker import calls
@@ -82,18 +83,20 @@ def test_an_alert_asks_for_a_reply_only_where_one_can_arrive(
     assert "/alert#" in texts[india]
 
 
-def test_an_alert_asks_for_no_reply_if_a_provider_without_replies_may_send_it(
+def test_an_alert_asks_for_no_reply_if_its_provider_takes_none(
     workers: Workers, recorder: Recorder
 ) -> None:
-    file, stand_in = workers.folder / "providers.toml", workers.environment["SAFEROUTE_TWILIO_URL"]
-    file.write_text(
-        f'[[sms]]\npreset = "vonage"\nurl = "{stand_in}/unused"\ncountries = ["+44"]\n'
-        'user = "key"\npassword = "secret"\nsender = "SafeRoute"\n'
-    )
-    elsewhere = "+12025550144"
+    file = workers.folder / "providers.toml"
+    gateway = vonage.entry(workers.environment["SAFEROUTE_TWILIO_URL"])
+    file.write_text(f'[[sms]]\nname = "twilio"\ncountries = ["+44"]\n{gateway}')
     calls.add_contact(workers.db, calls.MUM)
-    calls.add_contact(workers.db, elsewhere)
+    calls.add_contact(workers.db, "+12025550144")
     calls.raise_sos(workers.db)
     workers.start("alarm", SAFEROUTE_PROVIDERS_FILE=str(file))
-    asks = {sms["address"]: "Reply OK" in sms["text"] for sms in recorder.wait(2, "sms")}
-    assert asks == {calls.MUM: False, elsewhere: True}
+    assert "Reply OK" in recorder.wait(1, "sms")[0]["text"]
+    recorder.wait(1, "vonage")
+
+    recorder.behave("refuse", service="sms", code=21211)
+    calls.raise_sos(workers.db)
+    texts = [sms["text"] for sms in recorder.wait(3, "vonage")]
+    assert all("open the link" in text and "Reply" not in text for text in texts)
