@@ -36,7 +36,9 @@ select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9);
 reset role;
 
-select pg_temp.claim(), pg_temp.accept('a');
+select
+    pg_temp.claim(),
+    pg_temp.accept('a');
 select is(pg_temp.state_after('55 s'), 'sent', 'a provider has a minute for its receipt');
 select is(pg_temp.state_after('61 s'), 'queued', 'without a receipt the message is queued again');
 select is(pg_temp.report('a', 'sent'), 'queued', 'a late "sent" does not stop the next provider');
@@ -45,50 +47,88 @@ select pg_temp.accept('b');
 select is(pg_temp.state_after('1 hour'), 'sent', 'after the last provider nothing is sent again');
 select is(
     array_agg(event || ' ' || (content ->> 'provider') order by number), '{sent a,failed a,sent b}', 'the ledger names each provider'
-) from core.alert_events where content ? 'provider';
-select is(array_agg(provider order by provider), '{a,b}', 'both providers are charged') from core.message_spending('-infinity') where is_alert;
+) from core.alert_events
+where content ? 'provider';
+select is(array_agg(provider order by provider), '{a,b}', 'both providers are charged') from core.message_spending('-infinity')
+where is_alert;
 select is(pg_temp.report('a', 'failed'), 'sent', 'a late failure of the first provider does not undo the second');
 select is(pg_temp.report('a', 'delivered'), 'delivered', 'a late receipt of the first provider counts');
 
-select pg_temp.start_over(), pg_temp.claim(), pg_temp.accept('a'), pg_temp.report('a', 'delivered');
+select
+    pg_temp.start_over(),
+    pg_temp.claim(),
+    pg_temp.accept('a'),
+    pg_temp.report('a', 'delivered');
 select is(pg_temp.state_after('1 hour'), 'delivered', 'a delivered message is not sent again');
 
-select pg_temp.start_over(), pg_temp.claim('{a,b}', '{b}'), pg_temp.accept('a');
+select
+    pg_temp.start_over(),
+    pg_temp.claim('{a,b}', '{b}'),
+    pg_temp.accept('a');
 select is(pg_temp.state_after('1 hour'), 'sent', 'a provider without receipts is trusted');
 
-select pg_temp.start_over(), tasks.claim_delivery((pg_temp.sms()).delivery_id), pg_temp.accept('a');
+select
+    pg_temp.start_over(),
+    tasks.claim_delivery((pg_temp.sms()).delivery_id),
+    pg_temp.accept('a');
 select is(pg_temp.state_after('1 hour'), 'sent', 'an only provider never gets a message twice');
 
-select pg_temp.start_over(), pg_temp.claim(), pg_temp.report('a', 'sent');
+select
+    pg_temp.start_over(),
+    pg_temp.claim(),
+    pg_temp.report('a', 'sent');
 select is(pg_temp.state_after('61 s'), 'queued', 'a receipt is awaited even if the worker died before its report');
 
-select pg_temp.start_over(), pg_temp.claim(), pg_temp.accept('a');
+select
+    pg_temp.start_over(),
+    pg_temp.claim(),
+    pg_temp.accept('a');
 select is(pg_temp.report('a', 'failed'), 'queued', 'a message that the first provider could not deliver is queued again');
 select ok((pg_temp.sms()).next_attempt_at < clock_timestamp() + interval '1 s', 'it is due within a second');
-select pg_temp.claim(), pg_temp.accept('b');
+select
+    pg_temp.claim(),
+    pg_temp.accept('b');
 select is(pg_temp.report('b', 'failed'), 'failed', 'the failure of the last provider is final');
 select ops.replay_dead_letter((pg_temp.sms()).delivery_id);
 select is(pg_temp.claim() ->> 'providers', '["a","b"]', 'a replayed dead letter goes to every provider again');
 
-select pg_temp.accept('a'), pg_temp.report('a', 'failed', 60);
+select
+    pg_temp.accept('a'),
+    pg_temp.report('a', 'failed', 60);
 select is(pg_temp.claim() ->> 'providers', '["b","a"]', 'a provider that reported a temporary failure comes last');
 select pg_temp.accept('b');
 select is(pg_temp.report('b', 'failed'), 'queued', 'it still gets another attempt if the others fail');
 
-select pg_temp.start_over(), pg_temp.claim();
-select tasks.note_provider_failed((pg_temp.sms()).claim_id, 'a', 'barred', true), tasks.note_failed((pg_temp.sms()).claim_id, 'b is down', null, false);
+select
+    pg_temp.start_over(),
+    pg_temp.claim();
+select
+    tasks.note_provider_failed((pg_temp.sms()).claim_id, 'a', 'barred', true),
+    tasks.note_failed((pg_temp.sms()).claim_id, 'b is down', null, false);
 select is(pg_temp.claim() ->> 'providers', '["b"]', 'a provider that has refused is not asked again');
 
-select pg_temp.start_over(), pg_temp.claim(), pg_temp.accept('a');
+select
+    pg_temp.start_over(),
+    pg_temp.claim(),
+    pg_temp.accept('a');
 select is(pg_temp.report('a', 'blocked'), 'failed', 'a STOP in a receipt is final');
-select pg_temp.start_over(), tasks.note_blocked_number('+442079460123', '+15005550006');
+select
+    pg_temp.start_over(),
+    tasks.note_blocked_number('+442079460123', '+15005550006');
 select is(pg_temp.claim() ->> 'blocked_sender', '+15005550006', 'the worker learns of an earlier STOP');
 
-select pg_temp.accept('a'), tasks.take_reply('a', '+442079460123', 'OK', 'reply-1'), tasks.take_reply('a', '+442079460123', 'OK', 'reply-1');
+select
+    pg_temp.accept('a'),
+    tasks.take_reply('a', '+442079460123', 'OK', 'reply-1'),
+    tasks.take_reply('a', '+442079460123', 'OK', 'reply-1');
 select is(pg_temp.state_after('1 hour'), 'acknowledged', 'an acknowledged message is not sent again');
-select is(count(*), 1::bigint, 'a repeated reply is answered once') from pgmq.q_alarm where message::text like '%confirm_reply%';
+select is(count(*), 1::bigint, 'a repeated reply is answered once') from pgmq.q_alarm
+where message::text like '%confirm_reply%';
 
-select pg_temp.start_over(), pg_temp.claim(), pg_temp.accept('a');
+select
+    pg_temp.start_over(),
+    pg_temp.claim(),
+    pg_temp.accept('a');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.resolve_alert('00000000-0000-7000-8000-000000000001');
 reset role;
