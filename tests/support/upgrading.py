@@ -12,6 +12,7 @@ from common.places import REPOSITORY
 from tests.migration.releases import code_of
 
 TRAFFIC = Path(__file__).with_name("upgrade_traffic.py")
+_IGNORED = (".venv", "__pycache__", "safe_route.egg-info")
 
 
 def check_out(clone: Path, release: str | None) -> None:
@@ -29,7 +30,7 @@ def check_out(clone: Path, release: str | None) -> None:
             copy.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(source / name, copy)
     for folder, below, files in os.walk(clone):
-        below[:] = [name for name in below if name not in (".venv", "__pycache__")]
+        below[:] = [name for name in below if name not in _IGNORED]
         for path in (Path(folder, name) for name in files):
             if str(path.relative_to(clone)) not in names:
                 path.unlink()
