@@ -17,7 +17,11 @@ A setting that is not in the environment is read from the file that `SAFEROUTE_E
 default that is `.local/saferoute.env`, which `make up` writes.
 """
 SUBJECTS = {
-    "Address and web pages": ("public_url", "cors_origins", "trusted_proxies", "map_style"),
+    "Address and web pages": (
+        *("public_url", "cors_origins", "trusted_proxies", "map_style"),
+        *("terms_url", "privacy_url"),
+    ),
+    "Monitoring": ("operator_email", "heartbeat_url"),
     "PostgreSQL": (
         *("database", "analyst", "patroni", "admin_password", "owner", "authenticator"),
         *("replicator", "worker_password", "max_re", "lag_tolerant", "pooler"),

@@ -30,6 +30,10 @@ from tests.support.upkeep import day
 
 people_db = copy_of("people")
 OWNER_ONLY = 0o600
+WITHHELD = ("held_contacts", "contact_messengers")
+"""The tables whose rows are erased but not exported. Held contacts would reveal that an open alert
+keeps its own copy of the contacts, and a messenger's topic lets its reader follow the alerts.
+"""
 
 
 @pytest.fixture
@@ -65,10 +69,7 @@ def test_everything_that_would_be_erased_is_in_the_export(town: Town, tmp_path: 
         name: sum(properties(row)["archive"] is None for row in part) for name, part in rows.items()
     }
     assert receipt["removed"] == EVERYWHERE
-    # The export omits core.held_contacts, an open alert's snapshot of the contacts from before
-    # someone changed them without the cancel code. Exporting those rows would reveal that the
-    # snapshot exists.
-    assert in_database == EVERYWHERE | {"held_contacts": 0}
+    assert in_database == EVERYWHERE | dict.fromkeys(WITHHELD, 0)
     assert sum(map(len, rows.values())) - sum(in_database.values()) == archived
     assert archived == POINTS_A_DAY * len(ARCHIVED)
     of = {"idempotency_keys": "caller_id"}
@@ -100,7 +101,7 @@ def test_the_export_is_geojson_and_describes_its_content(town: Town, tmp_path: P
     where = {tuple(feature["geometry"]["coordinates"]) for feature in points["features"]}
     assert where == {(-77.03, 38.91), (-8.62, 41.16)}
     for entry in content["manifest.json"]["files"]:
-        if entry["name"] == "held_contacts.json":
+        if Path(entry["name"]).stem in WITHHELD:
             continue
         first = properties(rows_of(entry["name"], content[entry["name"]])[0])
         geometries = set(entry["fields"]) - set(first)

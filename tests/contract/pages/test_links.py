@@ -33,8 +33,9 @@ def handed_out() -> set[str]:
     python = "".join(text for folder in ("api", "ops", "worker") for text in texts(folder, ".py"))
     callbacks = re.findall(r'callback\("(\w+)"', python)
     found = {path.replace("{path}", name) for path in PYTHON.findall(python) for name in callbacks}
-    portals = set(PYTHON.findall("".join(texts("ops/feeds", ".py"))))  # These are not our URLs.
-    return found - portals | set(SQL.findall(sql))
+    # The URLs of crime portals and of providers are not ours.
+    outside = [*texts("ops/feeds", ".py"), (REPOSITORY / "ops/checklist/probes.py").read_text()]
+    return found - set(PYTHON.findall("".join(outside))) | set(SQL.findall(sql))
 
 
 def called_by_pages() -> set[str]:
