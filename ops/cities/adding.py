@@ -19,6 +19,13 @@ where case
         select from core.feeds as f where f.city_id = c.city_id and f.bounds = %s::float8[])
     else not c.walkable_bounds && st_makeenvelope(%s, %s, %s, %s, 4326)
 end
+order by n.is_namesake
+"""
+_COVERING = """
+select name from core.cities
+where walkable_bounds && st_centroid(st_makeenvelope(%s, %s, %s, %s, 4326))
+    and not exists (select from core.cities where name = core.city_name(%s))
+order by name
 """
 _OTHER_MAPS = """
 delete from core.feeds as f using core.cities as c
@@ -29,15 +36,15 @@ where c.city_id = f.city_id and c.name = %s and f.content = 'map' and f.url <> %
 def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
     """Import the city's map and, if the catalogue has a feed, its crimes. Return the city's name.
 
-    The name is `typed` up to its first comma. If only the crimes fail, the city stays, and a
-    message says how to get them.
+    The name is `typed` up to its first comma, unless the place was added under another name. If
+    only the crimes fail, the city stays, and a message says how to get them.
     """
     name = typed.partition(",")[0].strip()
     if not name:
         raise OperatorError("a city needs a name")
     with web.connect() as client:
         place = maps.find_place(client, typed)
-        _check_name(name, place)
+        known_as = _other_name(name, place)
         url = maps.smallest_map(client, place)
         extract = maps.look(client, url)
         entry = catalogue.find(f"{name} {place.name}", place.box) if with_crimes else None
@@ -51,7 +58,7 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         if asks and sys.stdin.isatty() and not typer.confirm("Download?", default=True):
             raise OperatorError("nothing was downloaded")
         with feeds.exclusive() as connection:
-            name = stored_name(
+            name = known_as or stored_name(
                 connection, place.name if place.name.lower() == name.lower() else name
             )
             feeds.refresh(
@@ -76,20 +83,30 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
     return name
 
 
-def _check_name(name: str, place: maps.Place) -> None:
-    """Raise OperatorError if another place has this name here, or this place has another name."""
+def _other_name(name: str, place: maps.Place) -> str | None:
+    """Return the other name under which this place was added, if there is one.
+
+    Print a note if another city's map covers the place. Raises OperatorError if another place has
+    this name here.
+    """
     with upkeep.connect() as connection:
         clash = connection.execute(_CLASH, [name, list(place.box), *place.box]).fetchone()
+        covering = connection.execute(_COVERING, [*place.box, name]).fetchone()
     if clash and clash[1]:
         raise OperatorError(
             f"{clash[0]} is the name of another place here. First give that city another name, "
             "with `saferoute cities rename`"
         )
     if clash:
-        raise OperatorError(
-            f"{place.full_name} is already here as {clash[0]}. "
-            "`saferoute feeds refresh` downloads its newest map"
+        typer.echo(f"{place.full_name} is already here as {clash[0]}, which gets the newest map.")
+        return str(clash[0])
+    if covering:
+        rename = shlex.join(["saferoute", "cities", "rename", covering[0], name])
+        typer.echo(
+            f"The map of {covering[0]} already covers the centre of {name}, which would be a "
+            f"second city. To replace that map instead, first run: {rename}"
         )
+    return None
 
 
 def _size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> str:

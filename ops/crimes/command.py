@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 from enum import StrEnum
 from pathlib import Path
 from typing import Annotated, Any
@@ -134,10 +135,20 @@ def import_files(files: Sequence[Path], request: Request) -> Summary:
     print_import(f"{city}{' (dry run: rolled back)' if dry_run else ''}", summary)
     if failures:
         raise FileError(
-            f"{len(failures)} of {len(found)} files were not loaded, the others were: "
-            f"{', '.join(failures)}"
+            f"{len(failures)} of {len(found)} files could not be loaded: {', '.join(failures)}"
         )
     return summary
+
+
+def check_together(files: Sequence[Path], request: Request) -> None:
+    """Raise OperatorError if only some of the files could be loaded. Nothing is written.
+
+    A single file needs no such trial, because its import is one transaction.
+    """
+    found, _ = crime_sources.find(files)
+    if len(found) > 1:
+        for file in found:
+            load(settings().owner_conninfo, file, replace(request, dry_run=True))
 
 
 def _load_each(files: Sequence[Source], request: Request) -> tuple[Summary, list[str]]:

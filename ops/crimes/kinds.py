@@ -23,12 +23,13 @@ _BYTES = (
 )
 # Matches a shapefile's .dbf, which starts with a version byte and a three-byte date.
 _DBASE = re.compile(rb"[\x03\x30\x31\x83\x8b\xf5][\x00-\xff][\x01-\x0c][\x01-\x1f]")
+WEB_PAGE_HINT = "if it shows an error, download the file again; else save its table as CSV"
 _TEXTS = (
     (re.compile(r'\s*(\{\s*"|\[\s*[\[{]|\{\s*$)'), "JSON", "download it as GeoJSON or CSV"),
     (
         re.compile(r"\s*(<!doctype html|<(html|head|body|table|div|meta)\b)", re.I),
         "a web page",
-        "if it shows an error, download the file again; else save its table as CSV",
+        WEB_PAGE_HINT,
     ),
     (re.compile(r"\s*(<\?xml[^>]*>\s*)?<osm\b"), "a map", _MAP),
     (re.compile(r"\s*<(\?xml|!--|[a-z][\w:]*[ >])", re.I), "XML", _EXPORT),

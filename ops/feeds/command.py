@@ -1,5 +1,6 @@
 """`saferoute feeds`: add, list, refresh, check and remove the feeds of crimes and maps."""
 
+import shlex
 from dataclasses import replace
 from typing import Annotated
 
@@ -79,6 +80,13 @@ def add(
         feeds.refresh(connection, client, feed)
         listed = "select core.crime_sources(%s)"
         names = [name for (name,) in connection.execute(listed, [city_id])]
+    for other in others.values():
+        if other.source == feed.source:
+            stop = shlex.join(["saferoute", "feeds", "remove", city, other.url])
+            typer.echo(
+                f"Another feed of {feed.source} is still refreshed, and can overwrite these "
+                f"crimes. If the new one replaces it, run: {stop}"
+            )
     if len({name.partition("/")[0] for name in names}) > 1 or "data.police.uk" in names[:-1]:
         typer.echo(
             f"{city} now has the sources {', '.join(names)}. If two hold the same crimes, they "

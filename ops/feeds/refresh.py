@@ -1,6 +1,7 @@
 """Download a feed, hand it to the import, and record the outcome in `core.feeds`."""
 
 import hashlib
+import shlex
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,6 +16,8 @@ from typer import echo
 from ops import upkeep
 from ops.crimes import command as crimes
 from ops.crimes import files as crime_files
+from ops.crimes.formats import ONE_KIND_HINT, FileError
+from ops.crimes.kinds import WEB_PAGE_HINT
 from ops.crimes.loading import Request, Summary
 from ops.errors import OperatorError
 from ops.feeds import maps, months, sources
@@ -136,7 +139,12 @@ def _crimes(
         is_counted=bool(offer.tables),
         refuses_upheaval=feed.size is not None or feed.source is None,
     )
-    summary = crimes.import_files(files, request)
+    try:
+        crimes.check_together(files, request)
+        summary = crimes.import_files(files, request)
+    except FileError as error:
+        addresses = offer.files or [feed.url]
+        raise _as_feed_error(error, feed, dict(zip(files, addresses, strict=False))) from error
     if size < (feed.size or 0) and _has_lost_newest(summary):
         raise FeedError(
             f"{feed.url} now ends on {summary.newest}. The newer crimes that it had were kept. "
@@ -146,6 +154,24 @@ def _crimes(
     # Keep a guessed mapping, so that a renamed column is an error and not another guess.
     source = feed.source or summary.publisher
     return replace(fresh, source=source, mapping=summary.mapping), summary.loaded > 0
+
+
+def _as_feed_error(error: FileError, feed: Feed, addresses: dict[Path, str]) -> FeedError:
+    """Reword an import's error for an operator who gave an address, and never saw the file."""
+    name, _, problem = str(error).partition(" ")
+    if urls := [url for file, url in addresses.items() if file.name == name]:
+        name = urls[0] if len(urls) == 1 else feed.url
+    problem = problem.replace(
+        WEB_PAGE_HINT,
+        "if it shows an error, try again later. Otherwise use the address of its download link, "
+        "or on ArcGIS Hub that of its GeoService",
+    )
+    if feed.size is not None and "has no column " in problem:
+        # One kind for all rows would be the wrong cure for a column that was only renamed.
+        problem = problem.removesuffix(f"; {ONE_KIND_HINT}")
+        again = shlex.join(["saferoute", "feeds", "add", feed.city, feed.url])
+        problem += f"{'' if problem.endswith('?') else '.'} To use the new columns, run `{again}`"
+    return FeedError(f"{name} {problem}")
 
 
 def _has_lost_newest(summary: Summary) -> bool:
@@ -164,7 +190,11 @@ def _map(connection: psycopg.Connection, web: Web, feed: Feed, folder: Path) -> 
     maps.fetch(web, extract, feed.bounds, file)
     size = file.stat().st_size
     _check(connection, feed, size, "bytes", "cities add")
-    streets.import_map(file, feed.city)
+    try:
+        streets.import_map(file, feed.city)
+    except OperatorError as error:
+        part = f"the part of {extract.url} around {feed.city}"
+        raise FeedError(str(error).replace(str(file), part)) from error
     return replace(feed, digest=extract.md5, size=size), True
 
 

@@ -146,11 +146,59 @@ def test_a_careless_command_overwrites_nothing(db, portal, run, tmp_path):
     )
     assert "cities rename" in run("cities", "add", "Town, Hills", code=2)
     run("cities", "rename", "Town", "Home")
-    assert "already here as Home" in run("cities", "add", "Town", code=2)
 
     own = write_map(tmp_path / "own.osm.pbf", GRID[1:])
     assert "no longer refreshed" in run("import", "osm", own, "--city", "Home")
     assert db.execute("select content from core.feeds").fetchall() == [("crimes",)]
+
+
+def test_a_renamed_city_can_be_added_again(db, portal, run):
+    assert "second city" not in run("cities", "add", "Twin, East")
+    run("cities", "rename", "Twin", "Home")
+    db.execute("update core.feeds set size = size * 2, digest = null")
+    assert "run `saferoute cities add` again" in run("feeds", "refresh", code=2)
+    assert "already here as Home" in run("cities", "add", "Twin, East")
+    assert db.execute("select city, problem from ops.feeds").fetchall() == [("Home", None)]
+
+    run("feeds", "remove", "Home", f"{portal.url}/region-latest.osm.pbf")
+    assert "saferoute cities rename Home Twin" in run("cities", "add", "Twin, East")
+
+
+def test_one_bad_year_of_a_new_feed_imports_nothing(db, portal, run):
+    run("cities", "add", "Twin, East")
+    year = date.today().year
+    portal.files[f"/{year}.csv"] = as_csv(portal.columns, portal.rows)
+    portal.files[f"/{year - 1}.csv"] = b"<!doctype html><html><body>Sorry</body></html>"
+    said = run("feeds", "add", "Twin", portal.url + "/{year}.csv", code=2)
+    assert f"{year - 1}.csv is a web page" in said
+    assert not db.execute(CRIMES).rowcount
+
+    portal.files[f"/{year - 1}.csv"] = portal.files[f"/{year}.csv"].replace(b"2024-", b"2023-")
+    run("feeds", "add", "Twin", portal.url + "/{year}.csv")
+    assert db.execute(CRIMES).rowcount == 240
+
+
+def test_advice_names_the_address_and_the_command(portal, run):
+    portal.places.append(place("Void", "Sea", (7.9, 43.1, 7.91, 43.11)))
+    assert f"{portal.url}/region" in run("cities", "add", "Void", code=2).splitlines()[-1]
+
+    run("cities", "add", "Town")
+    old, new = portal.url + ADDRESSES["socrata"], f"{portal.url}/new.csv"
+    portal.files["/new.csv"] = as_csv(portal.columns, portal.rows)
+    assert f"feeds remove Town {old}" in run(
+        "feeds", "add", "Town", new, "--source", "town.example"
+    )
+
+    portal.files["/new.csv"] = portal.files["/new.csv"].replace(b"offence", b"crime_type")
+    portal.edition += 1
+    said = run("feeds", "refresh", code=2)
+    assert f"saferoute feeds add Town {new}" in said
+    assert "all:KIND" not in said
+
+    portal.files["/about"] = b"<!doctype html><html><body>Our data</body></html>"
+    said = run("feeds", "add", "Town", f"{portal.url}/about", "--source", "other", code=2)
+    assert f"{portal.url}/about is a web page" in said
+    assert "GeoService" in said
 
 
 def test_a_failure_adds_no_city_and_a_download_resumes_later(db, portal, run):
