@@ -64,7 +64,9 @@ with made as (
     values ('A map', 'map@mail.example', sha256('key'), '{reads}') returning api_key_id
 )
 insert into core.rate_limits (class, subject, api_key_id, amount, window_s)
-select 'reads', 'api_key', api_key_id, 1000, 60 from made
+select 'reads', 'api_key', api_key_id, 1000, 60 from made;
+update core.outbound_messages set provider = 'twilio' where channel = 'sms';
+update core.self_test set started_at = now(), passed_at = now(), duration = '1 s', problem = 'Late.'
 """
 
 
@@ -141,6 +143,7 @@ class Story:
 
     def name_contacts(self) -> None:
         """Robin adds contacts. Sam accepts by link, Mum by code, and Rui withdraws."""
+        self.database.execute("select tasks.offer_channel('sms', '{+}')")
         sam, mum, rui = (self._invited(name) for name in ("Sam", "Mum", "Rui"))
         ids = [contact["contact_id"] for contact in (sam, mum, rui)]
         self.robin.call("reorder_contacts", contact_ids=ids)
