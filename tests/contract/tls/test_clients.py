@@ -1,5 +1,6 @@
 """With TLS, the API and the live gateway serve only clients with a trusted certificate."""
 
+import asyncio
 import contextlib
 import json
 import signal
@@ -12,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 import pytest
-from websockets.sync.client import connect
+from websockets.asyncio.client import connect
 
 from tests.contract.tls.conftest import Town
 from tests.support.fronts import answers, read_all
@@ -101,13 +102,14 @@ def test_a_running_request_finishes_after_sigterm(town: Town, client: httpx.Clie
         assert "Traceback" not in api.log.read_text()
 
 
-def test_watchers_can_subscribe(town: Town, live: Api) -> None:
+async def test_watchers_can_subscribe(town: Town, live: Api) -> None:
     person = str(uuid.uuid4())
-    with connect(
+    # The synchronous client uses one TLS socket in two threads, which can break its handshake.
+    async with connect(
         f"{live.url}/live",
         ssl=town.context(town.good),
         additional_headers=bearer(sub=person),
     ) as client:
-        assert json.loads(client.recv(PATIENCE_S))["type"] == "hello"
-        client.send(json.dumps({"subscribe": f"user:{person}"}))
-        assert json.loads(client.recv(PATIENCE_S))["type"] == "subscribed"
+        assert json.loads(await asyncio.wait_for(client.recv(), PATIENCE_S))["type"] == "hello"
+        await client.send(json.dumps({"subscribe": f"user:{person}"}))
+        assert json.loads(await asyncio.wait_for(client.recv(), PATIENCE_S))["type"] == "subscribed"

@@ -1,5 +1,6 @@
 """Rate limits and pub/sub work with Redis over TLS, and untrusted nodes are not used."""
 
+import asyncio
 import contextlib
 import json
 import socket
@@ -9,7 +10,7 @@ from contextlib import ExitStack
 
 import httpx
 import pytest
-from websockets.sync.client import connect
+from websockets.asyncio.client import connect
 
 from common.redis import Redis
 from common.settings import Settings
@@ -41,17 +42,20 @@ def test_plaintext_commands_get_no_reply(nodes: TestCluster) -> None:
         assert not plain.recv(100).startswith((b"+", b"-"))
 
 
-def test_rate_limits_and_publishing_work(
+async def test_rate_limits_and_publishing_work(
     town: Town, client: httpx.Client, pair: tuple[Api, Api]
 ) -> None:
     api, live = pair
     person = str(uuid.uuid4())
-    with connect(
+    # The synchronous client uses one TLS socket in two threads, which can break its handshake.
+    async with connect(
         f"{live.url}/live", ssl=town.context(town.good), additional_headers=bearer(sub=person)
     ) as watcher:
-        assert json.loads(watcher.recv(PATIENCE_S))["type"] == "hello"
-        watcher.send(json.dumps({"subscribe": f"user:{person}"}))
-        assert json.loads(watcher.recv(PATIENCE_S))["type"] == "subscribed"
+        assert json.loads(await asyncio.wait_for(watcher.recv(), PATIENCE_S))["type"] == "hello"
+        await watcher.send(json.dumps({"subscribe": f"user:{person}"}))
+        assert (
+            json.loads(await asyncio.wait_for(watcher.recv(), PATIENCE_S))["type"] == "subscribed"
+        )
         for number in range(3):
             answer = client.post(
                 api.rpc("notify"),
@@ -60,7 +64,10 @@ def test_rate_limits_and_publishing_work(
             )
             assert answer.status_code == 204
             assert "ratelimit" in answer.headers
-            assert json.loads(watcher.recv(PATIENCE_S))["event"] == f"event {number}"
+            assert (
+                json.loads(await asyncio.wait_for(watcher.recv(), PATIENCE_S))["event"]
+                == f"event {number}"
+            )
     for served in pair:
         ready, is_up = f"{served.admin}/ready", {"up": True, "troubles": {}}
         eventually(lambda: httpx.get(ready).json()["redis"] == is_up)  # noqa: B023
