@@ -15,11 +15,15 @@ def _entry(task: str, queue: str, when: BaseSchedule, expires_s: float) -> dict[
 
 
 _SWEEPING = schedule(timedelta(seconds=2))
+_BACKLOG_S = 600
+"""How long the periodic tasks of the alarm queue may wait behind messages. If they all expired in a
+backlog, no walk would be watched and no alert would escalate until it had cleared.
+"""
 # Infrequent tasks use crontab schedules, because an interval's timer would start over at every
 # restart of Celery beat.
 ENTRIES = {
-    "sweep": _entry("sweep", "alarm", _SWEEPING, 10),
-    "escalate": _entry("escalate", "alarm", _SWEEPING, 10),
+    "sweep": _entry("sweep", "alarm", _SWEEPING, _BACKLOG_S),
+    "escalate": _entry("escalate", "alarm", _SWEEPING, _BACKLOG_S),
     # This task runs every 15 s, but it polls Twilio only if `tasks.claim_reply_look` says that a
     # poll is due.
     "fetch_replies": _entry("fetch_replies", "default", schedule(timedelta(seconds=15)), 15),

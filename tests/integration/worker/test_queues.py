@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from ops.servers import redis_cluster
+from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, end_sessions, wait_until
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
@@ -55,6 +56,27 @@ def test_a_backlog_of_expired_periodic_tasks_does_not_delay_an_alarm(workers: Wo
     workers.enqueue("alarm", "probe", "alarm")
     workers.start("alarm", PROBE)
     wait_until(lambda: workers.probes() == ["alarm"])
+
+
+def test_the_sweep_and_the_escalation_still_run_after_minutes_in_the_queue(
+    workers: Workers,
+) -> None:
+    db = workers.db
+    calls.add_contact(db, calls.MUM)
+    calls.raise_sos(db)
+    db.execute("delete from pgmq.q_alarm")  # Only a sweep can now send the first tier.
+    db.execute("update core.owed_messages set due_at = now() where kind = 'tier'")
+    beat = workers.start("beat")
+    wait_until(lambda: db.execute("select from pgmq.q_alarm").rowcount >= 2)
+    beat.kill()
+    db.execute(
+        "update pgmq.q_alarm set message = jsonb_set(message, '{headers,expires}',"
+        " to_jsonb((message #>> '{headers,expires}')::timestamptz - interval '5 minutes'))"
+    )
+    workers.start("alarm")
+    tried = "select from core.alert_deliveries where tier = 1 and channel = 'sms' and attempts > 0"
+    wait_until(lambda: db.execute(tried).rowcount)
+    wait_until(lambda: db.execute("select from core.alerts where tier = 2").rowcount)
 
 
 def test_a_worker_reconnects_when_the_primary_is_back(workers: Workers, primary: Primary) -> None:
