@@ -4,6 +4,8 @@ import sys
 
 import psycopg
 
+from common.providers_file import providers_file
+from common.settings import settings
 from worker import database
 
 _LATE_S = 15
@@ -14,8 +16,8 @@ sooner than this.
 """
 
 _NEEDED = ("twilio", "smtp")
-"""The providers that alerts depend on. The check fails if one of these is down. The view
-`ops.outbound_health` shows every provider with its errors.
+"""The providers that alerts depend on, beside those of the providers file. The check fails if one
+of them is down. The view `ops.outbound_health` shows every provider with its errors.
 """
 
 
@@ -36,9 +38,10 @@ def check() -> int:
         for what, wait_s in waits.items()
         if wait_s > _LATE_S
     ]
+    listed = providers_file(settings())
     late += [
         f"{service} has failed for {state['failing'][service]['for_s']:.0f} s"
-        for service in _NEEDED
+        for service in (*_NEEDED, *listed.gateways, *(server.name for server in listed.email))
         if state["failing"].get(service, {}).get("down")
     ]
     print("; ".join(late) or "nothing waits for longer than it should")

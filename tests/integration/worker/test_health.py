@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from common.settings import settings
+from tests.fixtures import vonage
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.ports import free_port
@@ -64,6 +65,19 @@ def test_an_unsent_alert_shows_in_the_health_check_and_metrics(
         workers.db.execute("alter role worker login")
     assert code == 1
     assert "does not answer" in said
+
+
+def test_the_health_check_names_a_gateway_that_is_down(
+    workers: Workers, check: Callable[[], tuple[int, str]], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (file := workers.folder / "providers.toml").write_text(vonage.entry("http://127.0.0.1", "acme"))
+    monkeypatch.setenv("SAFEROUTE_PROVIDERS_FILE", str(file))
+    workers.db.execute(
+        "insert into core.outbound_services (service, failures, failing_since, opened_at,"
+        " open_until) values ('acme', 5, now(), now(), now())"
+    )
+    code, said = check()
+    assert (code, said[:15]) == (1, "acme has failed")
 
 
 def page(port: int) -> str:
