@@ -2,7 +2,7 @@
 -- takes effect twice. A claim is a lease that reserves the delivery for that worker. A periodic sweep finds the
 -- deliveries that are due and unclaimed.
 begin;
-select plan(52);
+select plan(55);
 
 create function pg_temp.zoe() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000001')$$;
 create function pg_temp.delivery(p_channel text) returns core.alert_deliveries language sql security definer
@@ -36,6 +36,14 @@ select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat 
 reset role;
 create temporary table claims (name text, claim json);
 grant all on claims to public;
+
+select core.enqueue_task(q, 'sweep', '[]', '-5 s') from unnest('{alarm,default}'::text[]) as q;
+select is(tasks.nudge(100), 0, 'the sweep does not repeat the tasks that still wait for a worker');
+delete from pgmq.q_alarm;
+select core.enqueue_task('alarm', 'sweep', '[]');
+select is(tasks.nudge(100), 2, 'the sweep replaces lost tasks although a newer one waits');
+update pgmq.q_alarm set vt = now() + interval '30 s';
+select is(tasks.nudge(100), 2, 'the sweep replaces the tasks that a dead worker had taken');
 
 -- What claim_delivery returns to the worker.
 set local role worker;

@@ -18,6 +18,7 @@ $$;
 -- Shift the times as the fast clock would have written them.
 update core.alerts set
     raised_at = raised_at + interval '300 s', due_at = due_at + interval '300 s';
+update pgmq.q_alarm set vt = vt + interval '300 s';
 update core.owed_messages set due_at = due_at + interval '300 s';
 create temporary view next_tier as
 select
