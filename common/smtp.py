@@ -2,7 +2,9 @@
 
 import smtplib
 import ssl
+import time
 from contextlib import suppress
+from functools import lru_cache
 from typing import Any
 from urllib.parse import SplitResult, unquote
 
@@ -65,6 +67,12 @@ def connect(url: SplitResult, timeout_s: float, reply_timeout_s: float = _REPLY_
 
 
 def _tls() -> ssl.SSLContext:
+    return _context(ssl.get_default_verify_paths().cafile, int(time.monotonic() // 60))
+
+
+@lru_cache(1)
+def _context(_authorities: str | None, _minute: int) -> ssl.SSLContext:
+    """Load the certificate authorities once a minute. That costs more CPU than an e-mail does."""
     return ssl.create_default_context()
 
 

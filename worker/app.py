@@ -5,6 +5,7 @@ prompts a worker to look at the database, where the work itself is recorded. If 
 periodic `sweep` task finds the work and queues it again.
 """
 
+import gc
 import logging
 import os
 import socket
@@ -152,6 +153,12 @@ def transport_options(values: Settings, queue: str) -> dict[str, Any]:
 @signals.setup_logging.connect
 def _log(**_: object) -> None:
     logs.configure()
+
+
+@signals.worker_ready.connect
+def _freeze_modules(**_: object) -> None:
+    """Keep the imported modules out of garbage collection, which stops all sending threads."""
+    gc.freeze()
 
 
 @signals.worker_ready.connect

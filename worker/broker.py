@@ -19,6 +19,14 @@ _CONNECT_TIMEOUT_S = 5
 """Connection timeout. When it expires, the consumer restarts and retries indefinitely."""
 
 
+class _Queues(PGMQueue):
+    """The pgmq client without its BEGIN and COMMIT around each single statement, which tripled the
+    round trips of every task.
+    """
+
+    _transaction_decorator = staticmethod(lambda method: method)
+
+
 class Transport(pgmq.Transport):
     """kombu's pgmq transport with our own connection pool."""
 
@@ -39,11 +47,15 @@ class Transport(pgmq.Transport):
             reconnect_timeout=_CONNECT_TIMEOUT_S,
             open=True,
             name="queues",
-            # Turn off synchronous commit. A failover may then lose the record that a task was read
-            # or deleted, but running a task twice is harmless.
-            kwargs={"options": "-c synchronous_commit=off", "application_name": "saferoute queues"},
+            kwargs={
+                "autocommit": True,
+                # Turn off synchronous commit. A failover may then lose the record that a task was
+                # read or deleted, but running a task twice is harmless.
+                "options": "-c synchronous_commit=off",
+                "application_name": "saferoute queues",
+            },
         )
-        return PGMQueue(
+        return _Queues(
             conn_string=options["conninfo"],
             vt=options["visibility_timeout"],
             init_extension=False,

@@ -20,6 +20,7 @@ from typing import Any, TypeVar
 from urllib.parse import urlsplit, urlunsplit
 
 import httpx
+import uvloop
 
 from common.waits import wait_s
 from worker.channels import RefusedError, TryAgainError
@@ -65,7 +66,7 @@ class Outgoing:
         """If `allows_loopback` is set, `post_to_endpoint` may post to this machine."""
         logging.getLogger("httpx").setLevel(logging.WARNING)  # At INFO, httpx logs every URL.
         self._allows_loopback = allows_loopback
-        self._loop = asyncio.new_event_loop()
+        self._loop = uvloop.new_event_loop()
         threading.Thread(target=self._loop.run_forever, name="outgoing", daemon=True).start()
         self._client = httpx.AsyncClient(
             timeout=httpx.Timeout(TOTAL_S, connect=CONNECT_S),

@@ -1,15 +1,21 @@
 create or replace function core.is_only_start(p_alert core.alerts, p_point core.journey_points) returns boolean
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select coalesce(
-    core.metres_apart(p_point.geom, st_point((w.walk #>> '{start,0}')::float8, (w.walk #>> '{start,1}')::float8, 4326)) < 100
-    and p_point.recorded_at < w.started_at + interval '2 minutes'
-    -- A position that was measured when the SOS was pressed is where help is needed, even at the start.
-    and not (p_alert.cause = 'sos' and p_point.recorded_at <> w.started_at and p_point.recorded_at > core.called_at(p_alert) - interval '1 minute'),
-    false
-)
-from (select p_alert.kept_facts -> 'walk', (p_alert.kept_facts #>> '{walk,started_at}')::timestamptz) as w (walk, started_at)
+declare
+    v_walk constant jsonb := p_alert.kept_facts -> 'walk';
+    v_started_at constant timestamptz := v_walk ->> 'started_at';
+begin
+    if (p_point.recorded_at < v_started_at + interval '2 minutes') is not true then
+        return false;
+    end if;
+    return coalesce(
+        core.metres_apart(p_point.geom, st_point((v_walk #>> '{start,0}')::float8, (v_walk #>> '{start,1}')::float8, 4326)) < 100
+        -- A position that was measured when the SOS was pressed is where help is needed, even at the start.
+        and not (p_alert.cause = 'sos' and p_point.recorded_at <> v_started_at and p_point.recorded_at > core.called_at(p_alert) - interval '1 minute'),
+        false
+    );
+end
 $$;
 
 comment on function core.is_only_start(core.alerts, core.journey_points) is
