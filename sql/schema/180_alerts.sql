@@ -145,7 +145,11 @@ comment on column core.alert_deliveries.acknowledged_at is 'When the recipient a
 comment on column core.alert_deliveries.endpoint_id is 'The browser, native app or webhook in core.notification_endpoints; null for other channels.';
 comment on column core.alert_deliveries.from_name is 'The name by which the contact knows the walker; null once the walker is erased.';
 comment on column core.alert_deliveries.shown is 'The delivery''s progress at the moment when the alert ended for the walker, who is shown this from then on. It is null before that moment, and for later deliveries.';
-create index if not exists alert_deliveries_due on core.alert_deliveries (next_attempt_at) where state = 'queued';
+-- The statistics usually say that no delivery is queued, so the planner prefers this index wherever it can use it, and
+-- would read a whole backlog to find one row. The second condition keeps it to the queries that look at due times, and
+-- the key serves the one of those that claims a single delivery.
+create index if not exists alert_deliveries_queued on core.alert_deliveries (delivery_id)
+where state = 'queued' and next_attempt_at is not null;
 create index if not exists alert_deliveries_user on core.alert_deliveries (user_id);
 create index if not exists alert_deliveries_recipient on core.alert_deliveries (recipient_id);
 create index if not exists alert_deliveries_address on core.alert_deliveries (address) where address is not null;

@@ -1,0 +1,43 @@
+"""The work for one alert does not grow with the number of other messages that wait."""
+
+import psycopg
+
+from tests.integration.worker import calls
+
+BACKLOG = 2000
+COPIES = """
+insert into core.alert_deliveries (
+    delivery_id, alert_id, channel, address, address_digest, language, tier, due_at,
+    next_attempt_at, state, claim_id)
+select
+    gen_random_uuid(), (select alert_id from core.alerts order by raised_at limit 1), 'sms',
+    '+442079460999', int4send(n), 'en', 1, now(), now(), %s, gen_random_uuid()
+from generate_series(1, %s) as n
+"""
+ROWS_READ = """
+select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relname = 'alert_deliveries'
+"""
+
+
+def test_sending_a_message_does_not_read_a_backlog_that_the_statistics_lack(
+    db: psycopg.Connection,
+) -> None:
+    db.autocommit = True
+    calls.add_contact(db, calls.MUM)
+    calls.raise_sos(db)
+    [(delivery_id,)] = db.execute("select core.due_deliveries(1)")
+    db.execute(COPIES, ["sent", BACKLOG])
+    db.execute("update core.alert_deliveries set state = 'sent'")
+    db.execute("vacuum analyze core.alert_deliveries")
+    with db.transaction():
+        db.execute(COPIES, ["queued", BACKLOG])
+        db.execute(
+            "update core.alert_deliveries set state = 'queued' where delivery_id = %s",
+            [delivery_id],
+        )
+        [(before,)] = db.execute(ROWS_READ)
+        [(claim,)] = db.execute("select tasks.claim_delivery(%s)", [delivery_id])
+        [(is_sent,)] = db.execute("select tasks.note_sent(%s, 'acme', '1')", [claim["claim_id"]])
+        [(after,)] = db.execute(ROWS_READ)
+    assert is_sent
+    assert after - before < 100
