@@ -3,7 +3,7 @@
 // from its destination, so this module asks for the code first.
 
 import { now } from "./clock.js";
-import { showDialog } from "./dialog.js";
+import { guarded, showDialog } from "./dialog.js";
 import { make, say } from "./dom.js";
 import { metresBetween } from "./geometry.js";
 import { refreshHelp } from "./help.js";
@@ -18,6 +18,8 @@ import { distance, reason, t } from "./words.js";
 /** The server allows 200 m. These limits are stricter, so that the page never leaves out a code that the server expects. */
 const NEAR_M = 60;
 const FAR_M = 200;
+/** Like the server, assume that she may have walked on at this speed since her last position. */
+const BRISK_MPS = 2.5;
 const FRESH_MS = 45000;
 const SETTINGS_MS = 1500;
 const CHECK_MS = 1000;
@@ -80,7 +82,7 @@ function askForCode(walk, arrived, problem) {
     make("button", { type: "submit", class: "first" }, t("end_with_code")),
     make("button", { type: "button", onclick: () => isBusy || dialog.close() }, t("keep_walking")),
     make("p", { class: "soft" }, t("end_note")),
-    make("button", { type: "button", class: "quiet", onclick: () => end() }, t("end_without_code")),
+    guarded(make("button", { type: "button", class: "quiet", onclick: () => end() }, t("end_without_code"))),
   );
   const dialog = make("dialog", { "aria-label": t("end_title"), oncancel: (event) => isBusy && event.preventDefault() }, form);
   say(trouble, problem);
@@ -98,13 +100,13 @@ function askForCode(walk, arrived, problem) {
 
 /** Ask first if the phone is known to be far from the destination. @param {import("./tracking.js").Walk} walk */
 async function confirmsArrival(walk) {
-  const fix = lastFix(FRESH_MS);
+  const fix = lastFix();
   const metres = fix ? metresBetween(fix, walk.to) : 0;
-  if (!fix || metres - fix.accuracy <= FAR_M) {
+  if (!fix || metres - fix.accuracy <= FAR_M + (BRISK_MPS * (now() - fix.at)) / 1000) {
     return true;
   }
   const buttons = [
-    { label: t("end_anyway"), value: "end" },
+    { label: t("end_anyway"), value: "end", isGuarded: true },
     { label: t("keep_walking"), isMain: true },
   ];
   return Boolean(await showDialog(t("still_away", { distance: distance(metres) }), [make("p", {}, t("end_anyway_note"))], buttons));

@@ -151,6 +151,8 @@ async function poll() {
     return;
   }
   const { alert_id } = alert;
+  // A poll can overtake the SOS. Its "not found" then says nothing about the alert, even if it arrives after the SOS was confirmed.
+  const wasConfirmed = !isUnconfirmed();
   isPolling = true;
   try {
     update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false });
@@ -164,9 +166,9 @@ async function poll() {
   } catch (error) {
     if (error.status === 401 && isUnconfirmed()) {
       update(alert_id, { state: "signed_out" });
-    } else if (!isUnconfirmed()) {
+    } else if (wasConfirmed) {
       update(alert_id, error.code === "SR090" ? { state: "resolved" } : { isStale: true });
-    } else if (now() - Date.parse(alert.raised_at) > SLOW_MS) {
+    } else if (isUnconfirmed() && now() - Date.parse(alert.raised_at) > SLOW_MS) {
       update(alert_id, { state: "unsent" });
     }
   } finally {
@@ -185,8 +187,11 @@ async function findAlert() {
   try {
     const [found] = (await rpc("who_can_see_me")).alerts;
     const status = found && (await rpc("alert_status", { alert_id: found.alert_id }));
+    const stored = status && (await read("alert").catch(() => null));
     if (OPEN.includes(status?.state) && !isOpen()) {
-      show({ ...status, isHere: [tracking.walk, tracking.ended].some((walk) => walk && walk.journey_id === status.journey_id) });
+      const isFromOtherTab = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
+      const isOfOwnWalk = [tracking.walk, tracking.ended].some((walk) => walk && walk.journey_id === status.journey_id);
+      show({ ...status, isHere: isFromOtherTab || isOfOwnWalk });
       if (isOfWatch()) {
         ring();
       }
@@ -206,7 +211,7 @@ async function offerArrival(code) {
     return false;
   }
   dialogById("help").close();
-  const buttons = [{ label: t("end_home"), value: "home", isMain: true }, { label: t("keep_walking") }];
+  const buttons = [{ label: t("end_home"), value: "home", isMain: true, isGuarded: true }, { label: t("keep_walking") }];
   if (await showDialog(t("help_resolved"), [make("p", {}, t("still_watched"))], buttons)) {
     await endWalk(true, code);
   }

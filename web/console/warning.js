@@ -44,11 +44,15 @@ function draw() {
     return;
   }
   const isAtDoor = warning.cause === "at_destination";
-  say(byId("warning-title"), t(isAtDoor ? "ask_arrived" : "ask_ok"));
+  // Offer no "I'm OK" at the arrival time. A walker who is home would tap it and fall asleep, and the watch would go on to an alarm.
+  const isOverdue = warning.cause === "overdue";
+  say(byId("warning-title"), t(isAtDoor || isOverdue ? "ask_arrived" : "ask_ok"));
   say(byId("warning-why"), has(`why_${warning.cause}`) ? t(`why_${warning.cause}`) : "");
   say(byId("warning-deadline"), warning.deadline);
   say(byId("warning-ok"), t(isAtDoor ? "arrived" : "i_am_ok"));
-  byId("warning-later").hidden = !isAtDoor;
+  byId("warning-ok").hidden = isOverdue;
+  byId("warning-later").hidden = !isAtDoor && !isOverdue;
+  byId("warning-arrived").className = isOverdue ? "first big" : "";
   byId("warning-arrived").hidden = isAtDoor;
   if (!dialog.open) {
     say(byId("warning-trouble"), "");
@@ -68,7 +72,13 @@ export function beginWarnings() {
     dialogById("warning").close();
   };
   answerWith("warning-ok", checkIn);
-  answerWith("warning-later", extendWalk);
+  answerWith("warning-later", async () => {
+    await extendWalk();
+    // More time does not end a second concern, such as a missed check-in.
+    if (currentWarning()?.cause === "overdue") {
+      await checkIn();
+    }
+  });
   answerWith("warning-arrived", () => askToEndWalk(true));
   byId("warning-close").onclick = dialogById("warning").oncancel = dismiss;
   byId("warning-sos").onclick = () => {
