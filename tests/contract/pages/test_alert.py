@@ -234,7 +234,11 @@ async def test_one_contact_cannot_close_a_duress_alarm(town: Town, page: Page) -
     for is_warned, outcome in ((False, "still open"), (True, "until a second contact")):
         if is_warned:
             _send_owed(town, walk, "duress")
-        await page.get_by_role("button", name=SAFE).click()
+        safe = page.get_by_role("button", name=SAFE)
+        await page.set_viewport_size({"width": 375, "height": 560})
+        await safe.evaluate("button => button.scrollIntoView(false)")
+        await safe.click()
+        await expect(page.get_by_role("button", name="Yes, close the alarm")).to_be_in_viewport()
         await page.get_by_role("button", name="Yes, close the alarm").click()
         await expect(page.get_by_role("status")).to_contain_text(outcome)
     await expect(page.get_by_role("heading", level=1)).to_have_text("Zoë needs help")
