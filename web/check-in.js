@@ -9,6 +9,8 @@ var warning = { state: "warned", reason: location.search === "?home" ? "at_desti
 var answers = 0;
 var isSending = false;
 var isGone = false;
+// While a call for help has not got through, the page takes no other answer, which would replace it.
+var isHelpUnsent = false;
 // The buttons move when the state changes, so taps are ignored for a moment. The second half of a double tap could hit another answer.
 var SETTLING_MS = 1500;
 var RETRY_MS = 3000;
@@ -118,6 +120,9 @@ function explanation() {
 }
 
 function offered() {
+  if (isHelpUnsent) {
+    return ["help"];
+  }
   if (warning.state === "alarm") {
     return warning.can_end ? ["safe", "help"] : ["help"];
   }
@@ -132,7 +137,7 @@ function draw() {
     "banner " + (isAlarm ? "alarm" : warning.state === "warned" || warning.state === "paused" ? "caution" : "good");
   put("why", (isAlarm || warning.state === "warned") && words["why_" + warning.reason] ? words["why_" + warning.reason] : "");
   put("outcome", explanation());
-  element("code-field").hidden = !warning.needs_code;
+  element("code-field").hidden = !warning.needs_code || isHelpUnsent;
   element("home").className = isAboutArrival() ? "first" : "";
   element("fine").className = warning.state === "warned" ? "first" : "";
   showEmergencyNumber(warning.emergency_number);
@@ -182,11 +187,17 @@ function sendAnswer(id, code) {
   var here = (id === "help" || code) && point && since(point.recorded_at) < FRESH_MS ? point : {};
   clearTimeout(retry);
   answers += 1;
+  var number = answers;
   isSending = true;
   call(
     "check_in_by_link",
     function (status, answer) {
+      if (number !== answers) {
+        return; // She has called for help in the meantime.
+      }
+      var mustRetry = status === 0 || status === 429 || status >= 500;
       isSending = false;
+      isHelpUnsent = id === "help" && mustRetry;
       if (answer.code === "SR093") {
         warning.needs_code = true;
       } else if (code) {
@@ -201,7 +212,7 @@ function sendAnswer(id, code) {
       }
       draw();
       receive(status, answer);
-      if (status === 0 || status >= 500) {
+      if (mustRetry) {
         put("trouble", id === "help" ? words.help_retrying : words.retrying);
         retry = setTimeout(function () {
           sendAnswer(id, code);
@@ -217,6 +228,11 @@ function sendAnswer(id, code) {
     },
     { answer: ANSWERS[id], code: code || undefined, lon: here.lon, lat: here.lat, accuracy_m: here.accuracy_m }
   );
+  // An answer that hangs on a bad connection must not keep her from calling for help. One with a code is the exception,
+  // because it would end the SOS if it arrived second.
+  if (id !== "help" && !code) {
+    element("help").removeAttribute("disabled");
+  }
 }
 
 Object.keys(ANSWERS).forEach(function (id) {
