@@ -15,12 +15,21 @@ from tests.contract.pages.steps import (
     wake,
 )
 from tests.support.console import Phone, is_in_reach
-from tests.support.served_town import Town
+from tests.support.served_town import Town, somebody_agrees
 from tests.support.waiting import eventually
 
 LINK = """
 select parameters ->> 'link' from core.outbound_messages where user_id = %s and template = %s
 """
+# Browsers report no positions while the phone stands still.
+AGE_POSITION = """async () => {
+  navigator.geolocation.getCurrentPosition = () => null;
+  const position = await import(document.querySelector("link[href$='/position.js']").href);
+  position.lastFix().at -= 60000;
+}"""
+TAP_AT_ONCE = """(name) => new MutationObserver(() => {
+  [...document.querySelectorAll("button")].find((button) => button.textContent === name)?.click();
+}).observe(document.body, {childList: true})"""
 # WebKit grants a page's first wake lock only during a tap.
 LIKE_SAFARI = """
 let wasGranted = false, isTapping = false;
@@ -104,6 +113,9 @@ async def test_help_by_the_link_is_retried_and_follows_her_after_the_duress_code
     await page.context.set_offline(True)
     await phone.tap("I need help")
     await expect(page.get_by_role("alert")).to_contain_text("Nobody has been alerted yet")
+    # Any other answer would replace the call for help that is still waiting.
+    assert await page.get_by_role("button").all_inner_texts() == ["I need help"]
+    assert await page.get_by_label("Your code").is_hidden()
     await page.context.set_offline(False)
     await expect(page.get_by_role("status")).to_contain_text("Keep this page open")
     assert (
@@ -141,6 +153,9 @@ async def test_a_double_tap_keeps_the_sos_and_enter_submits_the_code(town: Town,
 
 async def test_sos_stays_in_view_with_large_text_on_a_small_phone(town: Town, phone: Phone):
     await set_out(town, phone, "time")
+    # Text that is enlarged by a style sheet does not change which media queries apply.
+    await phone.page.evaluate("document.documentElement.style.fontSize = '200%'")
+    assert await phone.page.locator(".top").evaluate("top => top.scrollWidth <= innerWidth")
     browser = await phone.page.context.new_cdp_session(phone.page)
     for width, font_px in ((320, 16), (390, 32), (320, 32)):
         await phone.page.set_viewport_size({"width": width, "height": 640})
@@ -162,3 +177,79 @@ async def test_a_refused_wake_lock_is_said_and_asked_for_at_the_next_tap(town: T
     await expect(state).to_contain_text("Tap to keep the screen on")
     await state.click()
     await expect(state).not_to_contain_text("Tap to keep the screen on")
+
+
+async def test_a_poll_that_overtakes_the_sos_does_not_end_it(town: Town, phone: Phone):
+    page = phone.page
+    somebody_agrees(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    calls, polls = asyncio.Queue(), asyncio.Queue()
+    await page.route("**/raise_sos", calls.put, times=1)
+    await page.route("**/alert_status", polls.put)
+    await phone.tap(SOS)
+    poll = await polls.get()
+    not_found = await poll.fetch()
+    await (await calls.get()).continue_()
+    await expect(page.locator("#help-state")).to_contain_text("lerting your contacts")
+    async with page.expect_request("**/alert_status"):
+        await poll.fulfill(response=not_found)
+    assert "is over" not in await page.locator("#help-state").inner_text()
+    await assert_followed(town, phone, 38.9004)
+
+
+async def test_arriving_far_from_home_asks_although_she_has_stood_still(town: Town, phone: Phone):
+    page = phone.page
+    await set_out(town, phone, "time")
+    await page.evaluate(AGE_POSITION)
+    await phone.tap("I’ve arrived")
+    await expect(page.locator("dialog[open], #ended:visible")).to_be_visible()
+    assert await phone.button("Keep walking").is_visible()
+    await phone.tap("End the walk anyway")
+    await expect(page.locator("#ended")).to_contain_text("You arrived at")
+
+
+async def test_at_the_arrival_time_the_console_asks_whether_she_is_there(town: Town, phone: Phone):
+    await set_out(town, phone, "time")
+    late = "update core.watches set expected_at = now() where user_id = %s returning 1"
+    town.one(late, phone.walker.person)
+    sweep(town, 1)
+    await wake(phone.page)
+    warning = phone.page.get_by_role("alertdialog")
+    assert await warning.get_by_role("button").first.inner_text() == "I’ve arrived"
+    await phone.check("night-7-console")
+    await phone.tap("Not yet")
+    await expect(warning).to_be_hidden()
+    assert of_watch(town, phone, "state") == "active"
+
+
+async def test_a_double_tap_on_arrived_does_not_answer_the_question(town: Town, phone: Phone):
+    await set_out(town, phone, "time")
+    await phone.page.evaluate(TAP_AT_ONCE, "End the walk anyway")
+    await phone.tap("I’ve arrived")
+    await expect(phone.page.locator("dialog[open], #ended:visible")).to_be_visible()
+    assert await phone.button("Keep walking").is_visible()
+
+
+async def test_she_can_call_for_help_while_another_answer_hangs(town: Town, phone: Phone):
+    await fall_asleep(town, phone, "arrival_due", 28)
+    await phone.page.route("**/check_in_by_link", lambda route: None, times=1)
+    await phone.tap("I need more time")
+    assert await phone.button("I need help").is_enabled()
+    await phone.tap("I need help")
+    await expect(phone.page.get_by_role("heading")).to_have_text("We are alerting your contacts")
+
+
+async def test_another_tab_of_her_phone_follows_the_sos_too(town: Town, phone: Phone):
+    somebody_agrees(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    await phone.page.evaluate("localStorage['saferoute.countdown'] = 0")
+    other = await phone.page.context.new_page()
+    await other.goto(f"{phone.url}/contacts", wait_until="networkidle")
+    await phone.tap(SOS)
+    await expect(phone.page.locator("#help-state")).to_have_text("We are alerting your contacts")
+    await phone.page.goto("about:blank")
+    await wake(other)
+    await expect(other.locator("#alert-bar")).to_be_visible()
+    await assert_followed(town, phone, 38.9004)
