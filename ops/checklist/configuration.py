@@ -1,10 +1,11 @@
-"""Checks of the operator's choices: secrets, unknown settings and retention."""
+"""Checks of the operator's choices: secrets, settings and retention."""
 
 import difflib
 import os
 
 from common.settings import Settings, environment_file
-from ops.checklist.context import Verdicts, connect, key_ids
+from ops.checklist.context import Verdicts, connect, key_ids, own_profile
+from ops.errors import OperatorError
 from ops.local import environment
 from ops.people import expiry
 
@@ -63,6 +64,28 @@ def unknown(_: Settings) -> Verdicts:
         yield "warning", f"{_PREFIX}{name} is not a setting, and is ignored: {advice}"
     if not names:
         yield "ok", f"every {_PREFIX} name is a known setting"
+
+
+def server_settings(_: Settings) -> Verdicts:
+    """Check that PostgreSQL and Redis accept their files, which may have been edited since they
+    started. Otherwise a mistake would show only when a server stays down after a crash or a reboot.
+    """
+    profile = own_profile()
+    if profile is None:
+        return
+    problems = []
+    try:
+        for node in profile.databases:
+            if node.server.exists:
+                node.server.parse_settings("PostgreSQL cannot restart until you correct a setting")
+    except OperatorError as error:
+        problems.append(str(error))
+    # All Redis nodes share the operator's file.
+    if mistake := profile.redis[0].mistake():
+        problems.append(f"Redis cannot restart until you correct {mistake}")
+    yield from (("problem", text) for text in problems)
+    if not problems:
+        yield "ok", "PostgreSQL and Redis accept their files of settings"
 
 
 def retention(_: Settings) -> Verdicts:

@@ -23,6 +23,7 @@ def findings() -> list[Finding]:
     last = run(_of_subjects({"availability": operation.availability}), values)
     every: dict[str, Check] = {
         **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
+        **_of_subjects({"server files": configuration.server_settings}),
         "public address": site.public_address,
         **_of_subjects({"database": operation.database, "channels": providers.channels}),
         **_of_subjects({each.subject: each.examine for each in providers.PROVIDERS}),

@@ -222,11 +222,18 @@ class Server:
         """
         own = self.data.with_name(OWN_SETTINGS)
         private.create(own, _OWN_SETTINGS_TEXT, "postgres")
+        self.parse_settings(f"PostgreSQL rejects its settings, so correct {own}")
+
+    def parse_settings(self, failure: str) -> None:
+        """Have PostgreSQL read its configuration files, without changing anything.
+
+        If they are invalid, raise OperatorError with a message that begins with `failure`.
+        """
         version = (self.data / "PG_VERSION").read_text().strip()
         programs.run(
             [f"/usr/lib/postgresql/{version}/bin/postgres", "-D", self.data, "-C", "port"],
-            f"PostgreSQL rejects its settings, so correct {own}",
-            user="postgres",
+            failure,
+            user=programs.owner(self.data),
             env={"PATH": os.environ["PATH"], "LANG": "C.UTF-8"},
         )
 

@@ -40,6 +40,11 @@ def run(
     return process.stdout
 
 
+def owner(folder: Path) -> str | None:
+    """Return the user as whom root runs a program on this folder, or None if we are not root."""
+    return folder.owner() if os.geteuid() == 0 else None
+
+
 def as_user(user: str, capabilities: Sequence[str], *options: str) -> list[str]:
     """Return the command prefix that lets root run a program as `user` with these capabilities."""
     listed = ",".join(f"+{name}" for name in capabilities)

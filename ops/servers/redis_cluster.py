@@ -5,8 +5,10 @@ If we are root, every node runs as the user `redis`, which Debian's package crea
 
 import getpass
 import os
+import re
 import shlex
 import shutil
+import subprocess
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -142,6 +144,29 @@ class RedisNode:
                     f"Redis rejects the setting {name}, so correct "
                     f"{self.own_file or 'the inventory'}: {error}"
                 ) from error
+
+    def mistake(self) -> str | None:
+        """Describe the first line of the operator's file that Redis would not start with, if any.
+
+        The line is not quoted, because it may hold a password.
+        """
+        if not self.own_file or not self.own_file.exists():
+            return None
+        # Redis has no option that only checks a file. An invalid last line makes it exit after it
+        # has parsed all the others.
+        last = "end-of-the-check"
+        errors = subprocess.run(
+            [program(), "-"],
+            input=f"{self.own_file.read_text()}\n{last}\n",
+            capture_output=True,
+            text=True,
+            check=False,
+            cwd=self.data,
+            user=programs.owner(self.data),
+            timeout=10,
+        ).stderr
+        found = re.search(r"at (line \d+)\n>>> '(.*)'\n(.*)", errors)
+        return f"{found[1]} of {self.own_file}: {found[3]}" if found and found[2] != last else None
 
     def _own_settings(self) -> dict[str, str]:
         """Parse the operator's file."""

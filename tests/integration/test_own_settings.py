@@ -3,10 +3,13 @@
 import secrets
 import subprocess
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
+from common.settings import Settings
 from ops import logins
+from ops.checklist import configuration
 from ops.errors import OperatorError
 from ops.local import databases
 from ops.servers import postgres, redis_cluster
@@ -66,3 +69,28 @@ def test_redis_takes_a_new_limit_without_a_restart(tmp_path: Path) -> None:
                 node.apply(password)
         finally:
             process.kill()
+
+
+def test_check_finds_mistakes_that_would_stop_the_next_start(
+    cluster_directory: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folder = cluster_directory / "unapplied-settings"
+    of_postgres, of_redis = folder / postgres.OWN_SETTINGS, folder / redis_cluster.OWN_SETTINGS
+    server = Server(folder / "primary", free_port())
+    server.create_primary(secrets.token_hex(16), OPTIONS)
+    node = RedisNode(folder / "redis", free_port(), None, own_file=of_redis)
+    node.configure(secrets.token_hex(16))
+    profile = SimpleNamespace(databases=[Node("primary", server, OPTIONS, HBA)], redis=[node])
+    monkeypatch.setattr(configuration, "own_profile", lambda: profile)
+
+    of_redis.write_text("maxmemory 2gb")
+    assert [level for level, _ in configuration.server_settings(Settings())] == ["ok"]
+    assert not of_postgres.exists()
+
+    of_postgres.write_text("work_mme = '16MB'\n")
+    of_redis.write_text("# Bo's\nmasterauht hunter2\n")
+    first, second = configuration.server_settings(Settings())
+    assert first[0] == second[0] == "problem"
+    assert "work_mme" in first[1]
+    assert f"line 2 of {of_redis}" in second[1]
+    assert "hunter2" not in second[1]
