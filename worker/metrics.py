@@ -30,6 +30,7 @@ class State(Collector):
             state = database.call("queue_state")
             outside = database.call("outside_state")
             unreached = database.call("unreached_alerts")
+            overdue = database.call("overdue_work")
             self_test = database.call("self_test")
         except psycopg.Error:
             yield GaugeMetricFamily("saferoute_worker_database_up", _UP, 0)
@@ -66,6 +67,14 @@ class State(Collector):
             "How long the last passed self-test took; NaN before the first.",
             float("nan") if self_test["duration_s"] is None else self_test["duration_s"],
         )
+        behind = GaugeMetricFamily(
+            "saferoute_overdue_seconds",
+            "How long the oldest check of a watched walk, or step of an alert, has been due.",
+            labels=["work"],
+        )
+        for work, seconds in overdue.items():
+            behind.add_metric([work], seconds)
+        yield behind
         yield from _outside(outside)
 
 

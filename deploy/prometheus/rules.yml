@@ -35,6 +35,13 @@ groups:
         labels: {severity: page}
         annotations:
           summary: No worker takes alarms, so walks are not watched. Start the worker `alarm`.
+      # A sweep that fails, or that skips locked rows, leaves the queue empty.
+      - alert: SafeRouteWorkOverdue
+        expr: max by (work) (saferoute_overdue_seconds) > 30
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: "The workers miss the deadlines of {{ $labels.work }}, so alarms are late. Run `saferoute check`."
       - alert: SafeRouteWorkersDown
         expr: absent(saferoute_worker_database_up == 1)
         for: 1m

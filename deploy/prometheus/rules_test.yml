@@ -142,6 +142,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="SafeRouteAlertReachedNobody"}', value: 1}
 
+  - name: walks that are not checked page although the workers run
+    interval: 15s
+    input_series:
+      - series: 'saferoute_worker_database_up'
+        values: 1x8
+      - series: 'saferoute_sign_in_possible'
+        values: 1x8
+      - series: 'saferoute_overdue_seconds{work="watches"}'
+        values: 0+15x8
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing", severity="page"})'
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="SafeRouteWorkOverdue"}', value: 1}
+
   - name: silence pages
     interval: 15s
     input_series:

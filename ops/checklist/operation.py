@@ -10,7 +10,7 @@ from ops.local import service
 from ops.servers.processes import answers
 
 _CONCERNS = {
-    "workers": ("workers", "no task waits for a worker"),
+    "workers": ("workers", "no task, watched walk or alert waits for a worker"),
     "undelivered_alerts": ("alerts", "no message about an alert is late or was given up"),
     "feeds": ("feeds", "no feed fails or has stopped growing, and no map is over a year old"),
 }

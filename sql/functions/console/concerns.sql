@@ -24,6 +24,16 @@ begin
         where d.alert_state not in ('active', 'acknowledged') or d.is_drill
         having count(*) > 0
         union all
+        -- This is only yellow, because a walker without contacts causes it on a healthy platform.
+        select 'undelivered_alerts', 1, format(
+            'Open alerts of the last hour have reached no contact: %s. Their messages fail, or the walker has no contacts.', u.alerts)
+        from core.unreached_alerts() as u (alerts)
+        where u.alerts > 0
+        union all
+        select 'workers', 2, o.problem
+        from core.overdue_work() as o
+        where o.problem is not null
+        union all
         select 'self_test', 2, p.sentence
         from core.self_test_problem(clock_timestamp()) as p (sentence)
         where p.sentence is not null

@@ -18,7 +18,9 @@ begin
     end if;
     v_problem := case
         when p_problem is not null then p_problem
-        when v_delivery.sent_at is not null then null
+        -- The test SOS needs no watch and no countdown. The heartbeat must also stop if only those are broken.
+        when v_delivery.sent_at is not null then
+            'The test SOS arrived, but real alarms are held up. ' || (select min(o.problem) from core.overdue_work() as o)
         when not exists (select from core.alerts as a where a.alert_id = p_alert_id) then
             'The public address accepted the test SOS, but it is not in this database. Check that SAFEROUTE_PUBLIC_URL leads to this installation.'
         when v_delivery.delivery_id is null then

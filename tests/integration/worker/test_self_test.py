@@ -69,6 +69,7 @@ def test_a_started_platform_tests_itself_once_and_again_with_a_new_key(
         metrics = dict(line.rsplit(" ", 1) for line in lines)
         assert 0 < float(metrics["saferoute_self_test_age_seconds"]) < 60
         assert 0 < float(metrics["saferoute_self_test_duration_seconds"]) < 60
+        assert float(metrics['saferoute_overdue_seconds{work="watches"}']) == 0
         assert calls == ["/ping/secret"]
 
         for key in (tmp_path / "keys").iterdir():
