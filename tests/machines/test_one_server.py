@@ -20,6 +20,7 @@ from uuid import uuid4
 import pytest
 
 from common.places import REPOSITORY
+from ops.servers import sizing
 from tests.machines.machine import Machine, copies
 from tests.matrix.chroot import CACHE, Chroot, chroot, mirror
 from tests.migration.releases import PREVIOUS
@@ -212,11 +213,16 @@ def test_the_certificate_is_renewed_when_it_is_due(server: Machine) -> None:
     wait_for(lambda: served_certificate(server) != before, "a new certificate", 20)
 
 
-def test_the_idle_server_uses_at_most_a_gigabyte_of_memory_with_washington_imported(
+def test_a_server_sized_for_two_gigabytes_uses_at_most_one_with_washington_imported(
     server: Machine,
 ) -> None:
     for name in (STREETS, CRIMES):
         shared(name)  # Skips the test, or fails it in CI, if the file is missing.
+    # The container sees its host's memory, and PostgreSQL's buffers would grow with that.
+    buffers = sizing.Machine(2048, 20 * 1024).postgres()["shared_buffers"]
+    server.run(f"echo shared_buffers = {buffers} >> {STATE}/servers/postgresql.local.conf")
+    server.run("saferoute stack up --restart", 300)
+    assert ask(server, "show shared_buffers") == buffers
     said = server.run(f"saferoute stack up --osm /mnt/{STREETS} --crime /mnt/{CRIMES} 2>&1", 400)
     assert f"curl -s {URL}/rpc/safe_routes" in said
     sizes = _processes(server, "grep -h ^Pss: /proc/$pid/smaps_rollup")
