@@ -1,6 +1,6 @@
 // @ts-check
 // Answer only when a button is pressed, not when the page loads, because mail scanners and link previews open this page too.
-var ANSWERS = { home: "home", safe: "home", fine: "ok", more_time: "more_time", help: "help" };
+var ANSWERS = { home: "home", safe: "home", end_anyway: "home", fine: "ok", more_time: "more_time", help: "help" };
 var codeInput = /** @type {HTMLInputElement} */ (element("code"));
 // Until the server has answered, offer what a warned walker needs, so that a slow connection does not keep her from calling for help.
 /** @type {any} */
@@ -11,6 +11,8 @@ var isSending = false;
 var isGone = false;
 // While a call for help has not got through, the page takes no other answer, which would replace it.
 var isHelpUnsent = false;
+// She has tapped "I'm home" far from her destination, and is asked whether she means it.
+var isConfirming = false;
 // The buttons move when the state changes, so taps are ignored for a moment. The second half of a double tap could hit another answer.
 var SETTLING_MS = 1500;
 var RETRY_MS = 3000;
@@ -126,7 +128,8 @@ function offered() {
   if (warning.state === "alarm") {
     return warning.can_end ? ["safe", "help"] : ["help"];
   }
-  return warning.state === "ended" ? [] : ["home", isAboutArrival() ? "more_time" : "fine", "help"];
+  var ending = isConfirming && warning.is_far ? "end_anyway" : "home";
+  return warning.state === "ended" ? [] : [ending, isAboutArrival() ? "more_time" : "fine", "help"];
 }
 
 function draw() {
@@ -136,7 +139,7 @@ function draw() {
   element("banner").className =
     "banner " + (isAlarm ? "alarm" : warning.state === "warned" || warning.state === "paused" ? "caution" : "good");
   put("why", (isAlarm || warning.state === "warned") && words["why_" + warning.reason] ? words["why_" + warning.reason] : "");
-  put("outcome", explanation());
+  put("outcome", (offered()[0] === "end_anyway" ? words.still_away + " " : "") + explanation());
   element("code-field").hidden = !warning.needs_code || isHelpUnsent;
   element("home").className = isAboutArrival() ? "first" : "";
   element("fine").className = warning.state === "warned" ? "first" : "";
@@ -179,7 +182,13 @@ function press(id) {
   }
   codeInput.value = "";
   put("trouble", "");
-  sendAnswer(id, code);
+  isConfirming = id === "home" && warning.is_far && !code;
+  if (isConfirming) {
+    changedAt = Date.now();
+    draw();
+  } else {
+    sendAnswer(id, code);
+  }
 }
 
 // Sends an answer, and repeats it until the server has it or she gives another.

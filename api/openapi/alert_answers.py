@@ -185,6 +185,7 @@ _WARNING: dict[str, Schema] = {
     "has_contacts": FLAG,
     "needs_code": FLAG,
     "can_end": FLAG,
+    "is_far": FLAG,
 }
 
 SUBJECTS: dict[str, dict[str, Schema]] = {

@@ -28,7 +28,8 @@ begin
         perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved')
         from core.shown_open_alerts as a
         where a.user_id = p_link.user_id and a.journey_id = p_link.journey_id and not a.is_silent and not a.is_drill;
-        perform core.end_journey(p_link.user_id, j.journey_id, null, true, p_code)
+        -- During an alarm the button reads "I am safe", which does not say where she is. Her last position then decides on the arrival.
+        perform core.end_journey(p_link.user_id, j.journey_id, null, case when v_warning ->> 'state' <> 'alarm' then true end, p_code)
         from core.journeys as j
         where j.journey_id = p_link.journey_id and j.erasing_since is null;
     end if;
@@ -37,6 +38,6 @@ end
 $$;
 
 comment on function core.end_walk_by_link(core.check_in_links, text) is
-'Ends the walk of a check-in link as an arrival, together with the alarm that its watch has raised. Returns the error SR093 if the walker''s cancel code is needed and p_code is not accepted, and otherwise null. The caller must have locked the walker.';
+'Ends the walk of a check-in link, together with the alarm that its watch has raised. Returns the error SR093 if the walker''s cancel code is needed and p_code is not accepted, and otherwise null. The caller must have locked the walker.';
 revoke all on function core.end_walk_by_link(core.check_in_links, text) from public;
 grant execute on function core.end_walk_by_link(core.check_in_links, text) to saferoute_api;

@@ -7,20 +7,26 @@ select json_build_object(
         when a.alert_id is not null then 'alarm'
         when coalesce(w.state, 'ended') = 'ended' then 'ended'
         when w.state in ('late', 'overdue') then 'warned'
-        when core.watch_stage(w) = 'paused' then 'paused'
+        when core.watch_stage(w) = 'paused' or core.has_closed_sos(w) then 'paused'
         else 'watching'
     end,
     'reason', coalesce(a.cause, w.reason),
     'due_at', case
         when w.state in ('late', 'overdue') then core.warning_due_at(w, w.state)
-        when core.watch_stage(w) = 'active' then (core.next_concern(w)).due_at
+        when core.watch_stage(w) = 'active' and not core.has_closed_sos(w) then (core.next_concern(w)).due_at
     end,
     'time_zone', c.time_zone,
     'emergency_number', (core.city_facts(c)).emergency_number,
     'has_contacts', exists (select from core.alert_contacts(p_link.user_id, null)),
     'needs_code', s.has_code and (a.alert_id is not null or w.state <> 'ended' and w.reason is distinct from 'at_destination') is true,
     -- The link also goes to a mailbox that somebody else may read, so it ends an SOS only together with the code.
-    'can_end', a.alert_id is null or a.cause <> 'sos' or s.has_code
+    'can_end', a.alert_id is null or a.cause <> 'sos' or s.has_code,
+    'is_far', exists (
+        -- Without positions, core.last_position returns the walk's start, which cannot contradict an arrival.
+        select from core.last_position(p_link.user_id, p_link.journey_id) as p
+        where w.state <> 'ended' and p.journey_id is not null
+            and core.is_far_from(p, coalesce(st_transform(w.destination_m, 4326), j.destination), now())
+    )
 )
 from (select (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean) as s (has_code)
 left join core.watches as w on w.journey_id = p_link.journey_id

@@ -14,11 +14,7 @@ declare
     v_needs_code boolean;
 begin
     select w.* into v_watch from core.watches as w where w.journey_id = p_journey.journey_id for no key update;
-    -- The walker is far from the destination if a brisk walk (2.5 m/s) from her last position does not end within 200 m of it.
-    v_is_far := coalesce(
-        core.metres_apart(v_point.geom, coalesce(st_transform(v_watch.destination_m, 4326), p_journey.destination)) - coalesce(v_point.accuracy_m, 0)
-        > 200 + 2.5 * greatest(0, date_part('epoch', least(p_journey.ended_at, p_now) - v_point.recorded_at)), false
-    );
+    v_is_far := core.is_far_from(v_point, coalesce(st_transform(v_watch.destination_m, 4326), p_journey.destination), least(p_journey.ended_at, p_now));
     if v_watch.journey_id is null then
         -- The walk had no watch, but people with a share link must still learn that it has ended.
         v_watch.journey_id := p_journey.journey_id;

@@ -34,12 +34,7 @@ begin
         end;
     elsif v_concern = 'at_destination' then
         v_event := case when v_stage <> 'at_door' then 'quiet_at_destination' when p_now >= watch.state_since + watch.grace then 'grace_over' end;
-    elsif exists (
-        -- Somebody else has closed an SOS on this walk, and the phone has not been heard since.
-        select from core.shown_alerts as a
-        where a.journey_id = watch.journey_id and a.user_id = watch.user_id and a.alert_id is distinct from watch.alert_id
-            and a.cause = 'sos' and not a.is_drill and a.ended_by_role <> 'walker' and a.ended_at > greatest(v_known_at, watch.created_at)
-    ) then
+    elsif core.has_closed_sos(watch) then
         v_event := 'alert_closed';
     else
         v_event := case when v_stage in ('active', 'at_door') then 'concern' when p_now >= watch.state_since + watch.grace then 'grace_over' end;

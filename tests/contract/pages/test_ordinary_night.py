@@ -53,6 +53,10 @@ async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) ->
     )
     await set_out(town, phone, "time")
     await phone.page.goto("about:blank")
+    # The start's position is only seconds old, so it would prove that she cannot be home yet.
+    town.database.execute(
+        "delete from core.journey_points where user_id = %s", [phone.walker.person]
+    )
     for later in minutes:
         sweep(town, later)
     await phone.page.goto(town.one(LINK, phone.walker.person, template))
@@ -207,6 +211,23 @@ async def test_arriving_far_from_home_asks_although_she_has_stood_still(town: To
     assert await phone.button("Keep walking").is_visible()
     await phone.tap("End the walk anyway")
     await expect(page.locator("#ended")).to_contain_text("You arrived at")
+
+
+async def test_the_link_asks_before_it_ends_a_walk_far_from_home(town: Town, phone: Phone):
+    page = phone.page
+    await fall_asleep(town, phone, "arrival_due", 28)
+    point = {"recorded_at": town.one("select now()").isoformat(), "lon": START[0], "lat": START[1]}
+    journey_id = str(of_watch(town, phone, "journey_id"))
+    town.call("record_points", phone.walker, journey_id=journey_id, points=[point])
+    await page.reload()
+    await expect(page.get_by_role("status")).to_contain_text("Answer by")
+    await phone.button("I’m home").dblclick()
+    assert "far from your destination" in await page.locator("#outcome").inner_text()
+    assert of_watch(town, phone, "state") == "late"
+    await phone.check("night-6-far")
+    await page.clock.set_system_time(town.one("select now() + interval '2 seconds'"))
+    await phone.tap("End the walk anyway")
+    await expect(page.get_by_role("heading")).to_contain_text("Your walk is over")
 
 
 async def test_at_the_arrival_time_the_console_asks_whether_she_is_there(town: Town, phone: Phone):

@@ -1,6 +1,6 @@
 -- The link in a warning can end the walk and its alarm, ask for more time and call for help.
 begin;
-select plan(22);
+select plan(24);
 create function pg_temp.after(p_time interval) returns text[] language sql security definer as $$
 select tasks.sweep_journeys(now() + p_time);
 select tasks.sound_alarm(now() + p_time);
@@ -34,7 +34,7 @@ select is(
     api.warning_by_link(tests.link('+442079460100'))::jsonb,
     jsonb_build_object(
         'state', 'warned', 'reason', 'overdue', 'due_at', now() + interval '12 minutes', 'time_zone', null, 'emergency_number', null,
-        'has_contacts', true, 'needs_code', false, 'can_end', true
+        'has_contacts', true, 'needs_code', false, 'can_end', true, 'is_far', false
     ),
     'the link gives the reason and the deadline, but no name or position'
 );
@@ -47,7 +47,24 @@ select throws_ok($$select pg_temp.answers('maybe')$$, 'SR018', null, 'an unknown
 select ok('00 own_alarm_raised' = any(pg_temp.alarm()), 'she is told when the alarm goes out');
 select is(pg_temp.answers('ok'), 'alarm', 'a plain check-in does not end it');
 select is(pg_temp.answers('home'), 'ended', 'but she can end it');
-select ok('23 resolved' = any(tests.work()), 'and her contacts get the all-clear');
+select is(
+    array(
+        select m from unnest(tests.work()) as m
+        where m like '23 %'
+    ), array['23 resolved'
+    ],
+    'her contacts get the all-clear, but no arrival, because she has only said that she is safe'
+);
+
+select pg_temp.sets_out();
+select pg_temp.after('2 minutes');
+select pg_temp.answers('help');
+select set_config('tests.hers', tests.link('+442079460100'), true);
+select tests.work();
+select api.resolve_by_link(tests.link('+442079460123'));
+select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'paused', 'after a contact has closed her SOS, no check is promised');
+select is(api.check_in_by_link(current_setting('tests.hers')) ->> 'state', 'watching', 'until she answers');
+select api.check_in_by_link(current_setting('tests.hers'), 'home');
 
 select
     pg_temp.sets_out(),
