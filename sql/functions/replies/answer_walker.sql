@@ -7,12 +7,21 @@ as $$
 declare
     v_watch core.watches;
     v_alert json;
+    v_result text;
     v_text constant text := nullif(btrim(left(p_text, 1000)), '');
 begin
-    if p_meaning = 'yes' then
-        return jsonb_build_object('result', core.answer_warning(p_link));
-    end if;
     select w.* into v_watch from core.watches as w where w.journey_id = p_link.journey_id for no key update;
+    if p_meaning = 'yes' then
+        v_result := core.answer_warning(p_link);
+        -- A yes to "Are you home?" ends no walk, because an SMS has no code and its sender can be forged. She must learn
+        -- that before she falls asleep.
+        if v_result = 'checked_in' and (v_watch.reason = 'overdue' or v_watch.expected_at <= now()) then
+            return jsonb_build_object(
+                'result', v_result, 'template', 'reply_not_ended', 'link', core.make_check_in_link(v_watch, p_link.expires_at)
+            );
+        end if;
+        return jsonb_build_object('result', v_result);
+    end if;
     if p_meaning = 'help' then
         v_alert := core.raise_alert(null, p_link.user_id, p_link.journey_id, 'sos', null, null, v_text, false, false, p_at);
         return jsonb_build_object('result', case when (v_alert ->> 'told')::integer > 0 then 'sos_raised' else 'sos_alone' end);

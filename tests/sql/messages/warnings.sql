@@ -1,7 +1,7 @@
 -- A walker who is late gets a warning before her contacts are alerted. She can check in (confirm that she is safe) by
 -- the warning's link or by replying to it.
 begin;
-select plan(22);
+select plan(24);
 create function pg_temp.walk() returns uuid language sql as $$select '00000000-0000-7000-8000-000000000099'::uuid$$;
 -- Put the walk's watch into the state that matches p_warning, and send that warning. Returns the queued messages, each
 -- as "channel template language".
@@ -59,6 +59,16 @@ select pg_temp.warn('late');
 select is(pg_temp.reply('not yet'), 'not_checked_in', 'the reply "not yet" does not check in');
 select is((select w.state from core.watches as w), 'late', 'the watch stays late after a negative reply');
 select is(pg_temp.reply('Alles gut, danke'), 'checked_in', 'an affirmative reply checks in');
+select pg_temp.warn('late', 'overdue');
+create temporary table answers as
+select tasks.note_reply('twilio', '+442079460100', 'I''m home') as answer;
+select matches(
+    t.body, 'NOT ended.*[{]link[}]',
+    'a walker who replies that she is home learns that her walk has not ended'
+)
+from answers as a
+left join core.message_templates as t on t.template = a.answer ->> 'template' and t.language = 'en';
+select is(api.warning_by_link(split_part(answer ->> 'link', '#', 2)) ->> 'can_end', 'true', 'she gets a link that can end it') from answers;
 
 insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth)
 values (gen_random_uuid(), '00000000-0000-4000-8000-000000000001', 'web_push', 'https://push.example/1', 'key', 'secret');
