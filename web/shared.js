@@ -110,7 +110,9 @@ function clock(text, zone) {
   }
   var shown = isHere ? undefined : zone;
   var isToday = say(at, shown, true, false) === say(new Date(Date.now() - ahead), shown, true, false);
-  return say(at, shown, !isToday, true, isHere ? undefined : "long");
+  // A deadline just after midnight needs no date.
+  var hoursLeft = (at.getTime() - (Date.now() - ahead)) / 3600000;
+  return say(at, shown, !isToday && !(hoursLeft > 0 && hoursLeft < 12), true, isHere ? undefined : "long");
 }
 
 // Formats a distance given in metres. Readers in the United States get feet or miles, and others get metres or kilometres.

@@ -274,3 +274,15 @@ async def test_another_tab_of_her_phone_follows_the_sos_too(town: Town, phone: P
     await wake(other)
     await expect(other.locator("#alert-bar")).to_be_visible()
     await assert_followed(town, phone, 38.9004)
+
+
+async def test_a_deadline_just_after_midnight_is_written_without_a_date(phone: Phone):
+    await phone.page.goto(f"{phone.url}/check-in")
+    written = await phone.page.evaluate(
+        """() => {
+            ahead = Date.now() - new Date(2026, 11, 26, 23, 50).getTime();
+            return [27, 28].map((day) => clock(new Date(2026, 11, day, 0, 30).toISOString()));
+        }"""
+    )
+    assert written[0] == "00:30"
+    assert "28" in written[1]
