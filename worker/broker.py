@@ -19,12 +19,12 @@ _CONNECT_TIMEOUT_S = 5
 """Connection timeout. When it expires, the consumer restarts and retries indefinitely."""
 
 
-class _Queues(PGMQueue):
+class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
     """The pgmq client without its BEGIN and COMMIT around each single statement, which tripled the
     round trips of every task.
     """
 
-    _transaction_decorator = staticmethod(lambda method: method)
+    _transaction_decorator = staticmethod(lambda method: method)  # type: ignore[assignment]
 
 
 class Transport(pgmq.Transport):
