@@ -18,7 +18,7 @@ from bench.report import REPOSITORY, Result, show, update_result
 
 PREFIX = "in turns: "
 """The prefix of the names under which this program records its figures in result.json."""
-SLOWDOWN = 1.15
+SLOWDOWN = {"ingest": 1.15, "alerts": 1.1}
 """The goal for recorded figures: HEAD may be slower than the earlier commit by this factor."""
 RECORDED = {
     "ingest": (
@@ -81,16 +81,20 @@ def main() -> None:
             results.append(Result(name, now, unit, given.commit, ratio, rounds=given.rounds))
     show(f"{given.question}: HEAD against {given.commit}", results)
     if given.record:
-        chosen = [with_goal(each) for each in results if each.measure in RECORDED[given.question]]
+        chosen = [
+            with_goal(each, SLOWDOWN[given.question])
+            for each in results
+            if each.measure in RECORDED[given.question]
+        ]
         update_result(REPOSITORY / "bench" / given.question, "Recorded", chosen)
 
 
-def with_goal(result: Result) -> Result:
+def with_goal(result: Result, slowdown: float) -> Result:
     """Add the name prefix and the goal to a comparison with the earlier commit.
 
     The goal is a lower bound for a rate, and an upper bound for any other figure.
     """
-    goal = f">= {1 / SLOWDOWN:.2f}" if result.unit.endswith("/s") else f"<= {SLOWDOWN}"
+    goal = f">= {1 / slowdown:.2f}" if result.unit.endswith("/s") else f"<= {slowdown}"
     against = f"commit {result.against}"
     return replace(result, measure=PREFIX + result.measure, against=against, goal=goal)
 
