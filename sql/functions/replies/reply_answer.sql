@@ -3,7 +3,8 @@ language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 select (case when p_answer ->> 'result' = 'unknown' then '{}' else jsonb_build_object(
-    'language', min(d.language), 'from_name', string_agg(distinct d.from_name, ', '), 'drill', coalesce(bool_and(a.is_drill), false)
+    'language', min(d.language), 'from_name', string_agg(distinct d.from_name, ', '),
+    'drill', coalesce(bool_and(a.is_drill) and p_answer ->> 'result' <> 'outdated', false)
 ) end || p_answer)::json
 from core.alert_deliveries as d
 inner join core.alerts as a using (alert_id)
