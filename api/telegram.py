@@ -4,6 +4,7 @@ Telegram lets the response to a callback carry one call of the Bot API, which we
 """
 
 import hmac
+import logging
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -18,6 +19,7 @@ from api.rpc.catalogue import Catalogue
 from common import telegram
 from common.settings import Settings
 
+_LOG = logging.getLogger("saferoute.api")
 _LONGEST_NOTICE = 200
 """Telegram's limit for the text that answers a pressed button, in characters."""
 
@@ -58,6 +60,10 @@ class TelegramCallbacks(Callbacks):
     async def _update(self, request: Request) -> Response:
         given = request.headers.get("x-telegram-bot-api-secret-token", "")
         if self._secret is None or not hmac.compare_digest(given.encode(), self._secret.encode()):
+            _LOG.warning(
+                "Refused a callback for Telegram. If it was genuine, give the API the same "
+                "SAFEROUTE_TELEGRAM_BOT_TOKEN as the workers."
+            )
             raise self._refusal("SR099")
         try:
             update = _Update.model_validate_json(await request.body())

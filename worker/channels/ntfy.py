@@ -1,6 +1,7 @@
 """The ntfy channel, which publishes to a contact's topic: https://docs.ntfy.sh/publish/."""
 
 import json
+import logging
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -11,6 +12,7 @@ from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "ntfy"
 _SERVICE = Service(PROVIDER)
+_LOG = logging.getLogger("saferoute.worker")
 _USUAL, _URGENT = 3, 5
 """Priorities. At 5, the phone rings and vibrates for a long time."""
 
@@ -67,5 +69,6 @@ def _error(answer: Answer) -> TryAgainError:
     reason = f"ntfy answered HTTP {answer.status}"
     if answer.status == 429 or answer.status >= 500:
         return TryAgainError(reason, answer.retry_after_s, is_limit=answer.status == 429)
-    remedy = "check the address and the login in SAFEROUTE_NTFY_URL"
-    return TryAgainError(f"{reason} and took no message: {remedy}", is_account_problem=True)
+    reason += " and took no message: check the address and the login in SAFEROUTE_NTFY_URL"
+    _LOG.error("%s", reason)
+    return TryAgainError(reason, is_account_problem=True)

@@ -82,8 +82,9 @@ def _error(method: str, answer: Answer) -> TryAgainError | RefusedError:
         )
         return RefusedError("endpoint gone")
     if code in (401, 404):
-        remedy = "check SAFEROUTE_TELEGRAM_BOT_TOKEN"
-        return TryAgainError(f"{reason}: {remedy}", is_account_problem=True)
+        reason += ": check SAFEROUTE_TELEGRAM_BOT_TOKEN"
+        _LOG.error("%s", reason)
+        return TryAgainError(reason, is_account_problem=True)
     if code == 429:
         # The limit may be that of one chat, so it must not hold up the others.
         return TakenLaterError(reason, found.get("parameters", {}).get("retry_after"))

@@ -93,6 +93,14 @@ def test_a_contact_connects_telegram_and_acknowledges_with_the_button(workers, s
     assert telegram.TOKEN not in workers.logs()
 
 
+def test_a_forged_update_is_logged_with_its_remedy(workers, primary):
+    sources.set_passwords(conninfo(workers.db), {"authenticator": primary.password})
+    with serve([primary.port], workers.db.info.dbname, primary.password) as api:
+        assert httpx.post(f"{api.url}/callbacks/telegram/update", json={}).status_code == 403
+        wait_until(lambda: "refused" in api.messages())
+        assert "SAFEROUTE_TELEGRAM_BOT_TOKEN" in str(api.messages())
+
+
 @pytest.fixture
 def ntfy(workers, tmp_path):
     address = f"127.0.0.1:{free_port()}"
