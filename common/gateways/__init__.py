@@ -60,10 +60,14 @@ class Request(Section):
     fields: dict[str, JsonValue] = Field(repr=False)
     unicode_fields: dict[str, JsonValue] = {}
     """Further fields for a text with characters outside the GSM alphabet."""
+    receipt_fields: dict[str, JsonValue] = {}
+    """Further fields for a message whose receipt is wanted."""
 
     @model_validator(mode="after")
     def _check_templates(self) -> Self:
-        for template in _strings([self.fields, self.unicode_fields, self.headers]):
+        for template in _strings(
+            [self.fields, self.unicode_fields, self.receipt_fields, self.headers]
+        ):
             if re.search("[{}]", _PLACEHOLDER.sub("", template)):
                 raise ValueError("a brace has no partner: write placeholders as {text}")
             if not set(_PLACEHOLDER.findall(template)) <= set(PLACEHOLDERS):
@@ -76,7 +80,11 @@ class Request(Section):
             raise ValueError("a header cannot hold {text}: move it to the fields")
         if self.method == "GET" and self.encoding != "query":
             raise ValueError('a GET request has no body: set encoding = "query"')
-        values = [*self.fields.values(), *self.unicode_fields.values()]
+        values = [
+            *self.fields.values(),
+            *self.unicode_fields.values(),
+            *self.receipt_fields.values(),
+        ]
         if self.encoding != "json" and any(isinstance(value, (dict, list)) for value in values):
             raise ValueError('only JSON can nest fields: set encoding = "json"')
         return self
@@ -90,6 +98,8 @@ class Response(Section):
     id_field: str | None = None
     """The path of the gateway's id of the message. If it is not set, our own id is used."""
     accepted: Pattern
+    delayed: Pattern | None = None
+    """The accepted statuses which mean that the gateway cannot send at the moment."""
     refused: Pattern | None = None
     blocked: Pattern | None = None
     account_problem: Pattern | None = None

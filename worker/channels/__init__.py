@@ -134,6 +134,8 @@ class Sent:
     provider: str
     provider_id: str
     """The provider's id of the message, which its callbacks refer to."""
+    is_delayed: bool = False
+    """Whether the provider has only queued the message, because it cannot send at the moment."""
 
 
 class Client(Protocol):

@@ -74,17 +74,21 @@ class Failover:
         """
         serving = self._serving(message)
         if len(serving) == 1:
-            return serving[0].client.send(serving[0].worded(message))
+            return _send(serving[0], serving[0].worded(message))
         waiting = _remaining(message, serving)
         last = len(waiting) - 1
         tries = [(provider, place < last) for place, provider in enumerate(waiting)]
         failures: dict[str, Failure] = {}
+        delayed: Sent | None = None
         while tries:
             provider, has_fallback = tries.pop(0)
             own = replace(provider.worded(message), has_fallback=has_fallback)
             try:
                 found = provider.client.find(own) if message.is_retry else None
-                return found or provider.client.send(own)
+                sent = found or _send(provider, own)
+                if not sent.is_delayed:
+                    return sent
+                delayed = delayed or sent
             except BlockedError:
                 raise
             except (TryAgainError, RefusedError) as error:
@@ -93,6 +97,8 @@ class Failover:
                     # If all others fail too, the message has nothing to lose by being the trial.
                     tries.append((provider, False))
                 _note_failure(message, provider, error)
+        if delayed:
+            return delayed  # A retry would only queue another copy there.
         raise _combined(failures, is_retry=message.is_retry)
 
     def _serving(self, message: Message) -> list[Provider]:
@@ -104,6 +110,15 @@ class Failover:
                 "no provider serves this country: add it to `countries` in SAFEROUTE_PROVIDERS_FILE"
             )
         return serving
+
+
+def _send(provider: Provider, message: Message) -> Sent:
+    """Send through one provider, and record a failure if it has only queued the message."""
+    sent = provider.client.send(message)
+    if sent.is_delayed:
+        reason = "it cannot send now, and has only queued the SMS: check its modem or SMS centre"
+        _note_failure(message, provider, TryAgainError(reason))
+    return sent
 
 
 def _remaining(message: Message, serving: list[Provider]) -> list[Provider]:

@@ -56,10 +56,11 @@ class GatewaySms:
             answer = self._outgoing.request(
                 gateway.request.method, gateway.url, within_s=within_s, **self._request(message)
             )
-            self._raise_unless_accepted(answer)
+            statuses = self._accepted_statuses(answer)
         id_field = gateway.response.id_field
         ids = values_at(_document(answer), id_field) if id_field else []
-        return Sent(gateway.name, ids[0] if ids else message.idempotency_key)
+        is_delayed = any(matches(gateway.response.delayed, status) for status in statuses)
+        return Sent(gateway.name, ids[0] if ids else message.idempotency_key, is_delayed)
 
     def find(self, message: Message) -> Sent | None:
         """Return None, because gateways have no common way to look up an earlier attempt."""
@@ -82,18 +83,19 @@ class GatewaySms:
             "valid_seconds": str(seconds),
             "valid_ms": str(seconds * 1000),
         }
+        fields = request.fields | ({} if is_gsm(message.text) else request.unicode_fields)
         # Nothing uses the receipts of messages that are not alarms.
         if self._receipt_url is not None and message.is_alarm:
             values["receipt_url"] = self._receipt_url
-        fields = request.fields | ({} if is_gsm(message.text) else request.unicode_fields)
+            fields |= request.receipt_fields
         return {
             _BODY_ARGUMENTS[request.encoding]: _fields(fields, values),
             "headers": _fields(request.headers, values),
             "auth": (values["user"], values["password"]) if request.basic_auth else None,
         }
 
-    def _raise_unless_accepted(self, answer: Answer) -> None:
-        """Only a response that the settings describe as accepted is a success."""
+    def _accepted_statuses(self, answer: Answer) -> list[str]:
+        """Return the response's statuses. Raises unless the settings describe all as accepted."""
         name, rules = self._gateway.name, self._gateway.response
         if rules.status_field is None:
             statuses = [answer.body.decode(errors="replace").strip()]
@@ -101,7 +103,7 @@ class GatewaySms:
             statuses = values_at(_document(answer), rules.status_field)
         others = [status for status in statuses if not matches(rules.accepted, status)]
         if 200 <= answer.status < 300 and statuses and not others:
-            return
+            return statuses
         status = others[0] if others else ""
         code = f", status {status}" if rules.status_field and _CODE.fullmatch(status) else ""
         reason = f"{name}: not accepted (HTTP {answer.status}{code})"

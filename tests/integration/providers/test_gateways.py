@@ -141,6 +141,53 @@ def test_a_refusal_is_final_only_if_all_refuse(stand_ins, two, first, second, er
         two.send(a_message("sms", PHONE))
 
 
+def test_a_gateway_that_only_queues_the_sms_does_not_hold_it_up(stand_ins, listing, caplog) -> None:
+    requests = []
+
+    class KannelWithoutModem(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            requests.append(self.path)
+            self.send_response(202)
+            self.end_headers()
+            self.wfile.write(b"3: Queued for later delivery")
+
+    with HTTPServer(("127.0.0.1", port := free_port()), KannelWithoutModem) as server:
+        kannel = f"""
+        [[sms]]
+        preset = "kannel"
+        url = "http://127.0.0.1:{port}/"
+        user = "saferoute"
+        password = "hunter2"
+        sender = "+447700900000"
+        """
+
+        def provider_of(text: str) -> str:
+            threading.Thread(target=server.handle_request, daemon=True).start()
+            return listing(text, **NO_TWILIO).send(a_message("sms", PHONE)).provider
+
+        both = kannel + vonage.entry(stand_ins.url)
+        assert provider_of(both) == "vonage"
+        assert "check its modem" in caplog.text
+        # If no other provider takes the SMS, a retry would only queue a copy.
+        stand_ins.recorder.behave("broken", service="vonage")
+        assert provider_of(both) == provider_of(kannel) == "kannel"
+    assert "dlr-mask" not in requests[0], "Kannel logs errors for a receipt without an address"
+
+
+@pytest.mark.parametrize("channel", ["ntfy", "telegram"])
+def test_a_wrong_login_of_a_messenger_is_logged_as_an_error(stand_ins, caplog, channel) -> None:
+    values = settings_of(
+        stand_ins,
+        ntfy_url=f"{stand_ins.url}/wrong",
+        telegram_url=stand_ins.url,
+        telegram_bot_token="123456:" + "x" * 35,
+    )
+    with pytest.raises(TryAgainError):
+        channels_of(values).send(a_message(channel, "42"))
+    [error] = [record.message for record in caplog.records if record.levelname == "ERROR"]
+    assert f"SAFEROUTE_{channel.upper()}" in error
+
+
 def test_a_stop_is_not_bypassed(stand_ins, listing) -> None:
     stand_ins.recorder.behave("refuse", code=21610, service="sms")
     with pytest.raises(BlockedError):
