@@ -88,6 +88,8 @@ def send_test(
             "There is none, so the worker wrote the message to SAFEROUTE_OUTBOX_DIRECTORY.",
             f"To send it, set {_SETTINGS[message['channel']]}, and restart the workers.",
         )
+    if progress.error:
+        _report("warning", "provider", progress.error)
     _report("ok", "provider", f"{progress.provider} accepted it as {progress.provider_id}.")
     typer.echo(
         f"Now check that {message['address']} gets the message with the mark {message['mark']}. "
@@ -120,9 +122,10 @@ def _follow(connection: psycopg.Connection, message_id: str, wait_s: float) -> _
             _report("ok", "worker", f"A worker took it after {elapsed_s:.1f} s.")
         if progress.status in ("sent", "failed") or elapsed_s + max(progress.due_in_s, 0) > wait_s:
             return progress
-        if progress.error != error:
-            _report("retry", "provider", str(progress.error))
-        was_claimed, error = progress.was_claimed, progress.error
+        if progress.status == "queued" and progress.error != error:
+            error = progress.error
+            _report("retry", "provider", str(error))
+        was_claimed = progress.was_claimed
         time.sleep(_POLL_S)
 
 

@@ -8,6 +8,13 @@ begin
     perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d where d.claim_id = p_claim_id;
     select d.* into v_delivery from core.alert_deliveries as d where d.claim_id = p_claim_id for no key update;
     perform core.keep_claims(array[p_claim_id], '10 s');
+    if v_delivery.delivery_id is null then
+        -- `saferoute messages test` reports these failures even if a later provider sends the message.
+        update core.outbound_messages as m set
+            error = concat_ws('; ', m.error, case when starts_with(p_error, p_provider) then p_error else p_provider || ': ' || p_error end)
+        where m.claim_id = p_claim_id and m.status = 'claimed' and m.template = 'test';
+        return;
+    end if;
     -- Only a change is recorded, because a provider that is down can fail the same message hundreds of times.
     update core.delivery_providers as p set outcome = case when p_is_final then 'refused' else 'failed' end
     where p.delivery_id = v_delivery.delivery_id and p.provider = p_provider

@@ -7,7 +7,7 @@ declare
 begin
     update core.outbound_messages as m set
         status = 'sent', sent_at = clock_timestamp(), provider = p_provider, provider_id = p_provider_id,
-        parameters = '{}', claimed_until = null, error = null
+        parameters = '{}', claimed_until = null, error = case when m.template = 'test' then m.error end
     where m.claim_id = p_claim_id and m.status = 'claimed'
     returning m.endpoint_id into v_endpoint_id;
     if v_endpoint_id is not null then

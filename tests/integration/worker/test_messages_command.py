@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, wait_until
@@ -45,6 +46,16 @@ def test_a_test_message_arrives_and_a_refusal_names_its_remedy(
     assert code == 1
     assert re.search(r"STOPPED provider .*Geo Permissions", output)
     assert sorted(workers.db.execute(STATES)) == [("failed",), ("sent",), ("sent",)]
+
+
+def test_a_fallback_does_not_hide_the_first_failure(workers: Workers, stand_ins: StandIns) -> None:
+    (file := workers.folder / "providers.toml").write_text(vonage.entry(stand_ins.url))
+    listed = {"SAFEROUTE_PROVIDERS_FILE": str(file), "SAFEROUTE_PUBLIC_URL": stand_ins.url}
+    workers.start("alarm", **stand_ins.settings | listed)
+    stand_ins.recorder.behave("refuse", service="sms", status=400, code=21408)
+    code, output = send(workers, calls.MUM)
+    assert code == 0
+    assert re.search(r"warning provider +twilio.*Geo Permissions.*\nok +provider +vonage", output)
 
 
 def test_without_a_worker_the_message_is_withdrawn(workers: Workers) -> None:
