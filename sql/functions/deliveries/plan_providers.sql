@@ -20,7 +20,16 @@ begin
         p_providers := array(
             select p.provider from core.delivery_providers as p
             where p.delivery_id = v_delivery.delivery_id and p.outcome not in ('accepted', 'refused')
-            order by p.outcome = 'deferred', array_position(p_providers, p.provider)
+            order by
+                p.outcome = 'deferred',
+                -- A provider that left an earlier message to another one would probably lose this one too.
+                exists (
+                    select from core.alert_deliveries as d
+                    inner join core.delivery_providers as e using (delivery_id)
+                    where d.alert_id = v_delivery.alert_id and d.address = v_address
+                        and e.provider = p.provider and e.outcome = 'accepted' and d.provider <> e.provider
+                ),
+                array_position(p_providers, p.provider)
         );
     else
         select m.address into v_address from core.outbound_messages as m where m.claim_id = p_claim_id and m.status = 'claimed';

@@ -10,6 +10,7 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_checksum constant smallint := hashtext(concat(p_from, p_text)) % 32768;
     v_taken core.taken_replies;
     v_alerts record;
     v_warning record;
@@ -18,7 +19,7 @@ declare
 begin
     if p_reply_id is not null then
         insert into core.taken_replies as r (provider, reply_id, checksum)
-        values (p_provider, p_reply_id, hashtext(concat(p_from, p_text)) % 32768)
+        values (p_provider, p_reply_id, v_checksum)
         on conflict (provider, reply_id) do update set checksum = excluded.checksum, answer = null
         where r.checksum <> excluded.checksum;
         if not found then
@@ -100,6 +101,14 @@ begin
     end if;
     update core.taken_replies as r set answer = v_answer - '{link,template}'::text [], delivery_ids = v_alerts.delivery_ids
     where r.provider = p_provider and r.reply_id = p_reply_id;
+    -- A phone that replies automatically would answer each of our answers, without end and at our cost.
+    if v_answer ->> 'result' not in ('acknowledged', 'checked_in', 'sos_raised', 'sos_alone') and (
+        select count(*) > 5 from core.taken_replies as r
+        where r.taken_at > now() - interval '1 hour' and r.checksum = v_checksum
+            and r.answer ->> 'result' = v_answer ->> 'result' and r.delivery_ids is not distinct from v_alerts.delivery_ids
+    ) then
+        return null;
+    end if;
     return core.charge_answer(p_from, core.reply_answer(v_answer, v_alerts.delivery_ids));
 end
 $$;

@@ -1,6 +1,6 @@
 -- A message with several providers goes to the next one if the first refuses it or gives no receipt in time.
 begin;
-select plan(25);
+select plan(27);
 
 create function pg_temp.sms() returns core.alert_deliveries language sql as $$
 select d.* from core.alert_deliveries as d where d.channel = 'sms' and d.tier = 1 and d.kind = 'alert'
@@ -133,6 +133,18 @@ select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.resolve_alert('00000000-0000-7000-8000-000000000001');
 reset role;
 select is(pg_temp.state_after('1 hour'), 'sent', 'a call for help is not sent again after the alert has ended');
+
+update core.alert_deliveries set provider = 'b'
+where delivery_id = (pg_temp.sms()).delivery_id;
+select tasks.escalate();
+select is(
+    tasks.plan_providers((tasks.claim_delivery(delivery_id) ->> 'claim_id')::uuid, '{a,b}', '{a,b}') ->> 'providers',
+    '["b","a"]', 'the all-clear avoids a provider that accepted the alarm and did not deliver it'
+) from core.alert_deliveries
+where channel = 'sms' and kind = 'resolved';
+
+select is(count(tasks.note_reply('a', '+442079460123', 'I am driving', null, 'auto-' || n)), 5::bigint, 'an automatic reply starts no endless exchange')
+from generate_series(1, 9) as n;
 
 select * from finish();
 rollback;
