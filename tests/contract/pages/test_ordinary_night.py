@@ -276,13 +276,12 @@ async def test_another_tab_of_her_phone_follows_the_sos_too(town: Town, phone: P
     await assert_followed(town, phone, 38.9004)
 
 
-async def test_a_deadline_just_after_midnight_is_written_without_a_date(phone: Phone):
-    await phone.page.goto(f"{phone.url}/check-in")
-    written = await phone.page.evaluate(
-        """() => {
-            ahead = Date.now() - new Date(2026, 11, 26, 23, 50).getTime();
-            return [27, 28].map((day) => clock(new Date(2026, 11, day, 0, 30).toISOString()));
-        }"""
-    )
-    assert written[0] == "00:30"
-    assert "28" in written[1]
+async def test_a_deadline_just_after_midnight_is_written_without_a_date(town: Town, phone: Phone):
+    async def before_midnight(route) -> None:
+        warning = await (await route.fetch()).json()
+        warning |= {"due_at": "2030-01-02T00:05:00+00:00", "time_zone": "UTC"}
+        await route.fulfill(json=warning, headers={"Date": "Tue, 01 Jan 2030 23:55:00 GMT"})
+
+    await phone.page.route("**/warning_by_link", before_midnight)
+    await fall_asleep(town, phone, "arrival_due", 28)
+    await expect(phone.page.locator("#outcome")).to_contain_text("Answer by 00:05")

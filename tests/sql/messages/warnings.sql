@@ -67,7 +67,7 @@ select matches(
     'a walker who replies that she is home learns that her walk has not ended'
 )
 from answers as a
-left join core.message_templates as t on t.template = a.answer ->> 'template' and t.language = 'en';
+left join core.message_templates as t on t.template = a.answer ->> 'template' and t.language = 'en' and t.channel = 'sms';
 select is(api.warning_by_link(split_part(answer ->> 'link', '#', 2)) ->> 'can_end', 'true', 'she gets a link that can end it') from answers;
 
 insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth)
