@@ -20,11 +20,16 @@ _CONNECT_TIMEOUT_S = 5
 
 
 class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
-    """The pgmq client without its BEGIN and COMMIT around each single statement, which tripled the
-    round trips of every task.
+    """The pgmq client, which deletes a finished task in one round trip instead of three.
+
+    Reads keep their transaction. A poll outlives a killed worker by up to a second, and without the
+    rollback it would hide a new task from the other workers.
     """
 
-    _transaction_decorator = staticmethod(lambda method: method)  # type: ignore[assignment]
+    def delete(self, queue: str, msg_id: int, conn: Any = None) -> bool:
+        assert self.pool is not None
+        with self.pool.connection() as connection:
+            return super().delete(queue, msg_id, conn=conn or connection)
 
 
 class Transport(pgmq.Transport):
