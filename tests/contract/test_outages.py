@@ -109,6 +109,10 @@ def test_retryable_calls_wait_for_the_new_primary(pair: Pair) -> None:
     with superuser(pair, pair.primary) as database:
         start(database, [walk])
         database.execute("insert into core.endpoints values ('write_note', 'writes', true)")
+        # The API learns of that row with its next catalogue, which this function makes visible.
+        database.execute("create function api.marker() returns integer return 1")
+        database.execute("notify saferoute_catalogue")
+    eventually(lambda: httpx.post(pair.api.rpc("marker"), json={}).status_code != 404)
     pair.replayed()
     points = {"journey_id": walk.journey_id, "points": [point()]}
     with callers(pair) as people:

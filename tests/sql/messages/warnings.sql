@@ -62,10 +62,11 @@ select is(pg_temp.reply('Alles gut, danke'), 'checked_in', 'an affirmative reply
 select pg_temp.warn('late', 'overdue');
 create temporary table answers as
 select tasks.note_reply('twilio', '+442079460100', 'I''m home') as answer;
-select matches(
-    t.body, 'NOT ended.*[{]link[}]',
-    'a walker who replies that she is home learns that her walk has not ended'
-)
+select
+    matches(
+        t.body, 'NOT ended.*[{]link[}]',
+        'a walker who replies that she is home learns that her walk has not ended'
+    )
 from answers as a
 left join core.message_templates as t on t.template = a.answer ->> 'template' and t.language = 'en' and t.channel = 'sms';
 select is(api.warning_by_link(split_part(answer ->> 'link', '#', 2)) ->> 'can_end', 'true', 'she gets a link that can end it') from answers;
