@@ -66,7 +66,7 @@ def _message(address: str, news: list[dict[str, Any]]) -> Message:
         else:
             urgency = "act now" if each["is_red"] else "look at it"
             paragraphs.append(f"{heading}, {urgency}: {each['title']} ({facts})\n{each['says']}")
-    paragraphs.append(f"See {site}/operate, or run `saferoute check`.")
+    paragraphs.append(f"Run `saferoute check` for all problems. Some are also on {site}/operate.")
     summary = " ".join(f"{heading}: {', '.join(names)}." for heading, names in titles.items())
     return Message(
         channel="email",

@@ -23,6 +23,8 @@ create table if not exists core.mailed_concerns (
     mailed_at timestamptz,
     was_mailed_red boolean not null default false,
     news text check (news in ('began', 'continues', 'ended')),
+    problems integer not null default 1,
+    mailed_problems integer not null default 0,
     primary key (title, is_from_check)
 );
 comment on table core.mailed_concerns is 'The open concerns, and what the operator was e-mailed about each. A row is deleted once its end has been mailed.';
@@ -37,5 +39,7 @@ comment on column core.mailed_concerns.cleared_at is 'Since when it has been gon
 comment on column core.mailed_concerns.mailed_at is 'When the operator was last told of it; null if they have not been.';
 comment on column core.mailed_concerns.was_mailed_red is 'Whether the operator has been told that it is red.';
 comment on column core.mailed_concerns.news is 'What the e-mail of the current look says about it: began, continues or ended. It is null if nothing is due.';
+comment on column core.mailed_concerns.problems is 'How many problems it consists of. Their wording cannot be compared, because it has figures that change.';
+comment on column core.mailed_concerns.mailed_problems is 'How many it had in the last e-mail.';
 grant select, update on core.concern_looks to saferoute_tasks;
 grant select, insert, update, delete on core.mailed_concerns to saferoute_tasks;

@@ -3,7 +3,7 @@ language sql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 delete from core.mailed_concerns as c where c.news = 'ended';
-update core.mailed_concerns as c set mailed_at = p_now, was_mailed_red = c.was_mailed_red or c.is_red, news = null
+update core.mailed_concerns as c set mailed_at = p_now, was_mailed_red = c.was_mailed_red or c.is_red, mailed_problems = c.problems, news = null
 where c.news is not null;
 update core.concern_looks set is_finished = true;
 $$;

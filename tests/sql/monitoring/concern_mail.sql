@@ -1,6 +1,6 @@
 -- Tests when the operator is e-mailed about a concern, and when not.
 begin;
-select plan(17);
+select plan(19);
 
 update core.self_test set started_at = now();
 -- Plays a worker's look at this minute, and returns its news. "Replicas" depends on the test server, and is left out.
@@ -51,6 +51,11 @@ select pg_temp.look(1500, pg_temp.disk());
 select is(core.begin_concern_look(now() + interval '1501 min') ->> 'is_check_due', 'true', 'a new problem is checked again at once');
 select is(pg_temp.look(1506, pg_temp.disk()), 'began disks', 'a problem of check is mailed, and a warning is not');
 select is(core.begin_concern_look(now() + interval '1507 min') ->> 'is_check_due', 'false', 'then check runs every ten minutes');
+create function pg_temp.disks() returns jsonb language sql as $$
+select pg_temp.disk() || '{"subject": "disks", "level": "problem", "text": "The other one is full too."}'
+$$;
+select is(pg_temp.look(1513, pg_temp.disks()), 'began disks', 'a further problem of a subject that is already red is mailed');
+select is(pg_temp.look(1514, pg_temp.disk()) || pg_temp.look(1515, pg_temp.disks()), '', 'it is not mailed again if it comes and goes');
 select is(pg_temp.look(1520, '[]', 'b') || pg_temp.look(1530), '', 'another machine cannot end the problem of a disk');
 select is(pg_temp.look(1540, '[]') || pg_temp.look(1545), 'ended disks', 'the machine itself can');
 
