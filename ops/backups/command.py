@@ -125,6 +125,8 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
     week_ago = datetime.now(UTC) - FULL_EVERY
     is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
     kind = "full" if full or is_due else "incr"
+    if kind == "full" and known:
+        _require_room(repository, known)
     with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:
         try:
             repository.run("backup", f"--type={kind}", "--log-level-console=detail", watch=watch)
@@ -135,6 +137,19 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
             room = f"{repository.location} has {megabytes(free)} free"
             raise BackupError(f"The backup failed. {room}. {error}", error.code) from error
     return repository.backups()[-1]
+
+
+def _require_room(repository: Repository, known: list[Backup]) -> None:
+    """Refuse a full backup that would fill the disk, because WAL archiving would then fail too."""
+    needed = backup_health.full_backup_bytes(known, known[-1].database_bytes)
+    if (free := backup_health.free_bytes(repository)) is None or free >= needed:
+        return
+    repository.run("expire")  # A shorter retention would otherwise apply only after a backup.
+    if (free := backup_health.free_bytes(repository) or 0) < needed:
+        raise OperatorError(
+            f"The backup was not begun. {repository.location} has {megabytes(free)} free, and it "
+            f"needs about {megabytes(needed)}. Make room, or lower SAFEROUTE_BACKUP_DAYS."
+        )
 
 
 @contextmanager

@@ -73,7 +73,7 @@ def read(repository: Repository) -> Health:
             "WAL archived last": last_at,
             "WAL files that wait": waiting,
             "free bytes": free_bytes(repository),
-            "next full backup bytes": _full_backup_bytes(archive.backups, size),
+            "next full backup bytes": full_backup_bytes(archive.backups, size),
         }
     )
     if missing := missing_folder(repository):
@@ -139,7 +139,7 @@ def free_bytes(repository: Repository) -> int | None:
     return shutil.disk_usage(folder).free if folder and folder.is_dir() else None
 
 
-def _full_backup_bytes(backups: Sequence[Backup], database_bytes: int) -> int:
+def full_backup_bytes(backups: Sequence[Backup], database_bytes: int) -> int:
     """Estimate the next full backup from the database's size and the last one's compression."""
     shares = [each.stored_bytes / each.database_bytes for each in backups if each.kind == "full"]
     return int(database_bytes * (shares[-1] if shares else _ASSUMED_COMPRESSION) * _MARGIN)

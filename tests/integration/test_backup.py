@@ -244,6 +244,14 @@ def test_health_says_that_the_next_backup_does_not_fit(archived: Archived) -> No
     assert "will not fit" in found.problems[1]
 
 
+def test_a_full_backup_that_cannot_fit_is_not_begun(archived: Archived, monkeypatch) -> None:
+    before = archived.repository.backups() or [backup.make(archived.repository)]
+    monkeypatch.setattr(backup_health, "free_bytes", lambda _: 1000)
+    with pytest.raises(OperatorError, match="not begun"):
+        backup.make(archived.repository, full=True)
+    assert archived.repository.backups() == before
+
+
 @contextmanager
 def _read_only(folder: Path) -> Iterator[None]:
     folders = [folder, *(path for path in folder.rglob("*") if path.is_dir())]
