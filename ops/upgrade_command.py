@@ -109,6 +109,11 @@ def _run(number: int, step: Step) -> None:
         program = str(Path(sys.executable).with_name(program))
     try:
         has_failed = subprocess.run([program, *arguments], check=False).returncode != 0
+    except KeyboardInterrupt:
+        raise OperatorError(
+            f"step {number} was interrupted, and a program may be stopped: run `saferoute upgrade` "
+            "again"
+        ) from None
     except OSError as error:
         raise OperatorError(f"step {number} cannot run {program}: {error.strerror}") from error
     if has_failed:

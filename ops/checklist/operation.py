@@ -18,6 +18,7 @@ _CONCERNS = {
 are shown only while they are red.
 """
 _SELF_TEST = "select passed_at, age_s, duration_s, problem from ops.self_test"
+_PENDING_RESTART = "select string_agg(name, ', ') from pg_settings where pending_restart"
 _FAILURES_IN_A_ROW = 3
 """A channel is broken if its last messages failed for this many recipients. One or two failures may
 be mistyped addresses.
@@ -54,6 +55,7 @@ def database(values: Settings) -> Verdicts:
     with connect() as connection:
         site = connection.execute("select public_url, allows_local_webhooks from core.site")
         ((links, allows_local_webhooks),) = site.fetchall()
+        ((pending,),) = connection.execute(_PENDING_RESTART).fetchall()
     faults = {
         f"links in messages begin with {links}: run `saferoute migrate`": (
             values.public_url not in (None, links)
@@ -65,6 +67,8 @@ def database(values: Settings) -> Verdicts:
     yield from (("problem", text) for text, applies in faults.items() if applies)
     if not any(faults.values()):
         yield "ok", f"it takes writes, and links in messages begin with {links}"
+    if pending:
+        yield "warning", f"PostgreSQL must restart to apply {pending}: see docs/how-to/upgrade.md"
 
 
 def concerns(_: Settings) -> Iterator[Finding]:

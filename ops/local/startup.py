@@ -203,7 +203,7 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
     """Start the route engine, the API, the live gateways and the workers.
 
     Processes that are already running are restarted one by one if their code, the settings or the
-    schema changed.
+    schema changed, or if they do not become ready.
     """
     supervisor = profile.supervisor
     _stop_outdated_stand_in(profile)
@@ -220,7 +220,7 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
             for member in sorted(members(profile), key=lambda each: each.program in running):
                 if member.package != package:
                     continue
-                if is_outdated and member.program in running:
+                if member.program in running and (is_outdated or member.is_stuck()):
                     supervisor.stop_process(member.program)
                 rolling.start(member)
         profile.remember(mark, wanted)

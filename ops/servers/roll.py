@@ -20,6 +20,7 @@ READY_S = 120
 
 Starting takes 2 seconds on an idle machine, but can take much longer under load.
 """
+_STUCK_S = 30
 
 
 class Kind(StrEnum):
@@ -91,6 +92,14 @@ class Member:
     def is_ready(self) -> bool:
         """Return whether the process is running and ready."""
         return self.keeper.is_working(self.program) and (self.url is None or answers(self.url))
+
+    def is_stuck(self) -> bool:
+        """Return whether a running process stays unready for longer than a start usually takes."""
+        try:
+            wait(self.is_ready, _STUCK_S, f"{self.name} is not ready")
+        except OperatorError:
+            return True
+        return False
 
 
 def roll(

@@ -231,6 +231,20 @@ def test_a_frozen_api_process(server: Server) -> None:
         os.kill(pid, signal.SIGCONT)
 
 
+def test_up_replaces_a_frozen_beat(server: Server) -> None:
+    supervisor = Supervisor(server.stack.folder)
+    pid = supervisor.process("worker-beat").pid
+    os.kill(pid, signal.SIGSTOP)
+    server.run("stack", "up")
+    assert supervisor.process("worker-beat").pid != pid
+
+
+def test_a_restart_that_was_put_off_is_a_warning(server: Server) -> None:
+    change = "alter system set max_files_per_process = 999"
+    server.run("psql", "-U", "postgres", "-c", change, "-c", "select pg_reload_conf()")
+    assert "max_files_per_process" in saferoute("check", "--json", **server.environment).stdout
+
+
 def test_prometheus_gets_the_results_from_beat(server: Server) -> None:
     url = f"http://127.0.0.1:{server.stack.admin_port + 4}/metrics"
     wanted = ('saferoute_check_state{subject="e-mail"} 0', 'saferoute_check_state{subject="SMS"} 1')
