@@ -54,7 +54,7 @@ async def chaos(running: Platform, watchers: Helper, calls: int, rate: float) ->
         Result(f"{WHAT}: tries of calls", caller.tries, "tries"),
         Result(f"{WHAT}: call to its answer, p99", percentile(took, 0.99), "ms"),
         Result(f"{WHAT}: slowest call", max(took), "ms"),
-        Result(f"{WHAT}: from the last call until all was sent", sent - called, "s"),
+        Result(f"{WHAT}: from the last call until all was sent", sent - called, "s", goal="<= 60"),
         Result(f"{WHAT}: sent again under the same key", found.sent_again, "messages"),
     ]
     for name, words in WORDS.items():

@@ -60,6 +60,10 @@ HEADLINES = {
         "in turns: call until its texts": "SOS until its SMS are sent, p99",
         "killed in turn: processes": "processes killed during a series of SOS calls",
         "killed in turn: contacts and channels that were not": "contacts not notified meanwhile",
+        "killed in turn: from the last call": "time until the queue is empty afterwards",
+        "*hangs: contacts missed": "contacts missed in 1,000 alerts if an SMS provider hangs",
+        "*hangs: SOS to SMS": "SOS until the second provider has the SMS, p99",
+        "*hangs: the same": "the same once the breaker is open",
         "simulated walks: false alarms to contacts": "false alarms on 3,000 simulated walks",
     },
     "ha": {
