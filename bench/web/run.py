@@ -105,7 +105,7 @@ async def taps_to_walk_home(browser: Browser, url: str) -> int:
     await phone.sign_in()
     # Take a first walk without counting its taps, because on the first walk the user must also
     # choose how to be watched.
-    for name in ("Home", "Start", "Start", "I’ve arrived"):
+    for name in ("Home", "Start", "Start", "I’ve arrived", "End the walk anyway"):
         await phone.tap(name)
     await phone.page.locator("#ended").wait_for()
     await phone.page.add_init_script("window.taps = 0; addEventListener('click', () => taps++)")
