@@ -15,6 +15,7 @@ from typing import Any, Protocol
 from uuid import UUID
 
 import orjson
+from asyncpg.pgproto import pgproto
 
 from api.live.metrics import MESSAGES, TOPICS
 from api.rpc.publications import channel
@@ -87,9 +88,12 @@ class Topic:
         For a user topic it refers to inbox entries, and for a journey topic to the walk's state
         changes.
         """
-        if self.is_journey:
-            return min((s.state_seq for s in self.subscriptions.values()), default=NOT_YET)
-        return min((s.seq for s in self.subscriptions.values()), default=NOT_YET)
+        # Each poll reads this for every topic, and the loop is several times faster than min().
+        lowest = NOT_YET
+        for subscription in self.subscriptions.values():
+            seq = subscription.state_seq if self.is_journey else subscription.seq
+            lowest = seq if seq < lowest else lowest
+        return lowest
 
 
 class Hub:
@@ -250,7 +254,7 @@ def topic_id(name: object) -> tuple[str, UUID]:
     kind, _, text = name.partition(":")
     if kind not in ("user", "journey"):
         raise ValueError
-    found = UUID(text)
-    if str(found) != text:
+    if str(UUID(text)) != text:
         raise ValueError
-    return kind, found
+    # asyncpg's subclass is hashed and encoded in C, which every poll does for every topic.
+    return kind, pgproto.UUID(text)

@@ -123,14 +123,15 @@ class Ledger:
 
     async def _read(self, reason: str, topics: list[Topic], *, is_primary: bool) -> list[Topic]:
         """Send missed messages to watchers. Return the topics that have another page to read."""
-        behind = {topic.id: (topic, topic.since) for topic in topics}
-        behind = {key: found for key, found in behind.items() if found[1] != NOT_YET}
+        # Create no object per topic: thousands of them would set off the garbage collector, which
+        # then scans every connection.
+        behind = {topic: since for topic in topics if (since := topic.since) != NOT_YET}
         if not behind:
             return []
         READINGS.labels(reason).inc()
-        is_of_journeys = next(iter(behind.values()))[0].is_journey
-        statement = _STATES if is_of_journeys else _INBOXES
-        arguments = list(behind), [since for _, since in behind.values()]
+        statement = _STATES if topics[0].is_journey else _INBOXES
+        by_id = {topic.id: topic for topic in behind}
+        arguments = list(by_id), [behind[topic] for topic in by_id.values()]
         ask = self._servers.write if is_primary else self._servers.read
         rows = await ask(statement, arguments, _TIMEOUT, is_priority=True)
         found: dict[Any, list[tuple[int, bytes]]] = {}
@@ -138,35 +139,39 @@ class Ledger:
             found.setdefault(key, []).append((seq, message.encode()))
         more = []
         for key, messages in found.items():
-            topic, since = behind[key]
-            if self._hub.read(topic, since, messages) and len(messages) == _PAGE:
+            topic = by_id[key]
+            if self._hub.read(topic, behind[topic], messages) and len(messages) == _PAGE:
                 more.append(topic)
         return more
 
     async def _check_shares(self) -> None:
-        for (share_id,) in await self._find_ended(
-            "shares", _CLOSED, [(id_,) for id_ in self._shares()]
-        ):
+        for (share_id,) in await self._find_ended("shares", _CLOSED, [list(self._shares())]):
             self._closed(str(share_id))
 
     async def _check_walks(self) -> None:
-        for user_id, walk_id in await self._find_ended("walks", _ENDED, self._walks()):
+        for user_id, walk_id in await self._find_ended("walks", _ENDED, _columns(self._walks())):
             self._ended(user_id, walk_id)
 
     async def _find_ended(
-        self, what: str, statement: str, watched: Collection[Any]
+        self, what: str, statement: str, watched: list[list[Any]]
     ) -> Collection[Any]:
         """Return the entries of `watched` that no longer grant access.
 
-        An entry is a share link, or a pair of a user and a journey.
+        An entry is a share link, or a pair of a user and a journey. `watched` holds them column by
+        column, and the result row by row.
 
         A standby is queried first. Any entries that it reports as ended are checked again on the
         primary, because a lagging standby does not know a new share link or journey yet and would
         report it as ended.
         """
+        ended: Collection[Any] = []
         for ask in (self._servers.read, self._servers.write):
-            if watched:
+            if any(watched):
                 READINGS.labels(what).inc()
-                arguments = [list(column) for column in zip(*watched, strict=True)]
-                watched = await ask(statement, arguments, _TIMEOUT, is_priority=True)
-        return watched
+                ended = await ask(statement, watched, _TIMEOUT, is_priority=True)
+                watched = _columns(ended)
+        return ended
+
+
+def _columns(rows: Collection[Any]) -> list[list[Any]]:
+    return [list(column) for column in zip(*rows, strict=True)]
