@@ -44,6 +44,7 @@ create table if not exists core.watches (
     still_after interval,
     still_since timestamptz,
     still_at geometry (point, 4326),
+    failed_at timestamptz,
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -95,6 +96,7 @@ comment on column core.watches.tell_arrival is 'Whether contacts get a message w
 comment on column core.watches.still_after is 'How long the walker may stay in one place before they are warned; null if this is not checked.';
 comment on column core.watches.still_since is 'When the walker reached still_at.';
 comment on column core.watches.still_at is 'The place that the walker has not left since still_since, WGS 84; null if still_after is not set.';
+comment on column core.watches.failed_at is 'When the last check of the watch raised an error; null if it succeeded.';
 create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
 create index if not exists watches_user on core.watches (user_id);

@@ -1,5 +1,5 @@
 create or replace function core.check_in_warning_at(p_watch core.watches) returns timestamptz
-language sql immutable parallel safe security invoker
+language sql stable parallel safe security invoker
 as $$
 select greatest(p_watch.checked_in_at, p_watch.starts_at) + p_watch.check_in_every
     - least(interval '2 minutes', p_watch.check_in_every / 4)

@@ -1,16 +1,18 @@
 create or replace function core.estimated_arrival(p_watch core.watches, p_at_m geometry, p_at timestamptz) returns timestamptz
-language sql immutable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select p_at + make_interval(secs => case
-    when p_watch.route_m is not null
-        -- On a round trip, the position alone cannot show whether the walker is at the start or at the end. Such a
-        -- route therefore has 24 evenly spaced checkpoints. If the walker has not yet passed n of them, assume that at
-        -- least n/24 of the route remains.
-        then greatest(1 - st_linelocatepoint(p_watch.route_m, p_at_m), st_numgeometries(p_watch.checkpoints_m) / 24.0)
-            * st_length(p_watch.route_m) + st_distance(p_watch.route_m, p_at_m)
-    else st_distance(p_watch.destination_m, p_at_m) * 1.3
-end / least(greatest(coalesce(p_watch.pace_mps, core.walking_speed()), 0.7), 2.5))
+begin
+    return p_at + make_interval(secs => case
+        when p_watch.route_m is not null
+            -- On a round trip, the position alone cannot show whether the walker is at the start or at the end. Such a
+            -- route therefore has 24 evenly spaced checkpoints. If the walker has not yet passed n of them, assume that at
+            -- least n/24 of the route remains.
+            then greatest(1 - st_linelocatepoint(p_watch.route_m, p_at_m), st_numgeometries(p_watch.checkpoints_m) / 24.0)
+                * st_length(p_watch.route_m) + st_distance(p_watch.route_m, p_at_m)
+        else st_distance(p_watch.destination_m, p_at_m) * 1.3
+    end / least(greatest(coalesce(p_watch.pace_mps, core.walking_speed()), 0.7), 2.5));
+end
 $$;
 
 comment on function core.estimated_arrival(core.watches, geometry, timestamptz) is

@@ -83,7 +83,7 @@ begin
     end if;
 exception
     -- Ignore positions that cannot be projected into this UTM zone, such as a position on the other side of the Earth,
-    -- so that one journey cannot abort core.sweep_journeys for all the others.
+    -- so that the watch goes on and its deadlines still apply.
     when data_exception or internal_error then
         watch := p_watch;
         watch.heard_at := p_points[cardinality(p_points)].recorded_at;

@@ -1,5 +1,5 @@
 create or replace function core.next_concern(p_watch core.watches, out cause text, out due_at timestamptz)
-language plpgsql immutable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare

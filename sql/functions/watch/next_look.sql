@@ -1,9 +1,14 @@
 create or replace function core.next_look(p_watch core.watches, p_now timestamptz) returns timestamptz
-language plpgsql immutable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_soon constant timestamptz := p_now + interval '15 seconds';
+    c_every constant interval := '15 seconds';
+    -- A watch that has missed a sweep keeps its old rhythm. Otherwise all watches that became due during an outage would
+    -- be due together from then on.
+    v_soon constant timestamptz := c_every + case
+        when p_watch.next_look_at < p_now - interval '3 seconds' then date_bin(c_every, p_now, p_watch.next_look_at) else p_now
+    end;
     v_concern record;
     v_warning_at timestamptz;
 begin
@@ -27,6 +32,6 @@ end
 $$;
 
 comment on function core.next_look(core.watches, timestamptz) is
-'Returns when core.sweep_journeys should next check a watched journey: after 15 s, to read new positions, or sooner if a deadline comes first.';
+'Returns when core.sweep_journeys should next check a watched journey: within 15 s, to read new positions, or sooner if a deadline comes first.';
 revoke all on function core.next_look(core.watches, timestamptz) from public;
 grant execute on function core.next_look(core.watches, timestamptz) to saferoute_tasks;

@@ -3,9 +3,6 @@ create or replace function core.see_points(
 ) returns core.watches
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
--- Reset plan_cache_mode, because the caller core.sweep_journeys forces custom plans for its own query. With that
--- setting, the statements here would be planned again for every journey.
-set plan_cache_mode = 'auto'
 as $$
 declare
     v_points core.journey_points [] := p_points;
@@ -35,30 +32,9 @@ begin
             v_watch, 'battery_ok', null, null, jsonb_build_object('battery_pct', v_watch.battery_pct), p_now
         );
     end if;
-    update core.watches as w set
-        heard_at = v_watch.heard_at,
-        last_position = v_watch.last_position,
-        located_at = v_watch.located_at,
-        start_m = v_watch.start_m,
-        checkpoints_m = v_watch.checkpoints_m,
-        pace_mps = v_watch.pace_mps,
-        eta = v_watch.eta,
-        arriving_since = v_watch.arriving_since,
-        off_route_since = v_watch.off_route_since,
-        off_route_points = v_watch.off_route_points,
-        strayed_at = v_watch.strayed_at,
-        is_straying_known = v_watch.is_straying_known,
-        crossed_at = v_watch.crossed_at,
-        still_since = v_watch.still_since,
-        still_at = v_watch.still_at,
-        battery_pct = v_watch.battery_pct,
-        is_battery_low = v_watch.is_battery_low,
-        next_look_at = core.next_look(v_watch, p_now)
-    where w.journey_id = v_watch.journey_id
-    returning w.* into v_watch;
-
     if v_followed.has_arrived and not core.shows_open_alert(v_watch.user_id, v_watch.journey_id) then
         -- An arrival would close the walk's share links and make apps stop sending, so an open alert holds it back.
+        perform core.store_watches(array[v_watch]);
         return (core.apply_watch_event(v_watch, 'arrived', p_now)).watch;
     end if;
     if coalesce(abs(extract(epoch from v_watch.eta - v_watch.told_eta)) > 120, v_watch.told_eta is null and v_watch.eta is not null)
@@ -70,7 +46,7 @@ end
 $$;
 
 comment on function core.see_points(core.watches, core.geofences[], core.journey_points[], timestamptz) is
-'Applies new positions, in order, to a watch that the caller has locked, and returns the updated watch. It ends the watch if the walker has arrived. Watchers are notified if the estimated arrival has moved by more than two minutes.';
+'Applies new positions, in order, to a watch that the caller has locked, and returns the updated watch, which the caller must store. It ends the watch if the walker has arrived. Watchers are notified if the estimated arrival has moved by more than two minutes.';
 revoke all on function core.see_points(core.watches, core.geofences[], core.journey_points[], timestamptz) from public;
 grant execute on function core.see_points(core.watches, core.geofences[], core.journey_points[], timestamptz)
 to saferoute_tasks;

@@ -14,7 +14,8 @@ declare
 begin
     watch := p_watch;
     -- Do not ask "Are you home?" while an alert is open. The arrival is recorded when that alert is over.
-    if v_concern = 'at_destination' and core.shows_open_alert(watch.user_id, watch.journey_id) then
+    -- Without the test for null, AND would look up the alerts of every walker who has no concern.
+    if v_concern is not null and v_concern = 'at_destination' and core.shows_open_alert(watch.user_id, watch.journey_id) then
         v_concern := null;
     end if;
     if v_stage = 'planned' then
@@ -43,6 +44,7 @@ begin
         v_event := 'given_up';
     end if;
     if v_event is not null then
+        perform core.store_watches(array[watch]);
         v_applied := core.apply_watch_event(watch, v_event, p_now, case when v_event in ('concern', 'grace_over') then v_concern end);
         watch := v_applied.watch;
         warning := v_applied.warning;
