@@ -1,10 +1,14 @@
 create or replace function core.my_contacts(p_user_id uuid) returns json
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select coalesce(json_agg(core.contact_summary(c) order by c.priority, c.added_at, c.contact_id), '[]')
-from core.contacts as c
-where c.user_id = p_user_id
+begin
+    return (
+        select coalesce(json_agg(core.contact_summary(c) order by c.priority, c.added_at, c.contact_id), '[]')
+        from core.contacts as c
+        where c.user_id = p_user_id
+    );
+end
 $$;
 
 comment on function core.my_contacts(uuid) is 'Returns a user''s emergency contacts, in any state, in the order in which they are alerted.';

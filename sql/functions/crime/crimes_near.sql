@@ -3,9 +3,8 @@ create or replace function core.crimes_near(
 ) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
-set plan_cache_mode = 'force_custom_plan'
+set plan_cache_mode = 'force_generic_plan'
 set jit = 'off'
-set max_parallel_workers_per_gather = '0'
 as $$
 declare
     v_most constant integer := 1000;
@@ -15,18 +14,22 @@ declare
     v_since timestamptz := greatest(coalesce(p_since, core.covered_year(v_city, v_until)), lower(v_period));
     v_people_until timestamptz := greatest(v_until, coalesce(p_until, now()));
     v_stored_until timestamptz;
+    v_near geometry;
     v_box geometry;
     v_cells text[];
     v_reported timestamptz[];
-    v_features json[];
+    v_features text[];
+    v_centre constant geography := p_position::geography;
+    v_classes constant jsonb := (select jsonb_object_agg(c.category, c.offence_class) from core.crime_categories as c);
 begin
     if not coalesce(p_radius_m > 0 and p_radius_m <= 5000, false) then
         perform core.fail('SR018', format('radius_m is more than 0 and at most 5,000, not %s', p_radius_m));
     elsif p_since > p_until then
         perform core.fail('SR018', 'since is after until');
     end if;
+    v_near := core.expand_metres(p_position, p_radius_m);
     select b.box, b.until into v_box, v_stored_until
-    from core.stored_crime_bounds(core.expand_metres(p_position, p_radius_m), v_until, v_city.time_zone) as b;
+    from core.stored_crime_bounds(v_near, v_until, v_city.time_zone) as b;
     v_cells := core.geohash_cover(v_box);
     -- Look up the exact times of users' incident reports that are newer than the police data. The main query can then
     -- skip all later monthly partitions that hold no such report.
@@ -38,37 +41,32 @@ begin
     -- Use null if there are no reports. With an empty array, the planner would open the partition of every month.
     v_reported := nullif(v_reported, '{}');
     v_features := array(
-        select json_build_object(
-            'type', 'Feature',
-            'geometry', st_asgeojson(n.geom, 7)::json,
-            'properties', json_build_object(
-                'distance_m', round(n.distance_m::numeric, 1),
-                'category', n.category,
-                'offence_class', c.offence_class,
-                'occurred_at', n.occurred_at,
-                'time_precision', n.time_precision,
-                'reported_by', case when n.source = 'people' then 'people' else 'police' end
-            )
+        -- Build the JSON by concatenation, because json_build_object looks up the type of every key and value in every row.
+        select concat(
+            '{"type":"Feature","geometry":', st_asgeojson(n.geom, 7),
+            ',"properties":{"distance_m":', round(n.distance_m::numeric, 1),
+            ',"category":', to_json(n.category),
+            ',"offence_class":', v_classes -> n.category,
+            ',"occurred_at":', to_json(n.occurred_at),
+            ',"time_precision":', to_json(n.time_precision),
+            ',"reported_by":', case when n.source = 'people' then '"people"' else '"police"' end, '}}'
         )
         from (
             select
                 d.source, d.category, s.geom, s.occurred_at, s.time_precision,
-                st_distance(s.geom::geography, p_position::geography) as distance_m
-            from core.crime_data as d
+                st_distance(s.geom::geography, v_centre) as distance_m
+            from core.stored_crimes(v_box, v_cells, v_since, v_stored_until, v_reported) as d
             cross join lateral core.shown_crime(d.source, d.category, d.geom, d.occurred_at, d.time_precision, v_city.time_zone) as s
-            -- Filter on the stored time and position first, so that partition pruning and the index apply. These bounds
-            -- are deliberately too wide: only the coarsened values from core.shown_crime decide which crimes are
-            -- returned.
-            where (d.occurred_at >= v_since and d.occurred_at < v_stored_until or d.occurred_at = any(v_reported) and d.source = 'people')
-                and d.cell = any(v_cells)
-                and d.geom && v_box
-                and not s.is_hidden
+            -- The bounds on the stored time and position are deliberately too wide: only the coarsened values from
+            -- core.shown_crime decide which crimes are returned.
+            where not s.is_hidden
+                -- Most of the crimes in the wider box are outside the radius, and this test is cheaper than the distance.
+                and s.geom && v_near
                 and s.occurred_at >= v_since
                 and s.occurred_at < case when d.source = 'people' then v_people_until else v_until end
             offset 0 -- This optimiser fence stops each distance from being computed twice.
         ) as n
-        inner join core.crime_categories as c on c.category = n.category
-        where n.distance_m <= p_radius_m
+        where n.distance_m <= p_radius_m and v_classes ? n.category
         order by n.distance_m, n.occurred_at desc, n.source, n.category, n.time_precision, n.geom
         limit v_most + 1
     );
@@ -82,7 +80,7 @@ begin
         'data_until', upper(v_period),
         'is_covered', v_since < v_until and core.is_covered(v_city.city_id, p_position, tstzrange(v_since, greatest(v_since, v_until))),
         'is_complete', cardinality(v_features) <= v_most,
-        'features', coalesce(array_to_json(v_features[:v_most]), '[]')
+        'features', ('[' || array_to_string(v_features[:v_most], ',') || ']')::json
     );
 end
 $$;

@@ -1,11 +1,13 @@
 create or replace function core.is_covered(p_city_id integer, p_position geometry, p_period tstzrange) returns boolean
-language sql stable strict parallel safe security invoker
+language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select exists (
-    select from core.street_coverage as c
-    where c.city_id = p_city_id and c.covered_period && p_period and st_intersects(c.area, p_position)
-)
+begin
+    return exists (
+        select from core.street_coverage as c
+        where c.city_id = p_city_id and c.covered_period && p_period and st_intersects(c.area, p_position)
+    );
+end
 $$;
 
 comment on function core.is_covered(integer, geometry, tstzrange) is

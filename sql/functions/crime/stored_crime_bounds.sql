@@ -1,20 +1,23 @@
 create or replace function core.stored_crime_bounds(
     p_box geometry, p_until timestamptz, p_time_zone text, out box geometry, out until timestamptz
 )
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select
-    core.expand_metres(p_box, max(v.shift_m)),
-    greatest(p_until, max(
-        (date_trunc(v.time_unit, (p_until - interval '1 microsecond') at time zone p_time_zone) + ('1 ' || v.time_unit)::interval)
-        at time zone p_time_zone
-    ))
-from (
-    select l.shift_m, l.time_unit from core.precision_levels as l where l.level in (select r.level from core.crime_precision as r)
-    union all
-    select 0, 'day'
-) as v
+begin
+    select
+        core.expand_metres(p_box, max(v.shift_m)),
+        greatest(p_until, max(
+            (date_trunc(v.time_unit, (p_until - interval '1 microsecond') at time zone p_time_zone) + ('1 ' || v.time_unit)::interval)
+            at time zone p_time_zone
+        ))
+    into box, until
+    from (
+        select l.shift_m, l.time_unit from core.precision_levels as l where l.level in (select r.level from core.crime_precision as r)
+        union all
+        select 0, 'day'
+    ) as v;
+end
 $$;
 
 comment on function core.stored_crime_bounds(geometry, timestamptz, text) is

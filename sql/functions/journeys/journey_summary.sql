@@ -1,5 +1,5 @@
 create or replace function core.journey_summary(p_journey core.journeys) returns json
-language sql immutable parallel safe security invoker
+language sql stable parallel safe security invoker
 as $$
 select json_build_object(
     'journey_id', p_journey.journey_id,

@@ -1,19 +1,22 @@
 create or replace function core.line_points(p_places geometry[], p_times timestamptz[], p_accuracies real[])
 returns table (recorded_at timestamptz, geom geometry, is_drawn boolean)
-language sql stable strict parallel safe security invoker
+language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select
-    p.at,
-    p.place,
-    p.is_shown and (
-        core.position_quality(p.accuracy_m) <> 'useless'
-        or not bool_or(p.is_shown and core.position_quality(p.accuracy_m) <> 'useless') over ()
-    )
-from core.places_in_order(p_places, p_times) as o (places)
-cross join lateral unnest(p_times, o.places, p_accuracies, core.shown_points(o.places, p_times, p_accuracies))
-with ordinality as p (at, place, accuracy_m, is_shown, nth)
-order by p.nth
+begin
+    return query
+    select
+        p.at,
+        p.place,
+        p.is_shown and (
+            core.position_quality(p.accuracy_m) <> 'useless'
+            or not bool_or(p.is_shown and core.position_quality(p.accuracy_m) <> 'useless') over ()
+        )
+    from core.places_in_order(p_places, p_times) as o (places)
+    cross join lateral unnest(p_times, o.places, p_accuracies, core.shown_points(o.places, p_times, p_accuracies))
+    with ordinality as p (at, place, accuracy_m, is_shown, nth)
+    order by p.nth;
+end
 $$;
 
 comment on function core.line_points(geometry[], timestamptz[], real[]) is

@@ -1,17 +1,18 @@
 create or replace function core.coarse_position(p_position geometry, p_precision text) returns geometry
-language sql immutable strict parallel safe security invoker
+language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select case
-    when p_precision = 'exact' then p_position
-    else (
-        select st_setsrid(st_makepoint(
-            round((round(st_x(p_position) / x.step) * x.step)::numeric, 6)::float8, round(y.lat::numeric, 6)::float8
-        ), 4326)
-        from (select case p_precision when 'street' then 100 else 1000 end / 111320.0 as step) as s
-        cross join lateral (select round(st_y(p_position) / s.step) * s.step as lat) as y
-        cross join lateral (select s.step / greatest(cos(radians(y.lat)), 0.01) as step) as x
-    )
+declare
+    v_step float8;
+    v_lat float8;
+begin
+    if p_precision = 'exact' then
+        return p_position;
+    end if;
+    v_step := case p_precision when 'street' then 100 else 1000 end / 111320.0;
+    v_lat := round(st_y(p_position) / v_step) * v_step;
+    v_step := v_step / greatest(cos(radians(v_lat)), 0.01);
+    return st_point(round((round(st_x(p_position) / v_step) * v_step)::numeric, 6)::float8, round(v_lat::numeric, 6)::float8, 4326);
 end
 $$;
 

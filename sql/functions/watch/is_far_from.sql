@@ -1,11 +1,13 @@
 create or replace function core.is_far_from(p_point core.journey_points, p_destination geometry, p_now timestamptz) returns boolean
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select coalesce(
-    core.metres_apart(p_point.geom, p_destination) - coalesce(p_point.accuracy_m, 0)
-    > 200 + 2.5 * greatest(0, date_part('epoch', p_now - p_point.recorded_at)), false
-)
+begin
+    return coalesce(
+        core.metres_apart(p_point.geom, p_destination) - coalesce(p_point.accuracy_m, 0)
+        > 200 + 2.5 * greatest(0, date_part('epoch', p_now - p_point.recorded_at)), false
+    );
+end
 $$;
 
 comment on function core.is_far_from(core.journey_points, geometry, timestamptz) is

@@ -2,6 +2,7 @@ create or replace function core.journey_path(p_journey core.journeys, p_since_se
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
+set constraint_exclusion = 'off'
 set max_parallel_workers_per_gather = '0'
 as $$
 declare

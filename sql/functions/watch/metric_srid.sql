@@ -1,9 +1,11 @@
 create or replace function core.metric_srid(p_position geometry) returns integer
-language sql immutable strict parallel safe security invoker
+language plpgsql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select case when st_y(p_position) < 0 then 32700 else 32600 end
-    + least(floor((st_x(p_position) + 180) / 6)::integer, 59) + 1
+begin
+    return case when st_y(p_position) < 0 then 32700 else 32600 end
+        + least(floor((st_x(p_position) + 180) / 6)::integer, 59) + 1;
+end
 $$;
 
 comment on function core.metric_srid(geometry) is

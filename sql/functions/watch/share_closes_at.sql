@@ -1,12 +1,16 @@
 create or replace function core.share_closes_at(p_share core.journey_shares) returns timestamptz
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
--- The link stays open for ten more minutes. That is long enough for watchers to see the arrival, but too short to keep
--- tracking the walker.
-select least(p_share.expires_at, p_share.revoked_at, core.walk_ended_at(j) + interval '10 minutes')
-from core.journeys as j
-where j.journey_id = p_share.journey_id and j.erasing_since is null
+begin
+    -- The link stays open for ten more minutes. That is long enough for watchers to see the arrival, but too short to keep
+    -- tracking the walker.
+    return (
+        select least(p_share.expires_at, p_share.revoked_at, core.walk_ended_at(j) + interval '10 minutes')
+        from core.journeys as j
+        where j.journey_id = p_share.journey_id and j.erasing_since is null
+    );
+end
 $$;
 
 comment on function core.share_closes_at(core.journey_shares) is

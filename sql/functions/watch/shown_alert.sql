@@ -1,13 +1,17 @@
 create or replace function core.shown_alert(p_journey core.journeys) returns text
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select a.cause
-from core.shown_open_alerts as a
-where a.journey_id = p_journey.journey_id and a.user_id = p_journey.user_id
-    and a.state <> 'countdown' and not a.is_silent and not a.is_drill
-order by a.cause = 'sos' desc, a.raised_at desc
-limit 1
+begin
+    return (
+        select a.cause
+        from core.shown_open_alerts as a
+        where a.journey_id = p_journey.journey_id and a.user_id = p_journey.user_id
+            and a.state <> 'countdown' and not a.is_silent and not a.is_drill
+        order by a.cause = 'sos' desc, a.raised_at desc
+        limit 1
+    );
+end
 $$;
 
 comment on function core.shown_alert(core.journeys) is

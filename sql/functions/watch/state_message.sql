@@ -1,16 +1,18 @@
 create or replace function core.state_message(p_event core.journey_events) returns json
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select json_build_object(
-    'type', 'state',
-    'topic', 'journey:' || p_event.journey_id,
-    'seq', p_event.seq,
-    'state', p_event.state,
-    'reason', p_event.reason,
-    'eta', p_event.eta,
-    'at', p_event.at
-)
+begin
+    return json_build_object(
+        'type', 'state',
+        'topic', 'journey:' || p_event.journey_id,
+        'seq', p_event.seq,
+        'state', p_event.state,
+        'reason', p_event.reason,
+        'eta', p_event.eta,
+        'at', p_event.at
+    );
+end
 $$;
 
 comment on function core.state_message(core.journey_events) is

@@ -1,11 +1,13 @@
 create or replace function core.walk_ended_at(p_journey core.journeys) returns timestamptz
-language sql stable parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-select least(
-    p_journey.ended_at,
-    (select w.ended_at from core.watches as w where w.journey_id = p_journey.journey_id)
-)
+begin
+    return least(
+        p_journey.ended_at,
+        (select w.ended_at from core.watches as w where w.journey_id = p_journey.journey_id)
+    );
+end
 $$;
 
 comment on function core.walk_ended_at(core.journeys) is
