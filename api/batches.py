@@ -1,8 +1,7 @@
 """Group commit: collect small writes and run them as one statement with one commit.
 
-While writes arrive one at a time, each is sent at once. When they overlap, they wait up to
-`_LINGER` seconds for each other, because a statement and its commit cost far more than one more row
-in it. Writes also collect while earlier statements run, so batches grow with the load.
+While writes arrive one at a time, each is sent at once. When they overlap, their requests gather
+at a `Gate`. Writes also collect while earlier statements run, so batches grow with the load.
 """
 
 import asyncio
@@ -14,15 +13,15 @@ from typing import Generic, TypeVar
 
 from api.database.servers import Servers
 from api.errors import RequestError, unavailable
+from api.gate import Gate
 from api.metrics import GROUP_SECONDS, GROUP_SIZES
 
 BODY_LIMIT = 2048
 """The largest write that is batched, in bytes. A larger write runs in a separate transaction."""
 _AT_ONCE = 512  # the maximum number of writes in one statement
-_ENOUGH = 8  # Once this many writes are queued, send them without waiting for more.
-# Seconds to wait for more writes. This is negligible, because a phone sends positions seconds
-# apart.
-_LINGER = 0.05
+# Seconds to wait for the rest of a group that has passed the gate. A request that is refused on
+# the way never arrives.
+_LINGER = 0.01
 # The maximum number of concurrent statements. With two, one can run while the other commits. A
 # third did not improve throughput.
 _IN_FLIGHT = 2
@@ -59,10 +58,8 @@ class Batches(Generic[Item, Answer]):
         self._clock: asyncio.TimerHandle | None = None
         self._linger: asyncio.TimerHandle | None = None
         self._is_starting = False
-        self._is_busy = False
-        """Whether writes are arriving concurrently, so that waiting for more of them pays off. It
-        is reset when a batch contains only a single write.
-        """
+        self.gate = Gate()
+        """A request should wait here before its rate limit is checked."""
 
     async def add(self, item: Item) -> Answer:
         """Store an item with the next batch and return its result.
@@ -73,7 +70,8 @@ class Batches(Generic[Item, Answer]):
             raise _too_busy()
         loop = asyncio.get_running_loop()
         write: _Write[Item, Answer] = _Write(item, time.monotonic(), loop.create_future())
-        self._is_busy = self._is_busy or bool(self._storing)
+        self.gate.is_busy |= bool(self._storing)
+        self.gate.expected = max(self.gate.expected - 1, 0)
         self._waiting.append(write)
         self._send()
         if self._waiting and self._clock is None:
@@ -82,7 +80,7 @@ class Batches(Generic[Item, Answer]):
 
     async def close(self) -> None:
         """Wait until all collected writes are stored."""
-        self._is_busy = False
+        self.gate.expected = 0
         self._send()
         while self._storing:
             await asyncio.wait(self._storing)
@@ -98,7 +96,7 @@ class Batches(Generic[Item, Answer]):
             return
         loop = asyncio.get_running_loop()
         left = self._waiting[0].since + _LINGER - time.monotonic()
-        if self._is_busy and left > 0 and len(self._waiting) < _ENOUGH:
+        if self.gate.expected and left > 0:
             self._linger = self._linger or loop.call_later(left, self._end_linger)
             return
         self._is_starting = True
@@ -118,7 +116,7 @@ class Batches(Generic[Item, Answer]):
         # Take the writes from the queue here rather than in `_send`, so that the batch includes all
         # writes that arrived in the same iteration of the event loop.
         writes = [self._waiting.popleft() for _ in range(min(len(self._waiting), _AT_ONCE))]
-        self._is_starting, self._is_busy = False, len(writes) > 1
+        self._is_starting, self.gate.expected = False, 0
         if not writes:  # The queued writes timed out before this task started.
             return
         self._send()

@@ -31,6 +31,7 @@ class Points:
         received = {b"authorization": authorization}
         running = self._log.began({"headers": received.items()})
         try:
+            await self._dispatcher.gate.wait()
             caller = await self._admission.caller(received, is_urgent=True)
             endpoint = await self._catalogue.endpoint(SCHEMA, RECORD_POINTS)
             if endpoint is not None:

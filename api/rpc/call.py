@@ -97,6 +97,8 @@ class Dispatcher:
         self._catalogue = catalogue
         self._group_commit = group_commit
         self._publications = publications
+        self.gate = group_commit.gate
+        """Where small `record_points` calls gather before they are admitted."""
 
     async def call(self, call: Call) -> Result:
         """Run the call and publish its live messages. Raises RequestError."""

@@ -10,6 +10,7 @@ from http.cookies import CookieError, SimpleCookie
 import orjson
 from starlette.types import Receive, Scope
 
+from api.batches import BODY_LIMIT
 from api.callers.admission import Admission
 from api.callers.api_keys import HEADER
 from api.callers.tokens import Caller
@@ -25,6 +26,7 @@ from api.rpc.answer import answer
 from api.rpc.call import Call, Dispatcher, Result
 from api.rpc.catalogue import Catalogue, Contents
 from api.rpc.functions import Endpoint, Function
+from api.rpc.group_commit import RECORD_POINTS
 from api.rpc.hints import not_found
 from api.rpc.plan import Plan, check_rows, plan, texts
 from api.rpc.read import Asked, read
@@ -86,6 +88,9 @@ class Rpc(BareEndpoint):
             except RequestError:
                 running.function = endpoint.name  # the label of the refusal in the metrics
                 raise
+        # Unlike int(), float() accepts a length with thousands of leading zeros.
+        if name == RECORD_POINTS and float(received.get(b"content-length", 0)) <= BODY_LIMIT:
+            await self._dispatcher.gate.wait()
         caller = await self._admission.caller(
             received,
             is_urgent=_is_urgent(endpoint),

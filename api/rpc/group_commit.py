@@ -34,6 +34,7 @@ class GroupCommit:
         self._servers = servers
         self._publications = publications
         self._batches = Batches(servers, self._store)
+        self.gate = self._batches.gate
 
     @staticmethod
     def takes(function: Function, caller: Caller, body: str) -> bool:

@@ -137,6 +137,7 @@ class Track(BareEndpoint):
 
     async def _positions(self, digest: bytes, report: Report, call: Call, client: str) -> bytes:
         self._overload.check(_CLASS)
+        await self._reports.gate.wait()
         await self._admit(digest, client)
         try:
             receipt = await self._reports.record(digest, report, call.trace)

@@ -66,6 +66,7 @@ class Reports:
         self._dispatcher = dispatcher
         self._publications = publications
         self._batches = Batches(servers, self._store)
+        self.gate = self._batches.gate
 
     async def record(self, digest: bytes, report: Report, trace: Trace) -> Receipt:
         """Add the report's points to the open walk of the key's owner.

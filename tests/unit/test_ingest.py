@@ -47,14 +47,6 @@ class Primary:
             )
 
 
-@pytest.fixture(autouse=True)
-def no_linger(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Turn off the delay in which a write waits for others to join its batch. test_batches.py tests
-    that delay.
-    """
-    monkeypatch.setattr(batches, "_LINGER", 0)
-
-
 @pytest.fixture
 def primary() -> Primary:
     return Primary()
