@@ -19,13 +19,14 @@ from starlette.routing import Route
 from api.callers.admission import Admission
 from api.callers.tokens import Caller
 from api.errors import JSON, NOSNIFF, PRIVATE, RequestError
+from api.route_engine import OSRM_PATH
 from api.rpc.call import Dispatcher
 from api.rpc.catalogue import Catalogue
 
 Position = tuple[float, float]
 """A longitude and a latitude."""
 
-PATH = "/route/v1"
+PATH = OSRM_PATH
 _MOST_POSITIONS = 10
 _PROFILES = {
     "safest": "safest",
@@ -230,7 +231,7 @@ def _arguments(profile: str, positions: list[Position], options: dict[str, str])
         "from_lat": from_lat,
         "to_lon": to_lon,
         "to_lat": to_lat,
-        "via": via,
+        "via": via or None,
         "guidance": guidance,
     }
     if "depart_at" in guidance:

@@ -28,6 +28,9 @@ _STATEMENTS = {
 """Two SQL statements for each API function that uses the engine. The first builds the engine's
 request, and the second turns the engine's result into the response.
 """
+OSRM_PATH = "/route/v1"
+_TELL_BRIEFLY = "select routing.tell_walks($1, $2, p_is_brief => true) /*action='safe_routes'*/"
+"""The second statement for a call at OSRM_PATH. It skips what OSRM's format does not show."""
 _SEARCH_TIMEOUT = 1.0
 """The timeout of a search, in seconds. It is generous: even the first search in each hour, for
 which the engine must compute that hour's street costs, takes only 0.1 s.
@@ -78,7 +81,7 @@ class RouteEngine:
                 await self._connect_task
 
     async def answer(
-        self, function: str, arguments: str, timeout: float, after: Position | None
+        self, function: str, path: str, arguments: str, timeout: float, after: Position | None
     ) -> str | None:
         """Run the function's search in the route engine, and return the response as JSON text.
 
@@ -88,7 +91,10 @@ class RouteEngine:
         """
         answer = None
         if self.is_up:
-            answer = await self._answer(*_STATEMENTS[function], arguments, timeout, after)
+            plan, tell = _STATEMENTS[function]
+            if path == OSRM_PATH:
+                tell = _TELL_BRIEFLY
+            answer = await self._answer(plan, tell, arguments, timeout, after)
         (_BY_POSTGRESQL if answer is None else _BY_ENGINE).inc()
         return answer
 

@@ -153,7 +153,7 @@ class Dispatcher:
         wants_plain_result = plan.is_whole and call.settings is None
         if wants_plain_result and call.endpoint.name in self._route_engine.functions:
             found = await self._route_engine.answer(
-                call.endpoint.name, call.arguments, timeout, call.after
+                call.endpoint.name, call.path, call.arguments, timeout, call.after
             )
             if found is not None:
                 return Result(found)

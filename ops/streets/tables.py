@@ -40,6 +40,7 @@ def replace(
     # below. Autovacuum takes a full sample later.
     connection.execute("set local default_statistics_target = 25")
     connection.execute("analyze core.road_vertices, core.road_edges, core.road_surroundings")
+    connection.execute("analyze core.road_junctions (vertex_id)")
     connection.execute("set local default_statistics_target to default")
     rating = bars.add_task("Sidewalks, crossings and isolated ways", total=None)
     connection.execute("select core.find_sidewalks(%s)", [city_id])

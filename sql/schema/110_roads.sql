@@ -74,6 +74,15 @@ create index if not exists road_edges_geom on core.road_edges using gist (geom);
 create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;
 
+create table if not exists core.road_junctions (
+    vertex_id bigint primary key,
+    edge_ids bigint[] not null,
+    bearings float8[] not null
+);
+comment on table core.road_junctions is 'The edges that meet at each vertex, for turn-by-turn guidance. Triggers on core.road_edges maintain it as edges are inserted and deleted. Imports never update the line or the vertices of an edge.';
+comment on column core.road_junctions.bearings is 'For each edge in edge_ids, the core.bearing in which it leaves the vertex.';
+grant select on core.road_junctions to saferoute_api;
+
 -- core.road_links has one row (a link) for each row of core.road_edges. The table is deliberately narrow, because
 -- pgRouting rebuilds its graph from these rows in every call. It has no foreign key to core.road_edges. An import fills
 -- it by selecting from that table, and the key's check, which locks each edge, took 30 % of that statement's time.

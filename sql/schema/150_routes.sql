@@ -40,6 +40,19 @@ begin
             crossing text
         );
     end if;
+    if to_regtype('core.walk_piece') is null then
+        create type core.walk_piece as (
+            edge_id bigint,
+            length_m float8,
+            isolation float8,
+            vertex_id bigint,
+            risk float8,
+            is_fast boolean,
+            name text,
+            kind text,
+            geom geometry
+        );
+    end if;
     if to_regtype('core.offered_walk') is null then
         create type core.offered_walk as (
             aversions float8[],
@@ -56,7 +69,9 @@ begin
             isolated_m float8,
             isolated_legs core.isolated_leg[],
             fast_m float8,
-            unmarked_crossings core.road_crossing[]
+            unmarked_crossings core.road_crossing[],
+            crossings core.road_crossing[],
+            pieces core.walk_piece[]
         );
     end if;
 end
@@ -80,6 +95,9 @@ comment on column core.risky_leg.leg is 'The leg''s position among all legs of t
 comment on column core.risky_leg.starts_m is 'Metres from the start of the walk.';
 comment on column core.risky_leg.geom is 'The line in walking direction, EPSG:4326.';
 comment on type core.road_crossing is 'A place at which a walk crosses a main road, at_m metres from its start. The other fields are those of core.road_contact.';
+comment on type core.walk_piece is 'What guidance needs to know about the part of a walk along one road link. See core.walk_segment for the fields that it shares.';
+comment on column core.walk_piece.vertex_id is 'The vertex at which the piece begins; null if it begins within the link.';
+comment on column core.walk_piece.geom is 'The line in walking direction, EPSG:4326.';
 comment on type core.offered_walk is 'A walk offered to the caller. A search tries several aversions (how strongly risk is avoided), and those that lead to the same walk share one value of this type.';
 comment on column core.offered_walk.aversions is 'The requested aversions, in ascending order, for which this walk is offered. For each, it has the lowest sum of core.link_cost, unless the cheapest walk would be too long (see best_for).';
 comment on column core.offered_walk.best_for is 'The highest aversion at which a search found this walk to be the cheapest. It is lower than the requested aversion if the cheapest walk at the requested aversion exceeds the allowed detour.';
@@ -93,3 +111,5 @@ comment on column core.offered_walk.risky_legs is 'The legs with a high risk; nu
 comment on column core.offered_walk.isolated_legs is 'The isolated legs in walking order; null if there are none.';
 comment on column core.offered_walk.fast_m is 'Metres of the walk along fast roads; null if the traffic of the map has not been judged.';
 comment on column core.offered_walk.unmarked_crossings is 'The crossings of main roads that have no lights or markings, or are forbidden; null or empty if there are none.';
+comment on column core.offered_walk.crossings is 'All crossings of main roads, marked or not. It may be null if no guidance was requested.';
+comment on column core.offered_walk.pieces is 'The pieces that have a length, in walking order; null if there is none, or if no guidance was requested.';

@@ -1,4 +1,8 @@
 -- Turn-by-turn guidance: its phrases, and the types that the functions of sql/functions/guidance pass to each other.
+--
+-- Those functions loop over arrays instead of querying them, because starting a query costs as much as a hundred
+-- expressions. They return JSON as text, because jsonb would be taken apart and built again at every level of nesting.
+-- Every name and sentence in that text must pass through to_json.
 create table if not exists core.guidance_phrases (
     language text not null,
     phrase text not null,
@@ -22,11 +26,23 @@ begin
             kind text,
             risk float8,
             isolation float8,
-            side_bearings float8[],
+            side_bearings integer[],
             fork_bearings float8[],
             crossing text,
             crossed_road text,
-            is_fast boolean
+            is_fast boolean,
+            fork_edge_ids bigint[],
+            bearing float8
+        );
+    end if;
+    if to_regtype('core.walk_bend') is null then
+        create type core.walk_bend as (
+            first_corner integer,
+            main_corner integer,
+            last_corner integer,
+            bearing_before float8,
+            bearing_after float8,
+            modifier text
         );
     end if;
     if to_regtype('core.maneuver') is null then
@@ -51,11 +67,16 @@ comment on column core.walk_segment.name is 'The name of the way, or of the stre
 comment on column core.walk_segment.kind is 'sidewalk, tunnel, or else the OSM highway tag.';
 comment on column core.walk_segment.risk is 'Risk from 0 to 1 at the hour of the walk; null if unknown.';
 comment on column core.walk_segment.isolation is 'The fraction, 0 to 1, of the segment''s street that is isolated.';
-comment on column core.walk_segment.side_bearings is 'Bearings of the ways at the segment''s start that the walk does not use; null if the start is not a junction.';
-comment on column core.walk_segment.fork_bearings is 'The subset of side_bearings for ways that a walker could mistake for the walk''s own way. It leaves out very short ways, and ways of the same street that stay beside the walk.';
+comment on column core.walk_segment.side_bearings is 'The distinct whole bearings, in ascending order, of the ways at the segment''s start that the walk does not use; null if the start is not a junction.';
+comment on column core.walk_segment.fork_bearings is 'The exact bearings of those ways that lead roughly straight on; null if there is none. core.fork_side decides whether they make a fork.';
+comment on column core.walk_segment.fork_edge_ids is 'The edge of each of fork_bearings.';
+comment on column core.walk_segment.bearing is 'The core.bearing from its start to its end.';
 comment on column core.walk_segment.crossing is 'As in core.road_contact if the walk crosses a main road at the segment''s start; otherwise null.';
 comment on column core.walk_segment.crossed_road is 'The name of that road.';
 comment on column core.walk_segment.is_fast is 'As in core.road_links.';
+comment on type core.walk_bend is 'A place where a walk changes direction, from point first_corner to point last_corner of its line.';
+comment on column core.walk_bend.main_corner is 'The point where most of the turning happens.';
+comment on column core.walk_bend.modifier is 'The core.turn_modifier of the angle between the two bearings.';
 comment on type core.maneuver is 'The action that a walker takes at the start of a step.';
 comment on column core.maneuver.segment is 'Index of the step''s first segment. For an arrival it is one past the last segment.';
 comment on column core.maneuver.type is 'OSRM''s type: depart, turn, continue, fork, new name, notification or arrive.';

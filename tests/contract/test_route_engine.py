@@ -81,6 +81,21 @@ def test_the_engine_returns_the_same_walks_as_postgresql(
     assert 'saferoute_routing_answers_total{outcome="left"} 0.0' in counted
 
 
+def test_osrm_routes_are_the_same_with_the_engine(
+    served: tuple[Api, psycopg.Connection], primary: Primary, folder: Path
+) -> None:
+    api, _ = served
+    trip = "{from_lon},{from_lat};{to_lon},{to_lat}?steps=true&depart_at={depart_at}".format(**WALK)
+    url = f"{api.url}/route/v1/safest/{trip}"
+    eventually(lambda: not is_up(api))
+    alone = httpx.get(url).json()
+    with engine(primary, "walks", folder, free_port()):
+        eventually(lambda: is_up(api))
+        before = searches(api, "engine")
+        assert httpx.get(url).json() == alone
+        assert searches(api, "engine") == before + 1
+
+
 def test_errors_are_the_same_with_the_engine(
     served: tuple[Api, psycopg.Connection], primary: Primary, folder: Path
 ) -> None:

@@ -74,7 +74,7 @@ def by_engine(connection: psycopg.Connection, engine: Engine, arguments: dict[st
     """Compute the API's response with the route engine. Return None if the engine cannot answer and
     PostgreSQL would have to search instead.
     """
-    plan, tell = "select routing.plan_walks(%s)::text", "select routing.tell_walks(%s, %s)"
+    plan, tell = "select routing.plan_walks(%s)::text", "select routing.tell_walks(%s, %s)::json"
     question = connection.execute(plan, [json.dumps(arguments)]).fetchone()[0]
     found = engine.answer(question.encode())
     if found == UNKNOWN:
@@ -91,6 +91,28 @@ def costs(answer: dict[str, Any]) -> list[float]:
     """Return each walk's cost, computed from its rounded figures."""
     walks = [feature["properties"] for feature in answer["features"]]
     return [walk["length_m"] + walk["best_for"] * walk["exposure"] for walk in walks]
+
+
+def test_a_brief_response_has_all_that_osrm_clients_get(city: psycopg.Connection) -> None:
+    engine = known(city)
+    tell = "select routing.tell_walks(%s, %s, b)::json from unnest('{f,t}'::boolean[]) as b"
+    compared = 0
+    for number, trip in enumerate(trips(city, 1)):
+        profile = ("safest", "balanced", "shortest")[number % 3]
+        trip |= {"guidance": {"profile": profile, "alternatives": False}}
+        trip |= {"max_detour": 0.02} if number % 2 else {}
+        [[question]] = city.execute("select routing.plan_walks(%s)::text", [json.dumps(trip)])
+        if (found := engine.answer(question.encode())) == UNKNOWN:
+            continue
+        [full], [brief] = city.execute(tell, [question, found.decode()])
+        assert brief["features"][0]["properties"]["steps"] is None
+        for [walk] in (full["features"], brief["features"]):
+            del walk["geometry"]
+            for unused in ("steps", "risky_stretches", "length_diff_m", "exposure_diff"):
+                del walk["properties"][unused]
+        assert brief == full
+        compared += 1
+    assert compared > PAIRS / 2
 
 
 def test_the_engine_computes_the_same_link_costs_as_the_database(city: psycopg.Connection) -> None:

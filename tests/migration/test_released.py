@@ -318,6 +318,17 @@ def test_place_search_finds_streets_and_crossings_imported_before_the_migration(
     assert place["emergency_number"]
 
 
+@only("9f1e343.dump")
+def test_stored_maps_get_the_junctions_that_an_import_gives(migrated: psycopg.Connection) -> None:
+    query = "select * from core.road_junctions order by vertex_id"
+    stored = migrated.execute(query).fetchall()
+    with migrated.transaction(force_rollback=True):
+        migrated.execute("create temporary table edges as table core.road_edges")
+        migrated.execute("delete from core.road_edges")
+        migrated.execute("insert into core.road_edges table edges")
+        assert stored == migrated.execute(query).fetchall() != []
+
+
 @only("6ff6b81.dump")
 def test_night_routes_avoid_woodland_trails_on_a_map_imported_before_the_migration(
     migrated: psycopg.Connection,

@@ -4,9 +4,8 @@ language plpgsql immutable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_last constant integer := cardinality(p_metres);
-    v_far_m constant float8 := greatest(p_metres[1], least(p_metres[v_last], p_metres[p_index] + p_span_m));
-    v_n constant integer := least(width_bucket(v_far_m, p_metres), v_last - 1);
+    v_far_m constant float8 := greatest(p_metres[1], least(p_metres[cardinality(p_metres)], p_metres[p_index] + p_span_m));
+    v_n constant integer := least(width_bucket(v_far_m, p_metres), cardinality(p_metres) - 1);
     v_share constant float8 := coalesce((v_far_m - p_metres[v_n]) / nullif(p_metres[v_n + 1] - p_metres[v_n], 0), 0);
     v_far constant point := p_points[v_n] + (p_points[v_n + 1] - p_points[v_n]) * point(v_share, 0);
 begin

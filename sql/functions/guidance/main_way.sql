@@ -4,21 +4,30 @@ create or replace function core.main_way(
 )
 language plpgsql immutable parallel safe security invoker
 set search_path = core, public, pg_temp
-set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
-    v_near constant core.walk_segment[] := p_segments[p_first:greatest(p_first, width_bucket(p_until_m, p_metres))];
+    v_last constant integer := least(cardinality(p_segments), greatest(p_first, width_bucket(p_until_m, p_metres)));
+    v_way_m float8;
+    v_score float8;
+    v_best float8 := '-infinity';
 begin
-    select w.name, w.kind, w.metres into name, kind, metres
-    from (
-        select
-            s.name, case when s.name is null then s.kind end as kind,
-            sum(least(s.length_m, p_until_m - s.starts_m)) as metres, min(s.starts_m) as starts_m
-        from unnest(v_near) as s
-        group by 1, 2
-    ) as w
-    order by w.metres * case when w.name is null then 1 else 2 end desc, w.starts_m
-    limit 1;
+    for v_n in p_first..v_last loop
+        continue when v_n > p_first and core.is_same_way(p_segments[v_n], p_segments[v_n - 1]);
+        v_way_m := 0;
+        for v_other in v_n..v_last loop
+            if core.is_same_way(p_segments[v_n], p_segments[v_other]) then
+                v_way_m := v_way_m + least(p_segments[v_other].length_m, p_until_m - p_metres[v_other]);
+            end if;
+        end loop;
+        v_score := case when p_segments[v_n].name is null then v_way_m else 2 * v_way_m end;
+        if v_score > v_best then
+            v_best := v_score;
+            name := p_segments[v_n].name;
+            kind := case when name is null then p_segments[v_n].kind end;
+            metres := v_way_m;
+        end if;
+        exit when v_way_m > 2 * (p_until_m - p_metres[p_first] - v_way_m);  -- No other way can win now.
+    end loop;
 end
 $$;
 

@@ -3,6 +3,7 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_before constant integer := coalesce(jsonb_array_length(p_maneuver.notes_before), 0);
     v_clause jsonb;
     v_clause_words text;
     v_words text;
@@ -10,14 +11,13 @@ begin
     if p_maneuver.type = 'arrive' then
         return concat(p_words ->> p_arrival, p_words ->> ('on the ' || p_maneuver.modifier));
     end if;
-    -- The empty object stands for the maneuver itself.
-    for v_clause in
-        select jsonb_array_elements(coalesce(p_maneuver.notes_before, '[]')
-            || case when p_maneuver.type = 'notification' then '[]' else '[{}]' end::jsonb || coalesce(p_maneuver.notes_after, '[]'))
-    loop
-        if v_clause <> '{}' then
+    -- Clause 0 is the maneuver itself. Its notes come before and after it.
+    for v_n in -v_before..coalesce(jsonb_array_length(p_maneuver.notes_after), 0) loop
+        if v_n <> 0 then
+            v_clause := case when v_n < 0 then p_maneuver.notes_before -> v_n else p_maneuver.notes_after -> v_n - 1 end;
             v_clause_words := format(p_words ->> (v_clause ->> 'phrase'), coalesce(v_clause ->> 'road', p_words ->> 'main road'));
         else
+            continue when p_maneuver.type = 'notification';
             v_clause_words := format(
                 p_words ->> case
                     when p_maneuver.modifier = 'uturn' then 'uturn'

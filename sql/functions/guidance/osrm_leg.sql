@@ -1,6 +1,4 @@
-create or replace function core.osrm_leg(
-    p_segments core.walk_segment[], p_destination point, p_is_last boolean, p_options jsonb, p_words jsonb
-) returns jsonb
+create or replace function core.osrm_leg(p_segments core.walk_segment[], p_steps text, p_annotations jsonb) returns text
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
@@ -10,32 +8,34 @@ declare
     v_starts_m constant float8 := p_segments[1].starts_m;
     v_ends_m constant float8 := v_end.starts_m + v_end.length_m;
     v_duration constant numeric := core.rounded(v_ends_m / core.walking_speed(), 0.1) - core.rounded(v_starts_m / core.walking_speed(), 0.1);
-    v_leg jsonb;
+    v_names text[] := '{}';
+    v_lengths_m float8[];
+    v_first integer := 1;
+    v_at integer;
+    v_longest integer[];
+    v_summary text;
+    v_annotation text;
 begin
-    v_leg := jsonb_build_object(
-        'distance', core.rounded(v_ends_m, 0.1) - core.rounded(v_starts_m, 0.1),
-        'duration', v_duration,
-        'weight', v_duration,
-        -- The summary names the two longest streets, in walking order. Replace < and >, because Leaflet Routing Machine
-        -- puts this text into the page as HTML, and anybody can name a street in OpenStreetMap.
-        'summary', (
-            select translate(coalesce(string_agg(l.name, ', ' order by l.starts_m), ''), '<>', '‹›')
-            from (
-                select s.name, min(s.starts_m) as starts_m from unnest(p_segments) as s
-                where s.name is not null
-                group by s.name
-                order by sum(s.length_m) desc, s.name
-                limit 2
-            ) as l),
-        'steps', case when (p_options ->> 'steps')::boolean
-            then core.osrm_steps(p_segments, p_destination, p_is_last, p_options, p_words) else '[]' end);
-    if p_options -> 'annotations' = '[]' then
-        return v_leg;
+    for v_n in 1..cardinality(p_segments) loop
+        continue when p_segments[v_n].name = p_segments[v_n + 1].name;
+        if p_segments[v_n].name is not null then
+            v_at := coalesce(array_position(v_names, p_segments[v_n].name), cardinality(v_names) + 1);
+            v_names[v_at] := p_segments[v_n].name;
+            v_lengths_m[v_at] := coalesce(v_lengths_m[v_at], 0) + coalesce(p_segments[v_n + 1].starts_m, v_ends_m) - p_segments[v_first].starts_m;
+        end if;
+        v_first := v_n + 1;
+    end loop;
+    -- The summary names the two longest streets, in walking order. Replace < and >, because Leaflet Routing Machine
+    -- puts this text into the page as HTML, and anybody can name a street in OpenStreetMap.
+    v_longest := array(select n from generate_subscripts(v_names, 1) as n order by v_lengths_m[n] desc, v_names[n] limit 2);
+    if v_longest[1] > v_longest[2] then
+        v_longest := array[v_longest[2], v_longest[1]];
     end if;
-    return v_leg || jsonb_build_object('annotation', (
-        select jsonb_object_agg(a.key, a.value)
-        from jsonb_each((
-            select jsonb_build_object(
+    v_summary := translate(concat_ws(', ', v_names[v_longest[1]], v_names[v_longest[2]]), '<>', '‹›');
+    if p_annotations <> '[]' then
+        select json_object_agg(a.key, a.value)::text into v_annotation
+        from json_each((
+            select json_build_object(
                 'distance', array_agg(core.rounded(s.length_m, 0.01)),
                 'duration', array_agg(core.rounded(s.length_m / core.walking_speed(), 0.01)),
                 'weight', array_agg(core.rounded(s.length_m / core.walking_speed(), 0.01)),
@@ -46,11 +46,15 @@ begin
                 'congestion', array_agg('unknown'::text))
             from unnest(p_segments) as s
         )) as a
-        where p_options -> 'annotations' ? a.key));
+        where p_annotations ? a.key;
+    end if;
+    return concat(
+        '{"distance":', core.rounded(v_ends_m, 0.1) - core.rounded(v_starts_m, 0.1), ',"duration":', v_duration, ',"weight":', v_duration,
+        ',"summary":', to_json(v_summary), ',"steps":', p_steps, ',"annotation":' || v_annotation, '}');
 end
 $$;
 
-comment on function core.osrm_leg(core.walk_segment[], point, boolean, jsonb, jsonb) is
-'Builds OSRM''s RouteLeg for the segments from one stop to the next. The arguments are those of core.osrm_steps.';
-revoke all on function core.osrm_leg(core.walk_segment[], point, boolean, jsonb, jsonb) from public;
-grant execute on function core.osrm_leg(core.walk_segment[], point, boolean, jsonb, jsonb) to saferoute_api;
+comment on function core.osrm_leg(core.walk_segment[], text, jsonb) is
+'Builds OSRM''s RouteLeg for the segments from one stop to the next, as JSON text. p_steps comes from core.osrm_steps, and p_annotations lists the annotations to include.';
+revoke all on function core.osrm_leg(core.walk_segment[], text, jsonb) from public;
+grant execute on function core.osrm_leg(core.walk_segment[], text, jsonb) to saferoute_api;

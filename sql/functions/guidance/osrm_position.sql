@@ -1,10 +1,10 @@
-create or replace function core.osrm_position(p_at point) returns numeric[]
-language sql immutable parallel safe security invoker
+create or replace function core.osrm_position(p_at point) returns text
+language sql stable parallel safe security invoker
 as $$
-select array[core.rounded(p_at[0], 0.000001), core.rounded(p_at[1], 0.000001)]
+select concat('[', core.rounded(p_at[0], 0.000001), ',', core.rounded(p_at[1], 0.000001), ']')
 $$;
 
 comment on function core.osrm_position(point) is
-'Returns a point as [lon, lat], rounded to 6 decimals. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns a point as the JSON text [lon,lat], rounded to 6 decimals. The function sets no search_path, so that PostgreSQL can inline it.';
 revoke all on function core.osrm_position(point) from public;
 grant execute on function core.osrm_position(point) to saferoute_api;

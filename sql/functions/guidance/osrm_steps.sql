@@ -1,109 +1,123 @@
 create or replace function core.osrm_steps(
-    p_segments core.walk_segment[], p_destination point, p_is_last boolean, p_options jsonb, p_words jsonb
-) returns jsonb
+    p_segments core.walk_segment[], p_ends geometry[], p_maneuvers core.maneuver[], p_goal text, p_options jsonb, p_words jsonb
+) returns text
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
-set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
-    v_maneuvers constant core.maneuver[] := core.walk_maneuvers(p_segments, p_destination);
-    v_goal constant text := case when p_is_last then 'destination' else 'stop' end;
-    v_end constant core.walk_segment := p_segments[cardinality(p_segments)];
-    -- Append a segment of zero length for the arrival step. The geometry of that step is the last position, repeated.
-    v_segments constant core.walk_segment[] := p_segments || (
-        v_end.to_at, v_end.to_at, v_end.starts_m + v_end.length_m, 0, v_end.name, v_end.kind, v_end.risk, 0, null, null, null, null,
-        v_end.is_fast
-    )::core.walk_segment;
+    -- A maneuver that follows within this distance is announced together with the one before it.
+    v_soon_m constant float8 := 40;
+    v_count constant integer := cardinality(p_maneuvers);
+    v_form constant text := p_options ->> 'geometries';
+    v_has_banners constant boolean := p_options ->> 'banner_instructions' = 'true';
+    v_has_voice constant boolean := p_options ->> 'voice_instructions' = 'true';
+    v_arrived constant text := core.maneuver_words(p_words, p_maneuvers[v_count], 'at ' || p_goal);
+    v_segment core.walk_segment := p_segments[cardinality(p_segments)];
+    v_clauses text[];
     v_this core.maneuver;
     v_next core.maneuver;
-    v_own core.walk_segment[];
-    v_starts_m float8;
-    v_ends_m float8;
-    v_distance numeric;
-    v_duration numeric;
-    v_sums record;
-    v_banner text;
-    v_step jsonb;
-    v_steps jsonb[] := '{}';
+    v_at point;
+    v_last integer;
+    v_starts_m numeric;
+    v_starts_s numeric;
+    v_ends_m numeric := core.rounded(p_segments[1].starts_m, 0.1);
+    v_ends_s numeric := core.rounded(p_segments[1].starts_m / core.walking_speed(), 0.1);
+    v_until_m float8;
+    v_known_m float8;
+    v_exposure_m float8;
+    v_isolated_m float8;
+    v_fast_m float8;
+    v_unmarked integer;
+    v_in integer;
+    v_out integer;
+    v_bearings integer[];
+    v_intersections text;
+    v_line geometry;
+    v_banner_clause text;
+    v_banner json;
+    v_steps text[];
 begin
-    for v_n in 1..cardinality(v_maneuvers) loop
-        v_this := v_maneuvers[v_n];
-        v_next := v_maneuvers[least(v_n + 1, cardinality(v_maneuvers))];
-        v_own := v_segments[v_this.segment:greatest(v_this.segment, v_next.segment - 1)];
-        v_starts_m := v_own[1].starts_m;
-        v_ends_m := v_segments[v_next.segment].starts_m;
-        -- Round the start and the end, not their difference, so that the steps add up exactly to the leg.
-        v_distance := core.rounded(v_ends_m, 0.1) - core.rounded(v_starts_m, 0.1);
-        v_duration := core.rounded(v_ends_m / core.walking_speed(), 0.1) - core.rounded(v_starts_m / core.walking_speed(), 0.1);
-        select
-            -- A short known part says nothing about the rest of the step.
-            case when 2 * sum(s.length_m) filter (where s.risk is not null) >= sum(s.length_m)
-                then sum(s.length_m * s.risk) / nullif(sum(s.length_m) filter (where s.risk is not null), 0) end as risk,
-            sum(s.length_m * s.isolation) as isolated_m,
-            sum(s.length_m * s.is_fast::integer) as fast_m,
-            count(*) filter (where s.crossing <> 'marked') as unmarked_crossings,
-            jsonb_agg(core.osrm_intersection(
-                s.from_at, core.bearing(v_own[s.ordinality - 1].from_at, s.from_at), core.bearing(s.from_at, s.to_at), s.side_bearings
-            )) filter (where s.ordinality > 1 and s.side_bearings is not null) as passed
-        into v_sums
-        from unnest(v_own) with ordinality as s;
-
-        v_step := jsonb_build_object(
-            'name', coalesce(v_this.name, ''),
-            'mode', 'walking',
-            'driving_side', 'right',
-            'distance', v_distance,
-            'duration', v_duration,
-            'weight', v_duration,
-            'risk', core.rounded(v_sums.risk, 0.0001),
-            'isolated_m', core.rounded(v_sums.isolated_m, 0.1),
-            'fast_road_m', core.rounded(v_sums.fast_m, 0.1),
-            'unmarked_crossings', case when v_sums.fast_m is not null then v_sums.unmarked_crossings end,
-            'geometry', core.osrm_geometry(core.segments_line(v_own), p_options ->> 'geometries'),
-            'maneuver', jsonb_strip_nulls(jsonb_build_object(
-                'type', v_this.type,
-                'modifier', v_this.modifier,
-                'location', core.osrm_position(v_own[1].from_at),
-                'bearing_before', core.whole_bearing(v_this.bearing_before),
-                'bearing_after', core.whole_bearing(v_this.bearing_after),
-                'instruction', core.capitalised(core.maneuver_words(p_words, v_this, 'at ' || v_goal)))),
-            'intersections', jsonb_build_array(core.osrm_intersection(
-                v_own[1].from_at,
-                case when v_this.type <> 'depart' then v_this.bearing_before end,
-                case when v_this.type <> 'arrive' then v_this.bearing_after end,
-                v_own[1].side_bearings)) || coalesce(v_sums.passed, '[]'));
-
-        if (p_options ->> 'banner_instructions')::boolean then
-            v_banner := coalesce(
-                case when v_next.type <> 'arrive' and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
-                core.capitalised(core.maneuver_words(
-                    p_words, v_next, case when v_this.type = 'arrive' then 'at ' else 'banner ' end || v_goal)));
-            v_step := v_step || jsonb_build_object('bannerInstructions', jsonb_build_array(jsonb_build_object(
-                'distanceAlongGeometry', v_distance,
-                'primary', jsonb_strip_nulls(jsonb_build_object(
-                    'text', v_banner,
-                    'type', v_next.type,
-                    'modifier', v_next.modifier,
-                    'components', jsonb_build_array(jsonb_build_object('type', 'text', 'text', v_banner)))))));
-        end if;
-        if (p_options ->> 'voice_instructions')::boolean then
-            v_step := v_step || jsonb_build_object('voiceInstructions', case when v_this.type = 'arrive' then '[]' else
-                core.voice_instructions(
-                    p_words, p_options ->> 'voice_units', v_distance, v_ends_m, p_options -> 'warnings',
-                    case when v_n = 1 then core.maneuver_words(p_words, v_this, null) end,
-                    core.maneuver_words(p_words, v_next, 'near ' || v_goal),
-                    core.maneuver_words(p_words, v_next, 'at ' || v_goal),
-                    case when v_segments[v_maneuvers[v_n + 2].segment].starts_m < v_ends_m + 40 then
-                        core.maneuver_words(p_words, v_maneuvers[v_n + 2], 'near ' || v_goal) end)
-            end);
-        end if;
-        v_steps := v_steps || v_step;
+    -- Append a segment of zero length for the arrival step. The geometry of that step is the last position, repeated.
+    p_segments := p_segments || core.empty_segment(v_segment.to_at, v_segment.starts_m + v_segment.length_m, null, null, v_segment.is_fast);
+    p_ends := p_ends || p_ends[cardinality(p_ends):];
+    for v_n in 1..v_count loop
+        v_clauses[v_n] := core.maneuver_words(p_words, p_maneuvers[v_n], 'near ' || p_goal);
     end loop;
-    return to_jsonb(v_steps);
+
+    for v_n in 1..v_count loop
+        v_this := p_maneuvers[v_n];
+        v_next := p_maneuvers[least(v_n + 1, v_count)];
+        v_last := greatest(v_this.segment, v_next.segment - 1);
+        v_known_m := 0;
+        v_exposure_m := 0;
+        v_isolated_m := 0;
+        v_fast_m := null;
+        v_unmarked := 0;
+        v_intersections := null;
+        for v_own in v_this.segment..v_last loop
+            v_segment := p_segments[v_own];
+            if v_segment.risk is not null then
+                v_known_m := v_known_m + v_segment.length_m;
+                v_exposure_m := v_exposure_m + v_segment.length_m * v_segment.risk;
+            end if;
+            v_isolated_m := v_isolated_m + v_segment.length_m * v_segment.isolation;
+            v_fast_m := coalesce(coalesce(v_fast_m, 0) + v_segment.length_m * v_segment.is_fast::integer, v_fast_m);
+            if v_segment.crossing <> 'marked' then
+                v_unmarked := v_unmarked + 1;
+            end if;
+            continue when v_segment.side_bearings is null and v_own > v_this.segment;
+            v_in := core.whole_bearing(
+                180 + case when v_own > v_this.segment then p_segments[v_own - 1].bearing when v_n > 1 then v_this.bearing_before end);
+            v_out := core.whole_bearing(case when v_own > v_this.segment then v_segment.bearing when v_n < v_count then v_this.bearing_after end);
+            v_bearings := core.with_bearing(v_segment.side_bearings, coalesce(v_in, v_out));
+            v_bearings := core.with_bearing(v_bearings, coalesce(v_out, v_in));
+            v_intersections := coalesce(v_intersections || ',', '') || core.osrm_intersection(v_segment.from_at, v_bearings, v_in, v_out);
+        end loop;
+
+        -- Round the start and the end, not their difference, so that the steps add up exactly to the leg.
+        v_until_m := p_segments[v_next.segment].starts_m;
+        v_starts_m := v_ends_m;
+        v_starts_s := v_ends_s;
+        v_ends_m := core.rounded(v_until_m, 0.1);
+        v_ends_s := core.rounded(v_until_m / core.walking_speed(), 0.1);
+        v_at := p_segments[v_this.segment].from_at;
+        v_line := st_makeline(array[st_point(v_at[0], v_at[1], 4326)] || p_ends[v_this.segment:v_last]);
+        v_banner_clause := case v_count - v_n
+            when 0 then v_arrived
+            when 1 then core.maneuver_words(p_words, v_next, 'banner ' || p_goal)
+            else v_clauses[v_n + 1]
+        end;
+        v_banner := to_json(coalesce(
+            case when v_next.type <> 'arrive' and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
+            core.capitalised(v_banner_clause)));
+        v_steps[v_n] := concat(
+            '{"name":', to_json(coalesce(v_this.name, '')),
+            ',"mode":"walking","driving_side":"right","distance":', v_ends_m - v_starts_m,
+            ',"duration":', v_ends_s - v_starts_s,
+            ',"weight":', v_ends_s - v_starts_s,
+            -- A short known part says nothing about the rest of the step.
+            ',"risk":', case when v_known_m > 0 and 2 * v_known_m >= v_until_m - p_segments[v_this.segment].starts_m
+                then core.rounded(v_exposure_m / v_known_m, 0.0001)::text else 'null' end,
+            ',"isolated_m":', core.rounded(v_isolated_m, 0.1),
+            ',"fast_road_m":', coalesce(core.rounded(v_fast_m, 0.1)::text, 'null'),
+            ',"unmarked_crossings":', case when v_fast_m is null then 'null' else v_unmarked::text end,
+            ',"geometry":', core.osrm_geometry(v_line, v_form),
+            ',"maneuver":', core.osrm_maneuver(v_this, v_at, case when v_n = v_count then v_arrived else v_clauses[v_n] end),
+            ',"intersections":[', v_intersections, ']',
+            ',"bannerInstructions":' || case when v_has_banners then core.banner_instructions(v_next, v_banner, v_ends_m - v_starts_m) end,
+            ',"voiceInstructions":' || case when not v_has_voice then null when v_n = v_count then '[]' else core.voice_instructions(
+                p_words, p_options ->> 'voice_units', v_ends_m - v_starts_m, v_ends_m, p_options -> 'warnings',
+                case when v_n = 1 then v_clauses[1] end,
+                v_clauses[v_n + 1],
+                case when v_n = v_count - 1 then v_arrived else v_clauses[v_n + 1] end,
+                case when p_segments[p_maneuvers[v_n + 2].segment].starts_m < v_until_m + v_soon_m then v_clauses[v_n + 2] end) end,
+            '}');
+    end loop;
+    return '[' || array_to_string(v_steps, ',') || ']';
 end
 $$;
 
-comment on function core.osrm_steps(core.walk_segment[], point, boolean, jsonb, jsonb) is
-'Build OSRM''s steps for the segments of one leg. A step''s banners and announcements describe the maneuver at its end. p_options is the result of core.guidance_options plus "warnings", the isolated stretches to announce. p_words holds the phrases of the chosen language.';
-revoke all on function core.osrm_steps(core.walk_segment[], point, boolean, jsonb, jsonb) from public;
-grant execute on function core.osrm_steps(core.walk_segment[], point, boolean, jsonb, jsonb) to saferoute_api;
+comment on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) is
+'Build OSRM''s steps for the segments of one leg, as JSON text. A step''s banners and announcements describe the maneuver at its end. p_ends holds the end of each segment, and p_goal is "stop" or "destination". p_options is the result of core.guidance_options plus "warnings", the isolated stretches to announce. p_words holds the phrases of the chosen language.';
+revoke all on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) from public;
+grant execute on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) to saferoute_api;

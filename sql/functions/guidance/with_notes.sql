@@ -16,21 +16,31 @@ declare
     v_at integer := 1;
     v_last core.maneuver;
     v_next core.maneuver;
+    v_noted integer[];
 begin
+    for v_n in 1..cardinality(p_segments) loop
+        if p_segments[v_n].crossing is not null or p_segments[v_n].kind in ('steps', 'tunnel') then
+            v_noted := v_noted || v_n;
+        end if;
+    end loop;
+    if v_noted is null then
+        return p_maneuvers;
+    end if;
     for v_note in
         select k.segment, k.kind, jsonb_build_array(jsonb_build_object('phrase', 'take ' || k.kind)) as note
         from (
-            select s.ordinality::integer as segment, s.kind,
-                s.starts_m - lag(s.starts_m + s.length_m) over (partition by s.kind order by s.ordinality) as gap_m
-            from unnest(p_segments) with ordinality as s
-            where s.kind in ('steps', 'tunnel') and s.length_m > 0
+            select n as segment, p_segments[n].kind,
+                p_metres[n] - lag(p_metres[n + 1]) over (partition by p_segments[n].kind order by n) as gap_m
+            from unnest(v_noted) as n
+            where p_segments[n].kind in ('steps', 'tunnel') and p_segments[n].length_m > 0
         ) as k
         where k.gap_m is null or k.gap_m > v_landing_m
         union all
-        select s.ordinality::integer, null, jsonb_build_array(jsonb_build_object(
-            'phrase', case s.crossing when 'forbidden' then 'cross without a crossing' else 'cross' end, 'road', s.crossed_road))
-        from unnest(p_segments) with ordinality as s
-        where s.crossing is not null
+        select n, null, jsonb_build_array(jsonb_build_object(
+            'phrase', case p_segments[n].crossing when 'forbidden' then 'cross without a crossing' else 'cross' end,
+            'road', p_segments[n].crossed_road))
+        from unnest(v_noted) as n
+        where p_segments[n].crossing is not null
         order by 1, 2 nulls first
     loop
         while v_found[v_at + 1].segment <= v_note.segment loop

@@ -1,4 +1,4 @@
-create or replace function routing.tell_walks(p_question json, p_found json) returns json
+create or replace function routing.tell_walks(p_question json, p_found json, p_is_brief boolean default false) returns text
 language plpgsql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
@@ -9,15 +9,15 @@ begin
     return (
         select core.tell_walks(
             v_trip, array(select w from json_populate_recordset(null::core.found_walk, p_found) as w),
-            q.asked, q.max_detour, q.guidance)
+            q.asked, q.max_detour, q.guidance, p_is_brief)
         from json_to_record(p_question) as q (version text, asked float8[], max_detour float8, guidance jsonb)
         inner join core.network_versions as v on v.city_id = v_trip.city_id and v.version = q.version
     );
 end
 $$;
 
-alter function routing.tell_walks(json, json) owner to saferoute_api;
-comment on function routing.tell_walks(json, json) is
-'Build the response of api.safe_routes from a request of routing.plan_walks and the route engine''s result. Returns null if this server''s network version differs from the engine''s.';
-revoke all on function routing.tell_walks(json, json) from public;
-grant execute on function routing.tell_walks(json, json) to authenticator, saferoute_tasks;
+alter function routing.tell_walks(json, json, boolean) owner to saferoute_api;
+comment on function routing.tell_walks(json, json, boolean) is
+'Build the response of api.safe_routes, as JSON text, from a request of routing.plan_walks and the route engine''s result. Returns null if this server''s network version differs from the engine''s. See core.tell_walks for p_is_brief.';
+revoke all on function routing.tell_walks(json, json, boolean) from public;
+grant execute on function routing.tell_walks(json, json, boolean) to authenticator, saferoute_tasks;

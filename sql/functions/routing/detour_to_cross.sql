@@ -3,10 +3,9 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_walk core.found_walk;
+    v_walk constant core.found_walk := core.most_cautious_walk(p_found);
     v_shortest_m constant float8 := (select min(w.length_m) from unnest(p_found) as w);
 begin
-    select w.* into v_walk from unnest(p_found) as w order by w.aversion desc limit 1;
     if core.forbidden_crossings(core.walk_crossings(v_walk.edge_ids, v_walk.from_fractions, v_walk.to_fractions))
         >= core.forbidden_crossings(p_route.unmarked_crossings) then
         return p_max_detour;

@@ -1,6 +1,7 @@
 create or replace function core.line_safety(p_city core.cities, p_line geometry, p_at timestamptz) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
 as $$
 declare
     -- After dark, isolation lowers the score by the larger of two fractions. The first is the isolated metres divided

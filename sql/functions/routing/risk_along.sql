@@ -5,13 +5,19 @@ returns table (
 )
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
-set plan_cache_mode = 'force_custom_plan'
+set plan_cache_mode = 'force_generic_plan'
+-- Force index scans, because the cached plan may have been made while the tables were still small.
+set enable_seqscan = 'off'
 set max_parallel_workers_per_gather = '0'
 set jit = 'off'
 as $$
 declare
     v_samples constant integer := 4;
     v_reach_m constant float8 := 30;
+    -- Most lines follow the streets. A link that is this close is the nearest of all, so the others need no projection.
+    v_close_m constant float8 := 2;
+    -- Hold the risk factors in a variable, because a join would copy those of all neighbourhoods for each sample.
+    v_terms constant record := core.risk_terms(p_city.city_id, p_at);
     v_length_m constant float8 := st_length(p_line::geography);
     v_line constant geometry := core.line_in_metres(p_line, p_city.utm_srid);
 begin
@@ -21,7 +27,7 @@ begin
         from generate_series(0, ceil(v_length_m / 100)::integer - 1) as s (segment)
     ),
 
-    samples as (
+    samples as materialized (
         select s.segment, s.from_m + k.k * w.length_m as starts_m, w.length_m,
             st_lineinterpolatepoint(v_line, least(1, (s.from_m + (k.k + 0.5) * w.length_m) / v_length_m)) as at
         from segments as s
@@ -31,7 +37,7 @@ begin
 
     risks as (
         select
-            s.segment, avg(coalesce(n.risk, t.mean_risk)) as risk, avg(coalesce(n.is_known, 0)) as known_share,
+            s.segment, avg(coalesce(n.risk, v_terms.mean_risk)) as risk, avg(coalesce(n.is_known, 0)) as known_share,
             sum(s.length_m * n.is_fast::integer) as fast_m,
             array_agg((
                 s.starts_m, s.length_m, s.length_m * coalesce(n.isolation, 1), n.street,
@@ -40,17 +46,16 @@ begin
             -- A sample away from every way is on open ground and counts as isolated, unless it lies outside the map.
             filter (where coalesce(n.isolation > 0, st_intersects(p_city.walkable_bounds, st_transform(s.at, 4326)))) as isolated_legs
         from samples as s
-        cross join core.risk_terms(p_city.city_id, p_at) as t
         left join lateral (
             select
-                core.assumed_risk(l, t.all_factors, t.street_factors, t.mean_risk) as risk,
+                core.assumed_risk(l, v_terms.all_factors, v_terms.street_factors, v_terms.mean_risk) as risk,
                 core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.isolation, e.isolation_reason,
                 (l.all_density is not null)::integer as is_known, l.is_fast
-            from core.road_links as l inner join core.road_edges as e on e.edge_id = l.edge_id
-            where l.city_id = p_city.city_id and l.bounds && box(st_expand(s.at, v_reach_m))
-            -- Treat a tunnel as 10 m farther away, because a line that passes over one more likely follows the street
-            -- above.
-            order by st_distance(st_transform(e.geom, p_city.utm_srid), s.at) + case when e.level < 0 then 10 else 0 end
+            -- Without "+ 0", the planner would search for the link once for each of the two tables.
+            from core.road_links as l inner join core.road_edges as e on e.edge_id = l.edge_id + 0
+            where l.edge_id = coalesce(
+                (select c.edge_id from core.nearest_link(p_city.city_id, p_city.utm_srid, s.at, v_close_m) as c where c.distance_m < v_close_m),
+                (select c.edge_id from core.nearest_link(p_city.city_id, p_city.utm_srid, s.at, v_reach_m) as c))
             limit 1
         ) as n on true
         group by s.segment

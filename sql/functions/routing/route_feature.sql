@@ -1,15 +1,16 @@
 create or replace function core.route_feature(
-    p_route core.offered_walk, p_shortest core.offered_walk, p_risky_stretches json, p_isolated_stretches json, p_warning text
-) returns json
-language plpgsql immutable parallel safe security invoker
+    p_route core.offered_walk, p_shortest core.offered_walk, p_risky_stretches json, p_isolated_stretches json, p_warning text,
+    p_guidance text, p_is_brief boolean
+) returns text
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return json_build_object(
-        'type', 'Feature',
+    return concat(
+        '{"type":"Feature","geometry":',
         -- The tolerance (0.1 mm) also removes vertices that differ only by the projection's rounding errors.
-        'geometry', st_asgeojson(st_removerepeatedpoints(p_route.line, 1e-9), 6)::json,
-        'properties', json_build_object(
+        case when p_is_brief then 'null' else st_asgeojson(st_removerepeatedpoints(p_route.line, 1e-9), 6) end,
+        ',"properties":', core.open_object(json_build_object(
             'label', core.route_label(p_route),
             'warning', p_warning,
             'aversion', p_route.aversions[1],
@@ -36,13 +37,14 @@ begin
                 when p_route.unmarked_crossings <> '{}' then core.forbidden_crossings(p_route.unmarked_crossings)
                 when p_route.fast_m is not null then 0
             end,
-            'method', 'least sum of length * (1 + aversion * (risk + penalties for traffic, and for isolation after dark)): what Dijkstra''s algorithm finds over the whole city',
-            'steps', core.route_steps(p_route),
-            'risky_stretches', p_risky_stretches));
+            'method', 'least sum of length * (1 + aversion * (risk + penalties for traffic, and for isolation after dark)): what Dijkstra''s algorithm finds over the whole city')),
+        ',"steps":', case when p_is_brief then 'null' else core.route_steps(p_route) end,
+        ',"risky_stretches":', p_risky_stretches,
+        ',"guidance":' || p_guidance, '}}');
 end
 $$;
 
-comment on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text) is
-'Returns the GeoJSON feature of a route, with coordinates to 6 decimals (0.1 m). length_diff_m and exposure_diff are relative to p_shortest, and null if that is null.';
-revoke all on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text) from public;
-grant execute on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text) to saferoute_api;
+comment on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text, text, boolean) is
+'Returns the GeoJSON feature of a route as JSON text, with coordinates to 6 decimals (0.1 m). length_diff_m and exposure_diff are relative to p_shortest, and null if that is null. p_guidance comes from core.osrm_route, or is null. A brief feature has no geometry and no steps.';
+revoke all on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text, text, boolean) from public;
+grant execute on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text, text, boolean) to saferoute_api;

@@ -1,5 +1,6 @@
 create or replace function core.routes_of(
-    p_city core.cities, p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8
+    p_city core.cities, p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8,
+    p_is_guided boolean, p_only float8 default null
 ) returns core.offered_walk[]
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -13,11 +14,13 @@ declare
     -- Hold the risk factors in variables, because a join would copy the factors of all neighbourhoods for each leg.
     v_here constant record := core.risk_terms(v_city_id, p_trip.depart_at);
     v_there record := v_here;
+    v_routes core.offered_walk[];
+    v_crossing core.road_crossing;
 begin
     if p_trip.to_city_id <> v_city_id then
         v_there := core.risk_terms(p_trip.to_city_id, p_trip.depart_at);
     end if;
-    return (
+    v_routes := (
         select array_agg(r.route order by w.aversions)
         from (
             select
@@ -25,6 +28,7 @@ begin
                 (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
             from core.fitting_walks(p_found, p_aversions, p_max_detour) as f
             group by (f.walk).edge_ids, (f.walk).from_fractions, (f.walk).to_fractions
+            having p_only is null or bool_or(f.aversion = p_only or f.aversion >= all(p_aversions))
         ) as w
         -- Process one walk at a time. Its legs (one for each road link) then arrive in order, need no sort, and are
         -- read only once for all of the walk's totals. `offset 0` keeps an expression from being computed again
@@ -33,7 +37,9 @@ begin
             with legs as (
                 select
                     u.leg, l.city_id, core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.is_lit,
-                    e.isolation, e.isolation_reason, l.is_fast,
+                    e.isolation, e.isolation_reason, l.is_fast, e.edge_id, coalesce(e.name, e.sidewalk_of) as name,
+                    case when e.is_sidewalk then 'sidewalk' when e.level < 0 and e.highway <> 'steps' then 'tunnel' else e.highway end as kind,
+                    case u.from_fraction when 0 then e.source when 1 then e.target end as vertex_id,
                     e.road_contacts is not null as has_contacts, l.base_penalty + l.crossing_penalty > 0 as has_penalty,
                     abs(u.to_fraction - u.from_fraction) * e.length_m as length_m, l.all_density is not null as is_known,
                     case
@@ -101,22 +107,32 @@ begin
                 array_agg((b.starts_m, b.length_m, b.length_m * b.isolation, b.street, b.isolation_reason, b.geom)::core.isolated_leg)
                 filter (where b.isolation > 0),
                 sum(b.length_m * b.is_fast::integer),
-                -- Only the edges that meet a main road are read again, and only if one of them has a penalty.
-                case when bool_or(b.has_contacts and b.has_penalty) then array(
-                    select c
-                    from unnest(core.crossings_of_legs(
-                        w.edge_ids, w.from_fractions, w.to_fractions,
-                        array_agg(b.leg) filter (where b.has_contacts), array_agg(b.starts_m) filter (where b.has_contacts))) as c
-                    where c.crossing <> 'marked'
-                ) end
+                -- The loop below fills in the unmarked crossings.
+                case when bool_or(b.has_contacts and b.has_penalty) then '{}'::core.road_crossing[] end,
+                -- Only the edges that meet a main road are read again, and only for guidance or if one has a penalty.
+                case when bool_or(b.has_contacts and (b.has_penalty or p_is_guided)) then core.crossings_of_legs(
+                    w.edge_ids, w.from_fractions, w.to_fractions,
+                    array_agg(b.leg) filter (where b.has_contacts), array_agg(b.starts_m) filter (where b.has_contacts)) end,
+                array_agg((
+                    b.edge_id, b.length_m, b.isolation, b.vertex_id, case when b.is_known then b.risk end, b.is_fast, b.name, b.kind, b.geom
+                )::core.walk_piece) filter (where p_is_guided and b.length_m > 0)
             )::core.offered_walk as route
             from turned as b
         ) as r
     );
+    for v_n in 1..coalesce(cardinality(v_routes), 0) loop
+        continue when v_routes[v_n].unmarked_crossings is null;
+        foreach v_crossing in array v_routes[v_n].crossings loop
+            if v_crossing.crossing <> 'marked' then
+                v_routes[v_n].unmarked_crossings := v_routes[v_n].unmarked_crossings || v_crossing;
+            end if;
+        end loop;
+    end loop;
+    return v_routes;
 end
 $$;
 
-comment on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8) is
-'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. A step begins where the street changes or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
-revoke all on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8) from public;
-grant execute on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8) to saferoute_api;
+comment on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) is
+'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. With p_is_guided, the routes also have the pieces and crossings that guidance is made from. If p_only is one of p_aversions, only its route and the most cautious one are computed. A step begins where the street changes or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
+revoke all on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) from public;
+grant execute on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) to saferoute_api;

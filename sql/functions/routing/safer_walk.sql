@@ -5,13 +5,14 @@ as $$
 declare
     -- A walk beyond the detour limit is worth mentioning only if it at least halves the exposure.
     v_much constant float8 := 0.5;
-    v_walk core.found_walk;
+    v_walk constant core.found_walk := core.most_cautious_walk(p_found);
     v_sums record;
 begin
-    select w.* into v_walk from unnest(p_found) as w order by w.aversion desc limit 1;
-    if v_walk.aversion <= (select max(r.best_for) from unnest(p_routes) as r) then
-        return null;
-    end if;
+    for v_n in 1..cardinality(p_routes) loop
+        if v_walk.aversion <= p_routes[v_n].best_for then
+            return null;
+        end if;
+    end loop;
     v_sums := core.walk_exposure(v_walk, p_trip.depart_at);
     if v_sums.exposure_m > v_much * (select min(r.exposure_m) from unnest(p_routes) as r) then
         return null;

@@ -1,6 +1,7 @@
 create or replace function core.tell_walks(
-    p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8, p_guidance jsonb
-) returns json
+    p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8, p_guidance jsonb,
+    p_is_brief boolean default false
+) returns text
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -10,42 +11,51 @@ declare
     v_clock constant timestamp := p_trip.depart_at at time zone v_city.time_zone;
     v_trip core.trip := p_trip;
     v_found core.found_walk[] := p_found;
-    v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour);
+    v_is_guided constant boolean := p_guidance is not null;
+    -- If one walk is wanted, describe only that and the most cautious one, on which the notices depend. Without crime
+    -- data, the choice of the walk depends on the shortest one as well.
+    v_only constant float8 := case
+        when p_is_brief and p_guidance ->> 'alternatives' = '0' and v_period is not null
+            and core.profile_aversion(p_guidance) = any(p_aversions) then core.profile_aversion(p_guidance)
+    end;
+    v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour, v_is_guided, v_only);
     v_max_detour float8 := p_max_detour;
     v_longest_m float8;
-    v_stretches json[];
-    v_isolated record;
     v_safer json;
     v_notice text;
-    v_warnings text[] := '{}';
     v_is_known boolean;
-    v_is_risky boolean;
-    v_features json[] := '{}';
-    v_answer json;
+    v_told record;
 begin
     if v_trip.is_dark is not true then
         for v_n in 1..cardinality(v_routes) loop
             v_longest_m := greatest(v_longest_m, v_routes[v_n].length_m);
         end loop;
+        if v_only is not null then
+            select max((f.walk).length_m) into v_longest_m from core.fitting_walks(p_found, p_aversions, p_max_detour) as f;
+        end if;
         -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
         -- walk turns out to end after sunset.
         v_trip.is_dark := core.is_dark(st_startpoint(v_routes[1].line), v_trip.depart_at, v_longest_m);
         if v_trip.is_dark then
             v_found := core.find_walks(v_trip, p_aversions, p_max_detour);
-            v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, p_max_detour);
+            v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, p_max_detour, v_is_guided);
         end if;
     end if;
     -- The usual limit on detours must not lead anybody across a road at crossing=no.
     if p_max_detour = core.usual_detour() and core.forbidden_crossings(v_routes[cardinality(v_routes)].unmarked_crossings) > 0 then
         v_max_detour := core.detour_to_cross(v_found, v_routes[cardinality(v_routes)], p_max_detour);
-        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour);
+        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
+    end if;
+    -- The other walks matter after all if a much safer walk was too long, because it is compared with each of them, or
+    -- if they may be the only ones that crime data covers.
+    if v_only is not null and (not core.has_known_risk(v_routes[1]) or core.safer_walk(v_trip, v_found, v_routes) is not null) then
+        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
     end if;
     for v_n in 1..cardinality(v_routes) loop
         v_is_known := v_is_known or core.has_known_risk(v_routes[v_n]);
-        v_is_risky := v_is_risky or v_routes[v_n].risky_legs is not null;
     end loop;
     if v_is_known is not true then
-        v_routes := core.routes_without_risk(v_city, v_trip, v_found, p_aversions, v_max_detour);
+        v_routes := core.routes_without_risk(v_city, v_trip, v_found, v_routes, p_aversions, v_max_detour, v_is_guided);
         v_notice := 'No source of crime data covers this walk: its risk is unknown.';
     else
         v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
@@ -56,22 +66,8 @@ begin
     if not v_city.has_traffic_tags then
         v_notice := nullif(concat_ws(' ', v_notice, core.traffic_notice(v_found, v_routes[cardinality(v_routes)])), '');
     end if;
-    -- Skip this query if no walk has a risky stretch. That is the usual case, and the query is just as slow when it
-    -- finds nothing.
-    if v_is_risky then
-        v_stretches := core.risky_stretches(v_routes);
-    end if;
-    for v_n in 1..cardinality(v_routes) loop
-        v_isolated := core.isolated_stretches(v_routes[v_n].isolated_legs, v_routes[v_n].isolated_m, v_trip.is_dark);
-        v_warnings[v_n] := core.walk_warning(v_routes[v_n], v_isolated.summary);
-        if v_trip.is_dark and v_n = cardinality(v_routes) and v_isolated.summary is not null then
-            v_warnings[v_n] := concat_ws(' ', v_warnings[v_n], core.way_round(v_trip, v_found, v_routes[v_n]));
-        end if;
-        v_features[v_n] := core.route_feature(
-            v_routes[v_n], case when v_routes[1].aversions[1] = 0 then v_routes[1] end, coalesce(v_stretches[v_n], '[]'),
-            v_isolated.stretches, v_warnings[v_n]);
-    end loop;
-    v_answer := json_build_object(
+    v_told := core.route_features(v_city, v_trip, v_found, v_routes, p_guidance, p_is_brief);
+    return concat(core.open_object(json_build_object(
         'type', 'FeatureCollection',
         'city', v_city.name,
         'time_zone', v_city.time_zone,
@@ -84,16 +80,14 @@ begin
         'walking_speed_mps', core.walking_speed(),
         'start_distance_m', round(p_trip.from_distance_m::numeric, 1),
         'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
-        -- core.with_guidance chooses the walks to return, and then adds their warnings itself.
-        'notice', case when p_guidance is null then nullif(array_to_string(array_prepend(v_notice, v_warnings), ' '), '') else v_notice end,
-        'max_detour', v_max_detour,
+        'notice', nullif(concat_ws(' ', v_notice, v_told.warnings), ''),
         'much_safer_walk', v_safer,
-        'features', v_features);
-    return case when p_guidance is null then v_answer else core.with_guidance(v_answer, v_trip, v_found, p_guidance) end;
+        'max_detour', v_max_detour
+    )), ',"features":[', v_told.features, ']', ',"waypoints":' || v_told.waypoints, '}');
 end
 $$;
 
-comment on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb) is
-'Build the response of api.safe_routes, a GeoJSON FeatureCollection, from a trip and the walks found for it. p_guidance comes from core.guidance_options.';
-revoke all on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb) from public;
-grant execute on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb) to saferoute_api;
+comment on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) is
+'Build the response of api.safe_routes, a GeoJSON FeatureCollection as JSON text, from a trip and the walks found for it. p_guidance comes from core.guidance_options. A brief response is for /route/v1, which shows neither the geometry, steps and risky stretches of a feature nor its differences from the shortest walk, so these are not computed.';
+revoke all on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) from public;
+grant execute on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) to saferoute_api;

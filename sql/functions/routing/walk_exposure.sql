@@ -3,6 +3,7 @@ create or replace function core.walk_exposure(
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
 as $$
 begin
     with terms as materialized (

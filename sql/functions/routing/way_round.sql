@@ -3,9 +3,8 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_walk core.found_walk;
+    v_walk constant core.found_walk := core.most_cautious_walk(p_found);
 begin
-    select w.* into v_walk from unnest(p_found) as w order by w.aversion desc limit 1;
     if v_walk.aversion <= p_route.best_for or (core.walk_exposure(v_walk, p_trip.depart_at)).isolated_m > p_route.isolated_m / 2 then
         return null;
     end if;

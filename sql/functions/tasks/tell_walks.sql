@@ -3,7 +3,7 @@ language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 select coalesce(
-    case when p_found is not null then routing.tell_walks(p_question, p_found) end,
+    case when p_found is not null then routing.tell_walks(p_question, p_found)::json end,
     (
         select api.safe_routes(t.from_lon, t.from_lat, t.to_lon, t.to_lat, t.depart_at)
         from json_to_record(core.route_trip(p_route, p_at))

@@ -1,7 +1,7 @@
 -- Tests the turn-by-turn guidance in the response of safe_routes, which has the format of a Route object of the OSRM
 -- routing engine. Covers its options, legs, annotations and instructions.
 begin;
-select plan(44);
+select plan(46);
 
 select tests.add_streets();
 
@@ -171,6 +171,13 @@ select is(
     '<speak>Turn right onto &lt;i&gt;&amp;.</speak>', 'names are escaped in SSML'
 );
 
+update core.road_edges set name = e'"}\\\n%s';
+select is(
+    pg_temp.safest('{}', '.legs.steps[0].maneuver.instruction'), e'Head east on "}\\\n%s',
+    'the response is valid JSON if every name has quotes, braces, backslashes and line breaks'
+);
+
+select throws_ok($$select pg_temp.ask('{"annotations": "risk,"}')$$, 'SR179', null, 'a list of annotations must not end with a comma');
 select throws_ok($$select pg_temp.ask('[]')$$, 'SR179', null, 'a JSON array is rejected as guidance options');
 select throws_ok($$select pg_temp.ask('{"colour": "red"}')$$, 'SR179', null, 'an unknown option is rejected');
 select throws_ok($$select pg_temp.ask('{"steps": "yes"}')$$, 'SR179', null, 'an unknown option value is rejected');

@@ -1,0 +1,71 @@
+create or replace function core.route_features(
+    p_city core.cities, p_trip core.trip, p_found core.found_walk[], p_routes core.offered_walk[], p_guidance jsonb, p_is_brief boolean,
+    out features text, out warnings text, out waypoints text
+)
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
+as $$
+declare
+    v_aversion constant float8 := core.profile_aversion(p_guidance);
+    v_chosen integer[];
+    v_number integer;
+    v_route core.offered_walk;
+    v_is_risky boolean;
+    v_stretches json[];
+    v_isolated record;
+    v_warning text;
+    v_words jsonb;
+    v_snapped record;
+    v_guidance text;
+begin
+    for v_n in 1..cardinality(p_routes) loop
+        v_chosen[v_n] := v_n;
+        v_is_risky := v_is_risky or p_routes[v_n].risky_legs is not null;
+    end loop;
+    -- Skip this query if no walk has a risky stretch. That is the usual case, and the query is just as slow when it
+    -- finds nothing.
+    if v_is_risky and not p_is_brief then
+        v_stretches := core.risky_stretches(p_routes);
+    end if;
+    if v_aversion is not null and cardinality(p_routes) > 1 then
+        -- Begin with the route for the requested risk aversion. If there is no such route, as in a city without crime
+        -- data, take the next more cautious route.
+        v_chosen := array(
+            select n from unnest(v_chosen) as n
+            cross join lateral (select p_routes[n].aversions[cardinality(p_routes[n].aversions)]) as w (highest)
+            order by w.highest < v_aversion, abs(w.highest - v_aversion), n);
+    end if;
+    if p_guidance is not null then
+        v_chosen := v_chosen[:1 + (p_guidance ->> 'alternatives')::integer];
+        select jsonb_object(array_agg(p.phrase), array_agg(p.words)) into v_words
+        from core.guidance_phrases as p
+        where p.language = p_guidance ->> 'language';
+        v_snapped := core.osrm_waypoints(p_trip, p_city.utm_srid, p_guidance);
+        waypoints := v_snapped.waypoints;
+    end if;
+
+    foreach v_number in array v_chosen loop
+        v_route := p_routes[v_number];
+        v_isolated := core.isolated_stretches(v_route.isolated_legs, v_route.isolated_m, p_trip.is_dark);
+        v_warning := core.walk_warning(v_route, v_isolated.summary);
+        if p_trip.is_dark and v_number = cardinality(p_routes) and v_isolated.summary is not null then
+            v_warning := concat_ws(' ', v_warning, core.way_round(p_trip, p_found, v_route));
+        end if;
+        warnings := nullif(concat_ws(' ', warnings, v_warning), '');
+        if p_guidance is not null then
+            v_guidance := core.osrm_route(
+                p_trip, v_route, v_snapped.stops,
+                p_guidance || jsonb_build_object('warnings', case when p_trip.is_dark then v_isolated.stretches else '[]' end), v_words);
+        end if;
+        features := coalesce(features || ',', '') || core.route_feature(
+            v_route, case when p_routes[1].aversions[1] = 0 then p_routes[1] end, coalesce(v_stretches[v_number], '[]'),
+            v_isolated.stretches, v_warning, v_guidance, p_is_brief);
+    end loop;
+end
+$$;
+
+comment on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) is
+'Returns the GeoJSON features of the routes as JSON text, separated by commas, and their warnings. With p_guidance (core.guidance_options), it returns only as many routes as were requested, the profile''s route first, each with its guidance, and OSRM''s waypoints. See core.tell_walks for p_is_brief.';
+revoke all on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) from public;
+grant execute on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) to saferoute_api;
