@@ -7,16 +7,11 @@ pgRouting's Dijkstra to check that the walks are optimal.
 import argparse
 import json
 import math
-import os
 import random
 import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass, field
-from datetime import UTC, datetime
 from pathlib import Path
 from statistics import mean, median, quantiles
 from typing import Any
@@ -26,83 +21,57 @@ import psycopg
 from rich.console import Console
 from rich.progress import track
 
-from bench.cluster import bench_server
-from bench.report import REPOSITORY, Result, update_result
-from bench.routing import large, large_map, services
-from bench.routing.crimes import load_crimes
+from bench.report import Result, update_result
+from bench.routing import guided, large, large_map, services
 from bench.routing.oracle import least_cost
-from ops.streets import command as osm
+from bench.routing.peer import PEER, ask_valhalla, valhalla_peer
+from bench.routing.trips import (
+    AT,
+    GOAL_DISTANCE_M,
+    GOAL_PAIRS,
+    PAIRS,
+    PORTO,
+    SEED,
+    Trip,
+    choose_trips,
+    porto,
+)
 from routing import reader
 from routing.engine import UNKNOWN, Engine
 from routing.network import Network
-from tests.support.serving import raise_limits
 
 HERE = Path(__file__).parent
-SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
-PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
 DISTANCES_M = (500, 1000, 2000, 5000, 10_000)
-GOAL_DISTANCE_M = 2000
-PAIRS, ROUNDS, SEED = 40, 5, 20141205
-# Use more pairs at GOAL_DISTANCE_M. With only 40, the 95th percentile would be just the third
-# slowest pair.
-GOAL_PAIRS = 100
+ROUNDS = 5
 IMPORT_ROUNDS, PORTOS_IN_A_ROW = 3, 5
 AVERSIONS = (0, 3, 12)
-AT = datetime(2014, 12, 5, 22, tzinfo=UTC)
-PEER = "Valhalla pedestrian, shortest"
 SEARCH, WHOLE = "search, aversion", "three described walks over HTTP"
-Position = tuple[float, float]
 PROGRESS = Console(stderr=True)
-
-
-@dataclass
-class Trip:
-    """A pair of positions and its measurements, in milliseconds and metres."""
-
-    start: Position
-    end: Position
-    distance_m: int
-    questions: dict[int, bytes] = field(default_factory=dict)
-    """The request to the route engine for each aversion (the weight of risk against length)."""
-    valhalla_ms: list[float] = field(default_factory=list)
-    ours_ms: dict[str, list[float]] = field(default_factory=dict)
-    valhalla_m: float | None = None
-    ours_m: float | None = None
-
-    def arguments(self, *aversions: float) -> dict[str, Any]:
-        """Return the arguments of `safe_routes` for this trip."""
-        names = ("from_lon", "from_lat", "to_lon", "to_lat")
-        ends = dict(zip(names, (*self.start, *self.end), strict=True))
-        return ends | {"depart_at": AT.isoformat(), "aversions": aversions}
 
 
 def walks() -> list[Result]:
     """Measure the speed and quality of route searches, and their speed in a larger city."""
-    with bench_server() as server, tempfile.TemporaryDirectory() as folder:
-        osm.load(server.conninfo("saferoute_owner"), PORTO, "Porto")
-        with psycopg.connect(server.conninfo(), autocommit=True) as connection:
-            load_crimes(connection, 100_000, SEED)
-            raise_limits(connection)
-            trips = [trip for d in DISTANCES_M for trip in choose_trips(connection, d)]
-            network = read_network(connection, trips)
-            engine = Engine(2**30)
-            engine.put(network)
-            with (
-                valhalla_peer(Path(folder)) as peer,
-                services.api(server, Path(folder)) as api,
-            ):
-                measure(engine, api, peer, trips)
-            optimal = [
-                is_optimal(connection, engine, trip, number)
-                for number, trip in enumerate(track(trips, "Whole graph", console=PROGRESS))
-            ]
-            places = np.array(
-                connection.execute(
-                    "select x_m, y_m from core.road_vertices where vertex_id in ("
-                    "select source from core.road_links union select target from core.road_links) "
-                    "order by vertex_id"
-                ).fetchall()
-            )
+    with porto() as (server, connection), tempfile.TemporaryDirectory() as folder:
+        trips = [trip for d in DISTANCES_M for trip in choose_trips(connection, d)]
+        network = read_network(connection, trips)
+        engine = Engine(2**30)
+        engine.put(network)
+        with (
+            valhalla_peer(Path(folder)) as peer,
+            services.api(server, Path(folder)) as api,
+        ):
+            measure(engine, api, peer, trips)
+        optimal = [
+            is_optimal(connection, engine, trip, number)
+            for number, trip in enumerate(track(trips, "Whole graph", console=PROGRESS))
+        ]
+        places = np.array(
+            connection.execute(
+                "select x_m, y_m from core.road_vertices where vertex_id in ("
+                "select source from core.road_links union select target from core.road_links) "
+                "order by vertex_id"
+            ).fetchall()
+        )
     return [
         *(result for d in DISTANCES_M for result in times(trips, d)),
         lengths(trips),
@@ -130,65 +99,13 @@ def read_network(connection: psycopg.Connection, trips: Sequence[Trip]) -> Netwo
     return network
 
 
-def choose_trips(connection: psycopg.Connection, distance_m: int) -> Iterator[Trip]:
-    """Yield trips between random vertices that are `distance_m` apart, within 5 %.
-
-    All vertices belong to the largest connected component of the street network.
-    """
-    vertices = connection.execute("""
-        select x_m, y_m, st_x(geom), st_y(geom) from core.road_vertices
-        where vertex_id in (select source from core.road_links where component = 1)
-        order by vertex_id
-    """).fetchall()
-    dice = random.Random(SEED + distance_m)
-    for _ in range(GOAL_PAIRS if distance_m == GOAL_DISTANCE_M else PAIRS):
-        while True:
-            x, y, *start = dice.choice(vertices)
-            ends = [
-                (lon, lat)
-                for x2, y2, lon, lat in dice.sample(vertices, 2000)
-                if abs(math.hypot(x2 - x, y2 - y) / distance_m - 1) < 0.05
-            ]
-            if ends:
-                yield Trip((start[0], start[1]), ends[0], distance_m)
-                break
-
-
-def valhalla_python() -> str:
-    """Return the path of a Python interpreter that can run pyvalhalla.
-
-    That is the running interpreter, or a separate one if the running one is older than 3.12.
-    """
-    if sys.version_info >= (3, 12):
-        return sys.executable
-    folder = Path(sys.prefix) / "valhalla"
-    if subprocess.run([HERE / "valhalla_python.sh", folder], check=False).returncode:
-        sys.exit("no Python for pyvalhalla: see bench/routing/README.md")
-    return str(folder / "python")
-
-
-@contextmanager
-def valhalla_peer(folder: Path) -> Iterator[subprocess.Popen[str]]:
-    """Run Valhalla in its own process, with tiles of Porto."""
-    command = [valhalla_python(), str(HERE / "valhalla_peer.py"), str(PORTO), str(folder)]
-    with subprocess.Popen(
-        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
-    ) as process:
-        assert process.stdin is not None
-        assert process.stdout is not None
-        if not process.stdout.readline():
-            sys.exit("pyvalhalla did not start: see bench/routing/README.md")
-        yield process
-        process.stdin.close()
-
-
 def measure(engine: Engine, api: Any, peer: subprocess.Popen[str], trips: Sequence[Trip]) -> None:
     """Time each trip with Valhalla, the route engine and the API, one after the other."""
     for round_number in range(ROUNDS + 1):
         for trip in track(trips, f"Round {round_number} of {ROUNDS}", console=PROGRESS):
             valhalla_ms, trip.valhalla_m = ask_valhalla(peer, trip)
             ours = {f"{SEARCH} {a}": ask_engine(engine, trip.questions[a]) for a in AVERSIONS}
-            ours[WHOLE], answer = services.ask(api, trip.arguments(*AVERSIONS))
+            ours[WHOLE], answer = services.ask(api, services.rpc(trip.arguments(*AVERSIONS)))
             if round_number == 0:  # warm-up
                 trip.ours_m = answer and answer["features"][0]["properties"]["length_m"]
                 continue
@@ -201,21 +118,6 @@ def ask_engine(engine: Engine, question: bytes) -> float:
     start = time.perf_counter()
     engine.answer(question)
     return 1000 * (time.perf_counter() - start)
-
-
-def ask_valhalla(peer: subprocess.Popen[str], trip: Trip) -> tuple[float, float | None]:
-    assert peer.stdin is not None
-    assert peer.stdout is not None
-    ends = [{"lon": lon, "lat": lat} for lon, lat in (trip.start, trip.end)]
-    request = {
-        "locations": ends,
-        "costing": "pedestrian",
-        "costing_options": {"pedestrian": {"shortest": True}},
-    }
-    peer.stdin.write(json.dumps(request) + "\n")
-    peer.stdin.flush()
-    milliseconds, metres = json.loads(peer.stdout.readline())
-    return milliseconds, metres
 
 
 def is_optimal(connection: psycopg.Connection, engine: Engine, trip: Trip, number: int) -> bool:
@@ -260,7 +162,7 @@ def times(trips: Sequence[Trip], distance_m: int) -> Iterator[Result]:
         ours = percentiles([trip.ours_ms[measured] for trip in chosen])
         goals: tuple[str | None, ...] = ("<= 0.1", "<= 0.1")
         if measured == WHOLE:
-            goals = ("<= 0.7", "<= 2") if distance_m == GOAL_DISTANCE_M else (None, None)
+            goals = (None, "<= 2") if distance_m == GOAL_DISTANCE_M else (None, None)
         for name, own, other, goal in zip(("p50", "p95"), ours, peers, goals, strict=True):
             yield Result(
                 f"{distance_m / 1000:g} km, {measured}, {name}",
@@ -336,12 +238,12 @@ def imports() -> list[Result]:
 
 def main() -> None:
     """Run the chosen measurements, and update their figures in result.json."""
-    parts = {"walks": walks, "imports": imports}
+    parts = {"guided": guided.measure, "walks": walks, "imports": imports}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--part", choices=parts, action="append", help="default: all")
     results = [each for part in parser.parse_args().part or parts for each in parts[part]()]
     pairs = f"{PAIRS} pairs per distance ({GOAL_PAIRS} at 2 km)"
-    update_result(HERE, f"Walks in Porto: {pairs}, {ROUNDS} rounds", results)
+    update_result(HERE, f"Walks in Porto: {pairs}", results)
 
 
 if __name__ == "__main__":

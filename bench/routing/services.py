@@ -38,6 +38,11 @@ def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
     }
     ports = {"api": admin_port, "routing": free_port()}
     with ExitStack() as stack:
+        # Give the API a port that refuses connections. By default it would try the Redis of a local
+        # profile.
+        no_redis = stack.enter_context(socket.socket())
+        no_redis.bind(("127.0.0.1", 0))
+        environment["SAFEROUTE_REDIS_HOSTS"] = f"127.0.0.1:{no_redis.getsockname()[1]}"
         for module, own in ports.items():
             process = stack.enter_context(
                 subprocess.Popen(
@@ -53,14 +58,23 @@ def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
         yield stack.enter_context(socket.create_connection(("127.0.0.1", port)))
 
 
-def ask(connection: socket.socket, arguments: dict[str, Any]) -> tuple[float, Any]:
-    """Call `safe_routes`, and return the milliseconds taken and the parsed response.
+def rpc(arguments: dict[str, Any]) -> bytes:
+    """Return the HTTP request for a call of `safe_routes`."""
+    body = json.dumps(arguments).encode()
+    return _REQUEST % (len(body), body)
+
+
+def get(path: str) -> bytes:
+    """Return the HTTP request for a path with its query."""
+    return f"GET {path} HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".encode()
+
+
+def ask(connection: socket.socket, request: bytes) -> tuple[float, Any]:
+    """Send an HTTP request, and return the milliseconds taken and the parsed response.
 
     The response is None if the status is 422. This uses a raw socket, because the overhead of
     http.client would be counted as part of our API's time.
     """
-    body = json.dumps(arguments).encode()
-    request = _REQUEST % (len(body), body)
     start = time.perf_counter()
     connection.sendall(request)
     received = _receive(connection)
@@ -69,7 +83,7 @@ def ask(connection: socket.socket, arguments: dict[str, Any]) -> tuple[float, An
     milliseconds = 1000 * (time.perf_counter() - start)
     status, content = int(head["status"]), received[head.end() :]
     if status not in (200, 422):
-        raise RuntimeError(f"safe_routes answered {status}: {content.decode()}")
+        raise RuntimeError(f"the API answered {status}: {content.decode()}")
     return milliseconds, json.loads(content) if status == 200 else None
 
 

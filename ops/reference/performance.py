@@ -39,8 +39,10 @@ A `+` after a commit means that there were uncommitted changes.
 {origins}"""
 HEADLINES = {
     "routing": {
-        "2 km, *over HTTP, p50": "whole route call over HTTP: three walks of 2 km, p50",
-        "2 km, *over HTTP, p95": "whole route call over HTTP: three walks of 2 km, p95",
+        "2 km, /route/v1": "`/route/v1` over HTTP: one walk of 2 km with steps, p50",
+        "2 km, the console's call": "the console's call over HTTP: all walks with guidance, p50",
+        "2 km, *over HTTP, p50": "route call without guidance: three walks of 2 km, p50",
+        "2 km, *over HTTP, p95": "route call without guidance: three walks of 2 km, p95",
         "answers equal to the optimum": "searches that find the optimal route",
     },
     "risk": {

@@ -1,0 +1,68 @@
+"""Compare the calls that apps make, with turn-by-turn guidance, with Valhalla's directions."""
+
+import socket
+import subprocess
+import tempfile
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from statistics import median
+
+from bench.report import Result
+from bench.routing import services
+from bench.routing.peer import PEER, ask_valhalla, valhalla_peer
+from bench.routing.trips import AT, GOAL_DISTANCE_M, Trip, choose_trips, porto
+
+ROUNDS = 3
+ONE_WALK = "/route/v1, one walk with steps"
+CONSOLE = "the console's call, all walks with guidance"
+GOALS = {ONE_WALK: "<= 1.5", CONSOLE: "<= 2.5"}
+CONSOLE_OPTIONS = {"language": "en", "voice_units": "metric", "annotations": False}
+"""The options that web/console/walks.js sends."""
+
+
+def measure() -> list[Result]:
+    """Time both calls over HTTP for trips of 2 km at night."""
+    with (
+        porto() as (server, connection),
+        tempfile.TemporaryDirectory() as folder,
+        valhalla_peer(Path(folder)) as peer,
+        services.api(server, Path(folder)) as api,
+    ):
+        return list(compare(api, peer, list(choose_trips(connection, GOAL_DISTANCE_M))))
+
+
+def compare(
+    api: socket.socket, peer: subprocess.Popen[str], trips: Sequence[Trip]
+) -> Iterator[Result]:
+    """Yield, for each call, the round whose ratio to Valhalla is the median."""
+    # A closed gate can leave a pair without a walk, and a refusal must not count as a fast answer.
+    walkable = [trip for trip in trips if services.ask(api, requests(trip)[CONSOLE])[1]]
+    _warm_up, *rounds = (one_round(api, peer, walkable) for _ in range(ROUNDS + 1))
+    for name, goal in GOALS.items():
+        ranked = sorted((each[name] / each[PEER], each[name], each[PEER]) for each in rounds)
+        ratio, own, other = ranked[ROUNDS // 2]
+        against = f"{PEER}, one walk with directions: {other:.2f} ms"
+        yield Result(f"2 km, {name}, p50", own, "ms", against, ratio, goal, ROUNDS)
+
+
+def one_round(
+    api: socket.socket, peer: subprocess.Popen[str], trips: Sequence[Trip]
+) -> dict[str, float]:
+    """Ask Valhalla and make both calls for each trip in turn. Returns the medians in ms."""
+    times: dict[str, list[float]] = defaultdict(list)
+    for trip in trips:
+        times[PEER].append(ask_valhalla(peer, trip)[0])
+        for name, request in requests(trip).items():
+            times[name].append(services.ask(api, request)[0])
+    return {name: median(each) for name, each in times.items()}
+
+
+def requests(trip: Trip) -> dict[str, bytes]:
+    """Return the HTTP request of each call."""
+    ends = ";".join(f"{lon},{lat}" for lon, lat in (trip.start, trip.end))
+    query = f"steps=true&depart_at={AT:%Y-%m-%dT%H:%M:%SZ}"
+    return {
+        ONE_WALK: services.get(f"/route/v1/safest/{ends}?{query}"),
+        CONSOLE: services.rpc(trip.arguments() | {"guidance": CONSOLE_OPTIONS}),
+    }

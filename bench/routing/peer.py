@@ -1,0 +1,56 @@
+"""Start Valhalla in its own process, and ask it for walks."""
+
+import json
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from bench.routing.trips import PORTO, Trip
+
+HERE = Path(__file__).parent
+PEER = "Valhalla pedestrian, shortest"
+
+
+def valhalla_python() -> str:
+    """Return the path of a Python interpreter that can run pyvalhalla.
+
+    That is the running interpreter, or a separate one if the running one is older than 3.12.
+    """
+    if sys.version_info >= (3, 12):
+        return sys.executable
+    folder = Path(sys.prefix) / "valhalla"
+    if subprocess.run([HERE / "valhalla_python.sh", folder], check=False).returncode:
+        sys.exit("no Python for pyvalhalla: see bench/routing/README.md")
+    return str(folder / "python")
+
+
+@contextmanager
+def valhalla_peer(folder: Path) -> Iterator[subprocess.Popen[str]]:
+    """Run Valhalla in its own process, with tiles of Porto."""
+    command = [valhalla_python(), str(HERE / "valhalla_peer.py"), str(PORTO), str(folder)]
+    with subprocess.Popen(
+        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as process:
+        assert process.stdin is not None
+        assert process.stdout is not None
+        if not process.stdout.readline():
+            sys.exit("pyvalhalla did not start: see bench/routing/README.md")
+        yield process
+        process.stdin.close()
+
+
+def ask_valhalla(peer: subprocess.Popen[str], trip: Trip) -> tuple[float, float | None]:
+    assert peer.stdin is not None
+    assert peer.stdout is not None
+    ends = [{"lon": lon, "lat": lat} for lon, lat in (trip.start, trip.end)]
+    request = {
+        "locations": ends,
+        "costing": "pedestrian",
+        "costing_options": {"pedestrian": {"shortest": True}},
+    }
+    peer.stdin.write(json.dumps(request) + "\n")
+    peer.stdin.flush()
+    milliseconds, metres = json.loads(peer.stdout.readline())
+    return milliseconds, metres
