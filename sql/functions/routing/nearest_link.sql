@@ -1,4 +1,5 @@
-create or replace function core.nearest_link(p_city_id integer, p_utm_srid integer, p_at geometry, p_reach_m float8) returns table (edge_id bigint, distance_m float8)
+create or replace function core.nearest_link(p_city_id integer, p_utm_srid integer, p_at geometry, p_reach_m float8)
+returns table (edge_id bigint, distance_m float8)
 language sql stable parallel safe security invoker
 as $$
 -- Treat a tunnel as 10 m farther away, because a line that passes over one more likely follows the street above.
