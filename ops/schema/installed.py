@@ -16,7 +16,7 @@ from ops.schema import sources
 from ops.schema.sources import Source
 from ops.schema.statements import Statement, is_column, made, parts, statements
 
-SCHEMAS = ("api", "auth", "live", "tasks", "core", "analytics", "ops")
+SCHEMAS = ("api", "auth", "live", "tasks", "routing", "tiles", "core", "analytics", "ops")
 EARLIER = "an earlier release"
 """The value of `core.installed_files.path` for objects whose source file is unknown, because the
 release that installed them did not record its files.
