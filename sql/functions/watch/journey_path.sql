@@ -4,6 +4,9 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
 set constraint_exclusion = 'off'
 set max_parallel_workers_per_gather = '0'
+-- Only the primary key gives the order without a sort. core.unseen_points explains why the other index must be avoided.
+set enable_sort = 'off'
+set jit = 'off'
 as $$
 declare
     v_since timestamptz := greatest(

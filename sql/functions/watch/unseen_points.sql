@@ -5,6 +5,7 @@ set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
 set constraint_exclusion = 'off'
 set max_parallel_workers_per_gather = '0'
+set enable_sort = 'off'
 set jit = off
 as $$
 declare
@@ -32,9 +33,12 @@ begin
         select p as point, p.recorded_at
         from core.journey_points as p
         -- Read one cell at a time, because pruning at run time works with a single value but not with an array.
-        where p.journey_id = u.journey_id and p.cell = u.cell collate "C" and p.recorded_at > u.after
+        where p.journey_id = any(array[u.journey_id]) and p.cell = u.cell collate "C" and p.recorded_at > u.after
             and p.cell = any(v_all_cells) and p.recorded_at > v_since and p.recorded_at <= v_until
-        order by p.recorded_at
+        -- Only the primary key gives this order without a sort; ANY keeps the planner from dropping its first column.
+        -- Statistics never include the newest positions, so the index on cell and time would look as cheap, although it
+        -- reads the positions of every walker in the cell.
+        order by p.journey_id, p.recorded_at
         limit p_limit
     ) as f
     group by u.journey_id;
