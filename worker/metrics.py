@@ -15,7 +15,7 @@ from prometheus_client.metrics_core import Metric
 from prometheus_client.registry import Collector
 
 from common.settings import Settings
-from worker import database
+from worker import database, refusals
 from worker.checklist import Checklist
 
 _LOG = logging.getLogger("saferoute.worker")
@@ -139,5 +139,6 @@ def serve(values: Settings) -> None:
     registry.register(Checklist())
     try:
         start_http_server(values.worker_metrics_port, values.admin_host, registry)
+        refusals.count(values.admin_host, values.worker_metrics_port, registry)
     except OSError as error:
         _LOG.warning("no metrics at port %s: %s", values.worker_metrics_port, error.strerror)

@@ -126,6 +126,7 @@ def gateway(inventory: Inventory, place: Place) -> Gateway:
         api=tuple(host.at(ports.API_PORT) for host in inventory.hosts),
         live=tuple(host.at(ports.LIVE_PORT) for host in inventory.hosts),
         status=f"127.0.0.1:{ports.NGINX_STATUS_PORT}",
+        schedulers=tuple(host.at(ports.WORKER_METRICS_PORT) for host in inventory.hosts),
         etc=place.etc,
         certificate=_public_certificate(inventory, own),
         redirect=("0.0.0.0:80",) if inventory.scheme == "https" else (),

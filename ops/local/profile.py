@@ -358,11 +358,12 @@ def gateway_of(servers: Path, ours: tuple[Process, ...], address: str) -> Gatewa
         tuple(f"127.0.0.1:{process.port}" for process in ours if process.words == (package,))
         for package in ("api", "api.live")
     )
+    beat = tuple(f"127.0.0.1:{each.admin_port}" for each in ours if each.name == "worker-beat")
     # Run one nginx worker per API process. That is plenty, because nginx needs only a fifth of the
     # API's CPU time. More workers are slower, because each wake-up then handles a single event
     # instead of a batch: with two API processes, four workers took 110 µs per request instead of
     # 70 µs.
-    return Gateway(servers / "gateway", (address,), api, live, workers=len(api))
+    return Gateway(servers / "gateway", (address,), api, live, schedulers=beat, workers=len(api))
 
 
 def _check_addresses(values: Settings) -> None:

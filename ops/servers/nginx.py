@@ -82,6 +82,8 @@ class Gateway:
     """The URL scheme that clients use. Set it if a proxy in front of nginx terminates TLS."""
     status: str | None = None
     """The internal address for health checks and nginx's connection counters."""
+    schedulers: tuple[str, ...] = ()
+    """The metrics addresses of Celery beat. nginx reports its own errors to each, over UDP."""
     etc: Path | None = None
     """The folder of nginx.conf. The default is `data`."""
     logs: Path | None = None

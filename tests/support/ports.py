@@ -34,7 +34,8 @@ def _try_reserve(port: int, taken: ExitStack) -> bool:
     """Reserve the port, unless another test process has reserved it."""
     mark = taken.enter_context(socket.socket(type=socket.SOCK_DGRAM))
     try:
-        mark.bind(("127.0.0.1", port))
+        # Use another address than the servers, because the scheduler also listens for UDP.
+        mark.bind(("127.0.0.254", port))
     except OSError:
         return False
     return True
