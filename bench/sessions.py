@@ -20,10 +20,10 @@ from tests.support.plain_redis import connect, plain_redis
 
 EIGHT_GB = Machine(memory_mb=7800, disk_mb=80_000)
 """A machine that is sold with 8 GB. The kernel keeps the rest."""
-_DEVICE = "Safari 18 on an iPhone 15 Pro"
+DEVICE = "Safari 18 on an iPhone 15 Pro"
 
 
-class _Batch:
+class Batch:
     """Sends the scripts of `Sessions` in pipelines, instead of one at a time."""
 
     def __init__(self, client: redis.Redis) -> None:
@@ -49,12 +49,12 @@ async def fill(folder: Path, people: int, devices: int) -> tuple[int, int]:
     options = [word for name in names for word in (f"--{name}", settings[name])]
     with plain_redis(folder, *options) as port, connect(port) as client:
         empty = cast("dict[str, int]", client.info("memory"))
-        batch = _Batch(client)
+        batch = Batch(client)
         sessions = Sessions(cast("Redis", batch), b"a secret for measuring")
         for _ in range(people):
             user_id = str(uuid.uuid4())
             for _ in range(devices):
-                _, token = await sessions.begin(user_id, _DEVICE)
+                _, token = await sessions.begin(user_id, DEVICE)
                 await sessions.refresh(token)  # A refreshed session also holds its previous digest.
         batch.flush()
         assert client.dbsize() == people

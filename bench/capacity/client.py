@@ -1,9 +1,10 @@
-"""A minimal HTTP client, and the statistics of its calls.
+"""A minimal HTTPS client, and the statistics of its calls.
 
 The client must use little CPU, because it runs on the same machine as the server being measured.
 """
 
 import asyncio
+import ssl
 import time
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
@@ -15,6 +16,12 @@ _REQUESTS_A_CONNECTION = 900
 """Replace a connection after this many requests, before nginx closes it at 1,000."""
 LOST = 0
 """The status of a call whose connection ended without a response."""
+TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+"""The client does not verify the certificate, because that is the phone's work."""
+TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
+# Phones use X25519, which not every Python can select. P-256 costs slightly more. A system may
+# prefer P-384, which costs twenty times as much.
+TLS.set_ecdh_curve("prime256v1")
 
 
 class Response(NamedTuple):
@@ -37,6 +44,8 @@ class Record:
     """The number of unsuccessful calls, including those in `refused`, by kind and reason."""
     messages: int = 0
     """The number of position messages that watchers received."""
+    overdue_s: list[float] = field(default_factory=list)
+    """Samples of how long the oldest check of a walk, or step of an alert, had been due."""
 
     def add(self, kind: str, due: float, response: Response) -> None:
         """Record a finished call. `due` is its scheduled start, on the monotonic clock."""
@@ -89,26 +98,26 @@ class _Connection(asyncio.Protocol):
 
 
 class Client:
-    """A pool of keep-alive connections to the gateway, with one for each call in flight."""
+    """One phone's keep-alive connections to the gateway, with one for each call in flight."""
 
-    def __init__(self, port: int) -> None:
-        """Create the client, which connects on demand."""
-        self.port = port
+    def __init__(self, port: int, address: str) -> None:
+        """Create a client that connects on demand, from the loopback address `address`."""
+        self.port, self.address = port, address
         self._idle: list[tuple[float, _Connection]] = []
+
+    async def connect(self) -> None:
+        """Open a connection for later calls. If that fails, the next call tries again."""
+        if connection := await self._new_connection():
+            self._idle.append((time.monotonic(), connection))
 
     async def send(self, request: bytes) -> Response:
         """Send a raw HTTP request and return its response.
 
         If no connection is idle, open a new one instead of waiting.
         """
-        connection = self._idle_connection()
+        connection = self._idle_connection() or await self._new_connection()
         if connection is None:
-            try:
-                _, connection = await asyncio.get_running_loop().create_connection(
-                    _Connection, "127.0.0.1", self.port
-                )
-            except OSError:
-                return Response(LOST)
+            return Response(LOST)
         try:
             response = await connection.send(request)
         except asyncio.CancelledError:
@@ -124,6 +133,15 @@ class Client:
         """Close the idle connections."""
         while self._idle:
             self._idle.pop()[1].transport.close()
+
+    async def _new_connection(self) -> _Connection | None:
+        try:
+            _, connection = await asyncio.get_running_loop().create_connection(
+                _Connection, "127.0.0.1", self.port, ssl=TLS, local_addr=(self.address, 0)
+            )
+        except OSError:
+            return None
+        return connection
 
     def _idle_connection(self) -> _Connection | None:
         while self._idle:

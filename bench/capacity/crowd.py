@@ -1,31 +1,33 @@
 """The load generator: simulated people who walk, search, watch and call for help.
 
 The load is open-loop: each call is sent at its scheduled time, however many others are still
-pending, and its latency is measured from that time. Every person has their own access token and IP
-address.
+pending, and its latency is measured from that time. Every person has their own session, IP address
+and TLS connection.
 """
 
 import asyncio
 import itertools
 import math
 import random
+import resource
 import time
 import uuid
+from collections import Counter
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from typing import Any
 
 import orjson
 from picows import WSError, ws_connect
 
-from api.callers.signing import Signing
-from bench.capacity.client import LOST, Client, Record, Response
+from bench.capacity.accounts import Accounts, credentials
+from bench.capacity.client import LOST, TLS, Client, Record, Response
 from bench.capacity.forecast import SOS_A_SECOND, TILES_A_SECOND, Mix
 from bench.capacity.people import Person, Walk, Watcher
 from bench.capacity.ways import Way
-from common.settings import settings
+from common.signing_keys import TOKEN_LIFETIME
 
 _POST = (
-    b"POST /rpc/%b HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
+    b"POST %b HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
     b"Accept-Encoding: gzip\r\n%bContent-Length: %d\r\n\r\n%b"
 )
 _TILE = (
@@ -35,6 +37,13 @@ _POINT = (
     b'{"recorded_at":"%b.%03dZ","lon":%.6f,"lat":%.6f,'
     b'"speed_mps":1.3,"accuracy_m":8,"battery_pct":80}'
 )
+_AS_THE_CONSOLE = {
+    "depart_at": None,
+    "guidance": {"language": "en", "voice_units": "metric", "annotations": False},
+}
+"""The arguments that web/console/walks.js adds to a trip. It searches without a token."""
+_RENEWAL_S = TOKEN_LIFETIME - 60
+"""A phone refreshes its session when a walk begins, and again after this many seconds."""
 _ALERT_S = 5
 """Seconds after an SOS until the caller reports that they are safe, which ends the alert."""
 _JOINING_AT_ONCE = 4
@@ -50,12 +59,8 @@ It returns each walk's share link, or None for a walk that is not watched.
 class Crowd:
     """Simulates the users in the busiest hour. Use it as an asynchronous context manager."""
 
-    def __init__(self, port: int, mix: Mix, ways: Sequence[Way], people: int) -> None:
-        """Create a crowd that calls the gateway on `port`.
-
-        `people` is the number of users to draw from. The database holds past walks and a contact
-        for them.
-        """
+    def __init__(self, port: int, mix: Mix, ways: Sequence[Way], accounts: Accounts) -> None:
+        """Create a crowd that calls the gateway on `port`, and draws its people from `accounts`."""
         self.record = Record()
         """The statistics of the calls. Assign a new `Record` to begin a measurement."""
         self.users = 0
@@ -67,11 +72,16 @@ class Crowd:
         """The number of positions that the server has acknowledged."""
         self.alerts: dict[str, float] = {}
         """Maps the id of each acknowledged SOS to the Unix time at which it was scheduled."""
-        self._client = Client(port)
-        self._mix, self._ways, self._people = mix, ways, people
-        self._signing = Signing(settings())
-        self._numbers = itertools.count(random.randrange(people))
+        self._port, self._mix, self._ways, self._accounts = port, mix, ways, accounts
+        self._numbers = itertools.count(random.randrange(len(accounts.refresh_tokens)))
         self._walks: list[Walk] = []
+        self._walkers: set[int] = set()
+        self._phones: Counter[Client] = Counter()
+        """How many walks use each client. Walks share one only if open files are short."""
+        files, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
+        self._most_phones, self.most_watchers = files // 4, files * 5 // 8
+        self.watchers = 0
+        """The number of friends who are watching a walk. None joins beyond `most_watchers`."""
         self._tasks: set[asyncio.Task[None]] = set()
         self._walking: dict[Walk, asyncio.Task[None]] = {}
 
@@ -82,6 +92,7 @@ class Crowd:
             (lambda: self._walks_a_second, self._begin),
             (lambda: self._walks_a_second * mix.searches_a_walk, self._search),
             (lambda: self._walks_a_second * mix.reads_a_walk, self._read),
+            (lambda: self._walks_a_second * mix.sign_ins_a_walk, self._sign_in),
             (lambda: TILES_A_SECOND, self._tile),
             (lambda: SOS_A_SECOND, self._sos),
         ]
@@ -93,15 +104,10 @@ class Crowd:
         """Stop all calls and disconnect."""
         for walk in self._walks:
             self._disconnect(walk)
+            self._hang_up(walk)
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
-        self._client.close()
-
-    @property
-    def watchers(self) -> int:
-        """The number of friends who are currently watching a walk."""
-        return sum(len(walk.watchers) for walk in self._walks)
 
     @property
     def _walks_a_second(self) -> float:
@@ -122,6 +128,7 @@ class Crowd:
             walk = self._walks.pop(random.randrange(len(self._walks)))
             self._walking.pop(walk).cancel()
             self._disconnect(walk)
+            self._hang_up(walk)
             surplus.append(walk.journey_id)
         now = time.monotonic()
         added = [self._new_walk(now, random.random()) for _ in range(wanted - len(self._walks))]
@@ -130,6 +137,9 @@ class Crowd:
             while walks := [added.pop() for _ in range(min(len(added), _STARTED_TOGETHER))]:
                 links = await start([walk.arguments(now) for walk in walks])
                 for walk, link in zip(walks, links, strict=True):
+                    walk.person.use_token(self._accounts.access_token(walk.person.number))
+                    if len(self._phones) < self._most_phones:
+                        await walk.person.client.connect()
                     await self._set_off(walk, link)
 
         await asyncio.gather(*(join() for _ in range(_JOINING_AT_ONCE)))
@@ -155,11 +165,32 @@ class Crowd:
     async def _call(
         self, kind: str, name: str, person: Person, body: Any, due: float | None = None
     ) -> Response:
+        """Call an API function, or the path `name` if that begins with a slash."""
         due = due or time.monotonic()
         text = body if isinstance(body, bytes) else orjson.dumps(body)
-        response = await self._client.send(_POST % (name.encode(), person.headers, len(text), text))
+        path = name if name.startswith("/") else f"/rpc/{name}"
+        headers = b"" if kind in ("search", "refresh") else person.headers
+        response = await person.client.send(_POST % (path.encode(), headers, len(text), text))
         self.record.add(kind, due, response)
         return response
+
+    async def _refresh(self, person: Person) -> None:
+        """Renew a person's tokens. Retry after a 503, as an app would."""
+        stored = self._accounts.refresh_tokens
+        body = {"refresh_token": stored[person.number]}
+        while (
+            response := await self._call("refresh", "/auth/refresh", person, body)
+        ).status == 503:
+            await asyncio.sleep(1)
+        if response.status == 200:
+            tokens = orjson.loads(response.body)
+            stored[person.number] = tokens["refresh_token"]
+            person.use_token(tokens["access_token"])
+
+    async def _sign_in(self, due: float) -> None:
+        person = self._new_person()
+        await self._call("sign-in", "/auth/sign-in", person, credentials(person.number), due)
+        person.client.close()
 
     async def _write(self, name: str, walk: Walk, **arguments: Any) -> Response:
         """Make a write call that the walk depends on. Retry after a 503, as an app would."""
@@ -171,10 +202,17 @@ class Crowd:
     def _new_id(self) -> str:
         return self.run_id + str(uuid.uuid4())[8:]
 
+    def _new_person(self) -> Person:
+        """Return the next person in turn who is not walking."""
+        people = len(self._accounts.refresh_tokens)
+        while (number := next(self._numbers) % people) in self._walkers:
+            pass
+        return Person(number, self._port)
+
     def _new_walk(self, now: float, share_walked: float) -> Walk:
         seconds = self._mix.walk_minutes * 60
         return Walk(
-            Person(next(self._numbers) % self._people, self._signing),
+            self._new_person(),
             random.choice(self._ways),
             now - share_walked * seconds,
             seconds,
@@ -184,6 +222,7 @@ class Crowd:
 
     async def _begin(self, due: float) -> None:
         walk, link = self._new_walk(due, 0), None
+        await self._refresh(walk.person)
         await self._write("start_journey", walk, **walk.way.trip)
         if walk.is_watched:
             arrival = _timestamp(time.time() + 2 * walk.seconds).decode() + "Z"
@@ -193,19 +232,26 @@ class Crowd:
         await self._set_off(walk, link)
 
     async def _set_off(self, walk: Walk, link: str | None) -> None:
-        if link:
+        if link and self.watchers < self.most_watchers:
             for _ in range(int(self._mix.watchers_a_walk + random.random())):
                 await self._watch(walk, link.partition("#")[2])
+        if len(self._phones) >= self._most_phones:
+            walk.person.client.close()
+            walk.person.client = random.choice(self._walks).person.client
+        self._phones[walk.person.client] += 1
         self._walks.append(walk)
+        self._walkers.add(walk.person.number)
         self._walking[walk] = self._start(self._walk(walk))
 
     async def _watch(self, walk: Walk, link: str) -> None:
         due, watcher = time.monotonic(), Watcher(lambda: self.record, walk.journey_id)
-        headers = {"Authorization": f"Bearer {link}", "X-Forwarded-For": walk.person.address}
+        headers = {"Authorization": f"Bearer {link}"}
         try:
             await ws_connect(
                 lambda: watcher,
-                f"ws://127.0.0.1:{self._client.port}/live",
+                f"wss://127.0.0.1:{self._port}/live",
+                ssl_context=TLS,
+                local_addr=(walk.person.client.address, 0),
                 extra_headers=headers,
                 websocket_handshake_timeout=30,
                 read_buffer_init_size=2048,
@@ -216,11 +262,13 @@ class Crowd:
         self.record.add("watch", due, response)
         if response.status == 200:
             walk.watchers.append(watcher)
+            self.watchers += 1
 
     async def _walk(self, walk: Walk) -> None:
-        """Send positions, check in half way, and end the walk."""
+        """Send positions, check in half way, renew the token, and end the walk."""
         every = 60 * self._mix.positions_a_post / self._mix.positions_a_minute
         half_way, end = walk.began + walk.seconds / 2, walk.began + walk.seconds
+        renewal = walk.began + _RENEWAL_S
         due = time.monotonic() + random.uniform(0, every)
         while walk.is_watched and due < end:
             await _until(due)
@@ -229,17 +277,31 @@ class Crowd:
                 if due <= half_way < due + every:
                     body = {"journey_id": walk.journey_id}
                     self._start(_ignored(self._call("write", "check_in", walk.person, body)))
+            if due <= renewal < due + every:
+                self._start(self._refresh(walk.person))
             due += every
+        if not walk.is_watched and time.monotonic() < renewal < end:
+            await _until(renewal)
+            self._start(self._refresh(walk.person))
         await _until(end)
         self._walks.remove(walk)
         del self._walking[walk]
         self._disconnect(walk)
         await self._write("end_journey", walk)
+        self._hang_up(walk)
 
-    @staticmethod
-    def _disconnect(walk: Walk) -> None:
+    def _disconnect(self, walk: Walk) -> None:
+        self._walkers.discard(walk.person.number)
         while walk.watchers:
             walk.watchers.pop().leave()
+            self.watchers -= 1
+
+    def _hang_up(self, walk: Walk) -> None:
+        client = walk.person.client
+        self._phones[client] -= 1
+        if not self._phones[client]:
+            del self._phones[client]
+            client.close()
 
     async def _post(self, walk: Walk, due: float) -> None:
         count, apart = round(self._mix.positions_a_post), 60 / self._mix.positions_a_minute
@@ -254,7 +316,8 @@ class Crowd:
 
     async def _search(self, due: float) -> None:
         person = random.choice(self._walks).person
-        await self._call("search", "safe_routes", person, random.choice(self._ways).trip, due)
+        body = random.choice(self._ways).trip | _AS_THE_CONSOLE
+        await self._call("search", "safe_routes", person, body, due)
 
     async def _read(self, due: float) -> None:
         """Make a random read call, out of the five that the capacity planner's load test uses."""
@@ -276,11 +339,13 @@ class Crowd:
         lon, lat = walk.place(due)
         x = (lon + 180) / 360 * 2**16
         y = (1 - math.asinh(math.tan(math.radians(lat))) / math.pi) / 2 * 2**16
-        self.record.add("tile", due, await self._client.send(_TILE % (x, y, walk.person.headers)))
+        response = await walk.person.client.send(_TILE % (x, y, walk.person.headers))
+        self.record.add("tile", due, response)
 
     async def _sos(self, due: float) -> None:
         """Call for help as somebody who has not called before, and end the alert soon after."""
-        person = Person(next(self._numbers) % self._people, self._signing)
+        person = self._new_person()
+        person.use_token(self._accounts.access_token(person.number))
         alert_id, pressed = self._new_id(), time.time() - (time.monotonic() - due)
         lon, lat = random.choice(self._walks).place(due)
         body = {"alert_id": alert_id, "lon": lon, "lat": lat}
@@ -288,6 +353,7 @@ class Crowd:
             self.alerts[alert_id] = pressed
             await asyncio.sleep(_ALERT_S)
             await self._call("end of alert", "resolve_alert", person, {"alert_id": alert_id})
+        person.client.close()
 
 
 async def _until(due: float) -> None:

@@ -24,6 +24,8 @@ TILES_A_SECOND = 1.0
 """The rate of tile requests that miss the gateway's cache. The planner does not forecast it."""
 _MESSAGES_AN_SOS = 2
 """Each SOS sends two text messages to the caller's only contact: the alert and its end."""
+_LIGHT_LOAD_CORES = 0.35
+"""The planner's formula `one_server_cores` corrects only the CPU above this."""
 _USERS = range(10_000, 500_001, 10_000)
 _PARTS = {
     "gateway": ("gateway_cores",),
@@ -49,6 +51,7 @@ class Mix:
     watchers_a_walk: float
     searches_a_walk: float
     reads_a_walk: float
+    sign_ins_a_walk: float
 
 
 def write(conninfo: str) -> None:
@@ -57,12 +60,14 @@ def write(conninfo: str) -> None:
     scenario, provider = known.scenarios[SCENARIO], known.providers[0]
     messages = SOS_A_SECOND * _MESSAGES_AN_SOS
     cores: dict[str, list[float]] = {part: [] for part in _PARTS}
+    uncorrected = []
     for users in _USERS:
         values = model.likeliest(known, users, scenario, provider)
         added = {
             "primary": messages * values["primary_us_a_message"] / 1e6,
             "worker": messages * values["worker_ms_a_message"] / 1e3,
         }
+        uncorrected.append(round(values["all_parts_cores"], 4))
         # The planner corrects only the total for a busy server, so scale all parts alike.
         scale = values["one_server_cores"] / values["all_parts_cores"]
         for part, names in _PARTS.items():
@@ -73,8 +78,10 @@ def write(conninfo: str) -> None:
         *(values[name] for name in ("walk_minutes", "watched_share", "positions_a_minute")),
         *(values[name] for name in ("positions_a_post", "watchers_a_walk", "searches_a_walk")),
         values["read_calls"] / values["walks_second"],
+        values["sign_ins"] / values["walks_second"],
     )
     head = {"commit": commit(), "scenario": SCENARIO, "mix": asdict(mix), "users": list(_USERS)}
+    head |= {"probes": round(sum(added.values()), 4), "uncorrected": uncorrected}
     lines = [f"  {json.dumps(key)}: {json.dumps(value)}" for key, value in (head | cores).items()]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n")
 
@@ -88,6 +95,14 @@ def cores(users: float) -> dict[str, float]:
     """Return the forecast CPU of each part of the server, in cores."""
     found = _read()
     return {part: float(np.interp(users, found["users"], found[part])) for part in _PARTS}
+
+
+def busy_cost_share(users: float, used_cores: float) -> float:
+    """Return the value of that planner input with which the forecast would have been exact."""
+    found = _read()
+    uncorrected = np.interp(users, found["users"], found["uncorrected"])
+    busy = used_cores - found["probes"] - _LIGHT_LOAD_CORES
+    return float(busy / (uncorrected - _LIGHT_LOAD_CORES))
 
 
 def _read() -> Any:

@@ -7,12 +7,13 @@ import asyncio
 import csv
 import random
 import time
-from collections.abc import Iterable
+from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
+from bench.capacity import search
 from bench.capacity.data import CITY
 from bench.capacity.session import Session, Step
 from bench.capacity.ways import ways
@@ -21,6 +22,8 @@ Measured = dict[str, Any]
 
 HOLD_SHARE = 0.7
 OVERLOAD_FACTOR = 3
+_PROBE_S = 10
+_OVERLOAD_S = 30
 _HOLD_STEPS = 30
 _QUIET_STEPS = 3
 """The number of steps that `hold` measures before it starts the maintenance and the import."""
@@ -30,35 +33,52 @@ _RECOVERY_STEP_S = 5
 _RECOVERY_STEPS = 12
 
 
-async def limit(session: Session, users: Iterable[int], seconds: float) -> Measured:
-    """Find the most users that the server can handle, by adding users until a load step fails."""
+async def starting_point(session: Session) -> int:
+    """Estimate with short steps where the searches should begin. These steps do not count."""
+
+    async def probe(users: int) -> bool:
+        await session.load(users)
+        # One slow call says little in so short a step, so only a lasting overload ends the probes.
+        return not (await _shown(session, _PROBE_S, until_failure=True)).failures
+
+    return await search.starting_point(probe)
+
+
+async def limit(
+    session: Session, first: Sequence[int], step: int | None, seconds: float
+) -> Measured:
+    """Search once for the most users that the server can handle. See `search.find_limit`."""
     steps: list[Step] = []
-    for number in users:
-        await session.load(number)
-        steps.append(await _shown(session, seconds))
-        if not steps[-1].has_passed:
-            break
+
+    async def passes(users: int) -> bool:
+        await session.load(users)
+        steps.append(await _shown(session, seconds, until_failure=True))
+        return steps[-1].has_passed
+
     return {
         "data": asdict(session.contents),
-        "limit": max((step.users for step in steps if step.has_passed), default=0),
-        "steps": [asdict(step) for step in steps],
+        "limit": await search.find_limit(passes, first, step),
+        "steps": [asdict(each) for each in sorted(steps, key=lambda each: each.users)],
         "losses": asdict(await session.losses()),
     }
 
 
 async def hold(session: Session, most_users: int, minutes: float) -> Measured:
-    """Sustain 70 % of `most_users` while the daily maintenance and then a crime import run."""
+    """Sustain 70 % of `most_users` while the daily maintenance and then a crime import run.
+
+    The hold lasts longer than `minutes` if these jobs have not ended by then.
+    """
     crimes = _crime_file(session)
     await session.load(round(HOLD_SHARE * most_users))
-    steps, memory, jobs = [], [], None
+    steps: list[Step] = []
+    memory, jobs = [], None
     began = time.monotonic()
-    for nth in range(_HOLD_STEPS):
-        if nth == _QUIET_STEPS:
+    while len(steps) < _HOLD_STEPS or not (jobs and jobs.done()):
+        if len(steps) == _QUIET_STEPS:
             jobs = asyncio.create_task(asyncio.to_thread(_run_jobs, session, crimes, began))
         steps.append(await _shown(session, 60 * minutes / _HOLD_STEPS))
         memory.append(await asyncio.to_thread(session.memory_mb))
         print(f"  memory: {sum(memory[-1].values()):.0f} MB", flush=True)
-    assert jobs is not None
     return {
         "steps": [asdict(step) for step in steps],
         "quiet_steps": _QUIET_STEPS,
@@ -68,10 +88,10 @@ async def hold(session: Session, most_users: int, minutes: float) -> Measured:
     }
 
 
-async def overload(session: Session, most_users: int, seconds: float) -> Measured:
+async def overload(session: Session, most_users: int) -> Measured:
     """Run three times `most_users`, then drop to 70 % of `most_users` and time the recovery."""
     await session.load(OVERLOAD_FACTOR * most_users)
-    overloaded = await _shown(session, seconds)
+    overloaded = await _shown(session, _OVERLOAD_S)
     await session.resize(round(HOLD_SHARE * most_users))
     after: list[Step] = []
     while len(after) < _RECOVERY_STEPS and sum(step.has_passed for step in after[-2:]) < 2:
@@ -84,8 +104,8 @@ async def overload(session: Session, most_users: int, seconds: float) -> Measure
     }
 
 
-async def _shown(session: Session, seconds: float) -> Step:
-    step = await session.measure(seconds)
+async def _shown(session: Session, seconds: float, *, until_failure: bool = False) -> Step:
+    step = await session.measure(seconds, until_failure=until_failure)
     print(step, flush=True)
     return step
 

@@ -1,9 +1,6 @@
 """The members of the crowd: a person, their walk, and a friend who watches it."""
 
 import asyncio
-import math
-import random
-import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
@@ -11,9 +8,8 @@ from typing import Any
 import orjson
 from picows import WSFrame, WSListener, WSMsgType, WSTransport
 
-from api.callers.signing import Signing
-from bench.capacity.client import LOST, Record, Response
-from bench.capacity.data import PERSON
+from bench.capacity.accounts import user_id
+from bench.capacity.client import LOST, Client, Record, Response
 from bench.capacity.ways import Way
 
 _WALKED = 0.85
@@ -21,35 +17,18 @@ _WALKED = 0.85
 
 If it went further, the server would detect that the walker has arrived.
 """
-_TOKEN_S = 600
-"""A phone renews its access token after this time."""
 
 
-@dataclass
 class Person:
-    """A user with their own token and IP address."""
+    """A user with their own access token, IP address and connections."""
 
-    number: int
-    signing: Signing
-    _headers: bytes = b""
-    _signed_at: float = -math.inf
+    def __init__(self, number: int, port: int) -> None:
+        self.number = number
+        self.client = Client(port, f"127.{1 + (number >> 16)}.{number >> 8 & 255}.{number & 255}")
+        self.headers = b""
 
-    @property
-    def user_id(self) -> str:
-        return f"{PERSON}{self.number:012x}"
-
-    @property
-    def address(self) -> str:
-        return f"10.{self.number >> 16 & 127}.{self.number >> 8 & 255}.{self.number & 255}"
-
-    @property
-    def headers(self) -> bytes:
-        if time.monotonic() - self._signed_at > _TOKEN_S:
-            token = self.signing.token(self.user_id, self.user_id)
-            text = f"Authorization: Bearer {token}\r\nX-Forwarded-For: {self.address}\r\n"
-            self._headers = text.encode()
-            self._signed_at = time.monotonic() - random.uniform(0, _TOKEN_S / 2)
-        return self._headers
+    def use_token(self, token: str) -> None:
+        self.headers = f"Authorization: Bearer {token}\r\n".encode()
 
 
 @dataclass(eq=False)
@@ -67,7 +46,7 @@ class Walk:
     def arguments(self, at: float) -> dict[str, Any]:
         lon, lat = self.place(at)
         route = self.way.polyline if self.is_watched else None
-        ids = {"journey_id": self.journey_id, "user_id": self.person.user_id}
+        ids = {"journey_id": self.journey_id, "user_id": user_id(self.person.number)}
         return ids | self.way.trip | {"from_lon": lon, "from_lat": lat, "route": route}
 
     def place(self, at: float) -> tuple[float, float]:

@@ -6,20 +6,16 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 from matplotlib.figure import Figure
 
-from bench.capacity.parts import HOLD_SHARE, Measured
+from bench.capacity.parts import Measured
 from bench.capacity.session import SOS_P99_MS
 from bench.report import Result, show
 
 HERE = Path(__file__).parent
 _MEASURED = HERE / "measured"
-FIRST = "first-limit"
-"""The name of the stored `limit` measurement that was made before any tuning.
-
-The forecast applies to the code as it was then.
-"""
+BASELINE = "baseline"
+"""The name of the stored `limit` measurement of an earlier commit."""
 _KINDS = {"sos": "SOS", "position": "positions", "search": "searches", "read": "other reads"}
 
 
@@ -43,7 +39,7 @@ def load(part: str) -> Measured | None:
 
 def publish() -> None:
     """Write the result of all parts that have run. Each figure keeps its own commit and date."""
-    parts = {"limit": _of_limit, FIRST: _of_first, "hold": _of_hold, "overload": _of_overload}
+    parts = {"limit": _of_limit, BASELINE: _of_baseline, "hold": _of_hold, "overload": _of_overload}
     results, entries = [], []
     for part, figures in parts.items():
         if measured := load(part):
@@ -56,12 +52,20 @@ def publish() -> None:
 
 
 def _of_limit(measured: Measured) -> list[Result]:
-    users, first = measured["limit"], load(FIRST)
+    users, baseline = measured["limit"], load(BASELINE)
     step = next(step for step in measured["steps"] if step["users"] == users)
-    against = ("the first result", users / first["limit"], ">= 1.5") if first else ()
+    lowest = min(each["limit"] for each in (measured, *measured["other_searches"]))
+    compared = []
+    if baseline:
+        against = f"commit {baseline['server']}", users / baseline["limit"], ">= 1.9"
+        compared = [Result("users against the baseline", users, "users", *against)]
     data = measured["data"]
     return [
-        Result("users at the limit", users, "users", *against),
+        Result("users at the limit", users, "users", goal=">= 250000"),
+        *compared,
+        Result(
+            "users in the lowest search", lowest, "users", "the median", lowest / users, ">= 0.8"
+        ),
         *(
             Result(f"made-up {kind} on disk", data[kind], kind)
             for kind in ("links", "crimes", "positions")
@@ -73,23 +77,16 @@ def _of_limit(measured: Measured) -> list[Result]:
         ),
         Result("at the limit: CPU of the server", sum(step["cores"].values()), "cores"),
         Result("at the limit: CPU of the load generator", step["generator_cores"], "cores"),
-        _forecast_error(measured),
+        _error(
+            "error of the CPU forecast at the limit",
+            step["forecast_cores"],
+            sum(step["cores"].values()),
+        ),
     ]
 
 
-def _of_first(measured: Measured) -> list[Result]:
-    return [
-        Result("before tuning: users at the limit", measured["limit"], "users"),
-        _forecast_error(measured, "before tuning: "),
-    ]
-
-
-def _forecast_error(measured: Measured, prefix: str = "") -> Result:
-    users, steps = HOLD_SHARE * measured["limit"], measured["steps"]
-    sizes = [step["users"] for step in steps]
-    used = float(np.interp(users, sizes, [sum(step["cores"].values()) for step in steps]))
-    predicted = float(np.interp(users, sizes, [step["forecast_cores"] for step in steps]))
-    return _error(f"{prefix}error of the CPU forecast at 70 % of the limit", predicted, used)
+def _of_baseline(measured: Measured) -> list[Result]:
+    return [Result(f"commit {measured['server']}: users at the limit", measured["limit"], "users")]
 
 
 def _error(name: str, predicted: float, used: float) -> Result:
@@ -104,7 +101,7 @@ def _of_hold(measured: Measured) -> list[Result]:
     middle, last = statistics.median(memory[third:-third]), statistics.median(memory[-third:])
     failed_jobs = sum(job["error"] is not None for job in measured["jobs"].values())
     used = statistics.median(sum(step["cores"].values()) for step in steps)
-    worst = max(step["calls"]["sos"]["p99_ms"] for step in steps)
+    worst = max(step["calls"]["sos"]["p99_ms"] or 0 for step in steps)
     return [
         Result(
             f"hold of {steps[0]['users']:,} users", sum(s["seconds"] for s in steps) / 60, "min"
@@ -169,10 +166,10 @@ def _failed(step: dict[str, Any], kind: str = "") -> int:
 
 
 def _plot() -> None:
-    """Draw the p99 of each kind of call against the number of users, before and after tuning."""
+    """Draw the p99 of each kind of call against the number of users, with the baseline."""
     figure = Figure(figsize=(8, 4.5), layout="constrained")
     axes = figure.subplots()
-    for part, style, suffix in (("limit", "o-", ""), (FIRST, ".:", " before tuning")):
+    for part, style, suffix in (("limit", "o-", ""), (BASELINE, ".:", ", baseline")):
         if measured := load(part):
             steps = measured["steps"]
             users = [step["users"] / 1000 for step in steps]

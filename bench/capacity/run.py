@@ -6,16 +6,15 @@ The data is built once and stays in --folder, which needs 25 GB. Delete the fold
 """
 
 import argparse
-import itertools
 import os
 import signal
 from pathlib import Path
 
 import uvloop
 
-from bench.capacity import data, forecast, parts, results
-from bench.capacity.server import FOLDER, OneServer
-from bench.capacity.session import session
+from bench.capacity import data, forecast, parts, planner, results
+from bench.capacity.server import FOLDER, OneServer, isolate
+from bench.capacity.session import Session, session
 from bench.report import REPOSITORY, origin
 from common.settings import settings
 
@@ -23,7 +22,7 @@ MAP = Path(
     os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"), "data/osm/porto.osm.pbf"
 )
 _PARTS = {
-    "data": "build the data",
+    "data": "build the data, or migrate them to the present code",
     "forecast": "replace forecast.json with the planner's present forecast",
     "limit": "raise the users until a step fails",
     "overload": "apply three times the stored limit, then let the server recover",
@@ -36,35 +35,53 @@ def _arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     described = "; ".join(f"{name}: {meaning}" for name, meaning in _PARTS.items())
     parser.add_argument("part", nargs="?", choices=_PARTS, help=described)
-    parser.add_argument("--folder", type=Path, default=FOLDER, help="default: %(default)s")
+    parser.add_argument("--folder", type=Path, help=f"default: {FOLDER}, or {FOLDER}-COMMIT")
+    parser.add_argument("--commit", help="find the limit of an earlier commit, as the baseline")
     parser.add_argument(
         "--users",
         type=int,
         nargs="+",
-        default=[50_000, 100_000],
-        help="the first steps of the search for the limit",
+        help="the first steps of each search for the limit; by default, short probes choose one",
     )
-    parser.add_argument("--step", type=int, default=20_000, help="users added in each later step")
-    parser.add_argument("--seconds", type=float, default=30, help="length of a step or overload")
+    parser.add_argument("--step", type=int, help="users added in each later step; default: a tenth")
+    parser.add_argument("--searches", type=int, default=3, help="default: %(default)s")
+    parser.add_argument("--seconds", type=float, default=120, help="length of a step")
     parser.add_argument("--minutes", type=float, default=30, help="length of the hold")
-    return parser.parse_args()
+    given = parser.parse_args()
+    if given.commit and given.part not in ("data", "limit"):
+        parser.error("--commit works only with the parts data and limit")
+    given.folder = given.folder or Path(f"{FOLDER}-{given.commit}" if given.commit else FOLDER)
+    return given
+
+
+async def _search(running: Session, given: argparse.Namespace) -> parts.Measured:
+    """Run all searches. Return the median one, with the others under the key `other_searches`."""
+    first = given.users or [await parts.starting_point(running)]
+    found = [
+        await parts.limit(running, first, given.step, given.seconds) for _ in range(given.searches)
+    ]
+    found.sort(key=lambda each: each["limit"])
+    return found.pop((len(found) - 1) // 2) | {"other_searches": found}
 
 
 async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespace) -> None:
     """Run the chosen parts without restarting the server, and save each result when it is ready."""
     code, stored = origin(), results.load("limit")
-    if stored is None and "limit" not in chosen:
+    if stored is None and chosen and "limit" not in chosen:
         raise SystemExit("the limit is not known yet: run the part `limit` first")
     most_users = stored["limit"] if stored else 0
     async with session(server) as running:
         if "limit" in chosen:
-            users = itertools.chain(given.users[:-1], itertools.count(given.users[-1], given.step))
-            measured = await parts.limit(running, users, given.seconds)
+            measured = await _search(running, given)
             if not (most_users := measured["limit"]):
-                raise SystemExit("the first step failed: begin with fewer --users")
-            results.save("limit", measured, code)
+                raise SystemExit("no step passed: see the failures above")
+            if server.commit:
+                results.save(results.BASELINE, measured | {"server": server.commit}, code)
+            else:
+                results.save("limit", measured, code)
+                planner.feed(measured | code)
         if "overload" in chosen:
-            results.save("overload", await parts.overload(running, most_users, given.seconds), code)
+            results.save("overload", await parts.overload(running, most_users), code)
         if "hold" in chosen:
             results.save("hold", await parts.hold(running, most_users, given.minutes), code)
 
@@ -72,15 +89,18 @@ async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespa
 def main() -> None:
     """Run the chosen part. By default, run `limit`, `overload` and `hold`."""
     given = _arguments()
+    if given.part != "publish":
+        isolate()
     # Treat SIGTERM like Ctrl-C, so that the clean-up code stops the server.
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
-    server = OneServer(given.folder)
+    server = OneServer(given.folder.absolute(), given.commit)
     if given.part != "publish" and data.contents(server) is None:
         data.build(server, MAP, data.Size())
     if given.part == "forecast":
         with server.running():
             forecast.write(settings().owner_conninfo)
-    if chosen := [part for part in ("limit", "overload", "hold") if given.part in (None, part)]:
+    chosen = [part for part in ("limit", "overload", "hold") if given.part in (None, part)]
+    if chosen or given.part == "data":
         uvloop.run(_measure(server, chosen, given))
     if given.part not in ("data", "forecast"):
         results.publish()

@@ -18,9 +18,11 @@ from ops.local.profile import Profile, find_profile
 from ops.plan import usage
 from ops.servers import postgres
 from tests.fixtures.stand_ins import StandIns
+from tests.support.certificates import write_certificate
 from tests.support.ports import free_port
 
 FOLDER = Path("/var/tmp/saferoute-capacity")
+_ISOLATED = "CAPACITY_ISOLATED_PID"
 _LOADING = {
     # At this level, PostgreSQL writes no WAL for rows that are inserted into a table that the same
     # transaction has truncated.
@@ -38,15 +40,30 @@ _LOADING = {
 """PostgreSQL's settings while the data is loaded. Measurements use the product's settings."""
 
 
+def isolate() -> None:
+    """Restart this program in a network namespace that has only a loopback interface.
+
+    A server with a certificate listens on every interface, and this one's passwords are public.
+    """
+    if os.environ.get(_ISOLATED) != str(os.getpid()):
+        if os.geteuid() != 0:
+            raise SystemExit("run this benchmark as root: it creates a network namespace")
+        os.environ[_ISOLATED] = str(os.getpid())
+        os.execvp("unshare", ["unshare", "--net", *sys.orig_argv])
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+
+
 @dataclass(frozen=True)
 class OneServer:
-    """A server that is set up to run behind a proxy. The load generator acts as that proxy.
+    """A public server with a self-signed certificate.
 
     Because SAFEROUTE_ENV_FILE points to its settings, the set-up creates no system user and no
     systemd unit.
     """
 
     folder: Path = FOLDER
+    commit: str | None = None
+    """The commit whose code the server runs. The default is this checkout."""
 
     def __post_init__(self) -> None:
         """Make this process, and every command that it starts, use the server's settings."""
@@ -62,6 +79,22 @@ class OneServer:
         """The server's programs and ports."""
         return find_profile()
 
+    @cached_property
+    def port(self) -> int:
+        """The port on which the gateway serves HTTPS."""
+        return int(self._port("PUBLIC_URL"))
+
+    @cached_property
+    def code(self) -> Path:
+        """The checkout from which the server runs."""
+        if self.commit is None:
+            return REPOSITORY
+        clone = self.folder / "code"
+        if not clone.exists():
+            subprocess.run(["git", "clone", "-qn", REPOSITORY, clone], check=True)
+        subprocess.run(["git", "checkout", "-q", self.commit], cwd=clone, check=True)
+        return clone
+
     def command(self, *words: str | Path) -> list[str]:
         """Return the command line of `saferoute` with these arguments."""
         return [sys.executable, "-c", "from ops.command import main; main()", *map(str, words)]
@@ -69,7 +102,11 @@ class OneServer:
     def saferoute(self, *words: str | Path, **variables: str) -> None:
         """Run a command, and show its output only if it fails."""
         done = subprocess.run(
-            self.command(*words), env=os.environ | variables, capture_output=True, text=True
+            self.command(*words),
+            cwd=self.code,
+            env=os.environ | variables,
+            capture_output=True,
+            text=True,
         )
         if done.returncode:
             raise RuntimeError(f"saferoute {words[0]} failed:\n{done.stdout}{done.stderr}")
@@ -114,7 +151,7 @@ class OneServer:
 
     @contextmanager
     def running(self) -> Iterator["subprocess.Popen[bytes]"]:
-        """Run the whole server from this checkout.
+        """Run the whole server, after migrating its database if the code is newer.
 
         Yield the process of the SMS provider's stand-in.
         """
@@ -122,7 +159,10 @@ class OneServer:
         command = [sys.executable, "-m", "tests.fixtures", *ports]
         with subprocess.Popen(command, cwd=REPOSITORY, stdout=subprocess.DEVNULL) as provider:
             try:
-                self.saferoute("stack", "up")
+                folder = write_certificate(self.folder / "certificate", "localhost")
+                # The self-test calls the public address, and must trust its certificate.
+                trusted = str(folder / "fullchain.pem")
+                self.saferoute("stack", "up", "--certificate", folder, SSL_CERT_FILE=trusted)
                 yield provider
             finally:
                 self.saferoute("stack", "down")

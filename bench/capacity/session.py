@@ -2,10 +2,12 @@
 
 import asyncio
 import contextlib
+import gc
 import resource
 import time
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Any
 
 import httpx
@@ -15,7 +17,7 @@ import psycopg
 from psycopg.types.json import Json
 from psycopg_pool import AsyncConnectionPool
 
-from bench.capacity import data, forecast
+from bench.capacity import accounts, data, forecast, monitor
 from bench.capacity.client import Record
 from bench.capacity.crowd import Crowd
 from bench.capacity.server import OneServer
@@ -24,7 +26,8 @@ from ops.local import route_engine
 from ops.plan import usage
 
 SOS_P99_MS = 250
-_WARM_UP_S = 6
+_WARM_UP_S = 10
+"""Every watched walk posts positions once in this time."""
 _SWEEP_S = 15
 # Randomise the time of each watched walk's next check. Walks that were added together would
 # otherwise all be checked at the same moment, whereas the checks of real walks are spread over
@@ -54,10 +57,15 @@ update core.watches set state = 'ended', ended_at = now(), next_look_at = null, 
 where state <> 'ended'
 """
 _END_ALL = f"""
-select core.resolve_alert(user_id, alert_id, null) from core.alerts
+select set_config('request.jwt.claims', json_build_object('sub', user_id)::text, true),
+    api.resolve_alert(alert_id)
+from core.alerts
 where state in ('active', 'acknowledged');
 {_END_WATCHES};
 update core.journeys set ended_at = now() where ended_at is null;
+"""
+_SELF_TEST_PROBLEM = """
+select problem from core.self_test where failures > 0 and running_id is null and started_at > %s
 """
 _STORED = """
 select count(*) from core.journey_points
@@ -101,6 +109,8 @@ class Step:
     """The CPU cores of the machine that were idle."""
     forecast_cores: float
     """The server's total CPU at this number of users, as `forecast.json` predicted it."""
+    overdue_s: float | None
+    """The longest that a check of a walk, or a step of an alert, was seen to be overdue."""
 
     @property
     def has_passed(self) -> bool:
@@ -117,7 +127,8 @@ class Step:
         )
         return "\n  ".join(
             [
-                f"{self.users:,} users: {'passed' if self.has_passed else 'FAILED'}",
+                f"{self.users:,} users: {'passed' if self.has_passed else 'FAILED'} "
+                f"after {self.seconds:.0f} s, with the workers up to {self.overdue_s} s behind",
                 f"calls x p50/p99 ms: {waits}",
                 f"cores: {cores}; generator {self.generator_cores:.2f}, idle {self.idle_cores:.2f}",
                 *(f"{count} x {reason}" for reason, count in self.failures.items()),
@@ -155,6 +166,10 @@ class Session:
         self.crowd.is_paused = True
         await self.resize(users)
         await asyncio.to_thread(self.db.execute, _SPREAD_SWEEPS)
+        # A full garbage collection of the crowd during a step would count as the server's latency.
+        gc.unfreeze()
+        gc.collect()
+        gc.freeze()
         self.crowd.is_paused = False
         await asyncio.sleep(_WARM_UP_S)
 
@@ -178,14 +193,25 @@ class Session:
             async with pool.connection() as db:
                 await db.execute(f"{_END_WATCHES} and journey_id = any(%s::uuid[])", [surplus])
 
-    async def measure(self, seconds: float) -> Step:
-        """Measure the server under the current load for `seconds`."""
+    async def measure(self, seconds: float, *, until_failure: bool = False) -> Step:
+        """Measure the server under the current load for `seconds`.
+
+        With `until_failure`, stop early if a call has failed, because the step cannot pass then.
+        """
+        gc.freeze()
         before, began = await asyncio.to_thread(self._cpu_s), time.monotonic()
+        since = datetime.now(UTC)
         record = self.crowd.record = Record()
-        await asyncio.sleep(seconds)
-        self.crowd.record = Record()
+        if self.crowd.watchers >= 0.99 * self.crowd.most_watchers:
+            record.failures["generator: `ulimit -Hn` is too low for all watchers"] += 1
+        while (left := began + seconds - time.monotonic()) > 0:
+            await asyncio.sleep(min(left, 5))
+            if until_failure and record.failures:
+                break
+        self.crowd.record, seconds = Record(), round(time.monotonic() - began, 1)
         after = await asyncio.to_thread(self._cpu_s)
         elapsed = time.monotonic() - began
+        record.failures.update(await asyncio.to_thread(self._self_test_problems, since))
         cores = {part: round((used - before[part]) / elapsed, 4) for part, used in after.items()}
         generator, idle = cores.pop("generator"), cores.pop("idle")
         calls = {kind: _calls(record, kind) for kind in {"sos", *record.seconds, *record.refused}}
@@ -193,6 +219,7 @@ class Session:
             *(self.crowd.users, seconds, self.crowd.watchers, record.messages),
             *(calls, dict(record.failures), cores, generator, idle),
             round(sum(forecast.cores(self.crowd.users).values()), 4),
+            max(record.overdue_s, default=None),
         )
 
     def memory_mb(self) -> dict[str, float]:
@@ -227,6 +254,14 @@ class Session:
             *(len(crowd.alerts), len(crowd.alerts) - len(texted), round(p50), round(p99)),
         )
 
+    def _self_test_problems(self, since: datetime) -> list[str]:
+        try:
+            return [
+                f"self-test: {text}" for (text,) in self.db.execute(_SELF_TEST_PROBLEM, [since])
+            ]
+        except psycopg.errors.UndefinedTable:  # The commit is older than the self-test.
+            return []
+
     def _cpu_s(self) -> dict[str, float]:
         machine = psutil.cpu_times()
         return {
@@ -245,13 +280,16 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with server.running() as provider, server.connect() as db:
         db.execute(_END_ALL)  # End any walks and alerts that a killed run has left open.
+        people = await accounts.sign_in_all(server, db, contents.users)
         route_engine.wait_for_streets(server.profile)
-        crowd = Crowd(server.profile.gateway.port, forecast.mix(), ways(server), contents.users)
+        crowd = Crowd(server.port, forecast.mix(), ways(server), people)
+        scraping = asyncio.create_task(monitor.scrape(server.profile, crowd))
         try:
             async with crowd:
                 programs = usage.roots(server.profile)
                 yield Session(server, contents, db, crowd, programs, psutil.Process(provider.pid))
         finally:
+            scraping.cancel()
             db.execute(_END_ALL)
 
 

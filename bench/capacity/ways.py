@@ -8,6 +8,7 @@ from typing import Any
 import httpx
 import shapely
 
+from bench.capacity.client import TLS
 from bench.capacity.server import OneServer
 
 _TRIPS = 1500
@@ -47,8 +48,10 @@ def ways(server: OneServer) -> list[Way]:
 def _search(server: OneServer) -> list[Way]:
     def search(nth: int, ends: tuple[Any, ...]) -> Way | None:
         trip = dict(zip(("from_lon", "from_lat", "to_lon", "to_lat"), ends, strict=True))
-        headers = {"X-Forwarded-For": f"10.255.{nth >> 8}.{nth & 255}"}
-        response = client.post("/rpc/safe_routes", json=trip, headers=headers)
+        # Each search comes from its own address, because searches are limited by address.
+        source = httpx.HTTPTransport(local_address=f"127.254.{nth >> 8}.{nth & 255}", verify=TLS)
+        with httpx.Client(transport=source, timeout=60) as client:
+            response = client.post(f"https://127.0.0.1:{server.port}/rpc/safe_routes", json=trip)
         if response.is_client_error:  # The trip ends in a river or outside the city.
             return None
         walk = response.raise_for_status().json()["features"][-1]
@@ -60,10 +63,6 @@ def _search(server: OneServer) -> list[Way]:
         [[polyline]] = db.execute(_POLYLINE, [line.wkt]).fetchall()
         return Way(trip, polyline, places.tolist())
 
-    with (
-        server.connect() as db,
-        httpx.Client(base_url=server.profile.url, timeout=60) as client,
-        ThreadPoolExecutor(3) as pool,
-    ):
+    with server.connect() as db, ThreadPoolExecutor(3) as pool:
         trips = db.execute(_CORNERS, [_TRIPS]).fetchall()
         return [way for way in pool.map(search, range(len(trips)), trips) if way]

@@ -86,8 +86,7 @@ HEADLINES = {
         "overload: 503 to a search, p99": "time until a search gets 503 meanwhile, p99",
         "hold: lost of * positions": "positions lost in 30 minutes at 70 % of the limit",
         "hold: calls refused": "calls refused meanwhile, with maintenance and a crime import",
-        "error of the CPU forecast": "error of the CPU forecast at 70 % of the limit "
-        "(77 % before the model was corrected)",
+        "error of the CPU forecast": "error of the CPU forecast in the search for the limit",
         "hold: error of the CPU forecast": "the same error in the 30-minute hold",
     },
     "replay": {
