@@ -173,7 +173,7 @@ class Settings(OwnServers, Providers):
         "next port.",
     )
     live_connections: int = Field(
-        default=8192,
+        default=16384,
         ge=1,
         description="Clients that one live gateway serves at a time. Further ones get 503.",
     )

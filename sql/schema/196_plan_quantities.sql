@@ -25,7 +25,7 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('api_cores', 320, 'API', 'cores', 'api_idle_cores + (api_work + calls * api_us_a_wake / 1000000) / (1 + calls * api_us_a_wake / 1000000 / greatest(2, api_work / utilisation))', 'CPU of the API, with wake-ups.'),
 ('api_processes', 330, 'API', 'processes', 'greatest(2, ceil(api_cores / utilisation))', 'API processes. Each uses at most one core, and a rolling restart needs two.'),
 ('live_cores', 340, 'live gateway', 'cores', 'live_idle_cores + (ingest_calls * least(1, watchers_a_walk) * live_us_a_post + deliveries * live_us_a_message + connections * live_us_a_connection + watches * live_us_a_watch) / 1000000', 'CPU of the live gateways.'),
-('live_processes', 350, 'live gateway', 'processes', 'greatest(2, ceil(greatest(live_cores / utilisation, connections / 8192)))', 'Live gateways. Each uses at most one core and holds at most 8,192 connections.'),
+('live_processes', 350, 'live gateway', 'processes', 'greatest(2, ceil(greatest(live_cores / utilisation, connections / 16384)))', 'Live gateways. Each uses at most one core and holds at most 16,384 connections.'),
 ('live_memory_gb', 360, 'live gateway', 'GB', 'connections * live_kb_a_watcher / 1000000 + live_processes * 0.1', 'Memory of the live gateways.'),
 ('routing_cores', 365, 'route engine', 'cores', 'routing_idle_cores + search_calls * routing_us_a_search / 1000000', 'CPU of the route engines. Each API host has one.'),
 ('messages_hour', 370, 'workers', '1/h', 'alerts_hour * contacts_an_alert * (texts_a_contact + calls_a_contact)', 'SMS and phone calls for alerts.'),
