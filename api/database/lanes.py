@@ -47,6 +47,11 @@ class Lanes:
         return len(self._waiting[True]) + len(self._waiting[False])
 
     @property
+    def is_full(self) -> bool:
+        """Whether every connection has been claimed, including the reserved ones."""
+        return self._free == 0
+
+    @property
     def delay_s(self) -> float:
         """How long the first call in the ordinary lane has been waiting, or 0."""
         lane = self._waiting[False]

@@ -12,6 +12,7 @@ import asyncpg
 
 from api.database import logins
 from api.database.consistency import Position
+from api.database.idle import IdleConnections
 from api.database.lanes import Lanes
 from api.database.monitor import UNREACHABLE, Monitor
 from api.errors import unavailable
@@ -111,10 +112,7 @@ class Server:
         self._moved = moved
         self._changed = changed
         self.lanes = Lanes(self._size)
-        idle: list[asyncpg.Connection] = []  # The most recently used connection is last.
-        # The idle connections, indexed by `is_priority`. Without a pooler, ordinary and priority
-        # calls share one list.
-        self._idle = (idle, [] if self._is_pooled else idle)
+        self._idle = IdleConnections(is_pooled=self._is_pooled)
         self._opened: dict[asyncpg.Connection, float] = {}
         self._settling: set[asyncio.Task[None]] = set()
         # Connections whose last commit did not wait for the standbys.
@@ -256,9 +254,7 @@ class Server:
 
         We do not use asyncpg's pool, because it creates a task, a timer and a proxy for each call.
         """
-        idle = self._idle[is_priority]
-        while idle:
-            connection = idle.pop()
+        while connection := self._idle.take(is_priority, is_last=self.lanes.is_full):
             is_current = self._opened.get(connection, 0) >= self._monitor.watched_since
             if is_current and not connection.is_closed():
                 return connection
@@ -352,7 +348,7 @@ class Server:
         if connection.is_closed() or self.state in ("gone", "full"):
             self._drop(connection)
         else:
-            self._idle[is_priority].append(connection)
+            self._idle.put(connection, is_priority)
         self.lanes.leave(is_priority)
 
     def _settle(self, connection: asyncpg.Connection, is_priority: bool) -> None:
@@ -395,7 +391,7 @@ class Server:
         A PostgreSQL backend's caches of partitions and plans only grow, so replacing the connection
         frees memory on the server.
         """
-        for idle in self._idle:
+        for idle in self._idle.stacks:
             if idle and time.monotonic() - self._opened[idle[0]] > _LIFETIME:
                 connection = idle.pop(0)
                 with contextlib.suppress(*UNREACHABLE):
@@ -410,7 +406,7 @@ class Server:
             self.state, self.lag_s = state, 0.0
             self._nudged.set()
             self.lanes.turn_away(ServerGoneError())
-            for idle in self._idle:
+            for idle in self._idle.stacks:
                 while idle:
                     self._drop(idle.pop())
             self._moved()
