@@ -2,7 +2,7 @@
 
 import psycopg
 
-from ops import upkeep
+from ops import priority, upkeep
 from ops.progress import bar
 
 
@@ -11,6 +11,7 @@ def prepare(connection: psycopg.Connection, city: str) -> None:
 
     Calling this is optional. It also updates the analysts' tables of any city that is out of date.
     """
+    priority.give_way(connection)
     connection.execute("select core.prepare_first_risk(%s), core.refresh_city_cells()", [city])
 
 
@@ -31,4 +32,5 @@ def refresh_risk() -> None:
     update the scores themselves.
     """
     with upkeep.connect() as connection:
+        priority.give_way(connection)
         refresh(connection)

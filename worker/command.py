@@ -5,8 +5,11 @@ import sys
 
 
 def saferoute(*words: str, timeout_s: float, stdin: str = "") -> "subprocess.CompletedProcess[str]":
-    """Run `saferoute` with `stdin` as its input, and wait. Raises subprocess.TimeoutExpired."""
-    line = [sys.executable, "-c", "from ops.command import main; main()", *words]
+    """Run `saferoute` with `stdin` as its input, and wait. Raises subprocess.TimeoutExpired.
+
+    The command and its children, such as pgBackRest and pg_dump, get a lower CPU priority.
+    """
+    line = ["nice", sys.executable, "-c", "from ops.command import main; main()", *words]
     return subprocess.run(
         line, input=stdin, capture_output=True, text=True, check=False, timeout=timeout_s
     )

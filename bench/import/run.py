@@ -109,7 +109,9 @@ def walks() -> list[Result]:
         with api(servers) as port:
             with asked_for(port, trips) as quiet:
                 time.sleep(QUIET_SECONDS)
-            with asked_for(port, trips) as beside:
+            # An import gives way only if an API is connected, and the control must do the same.
+            as_api = servers.primary.conninfo("authenticator", ELSEWHERE)
+            with psycopg.connect(as_api), asked_for(port, trips) as beside:
                 import_crimes(elsewhere, path)
             began = time.monotonic()
             with asked_for(port, trips) as during:

@@ -1,6 +1,6 @@
 """`saferoute refresh-analytics`: update the counts behind the analysts' views."""
 
-from ops import upkeep
+from ops import priority, upkeep
 from ops.progress import bar
 
 _STEP = 500
@@ -32,6 +32,7 @@ def refresh_analytics() -> None:
     # Take the maintenance lock, so that no user is erased meanwhile. A concurrent erasure could
     # miss the rows that this command adds for that user.
     with upkeep.exclusive() as connection:
+        priority.give_way(connection)
         connection.execute("select core.refresh_city_cells()")
         (today,) = connection.execute("select date_trunc('day', now(), 'UTC')").fetchone()  # type: ignore[misc]
         leaves = connection.execute(_LEAVES).fetchall()

@@ -17,7 +17,7 @@ from typing import Any
 import psycopg
 from psycopg.types.json import Json, Jsonb
 
-from ops import risk, upkeep
+from ops import priority, risk, upkeep
 from ops.crimes import files as crime_files
 from ops.crimes import guessing
 from ops.crimes.formats import (
@@ -121,6 +121,7 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
     """
     prepare = partial(risk.prepare, city=request.city)
     with importing(conninfo) as connection:
+        priority.give_way(connection)
         preparing = None if request.dry_run else in_background(conninfo, prepare)
         with connection.transaction(force_rollback=request.dry_run):
             summary = _import(connection, conninfo, path, request)
@@ -143,6 +144,7 @@ def _analyze(connection: psycopg.Connection) -> None:
     Autovacuum never analyzes a partitioned table. Without statistics, searches for crimes scan
     whole monthly partitions.
     """
+    priority.give_way(connection)
     # Use a tenth of the default sample size to save time, because ANALYZE samples every monthly
     # partition separately.
     connection.execute("set default_statistics_target = 10")

@@ -46,7 +46,9 @@ def maintain(
         else:
             runs = [maintain_set(connection, entry, patience) for entry in entries]
             steps = (
-                ("risk", risk.refresh),
+                # The refresh gets its own session, which gives way to calls. This one must not,
+                # because calls wait for the locks that it takes.
+                ("risk", lambda _: risk.refresh_risk()),
                 ("archives", retention.delete_expired_archives),
                 ("deletions", deletions.finish),
                 ("retention", expiry.apply_rules),
