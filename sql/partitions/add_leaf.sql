@@ -28,6 +28,7 @@ begin
         'create table %1$I.%2$I (like %1$I.%3$I including defaults including constraints including storage)',
         v_schema, v_name || '_' || p_prefix, v_name
     );
+    perform core.sample_lightly(format('%I.%I', v_schema, v_name || '_' || p_prefix)::regclass);
     if v_default is not null then
         -- Lock the whole time partition, not only its default partition. With a narrower lock, an insert could be
         -- routed to the default partition just before the new leaf partition is attached. It would then fail, because

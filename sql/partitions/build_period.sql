@@ -28,6 +28,7 @@ begin
     );
     v_period := format('%I.%I', v_schema, p_name)::regclass;
     execute format('create table %1$I.%2$I partition of %1$I.%3$I default', v_schema, p_name || '_default', p_name);
+    perform core.sample_lightly(format('%I.%I', v_schema, p_name || '_default')::regclass);
     perform core.add_leaf(v_period, u.prefix) from unnest(p_prefixes) as u (prefix);
     return v_period;
 end

@@ -24,3 +24,12 @@ alter column start_m set statistics 0,
 alter column checkpoints_m set statistics 0,
 alter column still_at set statistics 0;
 alter table core.live_positions alter column geom set statistics 0;
+
+-- New leaf partitions get a small sample when they are created. Give it also to the existing leaves that will still
+-- receive positions.
+select core.sample_lightly(l.leaf)
+from core.periods('core.journey_points') as p
+cross join lateral core.leaves(p.period) as l
+inner join pg_catalog.pg_attribute as a on l.leaf = a.attrelid and a.attname = 'geom'
+inner join pg_catalog.pg_class as c on l.leaf = c.oid
+where p.upper_bound > now() and coalesce(a.attstattarget, -1) = -1 and pg_has_role(c.relowner, 'usage');

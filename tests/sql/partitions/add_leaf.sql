@@ -1,5 +1,5 @@
 begin;
-select plan(7);
+select plan(8);
 
 insert into core.crime_categories values ('partition test', 1, 'other', false);
 select core.make_period('core.crime_data', '1950-01-01 00:00+00');
@@ -18,6 +18,13 @@ from (values (1, 'u10h0'), (2, 'u10hz'), (3, 'u10j0'), (4, 'u10gz')) as rows (n,
 select is(
     core.add_leaf(core.make_period('core.crime_data', '1950-01-01 00:00+00'), 'u10h'), 2::bigint,
     'add_leaf moves the region''s rows out of the default partition'
+);
+select results_eq(
+    $$select distinct a.attstattarget::integer
+    from core.leaves(core.make_period('core.crime_data', '1950-01-01 00:00+00')) as l
+    inner join pg_attribute as a on a.attrelid = l.leaf and a.attnum > 0$$,
+    $$values (10)$$,
+    'the new leaf and the default partition are analysed with a small sample'
 );
 select results_eq(
     $$select source_id from core.crime_data where source = 'test' and tableoid::regclass::text like '%\_u10h' order by 1$$,
