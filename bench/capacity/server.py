@@ -157,12 +157,14 @@ class OneServer:
         """
         ports = ("--port", self._port("TWILIO_URL"), "--smtp-port", self._port("SMTP_URL"))
         command = [sys.executable, "-m", "tests.fixtures", *ports]
-        with subprocess.Popen(command, cwd=REPOSITORY, stdout=subprocess.DEVNULL) as provider:
+        folder = write_certificate(self.folder / "certificate", "localhost")
+        # The self-test and the provider's receipts go to the public address.
+        trust = {"SSL_CERT_FILE": str(folder / "fullchain.pem")}
+        with subprocess.Popen(
+            command, cwd=REPOSITORY, env=os.environ | trust, stdout=subprocess.DEVNULL
+        ) as provider:
             try:
-                folder = write_certificate(self.folder / "certificate", "localhost")
-                # The self-test calls the public address, and must trust its certificate.
-                trusted = str(folder / "fullchain.pem")
-                self.saferoute("stack", "up", "--certificate", folder, SSL_CERT_FILE=trusted)
+                self.saferoute("stack", "up", "--certificate", folder, **trust)
                 yield provider
             finally:
                 self.saferoute("stack", "down")
