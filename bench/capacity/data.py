@@ -121,6 +121,14 @@ select (select count(*) from core.road_links), (select count(*) from core.crime_
         join pg_class on oid = relid where isleaf),
     pg_database_size(current_database())
 """
+_OLDEST_DAY = """
+select period::text, lower_bound - interval '1 day', lower_bound < now() - %s * interval '1 day'
+from core.periods('core.journey_points') order by lower_bound limit 1
+"""
+_DAY_BEFORE = """
+insert into {period}
+select journey_id, recorded_at - interval '1 day', cell, user_id, geom, 1.3, 8, 80 from {oldest}
+"""
 _SCRATCH = "made_up_corners, made_up_walks, made_up_points, made_up_cells"
 
 
@@ -185,6 +193,16 @@ def build(server: OneServer, city: Path, size: Size) -> None:
                 stage(f"day {age}", lambda: _load_day(server, age))  # noqa: B023
             risk.result()
             _finish(server, size)
+
+
+def renew(server: OneServer) -> None:
+    """Finish an interrupted risk refresh, and replace the expired day that a hold has retired."""
+    server.saferoute("refresh-risk")
+    with server.connect() as db, db.transaction():
+        [[oldest, day_before, has_expired]] = db.execute(_OLDEST_DAY, [_DAYS]).fetchall()
+        if not has_expired:
+            period = _period(db, "core.journey_points", day_before)
+            db.execute(_DAY_BEFORE.format(period=period, oldest=oldest))
 
 
 def _prepare(server: OneServer, size: Size) -> None:

@@ -280,6 +280,7 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with server.running() as provider, server.connect() as db:
         db.execute(_END_ALL)  # End any walks and alerts that a killed run has left open.
+        data.renew(server)
         people = await accounts.sign_in_all(server, db, contents.users)
         route_engine.wait_for_streets(server.profile)
         crowd = Crowd(server.port, forecast.mix(), ways(server), people)

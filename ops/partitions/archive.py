@@ -19,6 +19,7 @@ from psycopg import sql
 from psycopg.rows import class_row
 from psycopg.types.json import Jsonb
 
+from ops import priority, upkeep
 from ops.errors import OperatorError
 from ops.partitions import archive_files
 
@@ -264,7 +265,11 @@ def _write(
         # The row counts and the dump use the same snapshot, so that they agree despite concurrent
         # writes.
         (snapshot,) = connection.execute("select pg_export_snapshot()").fetchone()  # type: ignore[misc]
-        counts, content = contents(connection, table)
+        with upkeep.connect() as reader:
+            priority.give_way(reader)
+            reader.execute("begin isolation level repeatable read")
+            reader.execute(sql.SQL("set transaction snapshot {}").format(snapshot))
+            counts, content = contents(reader, table)
         tables = [row[0] for row in connection.execute(_TABLES, {"table": table})]
         digest, file_bytes = archive_files.dump(connection, snapshot, tables, name)
     try:
