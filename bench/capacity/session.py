@@ -282,7 +282,8 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
         db.execute(_END_ALL)  # End any walks and alerts that a killed run has left open.
         data.renew(server)
         people = await accounts.sign_in_all(server, db, contents.users)
-        route_engine.wait_for_streets(server.profile)
+        for _ in range(10):  # Each wait gives up after 30 s, and a million links can take longer.
+            route_engine.wait_for_streets(server.profile)
         crowd = Crowd(server.port, forecast.mix(), ways(server), people)
         scraping = asyncio.create_task(monitor.scrape(server.profile, crowd))
         try:
