@@ -9,6 +9,7 @@ it cannot, `sweep` finds that row and queues a new task.
 
 import asyncio
 import logging
+import threading
 import time
 from collections.abc import Callable, Mapping
 from datetime import datetime
@@ -43,6 +44,10 @@ about this many messages in the two seconds between two runs of `sweep`.
 """
 _ENDINGS = ("cancelled", "resolved", "lapsed")
 """The kinds of message which say that an alert is over."""
+_SWEEPS = threading.Semaphore(2)
+"""Limits the sweeps that check walks at once in a process. Slow sweeps would otherwise pile up and
+take every database connection, so that no SOS could be sent.
+"""
 
 
 @app.task(name="deliver")
@@ -50,6 +55,12 @@ def deliver(delivery_id: str) -> None:
     """Send one message about an alert, unless it is already sent or claimed."""
     claim, begun = _claimed("claim_delivery", delivery_id)
     if claim is not None:
+        if claim["provider"] is not None:
+            _LOG.warning(
+                "%s accepted an alert's message, but has not confirmed its delivery. Sending it"
+                " again. If this recurs, check its receipts with `saferoute messages test`.",
+                claim["provider"],
+            )
         attempt = partial(_attempt, claim, "note_sent", "note_failed")
         slow_channels.attempt(claim, begun, attempt)
 
@@ -68,19 +79,25 @@ def sweep() -> None:
     """Queue tasks again for work that is due but unclaimed, in case the first task was lost. Then
     check the watched walks and raise any alerts that are due.
     """
-    steps: list[Callable[[], object]] = [
-        lambda: database.call("nudge", _AT_ONCE),
-        _resend_unconfirmed,
-        relay.forward_tasks,
-        _watch_journeys,
-        _sound_alarms,
-    ]
+    _run_each(_requeue_lost_tasks, _resend_unconfirmed, relay.forward_tasks)
+    if _SWEEPS.acquire(blocking=False):
+        try:
+            _run_each(_watch_journeys, _sound_alarms)
+        finally:
+            _SWEEPS.release()
+
+
+def _run_each(*steps: Callable[[], object]) -> None:
+    """Run steps of the sweep. One that fails does not stop the others."""
     for step in steps:
         try:
             step()
         except psycopg.Error:
-            # A failed step must not stop the others. The next sweep retries it in 2 s.
             _LOG.exception("a sweep failed")
+
+
+def _requeue_lost_tasks() -> None:
+    database.call("nudge", _AT_ONCE)
 
 
 def _resend_unconfirmed() -> None:

@@ -1,4 +1,4 @@
-"""Thread pools for channels on which sending can take a long time.
+"""Thread pools in which messages are sent, so that a slow provider holds up no other task.
 
 Some mail servers scan an e-mail for minutes before they accept it, and a user's endpoint may hang.
 Each such channel has its own pool, so that an SMS never waits for it. While a message waits or is
@@ -10,19 +10,26 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Mapping
-from concurrent.futures import ThreadPoolExecutor
-from functools import cache
+from concurrent.futures import ThreadPoolExecutor, wait
+from functools import partial
 from typing import Any
 from uuid import UUID
 
 import psycopg
+from celery import signals
 
 from worker import database
 
 _PROMPT = ("sms", "voice")
-"""The channels that are sent in the task's own thread. Every other one counts as slow."""
+"""The channels that are sent at once, within their first lease. Every other one counts as slow."""
+_PROMPT_AT_ONCE = 96
+"""The threads for those channels: enough for 35 SMS a second that each hang for 2.5 s."""
+_FOLLOW_S = 0.2
+"""How long a task waits for its SMS or call. If it did not wait, a worker that is short of CPU
+would claim more messages than it can send within their leases.
+"""
 _AT_ONCE = 16
-"""The number of threads per channel in each process.
+"""The number of threads per slow channel in each process.
 
 If all are busy, further messages wait in memory, and their leases keep being renewed.
 """
@@ -34,42 +41,53 @@ _LOG = logging.getLogger("saferoute.worker")
 
 
 def attempt(claim: Mapping[str, Any], begun: float, work: Callable[[float], None]) -> None:
-    """Run `work` for a claim: in this thread, or in the channel's pool if the channel is slow.
+    """Start `work` for a claim in a thread pool. It may still be running when this returns.
 
     `work` is passed the monotonic time from which to count its lease, so that it can tell whether
     there is still time to send. Normally that is `begun`. For a slow channel it is the time at
     which a pool thread starts the work, because the lease is renewed during the wait.
     """
-    if claim["channel"] not in _PROMPT:
-        _attempts().add(claim["channel"], UUID(claim["claim_id"]), work)
+    if claim["channel"] in _PROMPT:
+        _ATTEMPTS.start_now(partial(work, begun))
     else:
-        work(begun)
+        _ATTEMPTS.add(claim["channel"], UUID(claim["claim_id"]), work)
 
 
 class _Attempts:
+    """The attempts of one process. No thread is started before the first one."""
+
     def __init__(self) -> None:
         self._claims: set[UUID] = set()
         self._lock = threading.Lock()
-        self._threads: dict[str, ThreadPoolExecutor] = {}
-        threading.Thread(target=self._renew_leases, name="claims", daemon=True).start()
+        self._slow: dict[str, ThreadPoolExecutor] = {}
+        self._prompt = ThreadPoolExecutor(_PROMPT_AT_ONCE, thread_name_prefix="prompt")
+        self._free = threading.Semaphore(_PROMPT_AT_ONCE)
+
+    def start_now(self, work: Callable[[], None]) -> None:
+        if not self._free.acquire(blocking=False):
+            work()  # Waiting for a thread would use up the lease.
+            return
+        running = self._prompt.submit(_logged, work)
+        running.add_done_callback(lambda _: self._free.release())
+        wait([running], _FOLLOW_S)
 
     def add(self, channel: str, claim_id: UUID, work: Callable[[float], None]) -> None:
         with self._lock:
             self._claims.add(claim_id)
-            if channel not in self._threads:
-                self._threads[channel] = ThreadPoolExecutor(_AT_ONCE, thread_name_prefix=channel)
-        self._threads[channel].submit(self._do, claim_id, work)
+            if not self._slow:
+                threading.Thread(target=self._renew_leases, name="claims", daemon=True).start()
+            if channel not in self._slow:
+                self._slow[channel] = ThreadPoolExecutor(_AT_ONCE, thread_name_prefix=channel)
+        self._slow[channel].submit(self._do, claim_id, work)
+
+    def finish(self) -> None:
+        for pool in (self._prompt, *self._slow.values()):
+            pool.shutdown()
 
     def _do(self, claim_id: UUID, work: Callable[[float], None]) -> None:
-        try:
-            work(time.monotonic())
-        # Log the error here, because the thread pool would swallow it. The periodic `sweep` task
-        # requeues the message.
-        except Exception:
-            _LOG.exception("an attempt failed")
-        finally:
-            with self._lock:
-                self._claims.remove(claim_id)
+        _logged(partial(work, time.monotonic()))
+        with self._lock:
+            self._claims.remove(claim_id)
 
     def _renew_leases(self) -> None:
         while True:
@@ -79,12 +97,25 @@ class _Attempts:
             if claims:
                 try:
                     database.call("keep_claims", claims)
-                # Only log the error, because the renewal is tried again in 3 s.
                 except psycopg.Error as error:
-                    _LOG.warning("claims cannot be kept: %s", type(error).__name__)
+                    _LOG.warning(
+                        "Could not renew the leases of messages in PostgreSQL (%s). Will retry.",
+                        type(error).__name__,
+                    )
 
 
-@cache
-def _attempts() -> _Attempts:
-    """Return this process's thread pools."""
-    return _Attempts()
+_ATTEMPTS = _Attempts()
+
+
+def _logged(work: Callable[[], None]) -> None:
+    """Run `work` and log its error, which a thread pool would swallow."""
+    try:
+        work()
+    except Exception:
+        _LOG.exception("Could not send a message. It is retried when its lease has expired.")
+
+
+@signals.worker_shutdown.connect
+def _finish(**_: object) -> None:
+    """Finish the attempts before Python exits, after which they could use no other thread pool."""
+    _ATTEMPTS.finish()

@@ -31,7 +31,8 @@ TOTAL_S = 8.0
 """The deadline for a whole request. It must be shorter than a delivery's lease of 10 s."""
 _MOST_BYTES = 256 * 1024
 _AGENT = "safe-route"
-_CONNECTIONS = httpx.Limits(max_connections=64, max_keepalive_connections=0)
+# The sending threads bound the connections. One provider that hangs could use up a limit here.
+_CONNECTIONS = httpx.Limits(max_connections=None, max_keepalive_connections=0)
 
 T = TypeVar("T")
 

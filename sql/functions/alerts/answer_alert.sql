@@ -13,7 +13,10 @@ begin
     elsif v_alert.state = 'lapsed' then
         null;
     elsif v_alert.ended_at is not null and v_alert.state <> p_event then
-        perform core.fail('SR092');
+        perform core.fail('SR092', case
+            when (ops.other_open_alarm(p_alert_id, p_contact_id, null)).kind is not null
+                then 'Another alarm of this person is still open. Answer the newest message.'
+        end);
     elsif p_event = 'acknowledged' then
         perform core.acknowledge(p_alert_id, p_contact_id, p_means);
     elsif core.knows_of_duress(v_alert, p_contact_id) then

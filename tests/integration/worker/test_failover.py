@@ -58,6 +58,7 @@ def test_the_next_provider_sends_after_a_refusal_or_silence_but_not_after_a_stop
     workers.enqueue("alarm", "sweep")
     wait_for(workers, silent, "sent", "vonage")
     assert ledger(workers, silent) == [("sent", "twilio"), ("failed", "twilio"), ("sent", "vonage")]
+    assert workers.logs().count("twilio accepted an alert's message, but has not confirmed") == 1
 
     workers.db.execute("select tasks.note_blocked_number(%s, %s)", [calls.MUM, NUMBER])
     stand_ins.recorder.behave("broken", service="sms", times=1)
@@ -67,13 +68,32 @@ def test_the_next_provider_sends_after_a_refusal_or_silence_but_not_after_a_stop
     assert len(stand_ins.recorder.records("vonage")) == 2, "even while Twilio is down"
 
 
-@pytest.mark.servers
-def test_a_hanging_provider_costs_one_timeout(workers: Workers, stand_ins: StandIns) -> None:
-    workers.start("alarm")
+def test_a_hanging_provider_holds_up_no_other_sms_and_a_stopping_worker_finishes_them(
+    workers: Workers, stand_ins: StandIns
+) -> None:
     stand_ins.recorder.behave("hang", service="sms")
+    # These are more messages than the worker has threads for tasks.
+    alerts = [calls.raise_sos(workers.db) for _ in range(12)]
+    worker = workers.start("alarm")
+    records = stand_ins.recorder.records
+    wait_until(lambda: len(records("sms")) == len(alerts) or records("vonage"))
+    assert not records("vonage"), "some messages waited until the first ones had timed out"
+
+    worker.terminate()
+    worker.wait()
+    for alert_id in alerts:
+        assert ledger(workers, alert_id) == [("failed", "twilio"), ("sent", "vonage")]
+        assert ("sms", "sent", 1) in calls.deliveries(workers.db, alert_id)
+
+
+def test_sweeps_that_are_stuck_leave_room_for_an_sos(workers: Workers, stand_ins: StandIns) -> None:
+    for _ in range(10):
+        workers.enqueue("alarm", "sweep")
     alert_id = calls.raise_sos(workers.db)
-    wait_for(workers, alert_id, "sent", "vonage")
-    assert ("sms", "sent", 1) in calls.deliveries(workers.db, alert_id)
+    with workers.db.transaction():
+        workers.db.execute("lock table core.watches")
+        workers.start("alarm")
+        wait_for(workers, alert_id, "sent", "twilio")
 
 
 def test_a_worker_does_not_start_with_a_wrong_template(workers: Workers) -> None:
