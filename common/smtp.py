@@ -22,7 +22,7 @@ class Connection(smtplib.SMTP):
     def __init__(self, reply_timeout_s: float, host: str, port: int, **options: Any) -> None:
         """Connect and read the greeting. `options` are those of smtplib."""
         self.reply_timeout_s = reply_timeout_s
-        super().__init__(host, port, **options)
+        super().__init__(host, port, _own_name(), **options)
 
     def getreply(self) -> tuple[int, bytes]:
         """Read the next reply. Raises TimeoutError."""
@@ -64,6 +64,12 @@ def connect(url: SplitResult, timeout_s: float, reply_timeout_s: float = _REPLY_
         server.close()
         raise
     return server
+
+
+@lru_cache(1)
+def _own_name() -> str:
+    """Return our name for the greeting. smtplib would ask DNS for it at every connection."""
+    return smtplib.SMTP().local_hostname
 
 
 def _tls() -> ssl.SSLContext:

@@ -31,6 +31,7 @@ def main(words: list[str]) -> int | None:
     match words:
         case ["beat"]:
             metrics.serve(settings())
+            app.conf.include = []  # Beat queues tasks by name, so it needs none of their code.
             Beat(app=app, quiet=True, loglevel="WARNING").run()
         case ["check"]:
             return health.check()

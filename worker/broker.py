@@ -67,6 +67,10 @@ class Transport(pgmq.Transport):
             pool=pool,
         )
 
+    def verify_connection(self, connection: Any) -> bool:
+        """Skip kombu's query before each read or send, which itself fails if the server is gone."""
+        return self._pgmq_client is not None
+
     def close_connection(self, connection: Any) -> None:
         """Close the connection and our pool. The pgmq client does not close a pool that was passed
         to it.

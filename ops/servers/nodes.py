@@ -29,6 +29,8 @@ OPTIONS = {
     # Turn on standby feedback, so that the primary's vacuum does not cancel the API's reads on a
     # replica. Those reads end within the API's timeout, so they delay vacuum only by seconds.
     "hot_standby_feedback": "on",
+    # Send that feedback often. Until it arrives, each read of a queue steps over its deleted tasks.
+    "wal_receiver_status_interval": "1s",
     # %a is the application name, which contains the API's request id.
     "log_line_prefix": "%m [%p] %q%u@%d %a ",
     # Turn JIT off, because compiling a route search takes longer than running it.

@@ -3,9 +3,11 @@
 import logging
 import re
 import smtplib
+from email.headerregistry import BaseHeader, HeaderRegistry
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import format_datetime, parseaddr
+from functools import cache
 from urllib.parse import urlsplit
 
 import idna
@@ -32,8 +34,18 @@ _ENHANCED_CODE = re.compile(rb"[45]\.[0-9]{1,3}\.[0-9]{1,3}(?![.0-9])")
 _LOGIN = "not signed in: correct the user, the password and the scheme in the server's address"
 _QUOTA = "the account's quota is used up: wait, or have it raised"
 _SENDER = "the server rejects our sender: check SAFEROUTE_MAIL_FROM, the account, SPF and DKIM"
+_header_class = cache(HeaderRegistry().__getitem__)
+
+
+class _Headers(HeaderRegistry):
+    """Reuses header classes. The standard registry creates two for each header of each e-mail."""
+
+    def __getitem__(self, name: str) -> type[BaseHeader]:
+        return _header_class(name)
+
+
 # Encode non-ASCII content, because not every server accepts 8-bit data.
-_POLICY = SMTP.clone(cte_type="7bit")
+_POLICY = SMTP.clone(cte_type="7bit", header_factory=_Headers())
 
 
 class Mail:
