@@ -93,7 +93,7 @@ def _run_each(*steps: Callable[[], object]) -> None:
         try:
             step()
         except psycopg.Error:
-            _LOG.exception("a sweep failed")
+            _LOG.exception("A step of the sweep failed in PostgreSQL. Will retry in 2 s.")
 
 
 def _requeue_lost_tasks() -> None:

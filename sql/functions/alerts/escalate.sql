@@ -20,8 +20,17 @@ begin
         continue when not core.lock_walker(v_due.user_id, 'try');
         -- A concurrent run may have sent it since the list was read.
         continue when not exists (select from core.owed_messages as o where o.alert_id = v_due.alert_id and o.due_at <= clock_timestamp());
-        v_entries := v_entries || core.send_owed(core.lock_alert(v_due.alert_id));
-        v_alerts := v_alerts + 1;
+        begin
+            v_entries := v_entries || core.send_owed(core.lock_alert(v_due.alert_id));
+            v_alerts := v_alerts + 1;
+        exception
+            -- As in core.sweep_journeys, these are the classes of errors that one row's data can cause.
+            when data_exception or integrity_constraint_violation or cardinality_violation or case_not_found or plpgsql_error
+                or program_limit_exceeded or object_not_in_prerequisite_state or syntax_error_or_access_rule_violation
+                or feature_not_supported or sql_routine_exception or internal_error or sqlstate 'SR000'
+            then
+                raise warning 'Could not queue the messages of alert %. Will retry. %: %', v_due.alert_id, sqlstate, sqlerrm;
+        end;
         if v_alerts = p_limit then
             perform core.enqueue_task('alarm', 'escalate', '[]');
             exit;
@@ -33,6 +42,6 @@ end
 $$;
 
 comment on function core.escalate(integer) is
-'Sends what up to p_limit alerts owe by now (core.send_owed), and returns their number. If more may be due, it queues another task. Repeated or concurrent runs never notify anyone twice.';
+'Sends what up to p_limit alerts owe by now (core.send_owed), and returns their number. If more may be due, it queues another task. Repeated or concurrent runs never notify anyone twice. An alert that raises an error is logged and stays due, and the others go on.';
 revoke all on function core.escalate(integer) from public;
 grant execute on function core.escalate(integer) to saferoute_tasks;

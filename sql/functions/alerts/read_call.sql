@@ -22,7 +22,8 @@ begin
     if call.journey_id is null then
         select j.journey_id into call.journey_id
         from core.journeys as j
-        where j.user_id = p_call.user_id and j.erasing_since is null and j.ended_at is null
+        -- num_nonnulls rules out the index of all open walks, which looks empty after a quiet hour.
+        where j.user_id = p_call.user_id and num_nonnulls(j.erasing_since, j.ended_at) = 0
             and j.started_at > now() - interval '1 day'
         -- Prefer a walk that has started to one that is only planned.
         order by j.started_at > p_call.raised_at, j.started_at desc

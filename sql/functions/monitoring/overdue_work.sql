@@ -16,7 +16,7 @@ with oldest (kind, due_at, sentence) as (
 )
 
 select o.kind, l.seconds::float8, case when l.seconds > 30 then
-    format(o.sentence, round(l.seconds)) || ' Check that worker-beat runs, read the log of worker-alarm, and look for a transaction that was left open.'
+    format(o.sentence, round(l.seconds)) || ' Check that worker-beat runs, read the logs of worker-alarm and PostgreSQL, and look for a transaction that was left open.'
 end
 from oldest as o
 cross join lateral (select greatest(extract(epoch from statement_timestamp() - o.due_at), 0)) as l (seconds)

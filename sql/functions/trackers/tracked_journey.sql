@@ -8,7 +8,8 @@ left join lateral (
     -- watches.
     select i.journey_id, i.ended_at from core.watches as i where i.journey_id = j.journey_id offset 0
 ) as w on true
-where j.user_id = p_user_id and j.erasing_since is null and j.ended_at is null and w.ended_at is null
+-- num_nonnulls rules out the index of all open walks, which looks empty after a quiet hour.
+where j.user_id = p_user_id and num_nonnulls(j.erasing_since, j.ended_at) = 0 and w.ended_at is null
     and j.started_at > now() - interval '7 days'
     and (j.started_at > now() - interval '1 day' or w.journey_id is not null)
 order by j.started_at desc
