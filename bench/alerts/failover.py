@@ -4,8 +4,11 @@ import argparse
 import asyncio
 import tempfile
 import time
+from collections.abc import Sequence
 from contextlib import ExitStack, aclosing, suppress
+from dataclasses import replace
 from pathlib import Path
+from statistics import median
 
 import httpx
 import uvloop
@@ -17,7 +20,7 @@ from bench.report import Result, show
 from tests.fixtures import vonage
 from tests.ha.people import Caller
 
-ALERTS, RATE = 1000, 15
+ALERTS, RATE, ROUNDS = 1000, 15, 3
 FAULTS = {
     "hangs": {"name": "hang", "service": "first"},
     "refuses inside HTTP 200": {"name": "refuse", "code": 9, "service": "first"},
@@ -80,12 +83,8 @@ async def _warm_up(running: Platform, rate: float) -> None:
     await asyncio.to_thread(wait_until_sent, running, 60)
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--alerts", type=int, default=ALERTS, help="alerts for each fault")
-    parser.add_argument("--rate", type=float, default=RATE, help="alerts a second")
-    parser.add_argument("--try", dest="is_try", action="store_true", help="record nothing")
-    given = parser.parse_args()
+def _round(alerts: int, rate: float) -> list[Result]:
+    """Measure each fault once, on a new platform."""
     results = []
     with tempfile.TemporaryDirectory(prefix="saferoute-bench-") as name, ExitStack() as its_process:
         first = its_process.enter_context(stand_ins())
@@ -96,12 +95,30 @@ def main() -> None:
             return gateways + '[[sms]]\nname = "twilio"\ncountries = ["+999"]\n'
 
         with platform(Path(name), providers) as running:
-            uvloop.run(_warm_up(running, given.rate))
+            uvloop.run(_warm_up(running, rate))
             for fault, behaviour in FAULTS.items():
                 httpx.post(f"{first.url}/behaviours", json=behaviour).raise_for_status()
-                results += uvloop.run(during(fault, running, given.alerts, given.rate))
+                results += uvloop.run(during(fault, running, alerts, rate))
             its_process.close()
-            results += uvloop.run(during("is down", running, given.alerts, given.rate))
+            results += uvloop.run(during("is down", running, alerts, rate))
+    return results
+
+
+def _summary(runs: Sequence[Result]) -> Result:
+    """Return the median of a time, or the worst round's count, so that no loss is hidden."""
+    values = [each.value for each in runs]
+    value = median(values) if runs[0].unit == "s" else max(values)
+    return replace(runs[0], value=value, rounds=len(runs))
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--alerts", type=int, default=ALERTS, help="alerts for each fault")
+    parser.add_argument("--rate", type=float, default=RATE, help="alerts a second")
+    parser.add_argument("--try", dest="is_try", action="store_true", help="one unrecorded round")
+    given = parser.parse_args()
+    rounds = [_round(given.alerts, given.rate) for _ in range(1 if given.is_try else ROUNDS)]
+    results = [_summary(runs) for runs in zip(*rounds, strict=True)]
     if given.is_try:
         show("Alerts", results)
     else:

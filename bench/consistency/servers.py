@@ -68,6 +68,8 @@ def api(servers: Pair) -> Iterator[int]:
     """Run an API process, and yield its port."""
     settings, port = servers.settings, free_port()
     environment = {
+        # A benchmark without its own Redis gets a closed port, and not that of a local profile.
+        "SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}",
         **os.environ,
         "SAFEROUTE_ENV_FILE": "/nonexistent",
         "SAFEROUTE_DATABASE_HOSTS": settings.database_hosts,
