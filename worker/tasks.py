@@ -109,7 +109,7 @@ def _resend_unconfirmed() -> None:
 def _watch_journeys() -> None:
     """Check all watched walks that are due."""
     while database.call("sweep_journeys")["is_more"]:
-        pass
+        _run_each(_sound_alarms)  # On an overloaded server, this loop may not end.
 
 
 def _sound_alarms() -> None:

@@ -145,6 +145,37 @@ def test_alarms_are_raised_even_if_the_check_of_walks_fails(
     wait_until(lambda: workers.probes() == ["sounded"])
 
 
+def test_alarms_are_raised_even_if_the_check_of_walks_never_catches_up(workers: Workers) -> None:
+    for number in range(101):
+        with workers.db.transaction():
+            workers.db.execute("select tests.authenticate_as(md5(%s::text)::uuid)", [number])
+            workers.db.execute(
+                "select api.start_journey(j, -77.03, 38.9),"
+                " api.watch_journey(j, check_in_every => '10 minutes') from gen_random_uuid() as j"
+            )
+    # As on an overloaded server, a full batch is always due. One walker has been gone for an hour.
+    workers.db.execute(
+        "create function stay_due() returns trigger language plpgsql"
+        " as $$begin new.next_look_at := now(); return new; end$$;"
+        "create trigger stay_due before update on core.watches"
+        " for each row execute function stay_due();"
+        "update core.watches set next_look_at = now();"
+        "update core.watches set starts_at = now() - interval '1 hour',"
+        " state_since = now() - interval '1 hour' where user_id = md5('0')::uuid"
+    )
+    workers.start("alarm")
+    workers.enqueue("alarm", "sweep")
+
+    def alerts_after_the_grace():
+        workers.db.execute(
+            "update core.watches set state_since = state_since - grace"
+            " where state in ('late', 'overdue')"
+        )
+        return workers.db.execute("select from core.alerts").rowcount
+
+    wait_until(lambda: alerts_after_the_grace() == 1)
+
+
 def test_running_workers_continue_at_the_connection_limit(workers: Workers) -> None:
     """At the connection limit of the role `worker`, PostgreSQL rejects a new connection, the log
     explains why, and the running workers continue.
