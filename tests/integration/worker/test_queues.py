@@ -5,6 +5,8 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+import pytest
+
 from ops.servers import redis_cluster
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, end_sessions, wait_until
@@ -66,7 +68,7 @@ def test_the_sweep_and_the_escalation_still_run_after_minutes_in_the_queue(
     calls.raise_sos(db)
     db.execute("delete from pgmq.q_alarm")  # Only a sweep can now send the first tier.
     db.execute("update core.owed_messages set due_at = now() where kind = 'tier'")
-    beat = workers.start("beat")
+    beat = workers.start("beat", SAFEROUTE_WORKER_METRICS_PORT=str(free_port()))
     wait_until(lambda: db.execute("select from pgmq.q_alarm").rowcount >= 2)
     beat.kill()
     db.execute(
@@ -99,6 +101,20 @@ def test_a_worker_reconnects_when_the_primary_is_back(workers: Workers, primary:
     finally:
         workers.db.execute("alter role worker login")
     wait_until(lambda: workers.probes() == ["before", "after"])
+
+
+@pytest.mark.servers
+def test_beat_reconnects_when_the_primary_is_back(workers: Workers) -> None:
+    workers.start("beat", SAFEROUTE_WORKER_METRICS_PORT=str(free_port()))
+    sweeps = "delete from pgmq.q_alarm where message #>> '{headers,task}' = 'sweep'"
+    wait_until(lambda: workers.db.execute(sweeps).rowcount)
+    workers.db.execute("alter role worker nologin")
+    try:
+        wait_until(lambda: end_sessions(workers.db) or "not permitted to log in" in workers.logs())
+        workers.db.execute(sweeps)
+    finally:
+        workers.db.execute("alter role worker login")
+    wait_until(lambda: workers.db.execute(sweeps).rowcount)
 
 
 def test_a_standalone_redis_works_as_the_broker(workers: Workers) -> None:
