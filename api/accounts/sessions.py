@@ -8,6 +8,8 @@ Each token is valid for one refresh. The next secret is the HMAC of the previous
 
 - A token that is reused within `RETRY_WITHIN` seconds gets the same new token again. The first
   response was probably lost, and a bad network must not sign a walker out.
+- That time begins only when the API has seen the rotation succeed. A stalled Redis can rotate a
+  token after the API has answered 503, and then nobody has the new token.
 - A token that is reused later is treated as stolen, and the session ends for everybody who has it.
 - A token that is one rotation newer than the secret stored in Redis is accepted too. Redis
   replicates asynchronously, so it can lose the latest rotation in a failover.
@@ -21,12 +23,15 @@ import secrets
 import time
 import uuid
 from base64 import urlsafe_b64decode, urlsafe_b64encode
+from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
 
+from tenacity import retry, retry_if_exception_type, stop_after_delay, wait_fixed
+
 from api.callers.sessions import IDLE, LIFETIME
-from common.redis import Redis, sessions_key
+from common.redis import Redis, RedisGoneError, sessions_key
 
 RETRY_WITHIN = 10
 """For this many seconds a used token is accepted again, in case its response was lost."""
@@ -83,16 +88,31 @@ _ROTATE = (
 local s = read(ARGV[2])
 if not s then return 'none' end
 local came = ARGV[3]
-if came == s.previous and now <= s.rotated_at + tonumber(ARGV[6]) then return 'again' end
+if came == s.previous and (came == s.unanswered or now <= s.rotated_at + tonumber(ARGV[6])) then
+  return 'again'
+end
 if came ~= s.digest and came ~= s.next then
   redis.call('HDEL', KEYS[1], ARGV[2])
   return 'reused'
 end
 local lost = came ~= s.digest
 s.previous, s.digest, s.next = came, ARGV[4], ARGV[5]
-s.rotated_at, s.used_at = now, now
+s.rotated_at, s.used_at, s.unanswered = now, now, came
 write(ARGV[2], s)
 return lost and 'behind' or 'rotated'
+"""
+)
+
+# Record that a rotation's new token is being handed out, which starts the retry window.
+# ARGV: now, session id, digest of the presented secret.
+_ANSWERED = (
+    _READ
+    + """
+local s = read(ARGV[2])
+if s and s.unanswered == ARGV[3] then
+  s.unanswered, s.rotated_at = nil, now
+  write(ARGV[2], s)
+end
 """
 )
 
@@ -145,8 +165,7 @@ class Sessions:
         successor = self._successor(token.secret)
         digests = (_digest(token.secret), _digest(successor), _digest(self._successor(successor)))
         arguments = (token.session_id, *digests, RETRY_WITHIN)
-        outcome = await self._run(_ROTATE, token.user_id, *arguments)
-        match outcome:
+        match await self._rotate(token.user_id, *arguments):
             case b"rotated" | b"again":
                 pass
             case b"behind":
@@ -156,7 +175,20 @@ class Sessions:
                 raise NotASessionError
             case _:
                 raise NotASessionError
+        # Hand out the token even if this times out, because Redis may still run the script.
+        with suppress(RedisGoneError):
+            await self._run(_ANSWERED, token.user_id, token.session_id, digests[0])
         return token, self._serialized(RefreshToken(token.user_id, token.session_id, successor))
+
+    # A rotation is safe to repeat, and on a busy machine Redis sometimes misses its short timeout.
+    @retry(
+        retry=retry_if_exception_type(RedisGoneError),
+        stop=stop_after_delay(1),
+        wait=wait_fixed(0.1),
+        reraise=True,
+    )
+    async def _rotate(self, user_id: str, *arguments: Any) -> Any:
+        return await self._run(_ROTATE, user_id, *arguments)
 
     def read(self, text: str) -> RefreshToken:
         """Parse a refresh token and verify its tag, without querying Redis."""

@@ -1,11 +1,15 @@
 """The Redis client, pipeline and subscriber on one server without cluster mode."""
 
 import asyncio
+import os
+import signal
 from contextlib import asynccontextmanager
 from types import SimpleNamespace
+from uuid import uuid4
 
 import pytest
 
+from api.accounts.sessions import NotASessionError, Sessions
 from api.live.subscriber import Subscriber
 from api.monitoring.sign_in import SignIn
 from api.redis_pipeline import RedisPipeline
@@ -133,3 +137,35 @@ async def test_two_servers_without_cluster_mode_are_not_used(tmp_path):
         async with client_at(first, second) as client:
             assert not client.is_up
             assert "cluster support disabled" in client.troubles["cluster"]
+
+
+async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp_path, monkeypatch):
+    monkeypatch.setattr("api.accounts.sessions.RETRY_WITHIN", -1)
+    with plain_redis(tmp_path) as port, connect(port) as direct:
+        async with client_at(port) as client:
+            sessions, pid = Sessions(client, b"secret"), direct.info()["process_id"]
+            _, first = await sessions.begin(str(uuid4()), "phone")
+            with monkeypatch.context() as hurried:
+                hurried.setattr("common.redis.BUDGET_S", 0.05)
+                os.kill(pid, signal.SIGSTOP)
+                try:
+                    with pytest.raises(RedisGoneError):
+                        await sessions.refresh(first)
+                finally:
+                    os.kill(pid, signal.SIGCONT)
+            await wait_until_up(client)
+            _, second = await sessions.refresh(first)
+            # Now that the new token has been handed out, using the old one counts as theft.
+            for token in (first, second):
+                with pytest.raises(NotASessionError):
+                    await sessions.refresh(token)
+
+
+async def test_a_refresh_survives_a_cut_connection_to_redis(tmp_path):
+    with plain_redis(tmp_path) as port, connect(port) as direct:
+        async with client_at(port) as client:
+            sessions = Sessions(client, b"secret")
+            _, first = await sessions.begin(str(uuid4()), "phone")
+            direct.client_kill_filter(_type="normal", skipme=True)
+            _, second = await sessions.refresh(first)
+            assert second != first
