@@ -64,7 +64,8 @@ class Keeper:
         for city_id, version in found.items():
             if known.get(city_id) == version:
                 continue
-            network = await asyncio.to_thread(reader.read, self._connect(), city_id)
+            earlier = self._engine.get(city_id)
+            network = await asyncio.to_thread(reader.read, self._connect(), city_id, earlier)
             if network is not None:
                 self._engine.put(network)
                 logger.info("city %s has %s links", city_id, len(network.edge_ids))

@@ -81,6 +81,10 @@ class Engine:
         """The number of cached cost sets: one per city, hour, aversion and set of closures."""
         return len(self._costs)
 
+    def get(self, city_id: int) -> Network | None:
+        """Return a city's network, if it is loaded."""
+        return self._networks.get(city_id)
+
     def put(self, network: Network) -> None:
         """Add a city's network, replacing the previous one."""
         self.remove(network.city_id)

@@ -5,15 +5,14 @@ from typing import Any
 import numpy as np
 import psycopg
 from numpy.typing import NDArray
-from psycopg import sql
 
 from common import processor
 from common.hierarchy import Hierarchy, Numbers
 from common.node_order import computing
 from routing.network import Closures, Hour, Network, arcs
 
-_HEADER, _TRAILER = 19, 2
-"""The lengths in bytes of the header and the trailer of PostgreSQL's binary COPY format."""
+_PAGE = 20_000
+"""Links are read in pages of this size, because a Python object for each row would be slow."""
 _LINKS = {
     "edge_id": ">i8",
     "source": ">i8",
@@ -27,11 +26,14 @@ _LINKS = {
     "length_m": ">f8",
     "all_density": ">f8",
     "street_density": ">f8",
+    "assumed_all_density": ">f8",
+    "assumed_street_density": ">f8",
+    "night_penalty": ">f8",
+    "base_penalty": ">f8",
+    "quiet_penalty": ">f8",
+    "crossing_penalty": ">f8",
 }
-_CAUTIONS = {"night_penalty": ">f8", "assumed_all_density": ">f8", "assumed_street_density": ">f8"}
-_PENALTIES = {"base_penalty": ">f8", "quiet_penalty": ">f8"}
-_CROSSINGS = {"crossing_penalty": ">f8"}
-_CLOSURES = {"month": ">i8", "edge_id": ">i8", "vertex_id": ">i8", "begins": ">i8", "ends": ">i8"}
+"""The layout of a link in `routing.link_page`."""
 
 
 def versions(connection: psycopg.Connection) -> dict[int, str]:
@@ -39,18 +41,20 @@ def versions(connection: psycopg.Connection) -> dict[int, str]:
     return dict(connection.execute("select city_id, version from routing.networks()").fetchall())
 
 
-def read(connection: psycopg.Connection, city_id: int) -> Network | None:
-    """Load a city's network. Return None if the city or its streets no longer exist."""
+def read(
+    connection: psycopg.Connection, city_id: int, earlier: Network | None = None
+) -> Network | None:
+    """Load a city's network. Return None if the city or its streets no longer exist.
+
+    If the streets join as in the city's `earlier` network, its hierarchy is reused.
+    """
     with connection.transaction():
         connection.execute("set transaction isolation level repeatable read, read only")
         version = versions(connection).get(city_id)
         if version is None:
             return None
-        links = _rows(connection, "links", city_id, _LINKS)
-        cautions = _rows(connection, "link_cautions", city_id, _CAUTIONS)
-        penalties = _rows(connection, "link_penalties", city_id, _PENALTIES)
-        crossings = _rows(connection, "link_crossings", city_id, _CROSSINGS)
-        closures = _rows(connection, "closures", city_id, _CLOSURES)
+        links = _links(connection, city_id)
+        closures = connection.execute("select * from routing.closures(%s)", [city_id]).fetchall()
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
     if not len(links["edge_id"]):
@@ -61,6 +65,7 @@ def read(connection: psycopg.Connection, city_id: int) -> Network | None:
     source, target = np.split(ends, 2)
     stored = order[0] if order else None
     is_known = ~np.isnan(links["all_density"])
+    month, edge_id, vertex_id, begins, until = np.array(closures, np.int64).reshape(-1, 5).T.copy()
     return Network(
         city_id=city_id,
         version=version,
@@ -71,26 +76,31 @@ def read(connection: psycopg.Connection, city_id: int) -> Network | None:
         length_m=links["length_m"],
         neighbourhood=links["neighbourhood"],
         is_known=is_known,
-        all_density=np.where(is_known, links["all_density"], cautions["assumed_all_density"]),
-        street_density=np.where(
-            is_known, links["street_density"], cautions["assumed_street_density"]
-        ),
-        base_penalty=penalties["base_penalty"],
-        crossing_penalty=crossings["crossing_penalty"],
-        night_penalty=cautions["night_penalty"] + penalties["quiet_penalty"],
+        all_density=np.where(is_known, links["all_density"], links["assumed_all_density"]),
+        street_density=np.where(is_known, links["street_density"], links["assumed_street_density"]),
+        base_penalty=links["base_penalty"],
+        crossing_penalty=links["crossing_penalty"],
+        night_penalty=links["night_penalty"] + links["quiet_penalty"],
         hours={
             hour: Hour(np.array(every), np.array(street), mean)
             for hour, every, street, mean in hours
         },
         closures=Closures(
-            month=closures["month"],
-            link=_index(links["edge_id"], closures["edge_id"]),
-            node=_index(vertices, closures["vertex_id"]),
-            begins=closures["begins"],
-            ends=closures["ends"],
+            month=month,
+            link=_index(links["edge_id"], edge_id),
+            node=_index(vertices, vertex_id),
+            begins=begins,
+            ends=until,
         ),
-        hierarchy=_hierarchy(links, source, target, len(vertices), stored),
+        hierarchy=earlier.hierarchy
+        if earlier and _has_same_arcs(earlier, source, target, links["direction"])
+        else _hierarchy(links, source, target, len(vertices), stored),
     )
+
+
+def _has_same_arcs(network: Network, source: Numbers, target: Numbers, direction: Numbers) -> bool:
+    known = network.source, network.target, network.direction
+    return all(map(np.array_equal, known, (source, target, direction)))
 
 
 def _hierarchy(
@@ -128,22 +138,18 @@ def _index(known: Numbers, wanted: Numbers) -> Numbers:
     return np.where(known[found] == wanted, found, -1)
 
 
-def _rows(
-    connection: psycopg.Connection, function: str, city_id: int, columns: dict[str, str]
-) -> dict[str, NDArray[Any]]:
-    """Call a function of schema `routing`, and return its result as one array per column.
-
-    The result has no nulls, so every row has the same size in PostgreSQL's binary COPY format, and
-    NumPy can read the rows without parsing them.
-    """
-    layout = [("count", ">i2")]
-    for name, kind in columns.items():
-        layout += [(f"length of {name}", ">i4"), (name, kind)]
-    query = sql.SQL("copy (select * from routing.{}({})) to stdout (format binary)")
-    with (
-        connection.cursor() as cursor,
-        cursor.copy(query.format(sql.Identifier(function), sql.Literal(city_id))) as copy,
-    ):
-        received = b"".join(copy)
-    rows = np.frombuffer(received[_HEADER:-_TRAILER], np.dtype(layout))
-    return {name: rows[name].astype(kind[1:]) for name, kind in columns.items()}
+def _links(connection: psycopg.Connection, city_id: int) -> dict[str, NDArray[Any]]:
+    """Return a city's links, sorted by id, as one array per column."""
+    layout = np.dtype(list(_LINKS.items()))
+    pages, after = [np.empty(0, layout)], None
+    while True:
+        query = "select routing.link_page(%s, %s, %s)"
+        [[page]] = connection.execute(query, [city_id, after, _PAGE], binary=True).fetchall()
+        if page is None:
+            break
+        pages.append(np.frombuffer(page, layout))
+        after = int(pages[-1]["edge_id"][-1])
+    return {
+        name: np.concatenate([page[name] for page in pages], dtype=kind[1:])
+        for name, kind in _LINKS.items()
+    }

@@ -4,6 +4,7 @@ import json
 import random
 from collections.abc import Iterator
 from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -235,3 +236,23 @@ def test_the_engine_stays_within_its_memory_limit(city: psycopg.Connection) -> N
         assert by_engine(city, small, asked) is not None
         assert small.size <= limit
     assert small.size > limit - 2 * one
+
+
+def test_a_reload_has_every_link_and_reuses_the_hierarchy_only_for_the_same_streets(
+    city, monkeypatch
+):
+    monkeypatch.setattr(reader, "_PAGE", 997)
+    [city_id] = reader.versions(city)
+    first = reader.read(city, city_id)
+    # Engines of earlier releases read these functions.
+    rows = city.execute(
+        "select edge_id, length_m, night_penalty + quiet_penalty, base_penalty, crossing_penalty "
+        "from rows from (routing.links(%(c)s), routing.link_cautions(%(c)s), "
+        "routing.link_penalties(%(c)s), routing.link_crossings(%(c)s))",
+        {"c": city_id},
+    ).fetchall()
+    names = "edge_ids", "length_m", "night_penalty", "base_penalty", "crossing_penalty"
+    assert list(zip(*(getattr(first, name).tolist() for name in names), strict=True)) == rows
+    assert reader.read(city, city_id, first).hierarchy is first.hierarchy
+    turned = replace(first, direction=-first.direction)
+    assert reader.read(city, city_id, turned).hierarchy is not first.hierarchy
