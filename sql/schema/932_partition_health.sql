@@ -14,7 +14,13 @@ with sets as (
 
 periods as materialized (
     select
-        p.*,
+        p.parent,
+        p.period,
+        p.state,
+        p.lower_bound,
+        p.upper_bound,
+        p.is_due,
+        p.due_at,
         p.lower_bound at time zone 'UTC' as starts,
         p.state = 'attached' and c.relkind = 'r' as is_plain,
         c.relowner <> o.relowner as is_foreign
@@ -23,13 +29,21 @@ periods as materialized (
     left join pg_catalog.pg_class as c on p.period = c.oid
 ),
 
+-- Measuring every leaf takes seconds. This is separate so that a query of only the state and the problems skips it.
+sizes as (
+    select
+        p.parent,
+        sum(p.leaves) filter (where p.state = 'attached')::bigint as leaves,
+        sum(p.row_estimate) filter (where p.state = 'attached')::bigint as row_estimate,
+        sum(p.bytes)::bigint as bytes
+    from ops.partition_periods as p
+    group by p.parent
+),
+
 standing as (
     select
         p.parent,
         count(*) filter (where p.state = 'attached') as periods,
-        sum(p.leaves) filter (where p.state = 'attached')::bigint as leaves,
-        sum(p.row_estimate) filter (where p.state = 'attached')::bigint as row_estimate,
-        sum(p.bytes)::bigint as bytes,
         min(p.lower_bound) filter (where p.state = 'attached') as lower_bound,
         max(p.upper_bound) filter (where p.state = 'attached') as upper_bound,
         array_agg(p.lower_bound order by p.starts) filter (where p.is_plain) as plain,
@@ -122,9 +136,6 @@ facts as materialized (
         s.premake,
         s.written,
         t.periods,
-        t.leaves,
-        t.row_estimate,
-        t.bytes,
         t.lower_bound,
         t.upper_bound,
         (
@@ -291,9 +302,9 @@ select
     case p.severity when 2 then 'red' when 1 then 'yellow' else 'green' end as state,
     coalesce(p.sentences, '{}') as problems,
     f.periods,
-    f.leaves,
-    f.row_estimate,
-    f.bytes,
+    z.leaves,
+    z.row_estimate,
+    z.bytes,
     f.lower_bound,
     f.upper_bound,
     f.premade,
@@ -312,6 +323,7 @@ select
     f.next_retirement,
     f.next_retirement_at
 from facts as f
+left join sizes as z on f.parent = z.parent
 left join (
     select
         x.parent,
