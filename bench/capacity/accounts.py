@@ -25,7 +25,7 @@ from generate_series(0, %s - 1) as n
 
 @dataclass(frozen=True)
 class Accounts:
-    """What the people's phones have stored. A person is known by their number."""
+    """The credentials of the simulated users. `refresh_tokens` is indexed by `Person.number`."""
 
     signing: Signing
     refresh_tokens: list[str]

@@ -26,8 +26,8 @@ from ops.local import route_engine
 from ops.plan import usage
 
 SOS_P99_MS = 250
-_WARM_UP_S = 10
-"""Every watched walk posts positions once in this time."""
+_WARM_UP_S = 20
+"""Every watched walk posts positions and is checked in this time. The first of each costs more."""
 _SWEEP_S = 15
 # Randomise the time of each watched walk's next check. Walks that were added together would
 # otherwise all be checked at the same moment, whereas the checks of real walks are spread over
@@ -63,6 +63,18 @@ from core.alerts
 where state in ('active', 'acknowledged');
 {_END_WATCHES};
 update core.journeys set ended_at = now() where ended_at is null;
+"""
+# A server that has run for a day has these tables and indexes in memory, and one that has just
+# started does not. No call of the crowd reads the positions of earlier days.
+_FILL_CACHE = """
+create extension pg_prewarm schema public;
+select sum(pg_prewarm(c.oid))
+from pg_class as c left join pg_index as i on i.indexrelid = c.oid
+where c.relkind in ('r', 'i', 't') and c.relpersistence <> 't'
+    and coalesce(i.indrelid, c.oid) not in (
+        select t.relid from ops.partition_periods as p, pg_partition_tree(p.period) as t
+        where p.parent = 'core.journey_points'::regclass and p.upper_bound < now()
+    )
 """
 _SELF_TEST_PROBLEM = """
 select problem from core.self_test where failures > 0 and running_id is null and started_at > %s
@@ -164,6 +176,7 @@ class Session:
     async def load(self, users: int) -> None:
         """Pause the crowd, change the number of users, resume, and wait for the load to settle."""
         self.crowd.is_paused = True
+        await asyncio.to_thread(self._fill_cache)
         await self.resize(users)
         await asyncio.to_thread(self.db.execute, _SPREAD_SWEEPS)
         # A full garbage collection of the crowd during a step would count as the server's latency.
@@ -253,6 +266,10 @@ class Session:
             *(crowd.positions, max(0, crowd.positions - stored)),
             *(len(crowd.alerts), len(crowd.alerts) - len(texted), round(p50), round(p99)),
         )
+
+    def _fill_cache(self) -> None:
+        with self.server.connect() as db, db.transaction(force_rollback=True):
+            db.execute(_FILL_CACHE)
 
     def _self_test_problems(self, since: datetime) -> list[str]:
         try:

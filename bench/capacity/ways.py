@@ -54,9 +54,6 @@ def _search(server: OneServer) -> list[Way]:
             response = client.post(f"https://127.0.0.1:{server.port}/rpc/safe_routes", json=trip)
         if response.is_client_error:  # The trip ends in a river or outside the city.
             return None
-        if response.status_code == 503:
-            print(f"left out, because its search failed: {trip} {response.text}", flush=True)
-            return None
         walk = response.raise_for_status().json()["features"][-1]
         if not _METRES[0] <= walk["properties"]["length_m"] <= _METRES[1]:
             return None
