@@ -10,10 +10,14 @@ from pathlib import Path
 
 from psycopg.conninfo import make_conninfo
 
-from ops.schema import sources
 from ops.servers.nodes import OPTIONS
 from ops.servers.postgres import Server
 from tests.support.ports import free_port
+
+try:
+    from ops.schema import sources  # before 1.0
+except ImportError:
+    from ops.database.schema import sources
 
 
 @dataclass(frozen=True)

@@ -8,51 +8,44 @@ import psycopg
 import typer
 
 from common.tls import TlsError
-from ops import (
-    alerts,
-    api_keys,
+from ops.ai import command as ai
+from ops.cli.command_groups import GroupedByTask
+from ops.cli.demo import analyze as demo_analyze
+from ops.cli.demo import walk as demo_walk
+from ops.cli.reference import command as reference
+from ops.database import psql, quarantine, risk
+from ops.database.analysts import counts as analytics
+from ops.database.analysts import export
+from ops.database.backups import command as backup
+from ops.database.partitions import command as partitions
+from ops.database.schema import command as migrate
+from ops.deployment import (
     checklist,
-    keys,
-    messages,
-    psql,
-    quarantine,
     replicas,
-    risk,
     roll_command,
     run,
     status_command,
     target,
-    token,
     upgrade_command,
 )
-from ops.ai import command as ai
-from ops.analysts import counts as analytics
-from ops.analysts import export
-from ops.backups import command as backup
-from ops.cities import command as cities
-from ops.command_groups import GroupedByTask
-from ops.crimes import command as crime
-from ops.crimes import incidents
-from ops.crimes import names as crime_names
-from ops.crimes import precision as crime_precision
-from ops.demo import analyze as demo_analyze
-from ops.demo import command as demo
-from ops.demo import walk as demo_walk
-from ops.errors import OperatorError
-from ops.feeds import command as feeds
-from ops.ha import command as ha
-from ops.install import command as install
-from ops.install import providers_job
-from ops.local import command as stack
-from ops.local import restore as restore_to
-from ops.partitions import command as partitions
+from ops.deployment import restore_command as restore_to
+from ops.deployment import stack_command as stack
+from ops.deployment.ha import command as ha
+from ops.deployment.install import command as install
+from ops.deployment.install import providers_job
+from ops.loading.cities import command as cities
+from ops.loading.crimes import command as crime
+from ops.loading.crimes import incidents
+from ops.loading.crimes import names as crime_names
+from ops.loading.crimes import precision as crime_precision
+from ops.loading.demo import command as demo
+from ops.loading.feeds import command as feeds
+from ops.loading.streets import command as osm
+from ops.people import alerts, api_keys, expiry, keys, messages, token
 from ops.people import command as users
-from ops.people import expiry
 from ops.plan import command as plan
-from ops.reference import command as reference
-from ops.schema import command as migrate
 from ops.servers import pgbouncer as pooler
-from ops.streets import command as osm
+from ops.shared.errors import OperatorError
 
 OWN = frozenset(
     {

@@ -30,10 +30,10 @@ import uvloop
 from pytest_postgresql import factories
 from pytest_postgresql.executors import NoopExecutor
 
-from ops.crimes import loading as crime_import
-from ops.schema import sources
+from ops.database.schema import sources
+from ops.loading.crimes import loading as crime_import
+from ops.loading.streets import command as osm
 from ops.servers.postgres import Server
-from ops.streets import command as osm
 from tests.support import people as town
 from tests.support.ports import free_port
 from tests.support.postgres import (

@@ -24,12 +24,12 @@ from playwright.async_api import Browser, Page, async_playwright
 
 from common.places import REPOSITORY
 from common.settings import settings
-from ops.demo.city import NAME as DEMO_CITY
-from ops.demo.people import Mail, Person
-from ops.demo.walk import _meet, _places
-from ops.local import first_route
-from ops.local.profile import find_profile
-from ops.token import sign
+from ops.cli.demo.people import Mail, Person
+from ops.cli.demo.walk import _meet, _places
+from ops.deployment.local.profile import find_profile
+from ops.loading import first_route
+from ops.loading.demo.city import NAME as DEMO_CITY
+from ops.people.token import sign
 from tests.support.console import SCREEN, keep_session
 
 PHONE, DESK = SCREEN, {"width": 1280, "height": 800}

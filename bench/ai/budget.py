@@ -23,7 +23,7 @@ import psycopg
 from bench.cluster import bench_server
 from bench.report import Result
 from common.settings import settings
-from ops.schema import sources
+from ops.database.schema import sources
 from worker import database
 from worker.analyses.spending import spend
 from worker.channels import TryAgainError

@@ -24,9 +24,9 @@ from bench.redis import bench_redis
 from bench.report import REPOSITORY
 from bench.risk.washington import CRIMES, STREETS
 from common.settings import Settings
-from ops.crimes import loading as crime_import
-from ops.schema import sources
-from ops.streets import command as osm
+from ops.database.schema import sources
+from ops.loading.crimes import loading as crime_import
+from ops.loading.streets import command as osm
 from tests.ha.stack import SECRET, Stack, stack_on
 from tests.support.ports import free_port
 

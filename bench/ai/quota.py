@@ -17,7 +17,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
 from bench.cluster import BenchServer, bench_server
-from ops.schema import sources
+from ops.database.schema import sources
 from worker.channels import HeldBackError
 from worker.outside.outbound import Service, turn
 from worker.outside.outgoing import Outgoing

@@ -20,8 +20,8 @@ from bench.alerts.simulated_walks import ENDINGS, TROUBLES, Walk, recorded_noise
 from bench.cluster import BenchServer, bench_server
 from bench.report import REPOSITORY, Result, show
 from bench.risk.washington import SHARED, STREETS
-from ops.schema import sources
-from ops.streets import command as streets
+from ops.database.schema import sources
+from ops.loading.streets import command as streets
 
 BEFORE = "9f1e343"
 GPX = SHARED / "data" / "gps" / "gpx" / "movingpandas_walk_2019-02-18.gpx"

@@ -19,7 +19,7 @@ import psycopg
 from bench.consistency.servers import pair
 from bench.redis import bench_redis
 from bench.report import REPOSITORY
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
 from tests.ha.people import LAT, LON, People, settle
 from tests.ha.stack import Stack, stack_on

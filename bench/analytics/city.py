@@ -11,7 +11,7 @@ import psycopg
 from bench.cluster import BenchServer
 from bench.report import REPOSITORY
 from bench.routing.crimes import load_crimes
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 
 SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 NAME = "Porto"

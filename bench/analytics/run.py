@@ -20,9 +20,9 @@ from bench.analytics.city import NAME, build, fill, last_month
 from bench.cluster import BenchServer, bench_server
 from bench.report import Result, write_result
 from common.settings import settings
-from ops.analysts import counts as analytics
-from ops.analysts import export
-from ops.schema import sources
+from ops.database.analysts import counts as analytics
+from ops.database.analysts import export
+from ops.database.schema import sources
 from ops.servers.nodes import ANALYST_OPTIONS
 from ops.servers.postgres import HBA
 from tests.analytics.questions import fewest_people, people_counted, rows_shown

@@ -13,11 +13,11 @@ from bench.analytics.run import analysts, seconds
 from bench.cluster import bench_server
 from bench.report import Result, commit, show
 from bench.risk.washington import CRIMES, STREETS
-from ops.analysts import counts, export
-from ops.crimes.command import import_crime
+from ops.database.analysts import counts, export
+from ops.loading.crimes.command import import_crime
+from ops.loading.streets.command import import_osm
 from ops.plan.origin import machine
 from ops.servers.nodes import ANALYST_OPTIONS
-from ops.streets.command import import_osm
 
 ROUNDS = 3
 _VIEWS = "select viewname from pg_views where schemaname = 'analytics' order by 1"

@@ -13,7 +13,7 @@ from bench.capacity.server import OneServer
 from bench.sessions import DEVICE, Batch
 from common.redis import Redis
 from common.settings import settings
-from ops import logins
+from ops.shared import logins
 
 PASSWORD = "a made-up password"
 _USERS = f"""

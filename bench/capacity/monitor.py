@@ -6,7 +6,7 @@ import re
 import httpx
 
 from bench.capacity.crowd import Crowd
-from ops.local.profile import Profile
+from ops.deployment.local.profile import Profile
 
 _INTERVAL_S = 15
 _OVERDUE = re.compile(r"^saferoute_overdue_seconds\S* (\S+)$", re.MULTILINE)

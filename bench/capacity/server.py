@@ -13,8 +13,8 @@ import psycopg
 
 from bench.report import REPOSITORY
 from common.settings import settings
-from ops.local import environment
-from ops.local.profile import Profile, find_profile
+from ops.deployment.local import environment
+from ops.deployment.local.profile import Profile, find_profile
 from ops.plan import usage
 from ops.servers import postgres
 from tests.fixtures.stand_ins import StandIns

@@ -22,7 +22,7 @@ from bench.capacity.client import Record
 from bench.capacity.crowd import Crowd
 from bench.capacity.server import OneServer
 from bench.capacity.ways import ways
-from ops.local import route_engine
+from ops.deployment.local import route_engine
 from ops.plan import usage
 
 SOS_P99_MS = 250

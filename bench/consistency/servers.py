@@ -12,7 +12,7 @@ from psycopg.conninfo import make_conninfo
 
 from bench.cluster import BenchServer, bench_server
 from common.settings import Settings
-from ops.schema import sources
+from ops.database.schema import sources
 from ops.servers.nodes import OPTIONS
 from ops.servers.postgres import Server
 from tests.support.ports import free_port

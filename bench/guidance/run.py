@@ -13,8 +13,8 @@ from rich.progress import track
 
 from bench.cluster import bench_server
 from bench.report import REPOSITORY, Result, write_result
-from ops.crimes import loading as crimes
-from ops.streets import command as osm
+from ops.loading.crimes import loading as crimes
+from ops.loading.streets import command as osm
 
 DATA = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared")) / "data"
 MAPS = {"Washington": "washington-dc-nw", "Helsinki": "helsinki"}

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 import httpx
 
-from ops.ha.inventory import ETCD_PORT, Host
+from ops.deployment.ha.inventory import ETCD_PORT, Host
 from tests.ha.scene import Scene
 
 _EVERY_S = 0.05

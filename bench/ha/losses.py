@@ -10,8 +10,8 @@ from bench.ha import runs
 from bench.ha.outages import FAULTS, VARIANTS
 from bench.ha.runs import Run
 from bench.report import Result
-from ops.ha.cluster import is_whole
-from ops.ha.inventory import POSTGRES_PORT, Host
+from ops.deployment.ha.cluster import is_whole
+from ops.deployment.ha.inventory import POSTGRES_PORT, Host
 from tests.ha.scene import Load, Scene
 from tests.support.waiting import wait_for
 

@@ -15,8 +15,8 @@ from bench.ha import etcd, host_list, runs
 from bench.ha.etcd import Seen
 from bench.ha.runs import Run, spread, values
 from bench.report import Result
-from ops.ha.files import DCS
-from ops.ha.inventory import Host
+from ops.deployment.ha.files import DCS
+from ops.deployment.ha.inventory import Host
 from tests.ha.history import History
 from tests.ha.scene import Load, Scene
 

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from ops.ha import cluster as clusters
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import Inventory
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import Inventory
 from tests.ha.scene import Scene
 
 # This cluster has its own subnet, so that it can run beside other simulated clusters.

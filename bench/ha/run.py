@@ -23,7 +23,7 @@ from bench.ha.platform import platform
 from bench.ha.runs import Run
 from bench.ha.scale import scale
 from bench.report import Result, write_result
-from ops.errors import OperatorError
+from ops.shared.errors import OperatorError
 from tests.ha.scene import Scene
 
 PARTS = ("scale", "gateway", "outages", "loss", "variants")

@@ -15,7 +15,11 @@ from pathlib import Path
 import psycopg
 
 from bench.cluster import bench_server
-from ops.streets import command as osm
+
+try:
+    from ops.streets import command as osm  # before 1.0
+except ImportError:
+    from ops.loading.streets import command as osm
 
 run = import_module("bench.import.run")
 

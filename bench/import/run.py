@@ -25,11 +25,11 @@ import psycopg
 from bench.cluster import BenchServer, bench_server
 from bench.consistency.servers import Pair, api, pair
 from bench.report import REPOSITORY, Result, update_result
-from ops.crimes import loading as crime_import
-from ops.schema import sources
-from ops.streets import command as osm
-from ops.streets.network import cut, read
-from ops.streets.tables import edge_rows
+from ops.database.schema import sources
+from ops.loading.crimes import loading as crime_import
+from ops.loading.streets import command as osm
+from ops.loading.streets.network import cut, read
+from ops.loading.streets.tables import edge_rows
 
 ROUNDS = 3
 GOAL_SECONDS = 10

@@ -10,8 +10,8 @@ import uvloop
 from bench.alerts.latency import Measured, call_all, wait_until_sent
 from bench.alerts.platform import Platform, platform
 from bench.report import Result
-from ops.schema.sources import SQL
-from ops.streets import command as osm
+from ops.database.schema.sources import SQL
+from ops.loading.streets import command as osm
 from tests.ha.outcome import key_of
 from tests.ha.people import Caller
 from tests.support.postgres import owners_conninfo

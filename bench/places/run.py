@@ -24,7 +24,7 @@ from bench.places import alerts, large_city
 from bench.places.queries import Case, cases
 from bench.redis import bench_redis
 from bench.report import REPOSITORY, Result, update_result
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 
 HERE = Path(__file__).parent
 MAPS = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared")) / "data" / "osm"

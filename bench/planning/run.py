@@ -20,9 +20,9 @@ from bench.cluster import BenchServer, bench_server
 from bench.planning.leaves import grow
 from bench.report import Result, write_result
 from bench.routing.crimes import load_crimes
-from ops.demo import city as demo_city
-from ops.demo import command as demo
-from ops.streets import command as osm
+from ops.loading.demo import city as demo_city
+from ops.loading.demo import command as demo
+from ops.loading.streets import command as osm
 
 LEAVES = (50, 200, 1000, 3000)
 ROUNDS = 7

@@ -20,9 +20,9 @@ from psycopg.conninfo import make_conninfo
 from bench.cluster import BenchServer, bench_server
 from bench.replay.walks import TICK_S, TICKS, Walks
 from bench.report import Result, show, write_result
-from ops.ha.files import POSTGRES_OPTIONS
+from ops.database.schema import sources
+from ops.deployment.ha.files import POSTGRES_OPTIONS
 from ops.plan.usage import wal_record_bytes
-from ops.schema import sources
 from ops.servers.postgres import Server
 from tests.support.ports import free_port
 

@@ -12,7 +12,7 @@ from threading import Event, Thread
 
 import psycopg
 
-from ops.demo import city as demo_city
+from ops.loading.demo import city as demo_city
 
 WRITERS = 3
 POINTS = 20

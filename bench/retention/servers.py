@@ -13,12 +13,12 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from bench.cluster import BenchServer, bench_server
-from ops.demo import city as demo_city
-from ops.demo import command as demo
-from ops.schema import sources
+from ops.database.schema import sources
+from ops.loading.demo import city as demo_city
+from ops.loading.demo import command as demo
+from ops.loading.streets import command as osm
 from ops.servers.nodes import OPTIONS
 from ops.servers.postgres import Server
-from ops.streets import command as osm
 from tests.support.ports import free_port
 
 ROWS = 200_000

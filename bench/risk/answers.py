@@ -16,7 +16,11 @@ from rich.progress import track
 
 from bench.cluster import bench_server
 from bench.risk.washington import SHARED, import_crimes, know_until, midnight
-from ops.streets import command as osm
+
+try:
+    from ops.streets import command as osm  # before 1.0
+except ImportError:
+    from ops.loading.streets import command as osm
 
 Pair = tuple[float, float, float, float]
 Answer = dict[str, Any]

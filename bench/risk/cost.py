@@ -11,7 +11,7 @@ import psycopg
 from bench.report import Result
 from bench.risk.washington import SHARED
 from bench.routing.crimes import load_crimes
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 
 PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
 CRIMES, NEW = 100_000, 100

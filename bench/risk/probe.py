@@ -15,10 +15,15 @@ import psycopg
 
 from bench.cluster import BenchServer, bench_server
 from bench.risk.washington import CRIMES, STREETS
-from ops.crimes import loading
-from ops.streets import command as osm
 from routing import reader
 from routing.engine import Engine
+
+try:
+    from ops.crimes import loading  # before 1.0
+    from ops.streets import command as osm  # before 1.0
+except ImportError:
+    from ops.loading.crimes import loading
+    from ops.loading.streets import command as osm
 
 # Seconds to wait for the postmaster to reap an ended backend. Only then does the backend's CPU time
 # appear in the postmaster's statistics.

@@ -16,7 +16,7 @@ from zoneinfo import ZoneInfo
 import psycopg
 
 from bench.report import REPOSITORY
-from ops.crimes import loading as crime_import
+from ops.loading.crimes import loading as crime_import
 
 SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 CRIMES = SHARED / "data" / "crime" / "washington-dc-mpd-2012-2017.csv.gz"

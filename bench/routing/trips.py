@@ -15,7 +15,7 @@ import psycopg
 from bench.cluster import BenchServer, bench_server
 from bench.report import REPOSITORY
 from bench.routing.crimes import load_crimes
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 from tests.support.serving import raise_limits
 
 SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))

@@ -25,7 +25,7 @@ from bench.consistency.servers import api, pair
 from bench.redis import bench_redis
 from bench.report import REPOSITORY, Result, write_result
 from bench.routing.crimes import load_crimes
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
 

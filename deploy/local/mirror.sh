@@ -1,5 +1,5 @@
 #!/bin/sh
-# mirror.sh claim|fetch|copy|follow: mirrors ./repository to another machine. See ops/backups/destination.py.
+# mirror.sh claim|fetch|copy|follow: mirrors ./repository to another machine. See ops/database/backups/destination.py.
 #   claim   takes the remote folder if it holds no other server's backups
 #   fetch   copies the remote folder here, for a restore
 #   copy    copies once

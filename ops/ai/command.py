@@ -9,10 +9,10 @@ from typing import Annotated
 
 import typer
 
-from ops import console, upkeep
 from ops.ai import invoices as ai_invoices
 from ops.ai import reconciling as ai_reconciling
-from ops.errors import OperatorError
+from ops.shared import console, upkeep
+from ops.shared.errors import OperatorError
 
 app = typer.Typer(
     help="See and limit what models cost. Also check the provider's invoice.", no_args_is_help=True

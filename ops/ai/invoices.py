@@ -10,11 +10,11 @@ from decimal import Decimal
 from itertools import chain, islice
 from pathlib import Path
 
-from ops.crimes import text as crime_text
-from ops.crimes import workbooks as crime_workbooks
-from ops.crimes.files import most_unpacked
-from ops.crimes.formats import FileError, Format, FormatName, plain
-from ops.crimes.tables import LOOKED_AT, Row, find_header
+from ops.loading.crimes import text as crime_text
+from ops.loading.crimes import workbooks as crime_workbooks
+from ops.loading.crimes.files import most_unpacked
+from ops.loading.crimes.formats import FileError, Format, FormatName, plain
+from ops.loading.crimes.tables import LOOKED_AT, Row, find_header
 
 _UNIT = re.compile(r"\(([^()]*)\)\s*$")
 _SYMBOLS = {"$": "USD", "€": "EUR", "£": "GBP", "¥": "JPY", "₹": "INR"}

@@ -1,1 +1,1 @@
-"""Export or erase all of a person's data, as data protection law entitles them to request."""
+"""Commands about people: their data, alerts and messages, and their tokens and API keys."""

@@ -6,10 +6,10 @@ from uuid import UUID
 import psycopg
 from psycopg import sql
 
-from ops import upkeep
-from ops.errors import OperatorError
-from ops.partitions import archive
-from ops.partitions.archive import Archive, Columns, Row, Watch
+from ops.database.partitions import archive
+from ops.database.partitions.archive import Archive, Columns, Row, Watch
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
 
 _OPEN = """
 select a.key, a.value from core.erasures as e, jsonb_each(e.archives) as a

@@ -14,10 +14,10 @@ import typer
 from psycopg.rows import dict_row
 
 from common.redis import RedisGoneError
-from ops import console, upkeep
-from ops.errors import OperatorError
 from ops.people import deletions, erasure, sessions
 from ops.people.export import export as write_export
+from ops.shared import console, upkeep
+from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="Find, sign out, export or erase a person.", no_args_is_help=True)
 

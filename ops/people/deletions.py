@@ -8,9 +8,9 @@ from uuid import UUID
 
 import psycopg
 
-from ops.errors import OperatorError
 from ops.people import archives, erasure
-from ops.progress import bar
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
 
 _REPLICA_WAIT_S = 60
 _ACCOUNTS = """

@@ -8,12 +8,12 @@ from psycopg import sql
 from psycopg.types.json import Jsonb
 
 from common.redis import RedisGoneError
-from ops import upkeep
-from ops.errors import OperatorError
-from ops.partitions import archive, repartition
+from ops.database.partitions import archive, repartition
 from ops.people import archives as person_archives
 from ops.people import proof, sessions
-from ops.progress import bar
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
 
 STEP_ROWS = 5000
 """The number of rows deleted per transaction. Such a transaction takes 20 to 50 ms."""

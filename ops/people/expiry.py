@@ -9,9 +9,9 @@ import typer
 from psycopg.rows import class_row
 
 from common.settings import settings
-from ops import console, upkeep
-from ops.errors import OperatorError
-from ops.partitions import retention
+from ops.database.partitions import retention
+from ops.shared import console, upkeep
+from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="How long personal data is kept.", no_args_is_help=True)
 

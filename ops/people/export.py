@@ -17,11 +17,11 @@ import psycopg
 from psycopg import sql
 from psycopg.rows import dict_row
 
-from ops.errors import OperatorError
-from ops.partitions import archive, repartition
+from ops.database.partitions import archive, repartition
 from ops.people import archives as person_archives
 from ops.people import proof
-from ops.progress import progress
+from ops.shared.errors import OperatorError
+from ops.shared.progress import progress
 
 _DESCRIBE = """
 select d.relation::text, d.name, d.has_geometry, d.description, d.fields, u.user_column

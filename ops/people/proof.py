@@ -8,7 +8,7 @@ from uuid import UUID
 import psycopg
 
 from common.settings import settings
-from ops import upkeep
+from ops.shared import upkeep
 
 _TABLES = "select leaf::text, user_column, relation::text from core.user_tables()"
 _COUNT = "select core.count_user_rows(%s::regclass, %s, %s)"

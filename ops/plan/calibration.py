@@ -11,13 +11,13 @@ from collections.abc import Iterator, Mapping, Sequence
 import numpy as np
 from psycopg.types.json import Jsonb
 
-from ops import upkeep
 from ops.plan import formulas, origin
 from ops.plan.formulas import Values
 from ops.plan.load import Load
 from ops.plan.model import Model, Range
 from ops.plan.runs import WAITS, Platform, Run
 from ops.plan.validation import BUSIEST
+from ops.shared import upkeep
 
 WALKS, _FEW = 240, 60
 LOADS: Mapping[str, Load] = {

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import numpy as np
 
-from ops import optional
 from ops.plan.model import Model, forecast
 from ops.plan.wishes import Wish
+from ops.shared import optional
 
 _DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
 _DRIVERS = {

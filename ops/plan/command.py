@@ -8,7 +8,6 @@ from typing import Annotated
 from typer import Argument, Option, Typer
 
 from common.settings import settings
-from ops.errors import OperatorError
 from ops.plan import charts, formulas, limits, measuring, model, questions
 from ops.plan.model import SEED, Model
 from ops.plan.model_prices import with_listed_prices
@@ -25,6 +24,7 @@ from ops.plan.options import (
 )
 from ops.plan.shown import Format, number, show, warnings
 from ops.plan.wishes import Wish, ranges
+from ops.shared.errors import OperatorError
 
 app = Typer(
     help="Forecast the load, machines and costs of a number of users.\n\n"

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ops.errors import OperatorError
+from ops.shared.errors import OperatorError
 
 Values = NDArray[np.float64]
 

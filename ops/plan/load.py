@@ -17,11 +17,11 @@ from typing import Any
 
 import psycopg
 
-from ops.errors import OperatorError
-from ops.local.profile import Profile
+from ops.deployment.local.profile import Profile
 from ops.plan import usage
 from ops.plan.usage import Used
 from ops.plan.walkers import PREFIX, Walkers
+from ops.shared.errors import OperatorError
 
 CLASSES = ("ingest", "search", "read", "write", "drill", "watch")
 _SCRIPT = Path(__file__).with_name("load.js")

@@ -6,13 +6,13 @@ from typing import Annotated
 from typer import Option
 
 from common.settings import settings
-from ops.errors import OperatorError
 from ops.plan import calibration, model, runs, validation
 from ops.plan.load import CLASSES, START_S
 from ops.plan.options import AsCsv, AsJson, OfScenario, Settings, Tier, chosen
 from ops.plan.shown import show
 from ops.plan.wishes import Wish, ranges
-from ops.progress import bar
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
 
 _TOO_BUSY = 0.9
 _FAILURES = 0.01

@@ -10,9 +10,9 @@ import numpy as np
 import psycopg
 from psycopg.rows import class_row, dict_row
 
-from ops.errors import OperatorError
 from ops.plan import formulas
 from ops.plan.formulas import Values
+from ops.shared.errors import OperatorError
 
 DRAWS = 10_000
 SEED = 1

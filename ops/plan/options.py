@@ -4,8 +4,8 @@ from typing import Annotated
 
 from typer import Option
 
-from ops.errors import OperatorError
 from ops.plan.shown import Format
+from ops.shared.errors import OperatorError
 
 Tier = Annotated[
     str, Option(help="Monthly active users: 1k, 10k, 100k, 1M or 10M (core.plan_tiers).")

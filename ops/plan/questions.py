@@ -5,10 +5,10 @@ from dataclasses import replace
 
 import numpy as np
 
-from ops.errors import OperatorError
 from ops.plan.formulas import Values
 from ops.plan.model import Model, Range
 from ops.plan.wishes import Wish
+from ops.shared.errors import OperatorError
 
 _UTILISATIONS = (0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7)
 """The CPU utilisations that `cheapest` tries. They stop at 0.7, because the latency formula does

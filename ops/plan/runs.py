@@ -11,11 +11,11 @@ import psycopg
 from prometheus_client.parser import text_string_to_metric_families
 
 from common.settings import settings
-from ops.errors import OperatorError
-from ops.local import first_route
-from ops.local.profile import Profile, find_profile
+from ops.deployment.local.profile import Profile, find_profile
+from ops.loading import first_route
 from ops.plan import load, usage, walkers
 from ops.plan.load import Load, Measured
+from ops.shared.errors import OperatorError
 
 _GROUPS = "saferoute_ingest_group_calls_count"
 _GROUP_SECONDS = "saferoute_ingest_group_seconds_sum"

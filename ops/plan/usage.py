@@ -14,10 +14,10 @@ import psycopg
 from psycopg import sql
 
 from common.settings import settings
-from ops import logins
-from ops.errors import OperatorError
-from ops.local.profile import Profile
+from ops.deployment.local.profile import Profile
 from ops.servers import postgres as cluster
+from ops.shared import logins
+from ops.shared.errors import OperatorError
 
 _KEYS = 100
 _TICKS = os.sysconf("SC_CLK_TCK")

@@ -4,12 +4,12 @@ import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from ops.errors import OperatorError
 from ops.plan import runs
 from ops.plan.load import Load
 from ops.plan.model import Model, Range, likeliest
 from ops.plan.runs import Run
 from ops.plan.wishes import Wish
+from ops.shared.errors import OperatorError
 
 _WALKS, _WATCHERS = 1000, 4000
 """The most walks and watchers that one machine can simulate while it also runs the servers."""

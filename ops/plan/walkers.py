@@ -21,11 +21,11 @@ import psycopg
 
 from common.settings import settings
 from common.waits import wait_s
-from ops import token, upkeep
-from ops.errors import OperatorError
-from ops.local.first_route import City
-from ops.people import erasure
-from ops.progress import bar
+from ops.loading.first_route import City
+from ops.people import erasure, token
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
 
 PREFIX = "706c616e"  # "plan" in ASCII, written in hexadecimal
 _IDS = {"first": uuid.UUID(PREFIX.ljust(32, "0")), "last": uuid.UUID(PREFIX.ljust(32, "f"))}

@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from ops.errors import OperatorError
 from ops.plan.formulas import Values
 from ops.plan.model import DRAWS, SEED, Forecast, Model, Range, Scenario, Shape, forecast
+from ops.shared.errors import OperatorError
 
 _SETTING = re.compile(
     r"([a-z][a-z0-9_]*)=([0-9]+(?:\.[0-9]+)?)(?:\.\.([0-9]+(?:\.[0-9]+)?))?", re.ASCII

@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from common.places import FILES
-from ops.errors import OperatorError
 from ops.servers import private, programs, templates
 from ops.servers.identity import Identity
+from ops.shared.errors import OperatorError
 
 TEMPLATE = FILES / "deploy" / "nginx" / "nginx.conf.j2"
 VITAL = (

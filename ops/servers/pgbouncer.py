@@ -14,9 +14,9 @@ import typer
 from common.addresses import host_and_port
 from common.places import FILES
 from common.settings import Settings, settings
-from ops.errors import OperatorError
 from ops.servers import private, templates
 from ops.servers.postgres import postgres_user
+from ops.shared.errors import OperatorError
 
 FIRST = "_first"
 """Clients append this suffix to the database name to select the pool for priority requests, such as

@@ -3,8 +3,8 @@
 import socket
 from functools import partial
 
-from ops.errors import OperatorError
 from ops.servers.waiting import wait
+from ops.shared.errors import OperatorError
 
 
 def refuse_taken_ports(ports: dict[str, int], patience: float) -> None:

@@ -12,8 +12,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from ops.errors import OperatorError
 from ops.servers import private, programs, templates
+from ops.shared.errors import OperatorError
 
 MINIMUM_VERSION = 15
 SYSTEM_STATE = Path("/var/lib/saferoute")

@@ -6,7 +6,7 @@ import urllib.request
 from dataclasses import dataclass, field
 
 from common.settings import Settings
-from ops.errors import OperatorError
+from ops.shared.errors import OperatorError
 
 _COUNT = 2
 """The number of API processes, of live gateways, and of alarm workers."""

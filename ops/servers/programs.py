@@ -5,7 +5,7 @@ import subprocess
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from ops.errors import OperatorError
+from ops.shared.errors import OperatorError
 
 
 def run(

@@ -17,10 +17,10 @@ from pathlib import Path
 import redis
 from redis.exceptions import RedisError, ResponseError
 
-from ops.errors import OperatorError
 from ops.servers import private, programs, templates
 from ops.servers.identity import Identity
 from ops.servers.waiting import wait
+from ops.shared.errors import OperatorError
 
 SLOTS = 16384
 OPTIONS = {

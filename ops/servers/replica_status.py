@@ -8,7 +8,7 @@ import psycopg
 from psycopg.rows import dict_row
 
 from common.settings import settings
-from ops.logins import password
+from ops.shared.logins import password
 
 _MEGABYTE = 1e6
 

@@ -11,9 +11,9 @@ from enum import StrEnum
 from functools import partial
 from typing import Protocol
 
-from ops.errors import OperatorError
 from ops.servers.processes import answers
 from ops.servers.waiting import wait
+from ops.shared.errors import OperatorError
 
 READY_S = 120
 """The timeout in seconds for a new process to become ready.

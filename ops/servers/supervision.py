@@ -17,9 +17,9 @@ from xmlrpc.client import Fault, ServerProxy
 from supervisor.xmlrpc import Faults, SupervisorTransport
 
 from common.places import FILES
-from ops.errors import OperatorError
 from ops.servers import programs, templates
 from ops.servers.waiting import wait
+from ops.shared.errors import OperatorError
 
 TEMPLATES = FILES / "deploy" / "local"
 _SECONDS_TO_START = 60  # A worker that has run this long is assumed to be ready.

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 
-from ops.errors import OperatorError
+from ops.shared.errors import OperatorError
 
 
 def wait(

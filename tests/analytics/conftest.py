@@ -7,7 +7,7 @@ import psycopg
 import pytest
 from pytest_postgresql.executors import NoopExecutor
 
-from ops.schema import sources
+from ops.database.schema import sources
 from ops.servers.postgres import HBA
 from tests.support.command import saferoute_here
 from tests.support.postgres import Primary

@@ -11,11 +11,11 @@ import httpx
 import psycopg
 import pytest
 
-from ops.crimes import loading as crime_import
-from ops.demo import city as demo_city
-from ops.demo import crimes as demo_crimes
-from ops.demo.command import INCIDENT_MAP, INCIDENT_SOURCE
-from ops.streets import command as osm
+from ops.loading.crimes import loading as crime_import
+from ops.loading.demo import city as demo_city
+from ops.loading.demo import crimes as demo_crimes
+from ops.loading.demo.command import INCIDENT_MAP, INCIDENT_SOURCE
+from ops.loading.streets import command as osm
 from tests.support.postgres import Primary, wait_for_replay
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import FUNCTIONS, Api, database_to_serve, serve

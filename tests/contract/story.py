@@ -13,7 +13,7 @@ from typing import Any
 import httpx
 import psycopg
 
-from ops.demo import city as demo_city
+from ops.loading.demo import city as demo_city
 from tests.support.serving import bearer
 
 LON, LAT = demo_city.LON, demo_city.LAT

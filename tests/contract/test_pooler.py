@@ -16,8 +16,8 @@ import psycopg
 import pytest
 
 from common.settings import Settings
-from ops.errors import OperatorError
 from ops.servers import pgbouncer as pooler
+from ops.shared.errors import OperatorError
 from tests.support.answers import assert_error
 from tests.support.pair import set_standbys, waiting_for
 from tests.support.ports import free_port

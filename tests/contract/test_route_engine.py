@@ -11,8 +11,8 @@ import httpx
 import psycopg
 import pytest
 
-from ops.demo import city as demo_city
-from ops.streets import command as osm
+from ops.loading.demo import city as demo_city
+from ops.loading.streets import command as osm
 from tests.support.metrics import samples
 from tests.support.ports import free_port
 from tests.support.postgres import Primary

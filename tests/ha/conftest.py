@@ -16,9 +16,9 @@ from pathlib import Path
 import pytest
 
 from common.settings import settings
-from ops.ha import cluster as clusters
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import Inventory
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import Inventory
 from tests.ha.disk import Disk, disk_of
 from tests.ha.scene import Scene
 

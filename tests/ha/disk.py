@@ -7,8 +7,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import Host
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import Host
 
 # The disk counts as full once at most this many bytes are free, which is too little for PostgreSQL
 # to continue.

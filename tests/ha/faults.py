@@ -15,9 +15,9 @@ from pathlib import Path
 import httpx
 import psutil
 
-from ops.ha import namespaces
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import ETCD_PEER_PORT, ETCD_PORT, POSTGRES_PORT, REDIS_PORTS, Host
+from ops.deployment.ha import namespaces
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import ETCD_PEER_PORT, ETCD_PORT, POSTGRES_PORT, REDIS_PORTS, Host
 from ops.servers.identity import NOBODY
 from tests.support.waiting import wait_for
 

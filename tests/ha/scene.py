@@ -10,10 +10,16 @@ from pathlib import Path
 import httpx
 import psycopg
 
-from ops.ha import cluster as clusters
-from ops.ha import files
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import API_ADMIN_PORT, ETCD_PORT, LIVE_ADMIN_PORT, POSTGRES_PORT, Host
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import files
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import (
+    API_ADMIN_PORT,
+    ETCD_PORT,
+    LIVE_ADMIN_PORT,
+    POSTGRES_PORT,
+    Host,
+)
 from ops.servers.identity import NOBODY
 from tests.ha.checker import Figures, figures, report, violations
 from tests.ha.faults import Faults, ask

@@ -18,10 +18,10 @@ from pathlib import Path
 import httpx
 
 from common.places import REPOSITORY
-from ops.errors import OperatorError
-from ops.ha import namespaces
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import Host, Inventory
+from ops.deployment.ha import namespaces
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import Host, Inventory
+from ops.shared.errors import OperatorError
 from tests.support.waiting import ask_until
 
 wait_until = partial(ask_until, seconds=30, pause_s=0.02)

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
-from ops.ha import inventory as ports
+from ops.deployment.ha import inventory as ports
 
 
 class StandIn:

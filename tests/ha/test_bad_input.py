@@ -15,11 +15,11 @@ from pathlib import Path
 import pytest
 
 from common.settings import settings
-from ops.errors import OperatorError
-from ops.ha import checks, namespaces, secrets
-from ops.ha import cluster as clusters
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import PATRONI_PORT, Inventory, read
+from ops.deployment.ha import checks, namespaces, secrets
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import PATRONI_PORT, Inventory, read
+from ops.shared.errors import OperatorError
 from tests.ha.conftest import inventory
 from tests.support.command import saferoute_here
 

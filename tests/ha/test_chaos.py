@@ -13,7 +13,7 @@ import httpx
 import psycopg
 import pytest
 
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
 from tests.ha.outcome import inboxes, outcome, unsent
 from tests.ha.people import Caller, People, settle

@@ -14,8 +14,8 @@ import httpx
 import pytest
 
 from common.settings import Settings
-from ops.ha.inventory import API_ADMIN_PORT
-from ops.ha.members import of_cluster
+from ops.deployment.ha.inventory import API_ADMIN_PORT
+from ops.deployment.ha.members import of_cluster
 from ops.servers.roll import roll
 from tests.ha.disk import Disk
 from tests.ha.faults import ETCD, POSTGRES, REDIS

@@ -11,9 +11,9 @@ from collections.abc import Iterator
 import httpx
 import pytest
 
-from ops.ha import files, namespaces
-from ops.ha import inventory as ports
-from ops.ha.inventory import Host
+from ops.deployment.ha import files, namespaces
+from ops.deployment.ha import inventory as ports
+from ops.deployment.ha.inventory import Host
 from tests.ha.site import Site, running_site, wait_until, why_not
 
 pytestmark = pytest.mark.servers

@@ -14,10 +14,10 @@ from typing import Any
 import psycopg
 import pytest
 
-from ops.ha import cluster as clusters
-from ops.ha import inventory as ports
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import Host
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import inventory as ports
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import Host
 from tests.ha.conftest import inventory, own_settings, skip_where_impossible
 from tests.support.command import saferoute
 from tests.support.waiting import wait_for

@@ -12,9 +12,9 @@ import httpx
 import psycopg
 import pytest
 
-from ops.errors import OperatorError
-from ops.schema import sources
+from ops.database.schema import sources
 from ops.servers.roll import Member, roll
+from ops.shared.errors import OperatorError
 from saferoute_client import LiveClient, Position, Snapshot
 from tests.fixtures.stand_ins import StandIns
 from tests.ha import workload

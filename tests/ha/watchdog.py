@@ -13,7 +13,7 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from ops.ha.inventory import Host
+from ops.deployment.ha.inventory import Host
 from tests.ha.faults import Faults
 
 _BOOT_S = 10

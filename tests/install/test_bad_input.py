@@ -11,8 +11,8 @@ import pytest
 
 from api.database import logins
 from common.settings import Settings
-from ops.install import checks, configuration, needs
-from ops.partitions import client_programs
+from ops.database.partitions import client_programs
+from ops.deployment.install import checks, configuration, needs
 from ops.servers.postgres import postgres_user
 from tests.support.plain_redis import PASSWORD, plain_redis
 from tests.support.ports import free_port

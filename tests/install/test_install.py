@@ -8,9 +8,9 @@ import httpx
 import psycopg
 from dotenv import dotenv_values
 
-from ops import upgrade_plan
-from ops.install import needs
-from ops.partitions import client_programs
+from ops.database.partitions import client_programs
+from ops.deployment import upgrade_plan
+from ops.deployment.install import needs
 from tests.contract.accounts.person import Person, signed
 from tests.contract.story import TRIP
 from tests.support.command import saferoute_here, saferoute_killed
@@ -55,7 +55,7 @@ def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
     provider.run("alter role analyst rename to shop_analyst")
     theirs = [row for row in provider.outside() if "shop" in row[0] or "postgres" in row[0]]
     urls = {"SAFEROUTE_ADMIN_URL": provider.url(), "SAFEROUTE_REDIS_URL": provider.redis_url}
-    saferoute_killed("install.command._finish", "--on", provider.file, "install", **urls)
+    saferoute_killed("deployment.install.command._finish", "--on", provider.file, "install", **urls)
     done = saferoute_here("--on", provider.file, "install", "--public-url", "https://walks.example")
     assert done.returncode == 0, done.stderr
     assert "positions may reach it" in done.stdout, "only a superuser can change what is logged"

@@ -10,9 +10,9 @@ from contextlib import contextmanager, suppress
 import psycopg
 import pytest
 
-from ops import upkeep
-from ops.errors import OperatorError
-from ops.partitions import adoption
+from ops.database.partitions import adoption
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment
 from tests.support.postgres import conninfo
 from tests.support.upkeep import interrupted_detach, keep_archives

@@ -11,7 +11,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.schema import sources
+from ops.database.schema import sources
 from ops.servers.nodes import analysts_standby
 from ops.servers.postgres import Server
 from tests.support.command import owners_environment, saferoute_here

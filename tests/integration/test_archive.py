@@ -12,10 +12,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops import upkeep
-from ops.errors import OperatorError
-from ops.partitions import archive, archive_files
+from ops.database.partitions import archive, archive_files
 from ops.servers.postgres import bin_directory
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_killed
 from tests.support.upkeep import POINTS, add_points, day, fingerprint, make_day, upkeep_of
 
@@ -183,7 +183,7 @@ def test_replacing_an_archive_keeps_the_time_at_which_its_partition_was_dropped(
 
 
 @pytest.mark.parametrize(
-    "moment", ["partitions.archive_files.finish", "partitions.archive._record"]
+    "moment", ["database.partitions.archive_files.finish", "database.partitions.archive._record"]
 )
 def test_files_left_by_a_killed_archive_run_are_cleaned_up(
     db: psycopg.Connection, folder: Path, moment: str
@@ -192,7 +192,7 @@ def test_files_left_by_a_killed_archive_run_are_cleaned_up(
     saferoute_killed(moment, "partitions", "retire", "journey_points")
     assert [path.suffix for path in folder.iterdir()] == [archive_files.UNFINISHED]
 
-    recorded = moment == "partitions.archive_files.finish"
+    recorded = moment == "database.partitions.archive_files.finish"
     assert len(entries(db)) == recorded
     with upkeep.connect() as connection:
         archive.tidy(connection)

@@ -16,14 +16,14 @@ import pytest
 from psycopg import sql
 
 from common.settings import settings
-from ops.backups import archiving, recovery
-from ops.backups import command as backup
-from ops.backups import health as backup_health
-from ops.backups.destination import Destination
-from ops.backups.pgbackrest import Repository
-from ops.errors import OperatorError
+from ops.database.backups import archiving, recovery
+from ops.database.backups import command as backup
+from ops.database.backups import health as backup_health
+from ops.database.backups.destination import Destination
+from ops.database.backups.pgbackrest import Repository
 from ops.servers.postgres import Server
 from ops.servers.sizing import Machine
+from ops.shared.errors import OperatorError
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
 from tests.support.waiting import wait_for

@@ -20,8 +20,9 @@ import psycopg
 import pytest
 
 from common.settings import settings
-from ops import command, upkeep
-from ops.partitions import archive
+from ops import command
+from ops.database.partitions import archive
+from ops.shared import upkeep
 from tests.support.forked import forks
 from tests.support.postgres import conninfo
 from tests.support.upkeep import POINTS, day, fingerprint, make_day, upkeep_of

@@ -11,8 +11,8 @@ import pytest
 
 from common.places import REPOSITORY
 from common.settings import Settings
-from ops.checklist import configuration, runner
-from ops.install.findings import Finding
+from ops.deployment.checklist import configuration, runner
+from ops.deployment.install.findings import Finding
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
 

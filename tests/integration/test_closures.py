@@ -5,7 +5,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 from tests.support.osm_text import multipolygon, node, way, write_text
 from tests.support.postgres import conninfo
 

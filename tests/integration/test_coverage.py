@@ -6,8 +6,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops import risk
-from ops.crimes.loading import Request, Summary, load
+from ops.database import risk
+from ops.loading.crimes.loading import Request, Summary, load
 from tests.support.postgres import owners_conninfo
 from tests.support.small_city import SIDE, SOUTH, STEP, WEST, build
 

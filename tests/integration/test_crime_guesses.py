@@ -14,9 +14,9 @@ import pyproj
 import pytest
 import shapely
 
-from ops.crimes.loading import Request, load
-from ops.crimes.report import hour_chart
-from ops.errors import OperatorError
+from ops.loading.crimes.loading import Request, load
+from ops.loading.crimes.report import hour_chart
+from ops.shared.errors import OperatorError
 from tests.support.postgres import owners_conninfo
 
 ROWS = 240

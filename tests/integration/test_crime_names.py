@@ -6,8 +6,8 @@ import shlex
 import psycopg
 import pytest
 
-from ops.crimes.names import map_command
-from ops.schema import sources
+from ops.database.schema import sources
+from ops.loading.crimes.names import map_command
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.models import model_stand_in
 from tests.support.small_city import SIDE, SOUTH, STEP, WEST, build

@@ -7,8 +7,8 @@ import psycopg
 import pyproj
 import pytest
 
-from ops.crimes.loading import Request, load
-from ops.errors import OperatorError
+from ops.loading.crimes.loading import Request, load
+from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.postgres import owners_conninfo
 from tests.support.small_map import GRID, write_map

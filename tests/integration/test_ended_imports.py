@@ -7,9 +7,9 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.crimes import files as crime_files
-from ops.crimes import loading as crime_import
-from ops.errors import OperatorError
+from ops.loading.crimes import files as crime_files
+from ops.loading.crimes import loading as crime_import
+from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment, start_saferoute
 from tests.support.postgres import conninfo
 from tests.support.waiting import wait_for

@@ -9,7 +9,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.partitions import archive_files
+from ops.database.partitions import archive_files
 from tests.support.command import saferoute_killed
 from tests.support.people import (
     ANNA,
@@ -120,10 +120,10 @@ def test_an_erased_persons_rows_can_be_removed_from_a_manually_loaded_old_archiv
 @pytest.mark.parametrize(
     ("moment", "call"),
     [
-        ("partitions.archive.replace", 1),
+        ("database.partitions.archive.replace", 1),
         # Kill the erasure after it has recorded the rewritten archive file.
-        ("partitions.archive.tidy", 3),
-        ("partitions.archive_files.finish", 1),
+        ("database.partitions.archive.tidy", 3),
+        ("database.partitions.archive_files.finish", 1),
         ("people.erasure._vacuum", 1),
         ("people.proof.replicas", 1),
     ],

@@ -17,7 +17,7 @@ from api.redis_pipeline import RedisPipeline
 from api.rpc import publications
 from common.redis import last_key, sessions_key
 from common.settings import Settings, settings
-from ops.checklist import configuration
+from ops.deployment.checklist import configuration
 from ops.people import expiry
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.people import ANNA, BERT, POINTS_A_DAY, Town, assert_refused, town_of, walk

@@ -11,7 +11,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from ops.partitions import archive_files
+from ops.database.partitions import archive_files
 from ops.people import export
 from tests.support.people import (
     ANNA,

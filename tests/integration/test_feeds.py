@@ -8,7 +8,7 @@ from itertools import count
 
 import pytest
 
-from ops.feeds import catalogue, months, police_uk, web
+from ops.loading.feeds import catalogue, months, police_uk, web
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.portals import ADDRESSES, Answer, as_csv, place, serving
 from tests.support.serve_portals import serve_washington

@@ -9,10 +9,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.crimes.formats import FormatName
-from ops.crimes.loading import Request, Summary, load
-from ops.errors import OperatorError
-from ops.schema import sources
+from ops.database.schema import sources
+from ops.loading.crimes.formats import FormatName
+from ops.loading.crimes.loading import Request, Summary, load
+from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment, saferoute
 from tests.support.postgres import owners_conninfo
 from tests.support.shared import shared

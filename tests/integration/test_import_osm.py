@@ -6,8 +6,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.errors import OperatorError
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
+from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment, saferoute
 from tests.support.osm_text import node, way, write_text
 from tests.support.postgres import conninfo

@@ -11,7 +11,7 @@ import re
 import psycopg
 import pytest
 
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 from tests.support.osm_text import multipolygon, node, way, write_text
 
 NIGHT, DAY = "2026-12-25 23:30-06", "2026-12-25 13:00-06"

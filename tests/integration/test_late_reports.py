@@ -8,7 +8,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.crimes.loading import Request, Summary, load
+from ops.loading.crimes.loading import Request, Summary, load
 from tests.support.postgres import conninfo
 
 HEADER = "Ref,When,Offence,Lon,Lat"

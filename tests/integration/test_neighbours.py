@@ -5,7 +5,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 from tests.support.postgres import conninfo
 from tests.support.small_map import STEP, write_map
 

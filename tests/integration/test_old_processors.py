@@ -11,7 +11,7 @@ import sys
 import pytest
 
 from common.places import REPOSITORY
-from ops.schema import sources
+from ops.database.schema import sources
 from routing import reader
 from routing.engine import Engine
 from tests.support.ports import free_port

@@ -8,14 +8,14 @@ from types import SimpleNamespace
 import pytest
 
 from common.settings import Settings
-from ops import logins
-from ops.checklist import configuration
-from ops.errors import OperatorError
-from ops.local import databases
+from ops.deployment.checklist import configuration
+from ops.deployment.local import databases
 from ops.servers import postgres, redis_cluster
 from ops.servers.nodes import Node
 from ops.servers.postgres import HBA, Server
 from ops.servers.redis_cluster import RedisNode
+from ops.shared import logins
+from ops.shared.errors import OperatorError
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS
 from tests.support.waiting import wait_for

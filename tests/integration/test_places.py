@@ -11,7 +11,7 @@ import shapely
 from phonenumbers import shortnumberinfo
 from shapely.geometry import shape
 
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.osm_text import multipolygon, node, way, write_text
 from tests.support.postgres import conninfo, owners_conninfo

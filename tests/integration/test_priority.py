@@ -7,8 +7,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops import priority
-from ops.crimes import loading
+from ops.loading.crimes import loading
+from ops.shared import priority
 from tests.support.postgres import conninfo, owners_conninfo
 from tests.support.small_city import SOUTH, WEST, build
 

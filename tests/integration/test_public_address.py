@@ -8,7 +8,7 @@ from functools import cache
 import psycopg
 import pytest
 
-from ops.schema import migrations
+from ops.database.schema import migrations
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
 from tests.support.postgres import Primary

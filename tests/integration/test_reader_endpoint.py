@@ -8,8 +8,8 @@ import contextlib
 
 from api.database.server import Server, ServerGoneError
 from common.settings import Settings
-from ops.install import addresses
-from ops.schema import sources
+from ops.database.schema import sources
+from ops.deployment.install import addresses
 from tests.support.balancer import balancer
 from tests.support.postgres import wait_for_replay
 

@@ -8,8 +8,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.crimes import loading as crime_import
-from ops.streets import command as osm
+from ops.loading.crimes import loading as crime_import
+from ops.loading.streets import command as osm
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.locks import locked_against_readers
 from tests.support.postgres import conninfo

@@ -3,9 +3,9 @@
 import psycopg
 
 from common.settings import Settings
+from ops.cli.reference import commands, environment, performance
+from ops.cli.reference.command import pages
 from ops.command import app
-from ops.reference import commands, environment, performance
-from ops.reference.command import pages
 from tests.support.command import get_command
 
 

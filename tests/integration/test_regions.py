@@ -215,10 +215,10 @@ def test_splitting_regions_during_inserts_loses_no_rows(
 @pytest.mark.parametrize(
     ("moment", "call"),
     [
-        ("partitions.repartition._guard", 1),
-        ("partitions.repartition._swap", 1),
+        ("database.partitions.repartition._guard", 1),
+        ("database.partitions.repartition._swap", 1),
         # Kill the split when its only remaining work is to drop some check constraints.
-        ("partitions.repartition._drop_checks", 2),
+        ("database.partitions.repartition._drop_checks", 2),
     ],
 )
 def test_a_killed_split_completes_when_it_is_run_again(

@@ -9,7 +9,7 @@ import psycopg
 import pytest
 from psycopg.rows import dict_row
 
-from ops.schema import sources
+from ops.database.schema import sources
 from ops.servers.postgres import Server
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server

@@ -12,9 +12,9 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops import upkeep
-from ops.errors import OperatorError
-from ops.partitions import archive, detaching, maintenance, restore, retention
+from ops.database.partitions import archive, detaching, maintenance, restore, retention
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here, saferoute_killed
 from tests.support.postgres import conninfo
 from tests.support.upkeep import (
@@ -161,7 +161,9 @@ def test_maintenance_finishes_an_interrupted_detach(
     assert fingerprint(db, POINTS) == before
 
 
-@pytest.mark.parametrize("moment", ["partitions.detaching.detach", "partitions.retention._drop"])
+@pytest.mark.parametrize(
+    "moment", ["database.partitions.detaching.detach", "database.partitions.retention._drop"]
+)
 def test_maintenance_finishes_a_retirement_that_was_killed(
     db: psycopg.Connection, environment: dict[str, str], moment: str
 ) -> None:
@@ -169,7 +171,7 @@ def test_maintenance_finishes_a_retirement_that_was_killed(
     before = fingerprint(db, POINTS)
     saferoute_killed(moment, "partitions", "maintain")
     assert state(db, START) == (
-        "attached" if moment == "partitions.detaching.detach" else "detached"
+        "attached" if moment == "database.partitions.detaching.detach" else "detached"
     )
     assert saferoute_here("partitions", "maintain").returncode == 0
     assert state(db, START) == "archived"
@@ -177,7 +179,9 @@ def test_maintenance_finishes_a_retirement_that_was_killed(
     assert fingerprint(db, POINTS) == before
 
 
-@pytest.mark.parametrize("moment", ["partitions.archive.load", "partitions.archive.find"])
+@pytest.mark.parametrize(
+    "moment", ["database.partitions.archive.load", "database.partitions.archive.find"]
+)
 def test_a_killed_restore_completes_when_it_is_run_again(
     db: psycopg.Connection, environment: dict[str, str], moment: str
 ) -> None:
@@ -188,7 +192,9 @@ def test_a_killed_restore_completes_when_it_is_run_again(
     before = fingerprint(db, POINTS)
     assert saferoute_here("partitions", "retire").returncode == 0
     saferoute_killed(moment, "partitions", "restore", POINTS, PERIOD)
-    assert state(db, START) == ("archived" if moment == "partitions.archive.load" else "attached")
+    assert state(db, START) == (
+        "archived" if moment == "database.partitions.archive.load" else "attached"
+    )
     assert saferoute_here("partitions", "restore", POINTS, PERIOD).returncode == 0
     assert fingerprint(db, POINTS) == before
 

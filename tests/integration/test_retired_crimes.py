@@ -11,9 +11,10 @@ import numpy as np
 import psycopg
 import pytest
 
-from ops import risk, upkeep
-from ops.errors import OperatorError
-from ops.partitions import maintenance, restore, retention
+from ops.database import risk
+from ops.database.partitions import maintenance, restore, retention
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
 from tests.support.locks import locked_against_readers
 from tests.support.small_city import SOUTH, STEP, WEST, Row, build, commit_crimes
 from tests.support.upkeep import fingerprint, upkeep_of

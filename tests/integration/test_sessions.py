@@ -8,7 +8,7 @@ import pytest
 
 from api.database.server import Server, ServerGoneError
 from common.settings import Settings
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.support.postgres import Primary
 
 # An identifier longer than 63 characters makes the server send a notice while it parses the

@@ -10,8 +10,8 @@ import psycopg
 import pytest
 from psycopg import sql
 
-from ops.demo import city as demo_city
-from ops.streets import command as osm
+from ops.loading.demo import city as demo_city
+from ops.loading.streets import command as osm
 from tests.support.postgres import Primary, wait_for_replay
 
 WALKER = "0192f0c1-0000-4000-8000-000000000001"

@@ -6,7 +6,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from ops.streets import command as osm
+from ops.loading.streets import command as osm
 from tests.support.osm_text import node, way, write_text
 from tests.support.postgres import owners_conninfo
 

@@ -10,7 +10,7 @@ import psycopg
 import pytest
 from psycopg.types.json import Json
 
-from ops.streets.command import utm_srid
+from ops.loading.streets.command import utm_srid
 
 STREETS = 120
 Position = tuple[float, float]

@@ -16,9 +16,9 @@ from pathlib import Path
 import pytest
 
 from common.places import REPOSITORY
-from ops.ha import inventory, namespaces
-from ops.ha.cluster import Cluster, is_whole
-from ops.ha.inventory import Host
+from ops.deployment.ha import inventory, namespaces
+from ops.deployment.ha.cluster import Cluster, is_whole
+from ops.deployment.ha.inventory import Host
 from tests.ha.faults import Faults, ask
 from tests.ha.scene import is_well
 from tests.machines.machine import Machine, copies, copy

@@ -14,10 +14,10 @@ import psycopg
 import pytest
 
 from common.places import REPOSITORY
-from ops.errors import OperatorError
-from ops.schema import migrations
-from ops.schema import sources as schema
-from ops.schema.upgrade import PATIENT, Patience, bring_up_to_date
+from ops.database.schema import migrations
+from ops.database.schema import sources as schema
+from ops.database.schema.upgrade import PATIENT, Patience, bring_up_to_date
+from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here
 from tests.support.postgres import Primary
 

@@ -8,7 +8,7 @@ import psycopg
 import pytest
 
 from common.places import REPOSITORY
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.migration.checkout import Checkout
 from tests.migration.releases import DATABASE
 from tests.support.postgres import TEMPLATE, Primary, copy_of, installed_server

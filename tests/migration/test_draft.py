@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from ops.errors import OperatorError
-from ops.schema import draft, sources
-from ops.schema.migrations import known
+from ops.database.schema import draft, sources
+from ops.database.schema.migrations import known
+from ops.shared.errors import OperatorError
 
 PAINT = """\
 -- What is painted with.

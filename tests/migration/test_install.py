@@ -2,9 +2,9 @@
 
 import psycopg
 
-from ops.schema import queues, sources
-from ops.schema.migrations import known
-from ops.schema.upgrade import bring_up_to_date
+from ops.database.schema import queues, sources
+from ops.database.schema.migrations import known
+from ops.database.schema.upgrade import bring_up_to_date
 from tests.migration.dump import rows, schema_text
 from tests.support.postgres import conninfo
 

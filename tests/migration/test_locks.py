@@ -2,7 +2,7 @@
 
 import re
 
-from ops.schema.migrations import known
+from ops.database.schema.migrations import known
 
 LOCKED = re.compile(r"(?:alter|drop) table (?:if exists )?(?:only )?(\S+)", re.IGNORECASE)
 CHANGED = re.compile(r"(?:with\b.*?)?(?:update|delete from|merge into)\s+(\S+)", re.IGNORECASE)

@@ -7,7 +7,7 @@ from functools import partial
 import psycopg
 import pytest
 
-from ops.schema.upgrade import Patience
+from ops.database.schema.upgrade import Patience
 from tests.migration.checkout import Checkout
 from tests.support.postgres import conninfo
 from tests.support.waiting import ask_until

@@ -21,9 +21,9 @@ import psycopg
 import pytest
 from websockets.sync.client import ClientConnection, connect
 
-from ops.schema import sources
-from ops.schema.migrations import known
-from ops.schema.upgrade import bring_up_to_date
+from ops.database.schema import sources
+from ops.database.schema.migrations import known
+from ops.database.schema.upgrade import bring_up_to_date
 from tests.migration.releases import DATABASE, PREVIOUS, START, code_of, environment, server_of
 from tests.support.ports import free_port
 from tests.support.postgres import Primary

@@ -14,8 +14,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.schema.migrations import known
-from ops.schema.upgrade import bring_up_to_date
+from ops.database.schema.migrations import known
+from ops.database.schema.upgrade import bring_up_to_date
 from tests.migration.awkward_rows import CUSTOM_TEXTS, CUSTOMIZED, HOURS, NUMBERS, add_awkward_rows
 from tests.migration.dump import roles, rows, schema_text
 from tests.migration.releases import ALERT, DATABASE, DUMPS, RELEASES, WALKER, call, server_of

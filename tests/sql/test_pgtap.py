@@ -10,7 +10,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.schema.migrations import statements
+from ops.database.schema.migrations import statements
 
 HERE = Path(__file__).parent
 FILES = sorted(path for path in HERE.glob("**/*.sql") if path.name != "helpers.sql")

@@ -100,7 +100,7 @@ def saferoute_here(
 def saferoute_killed(at: str, *arguments: object, call: int = 1, **environment: str) -> None:
     """Run `saferoute` in a child process, and kill it when it calls the function named by `at`.
 
-    `at` is a dotted path within the package `ops`, such as `partitions.archive.replace`. `call`
+    `at` is a dotted path within the package `ops`, such as `people.proof.replicas`. `call`
     selects which call of that function kills the process; the default is the first.
     """
     process = forks.Process(

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import psycopg
 
-from ops.streets import command as streets
+from ops.loading.streets import command as streets
 from tests.support import small_city
 from tests.support.small_map import write_map
 

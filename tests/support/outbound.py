@@ -10,7 +10,7 @@ import psycopg
 import pytest
 
 from common.settings import settings
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.support.postgres import Primary
 from worker import database
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import httpx
 import psycopg
 
-from ops.schema import sources
+from ops.database.schema import sources
 from ops.servers.postgres import Server
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, TEMPLATE, Primary, installed_server, wait_for_replay

@@ -20,8 +20,8 @@ from uuid import UUID, uuid4
 import psycopg
 import pytest
 
-from ops import upkeep
-from ops.partitions import archive_files, retention
+from ops.database.partitions import archive_files, retention
+from ops.shared import upkeep
 from tests.support.command import saferoute_here
 from tests.support.redis_cluster import TestCluster
 from tests.support.upkeep import POINTS, day, make_day, upkeep_of

@@ -18,7 +18,7 @@ from pytest_postgresql.executors import NoopExecutor
 from pytest_postgresql.janitor import DatabaseJanitor
 
 from common.places import REPOSITORY
-from ops.schema import sources
+from ops.database.schema import sources
 from ops.servers.postgres import Server
 from tests.support.ports import free_port
 from tests.support.waiting import wait_for

@@ -18,7 +18,7 @@ import psycopg
 
 from api import redis_pipeline
 from common import redis
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.support.forked import Forked, main_of
 from tests.support.ports import free_port
 from tests.support.postgres import RUN_FOLDER, Primary

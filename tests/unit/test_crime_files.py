@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from ops.crimes.files import rows
-from ops.crimes.formats import FormatName, wanted
-from ops.errors import OperatorError
+from ops.loading.crimes.files import rows
+from ops.loading.crimes.formats import FormatName, wanted
+from ops.shared.errors import OperatorError
 
 FORMATS = wanted(
     FormatName.AUTO, "id=Incident,time=Date,lon=Longitude,lat=Latitude,category=Offence", "test"

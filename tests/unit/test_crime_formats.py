@@ -2,8 +2,8 @@
 
 import pytest
 
-from ops.crimes.formats import DC_MPD, POLICE_UK, FormatName, choose, mapped, wanted
-from ops.errors import OperatorError
+from ops.loading.crimes.formats import DC_MPD, POLICE_UK, FormatName, choose, mapped, wanted
+from ops.shared.errors import OperatorError
 
 POLICE_HEADER = [
     *("Crime ID", "Month", "Reported by", "Falls within", "Longitude", "Latitude", "Location"),

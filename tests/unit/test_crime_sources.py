@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from ops.crimes import files as crime_files
-from ops.crimes.formats import FormatName, wanted
-from ops.crimes.sources import find
-from ops.errors import OperatorError
+from ops.loading.crimes import files as crime_files
+from ops.loading.crimes.formats import FormatName, wanted
+from ops.loading.crimes.sources import find
+from ops.shared.errors import OperatorError
 
 STREET = (
     "Crime ID,Month,Reported by,Longitude,Latitude,Crime type\n"

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from ops.demo import command as demo
-from ops.demo.city import draw
-from ops.streets.network import Streets, Ways, cut, read
-from ops.streets.walkable import CLOSED, NOT_FOR_WALKERS
+from ops.loading.demo import command as demo
+from ops.loading.demo.city import draw
+from ops.loading.streets.network import Streets, Ways, cut, read
+from ops.loading.streets.walkable import CLOSED, NOT_FOR_WALKERS
 
 # Digests of the files for seed 1. They change if the generator changes, but must not depend on the
 # machine, the Python version or the hash seed.

@@ -5,10 +5,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ops.errors import OperatorError
-from ops.ha import files, identities, place, secrets
-from ops.ha.inventory import Inventory
-from ops.ha.place import File
+from ops.deployment.ha import files, identities, place, secrets
+from ops.deployment.ha.inventory import Inventory
+from ops.deployment.ha.place import File
+from ops.shared.errors import OperatorError
 
 
 @pytest.fixture

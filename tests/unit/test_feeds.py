@@ -9,8 +9,8 @@ from itertools import count
 
 import pytest
 
-from ops.crimes.formats import FormatName, wanted
-from ops.feeds import arcgis, catalogue, months, police_uk, portals, sources, web
+from ops.loading.crimes.formats import FormatName, wanted
+from ops.loading.feeds import arcgis, catalogue, months, police_uk, portals, sources, web
 from tests.support.command import saferoute_here
 from tests.support.portals import ADDRESSES, Answer, as_json, serving
 

@@ -4,8 +4,8 @@ it lies.
 
 import pytest
 
-from ops.streets.hazards import CAR_TUNNEL, DEEP_FORD, EXPRESSWAY, hazard, speed_kmh
-from ops.streets.walkable import level
+from ops.loading.streets.hazards import CAR_TUNNEL, DEEP_FORD, EXPRESSWAY, hazard, speed_kmh
+from ops.loading.streets.walkable import level
 
 
 def tags(text):

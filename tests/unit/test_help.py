@@ -2,8 +2,8 @@
 
 import re
 
+from ops.cli.command_groups import TASKS, by_task
 from ops.command import app
-from ops.command_groups import TASKS, by_task
 from tests.support.command import get_command, saferoute_here
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ops.places.tags import help_kind
+from ops.loading.places.tags import help_kind
 
 
 @pytest.mark.parametrize(

@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from ops.streets import walkable
-from ops.streets.hours import Hours
-from ops.streets.schedule import Clock
-from ops.streets.walkable import Tags
+from ops.loading.streets import walkable
+from ops.loading.streets.hours import Hours
+from ops.loading.streets.schedule import Clock
+from ops.loading.streets.walkable import Tags
 
 LONDON = Clock("Europe/London", -0.1, 51.5, date(2026, 12, 1))
 GATE = {"barrier": "gate"}

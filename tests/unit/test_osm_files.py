@@ -8,9 +8,9 @@ import osmium
 import pytest
 from osmium.osm.mutable import Node, Way
 
-from ops.errors import OperatorError
-from ops.streets import files as osm_files
-from ops.streets.network import Streets, cut, read
+from ops.loading.streets import files as osm_files
+from ops.loading.streets.network import Streets, cut, read
+from ops.shared.errors import OperatorError
 from tests.support.osm_text import node, saved_as, way, write_text
 
 FOOTWAY = {"highway": "footway"}

@@ -6,7 +6,7 @@ import json
 from dataclasses import asdict
 
 from bench.report import Result, write_result
-from ops.reference import performance
+from ops.cli.reference import performance
 
 CALLS = "throughput of one process, my_journeys"
 

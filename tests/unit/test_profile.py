@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from common.settings import settings
-from ops.errors import OperatorError
-from ops.local import replicas as local_replicas
-from ops.local.profile import open_profile
+from ops.deployment.local import replicas as local_replicas
+from ops.deployment.local.profile import open_profile
+from ops.shared.errors import OperatorError
 
 
 @pytest.fixture

@@ -4,8 +4,8 @@ import os
 
 import pytest
 
-from ops.errors import OperatorError
 from ops.servers.programs import run
+from ops.shared.errors import OperatorError
 
 
 @pytest.mark.parametrize(

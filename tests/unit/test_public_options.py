@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 
 from common.settings import settings
-from ops.backups.destination import Destination
-from ops.errors import OperatorError
-from ops.local import choices, environment, foreground, public
-from ops.local.profile import open_profile
+from ops.database.backups.destination import Destination
+from ops.deployment.local import choices, environment, foreground, public
+from ops.deployment.local.profile import open_profile
+from ops.shared.errors import OperatorError
 from tests.support.certificates import write_certificate
 from tests.support.command import saferoute_here
 from tests.support.ports import free_port

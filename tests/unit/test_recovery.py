@@ -4,10 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ops.backups.pgbackrest import Backup
-from ops.backups.recovery import parse
-from ops.backups.timelines import Archive, Timeline
-from ops.errors import OperatorError
+from ops.database.backups.pgbackrest import Backup
+from ops.database.backups.recovery import parse
+from ops.database.backups.timelines import Archive, Timeline
+from ops.shared.errors import OperatorError
 
 NOON = datetime(2026, 11, 24, 12, tzinfo=UTC)
 

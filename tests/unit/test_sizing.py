@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from ops.errors import OperatorError
-from ops.ha import files, inventory, place
+from ops.deployment.ha import files, inventory, place
 from ops.servers import sizing
 from ops.servers.sizing import Machine
+from ops.shared.errors import OperatorError
 
 GB = 1024
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from ops.streets.network import Streets, cut, read
+from ops.loading.streets.network import Streets, cut, read
 from tests.support.osm_text import Tags, multipolygon, node, way, write_text
 
 PEDESTRIAN = {"highway": "pedestrian"}

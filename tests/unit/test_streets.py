@@ -8,8 +8,8 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from ops.errors import OperatorError
-from ops.streets.network import TOO_SHORT, Streets, cut, read
+from ops.loading.streets.network import TOO_SHORT, Streets, cut, read
+from ops.shared.errors import OperatorError
 from tests.support.small_map import FOOTWAY, STEP, write_map
 
 

@@ -11,11 +11,11 @@ import pytest
 
 from common.places import REPOSITORY
 from common.settings import settings
-from ops.ha import cluster as clusters
-from ops.ha import place, units
-from ops.ha.cluster import Cluster
-from ops.ha.inventory import DEFAULT, read
-from ops.ha.programs import programs
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import place, units
+from ops.deployment.ha.cluster import Cluster
+from ops.deployment.ha.inventory import DEFAULT, read
+from ops.deployment.ha.programs import programs
 from tests.support.command import saferoute_here
 
 UNITS = sorted((REPOSITORY / "deploy" / "systemd").glob("saferoute-*"))

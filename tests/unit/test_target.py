@@ -17,10 +17,10 @@ from typer.main import get_command
 from common import signing_keys
 from common.places import REPOSITORY
 from common.settings import settings
-from ops import target
 from ops.command import OWN, READS, app, main
-from ops.ha import cluster as clusters
-from ops.ha import inventory
+from ops.deployment import target
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import inventory
 from tests.support.command import saferoute_here
 from tests.support.forked import Forked
 

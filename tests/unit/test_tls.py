@@ -10,9 +10,9 @@ from pydantic import ValidationError
 
 from common import tls
 from common.settings import Settings
-from ops.errors import OperatorError
-from ops.ha import certificates
-from ops.ha.certificates import Certificate
+from ops.deployment.ha import certificates
+from ops.deployment.ha.certificates import Certificate
+from ops.shared.errors import OperatorError
 
 NAMES = {"a": ["10.77.0.11", "a"], "b": ["10.77.0.12", "b"]}
 

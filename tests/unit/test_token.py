@@ -7,8 +7,8 @@ import pytest
 from api.callers.tokens import Tokens
 from common import signing_keys
 from common.settings import Settings
-from ops.errors import OperatorError
-from ops.token import sign
+from ops.people.token import sign
+from ops.shared.errors import OperatorError
 
 SECRET = "a-secret-of-more-than-32-characters-0123"
 

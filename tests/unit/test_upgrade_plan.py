@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from common.settings import Settings
-from ops import upgrade_plan
-from ops.target import Kind
+from ops.deployment import upgrade_plan
+from ops.deployment.target import Kind
 
 PRE, POST = "saferoute migrate --phase pre", "saferoute migrate --phase post"
 HOSTS = "cd /opt/saferoute && git pull && .venv/bin/saferoute upgrade"

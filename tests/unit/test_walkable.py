@@ -2,7 +2,7 @@
 
 import pytest
 
-from ops.streets.walkable import (
+from ops.loading.streets.walkable import (
     CLOSED,
     NOT_FOR_WALKERS,
     TOO_HARD,

@@ -21,7 +21,7 @@ as $$
 declare
     v_rows text := current_setting('request.rows', true);
 begin
-    -- A migration locks this table first (ops/schema/locks.py), so that calls wait here. A call that waited inside a
+    -- A migration locks this table first, so that calls wait here. A call that waited inside a
     -- function would go on with that function's old body, and fail on the functions that the migration has dropped.
     lock table core.endpoints in access share mode;
     perform

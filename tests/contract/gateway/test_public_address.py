@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from ops.checklist.site import examine_site
+from ops.deployment.checklist.site import examine_site
 from ops.servers.nginx import Certificate
 from tests.support.certificates import write_certificate
 from tests.support.nginx import running_gateway

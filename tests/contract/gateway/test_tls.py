@@ -14,8 +14,8 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
-from ops.errors import OperatorError
 from ops.servers.nginx import Certificate
+from ops.shared.errors import OperatorError
 from tests.contract.gateway.conftest import Apis
 from tests.support.nginx import Front, running_gateway
 from tests.support.ports import free_port

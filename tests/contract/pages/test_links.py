@@ -34,7 +34,10 @@ def handed_out() -> set[str]:
     callbacks = re.findall(r'callback\("(\w+)"', python)
     found = {path.replace("{path}", name) for path in PYTHON.findall(python) for name in callbacks}
     # The URLs of crime portals and of providers are not ours.
-    outside = [*texts("ops/feeds", ".py"), (REPOSITORY / "ops/checklist/probes.py").read_text()]
+    outside = [
+        *texts("ops/loading/feeds", ".py"),
+        (REPOSITORY / "ops/deployment/checklist/probes.py").read_text(),
+    ]
     return found - set(PYTHON.findall("".join(outside))) | set(SQL.findall(sql))
 
 

@@ -15,9 +15,9 @@ import httpx
 import psycopg
 import pytest
 
-from ops.ha import certificates
-from ops.ha.certificates import Certificate
-from ops.schema import sources
+from ops.database.schema import sources
+from ops.deployment.ha import certificates
+from ops.deployment.ha.certificates import Certificate
 from ops.servers import redis_cluster
 from ops.servers.identity import Identity
 from ops.servers.postgres import HBA, postgres_user

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from common.settings import Settings
-from ops.checklist import probes, providers
+from ops.deployment.checklist import probes, providers
 from tests.fixtures import telegram
 from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns

@@ -11,7 +11,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.support.forked import Forked, main_of
 from tests.support.postgres import RUN_FOLDER, Primary, conninfo
 from tests.support.waiting import PATIENCE_S, ask_until

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support import kannel

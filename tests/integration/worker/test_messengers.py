@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 import httpx
 import pytest
 
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.fixtures import telegram
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.worker import calls

@@ -15,7 +15,7 @@ import httpx
 import psycopg
 import pytest
 
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
 from tests.fixtures.twilio import NUMBER, TOKEN
 from tests.integration.worker import calls

@@ -11,7 +11,7 @@ import httpx
 import psycopg
 import pytest
 
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.ports import free_port
 from tests.support.postgres import Primary, conninfo

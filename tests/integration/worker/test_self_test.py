@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from common import signing_keys
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port

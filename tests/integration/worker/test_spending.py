@@ -13,7 +13,7 @@ from prometheus_client import CollectorRegistry, generate_latest
 
 from bench.ai.budget import raced
 from common.settings import settings
-from ops.schema import sources
+from ops.database.schema import sources
 from tests.support.command import owners_environment
 from tests.support.postgres import Primary, conninfo
 from worker import database, metrics

@@ -1,6 +1,0 @@
-"""`saferoute check`: the go-live checklist and health check, on any kind of installation."""
-
-from ops.checklist.command import check, show
-from ops.checklist.runner import findings
-
-__all__ = ["check", "findings", "show"]

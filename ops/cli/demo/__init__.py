@@ -1,0 +1,1 @@
+"""Simulated people who use the local installation: `saferoute demo walk` and `analyze`."""

@@ -1,0 +1,249 @@
+"""Generate the reference pages that describe the installed schema."""
+
+from collections.abc import Callable
+
+import psycopg
+
+from ops.cli.reference import life_cycles, retention
+from ops.cli.reference.markdown import table
+from ops.database.analysts import dictionary
+
+_ERRORS = """\
+# Errors
+
+`saferoute reference` generates this page from the table `core.error_codes`.
+
+An error is a JSON object with `code`, `message`, `details` and `hint`. This page lists Safe Route's
+own codes. [Other codes](http.md#errors) are PostgreSQL's SQLSTATEs, or begin with PGRST.
+
+"""
+_LIMITS = """\
+# Rate limits
+
+`saferoute reference` generates this page from the table `core.rate_limits`.
+
+Each [function](endpoints.md) belongs to a class. A call is counted against the first of these for
+which its class has a limit: the API key, the person (`user`), or the IP address (the /64 network
+for IPv6). A call that names a phone number or e-mail address is also counted against that
+(`address`). Calls for help are never limited.
+
+"""
+_MORE_LIMITS = """
+A *hard* limit holds for any interval of that length. The other limits may admit up to twice as many
+calls around the boundary between two windows.
+
+## Expensive calls
+
+For callers without a token or key, a call whose work grows with an argument counts as several
+calls. The rules are in `core.call_costs`. Large calls of these functions may run for 15 seconds,
+whoever the caller is.
+
+|call|counts as|
+|---|---|
+|`reachable_safely`|4 for 15 minutes, 13 for 30, 50 for 60|
+|`route_safety`|1 for each 100 positions|
+|`safest_departure`|1 for each 2 hours|
+|`crimes_near`|1 for each 250 m of radius|
+
+## 429: too many requests
+
+The response has `Retry-After` in seconds. Every response in a limited class shows the quota:
+
+```
+RateLimit-Policy: "reads-user";q=600;w=60      600 calls of class reads within 60 s
+RateLimit: "reads-user";r=599;t=42             599 are left; more in 42 s
+```
+
+The [gateway](gateway.md#limits) has its own, higher limits, which protect against floods.
+
+## Change a limit
+
+Run these statements as `operator` in [psql](../how-to/connect-with-psql.md). API processes apply a
+change within a second.
+
+```sql
+update ops.rate_limits set amount = 120 where (class, subject) = ('routes', 'user');
+delete from ops.rate_limits where class = 'routes';    -- no limit
+```
+
+To give one API key its own limit, use `saferoute api-keys create --limit routes=600/60` or
+`ops.limit_api_key`.
+
+Behind [your own proxy](gateway.md#use-your-own-proxy), all callers appear to have the proxy's
+address unless you list the proxy in `SAFEROUTE_TRUSTED_PROXIES`. List nothing else there, because a
+trusted machine can claim any client address.
+
+`saferoute_limit_decisions_total` in the [metrics](metrics.md) counts refused calls.
+
+## Without Redis
+
+While Redis is down, calls of the classes `sign_in`, `sign_up`, `codes` and `sessions` get 503
+(SR047). For the other classes each process counts on its own, so N processes admit up to N times as
+many calls.
+"""
+_AMOUNTS = """
+select class, subject, amount, window_s || ' s', case when is_hard then 'hard' else '' end
+from core.rate_limits
+where api_key_id is null
+order by class, array_position('{api_key,user,ip,address}', subject)
+"""
+_ROLE_HEADINGS = ("role", "purpose", "can log in", "statement timeout", "schemas that it can use")
+_MORE_ROLES = """
+[Endpoints](endpoints.md) shows who may call each function, and
+[Connect with psql](../how-to/connect-with-psql.md) says where the passwords are.
+
+`alter role authenticated set statement_timeout = '20s'` changes how long a call may take.
+`\\dp core.alerts` shows who may use a table. What each role must not do is tested in
+[`tests/sql/personas`](../../tests/sql/personas).
+"""
+_ROLE = """
+select
+    r.rolname,
+    shobj_description(r.oid, 'pg_authid'),
+    case when r.rolreplication then 'for replication' when r.rolcanlogin then 'yes' else 'no' end,
+    coalesce((
+        select split_part(c, '=', 2) from unnest(r.rolconfig) as c
+        where c like 'statement_timeout=%%'
+    ), ''),
+    coalesce((
+        select string_agg('`' || n.nspname || '`', ', ' order by n.nspname) from pg_namespace as n
+        where n.nspname = any('{api,auth,live,tasks,core,ops,analytics}')
+            and has_schema_privilege(r.oid, n.oid, 'usage')
+    ), '')
+from pg_roles as r
+where r.rolname = any(%s)
+order by array_position(%s, r.rolname::text)
+"""
+_ROLE_NAMES = [
+    *("web_anon", "authenticated", "integrator", "web_operator"),
+    *("analyst", "operator", "worker"),
+    *("authenticator", "replicator", "saferoute_api", "saferoute_auth", "saferoute_ingest"),
+    *("saferoute_live", "saferoute_tasks"),
+    "saferoute_owner",
+]
+_ENDPOINTS = """\
+# Endpoints
+
+`saferoute reference` generates this page from the functions of schema `api`.
+
+[Call a function](http.md) as `POST /rpc/NAME` with a JSON object, or with `GET` if it only reads.
+Arguments in brackets are optional. On a running platform, `/docs` shows all types and responses.
+The functions are grouped by their [rate-limit class](limits.md).
+
+"""
+_FUNCTIONS = """
+with functions as (
+    select
+        p.oid,
+        p.proname::text as name,
+        coalesce(e.class, case p.provolatile when 'v' then 'writes' else 'reads' end) as class,
+        coalesce(e.is_repeatable, false) as is_repeatable,
+        (
+            select string_agg(
+                case when a.n > p.pronargs - p.pronargdefaults then '[' || a.name || ']'
+                else a.name end, ', ' order by a.n
+            )
+            from unnest(p.proargnames) with ordinality as a (name, n)
+            -- Callers do not send `left_out`. It marks a function that rejects no argument.
+            where a.n <= p.pronargs and a.name <> 'left_out'
+        ) as arguments
+    from pg_proc as p
+    left join core.endpoints as e on p.proname = e.endpoint
+    where p.pronamespace = 'api'::regnamespace
+)
+
+select
+    name, class, is_repeatable, coalesce(arguments, ''), obj_description(oid, 'pg_proc'),
+    has_function_privilege('web_anon', oid, 'execute'),
+    has_function_privilege('integrator', oid, 'execute'),
+    not has_function_privilege('authenticated', oid, 'execute')
+from functions
+order by name
+"""
+_PATHS = "select endpoint, class from core.endpoints where endpoint like '/%' order by 1"
+_CLASSES = "select class, description from core.endpoint_classes order by class"
+_TABLES = """\
+# Tables, views and roles
+
+`saferoute reference` generates this page from the comments in the database. In
+[psql](../how-to/connect-with-psql.md), `\\d+ core.alerts` explains every column. Analysts have
+[their own views](analytics.md), with the [categories of crimes](analytics.md#values).
+"""
+_RELATIONS = """
+select c.relname::text, obj_description(c.oid, 'pg_class')
+from pg_class as c
+where c.relnamespace = %s::regnamespace and c.relkind = any(%s) and not c.relispartition
+order by 1
+"""
+
+
+def errors(connection: psycopg.Connection) -> str:
+    """Return errors.md, which lists the platform's own error codes."""
+    rows = connection.execute(
+        "select code, http_status, concat_ws(' ', message, hint) from core.error_codes order by 1"
+    )
+    return _ERRORS + table(("code", "HTTP status", "message and hint"), rows)
+
+
+def limits(connection: psycopg.Connection) -> str:
+    """Return limits.md, which lists the installed rate limits by class."""
+    headings = ("class", "counted by", "calls", "window", "kind")
+    return _LIMITS + table(headings, connection.execute(_AMOUNTS)) + _MORE_LIMITS
+
+
+def _roles(connection: psycopg.Connection) -> str:
+    rows = connection.execute(_ROLE, [_ROLE_NAMES, _ROLE_NAMES])
+    return f"\n## Roles\n\n{table(_ROLE_HEADINGS, rows)}{_MORE_ROLES}"
+
+
+def endpoints(connection: psycopg.Connection) -> str:
+    """Return endpoints.md, which lists the API's functions and rate-limited paths by class."""
+    functions = connection.execute(_FUNCTIONS).fetchall()
+    paths = connection.execute(_PATHS).fetchall()
+    columns = {"without a token": 5, "with an API key": 6, "for operators": 7, "safe to repeat": 2}
+    groups = (
+        (title, ", ".join(f"`{function[0]}`" for function in functions if function[column]))
+        for title, column in columns.items()
+    )
+    text = _ENDPOINTS + table(("use", "functions"), groups)
+    for group, meaning in connection.execute(_CLASSES).fetchall():
+        rows = [
+            (f"`{name}({arguments})`", first_sentence(comment))
+            for name, of, _, arguments, comment, *_ in functions
+            if of == group
+        ]
+        rows += [(f"`{path}`", "") for path, of in paths if of == group]
+        if rows:
+            text += f"\n## {group}\n\n{meaning}\n\n{table(('endpoint', 'purpose'), rows)}"
+    return text
+
+
+def tables(connection: psycopg.Connection) -> str:
+    """Return tables.md, which lists the tables, the operators' views and the roles."""
+    text = _TABLES
+    for schema, kinds, title, kind in (
+        ("ops", "{v}", "Views for operators", "view"),
+        ("core", "{r,p}", "Tables", "table"),
+    ):
+        found = connection.execute(_RELATIONS, [schema, kinds]).fetchall()
+        rows = ((f"`{schema}.{name}`", first_sentence(comment)) for name, comment in found)
+        text += f"\n## {title}\n\n{table((kind, 'contents'), rows)}"
+    return text + _roles(connection)
+
+
+PAGES: dict[str, Callable[[psycopg.Connection], str]] = {
+    "errors": errors,
+    "limits": limits,
+    "endpoints": endpoints,
+    "tables": tables,
+    "life-cycles": life_cycles.page,
+    "retention": retention.page,
+    "analytics": dictionary.page,
+}
+
+
+def first_sentence(text: str) -> str:
+    """Return the text up to its first full stop, colon or semicolon, ending in a full stop."""
+    ends = (text.find(mark) for mark in (". ", "; ", ": "))
+    end = min((end for end in ends if end > 0), default=len(text))
+    return text[:end].rstrip(".") + "."

@@ -1,0 +1,1 @@
+"""Database upkeep: the schema, partitions, backups, the quarantine and the analysts' views."""

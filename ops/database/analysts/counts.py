@@ -1,0 +1,47 @@
+"""`saferoute refresh-analytics`: update the counts behind the analysts' views."""
+
+from ops.shared import priority, upkeep
+from ops.shared.progress import bar
+
+_STEP = 500
+"""The number of leaf partitions that one transaction reads and locks.
+
+It is large, so that a nightly run usually needs only one transaction. That matters for privacy:
+every transaction publishes the counts with a new random rounding, and an analyst who saw many
+roundings of one count could infer its exact value.
+"""
+_LEAVES = "select leaf::text, rows_written, day from core.uncounted_leaves()"
+_COUNT = "select core.count_people(%s::regclass, %s)"
+_PUBLISH = "select core.publish_counts(%s)"
+_END = """
+with gone as (
+    delete from core.counted_leaves as c
+    where not exists (select from pg_class as t where t.oid = c.leaf)
+)
+update core.analytics_settings set counted_until = %s
+"""
+
+
+def refresh_analytics() -> None:
+    """Update the analysts' counts of walks for all completed days.
+
+    Calls for help are counted once their month is over. Only tables that have changed since the
+    last run are read. Workers run this every night. Run it yourself after restoring or importing
+    positions.
+    """
+    # Take the maintenance lock, so that no user is erased meanwhile. A concurrent erasure could
+    # miss the rows that this command adds for that user.
+    with upkeep.exclusive() as connection:
+        priority.give_way(connection)
+        connection.execute("select core.refresh_city_cells()")
+        (today,) = connection.execute("select date_trunc('day', now(), 'UTC')").fetchone()  # type: ignore[misc]
+        leaves = connection.execute(_LEAVES).fetchall()
+        with bar("Counting walks, tables read", len(leaves)) as advance:
+            for first in range(0, len(leaves) or 1, _STEP):
+                step = leaves[first : first + _STEP]
+                with connection.transaction():
+                    for leaf, rows_written, _ in step:
+                        connection.execute(_COUNT, [leaf, rows_written])
+                        advance(1)
+                    connection.execute(_PUBLISH, [step[0][2] if step else today])
+        connection.execute(_END, [today])

@@ -1,0 +1,168 @@
+"""`saferoute backup`: make, list and check backups for point-in-time recovery."""
+
+import re
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime, timedelta
+from typing import Annotated
+
+import typer
+
+from ops.database.backups import health as backup_health
+from ops.database.backups import pgbackrest, timelines
+from ops.database.backups.health import megabytes
+from ops.database.backups.pgbackrest import Backup, BackupError, Repository
+from ops.shared import console
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
+
+FULL_EVERY = timedelta(days=7)
+"""The interval between full backups. Backups made in between are incremental."""
+_PARTS = 1000
+_DONE = re.compile(r", ([\d.]+)%\)")
+
+app = typer.Typer(
+    help="Back up the database, and check its backups. They are encrypted. With the WAL archive "
+    "between them, `saferoute restore --to` brings back any moment."
+)
+
+
+@app.callback(invoke_without_command=True)
+def backup(
+    context: typer.Context,
+    full: Annotated[
+        bool,
+        typer.Option("--full", help="Make a full backup, even if the last one is recent."),
+    ] = False,
+) -> None:
+    """Make a backup: a full one once a week, otherwise an incremental one.
+
+    The platform keeps running. Afterwards, backups that are not needed to restore the last
+    SAFEROUTE_BACKUP_DAYS days are deleted. The command does nothing on a standby's host, so it is
+    safe to schedule it on every database host.
+    """
+    if context.invoked_subcommand:
+        return
+    repository = pgbackrest.open_repository()
+    if repository.is_standby():
+        typer.echo("This machine's server is a standby: the primary's makes the backups.")
+        return
+    # Refuse to create the folder, because after a lost mount it would be on the wrong disk.
+    if missing := backup_health.missing_folder(repository):
+        raise OperatorError(missing)
+    repository.prepare()
+    made = make(repository, full=full)
+    typer.echo(
+        f"Backup {made.label}, {made.kind}: {megabytes(made.stored_bytes)} "
+        f"of {megabytes(made.database_bytes)}, {(made.ended - made.began).total_seconds():.0f} s."
+    )
+
+
+@app.command("list")
+def list_backups(as_json: console.AsJson = False) -> None:
+    """List the backups.
+
+    It also shows the period that can be restored.
+    """
+    archive = timelines.read(pgbackrest.open_repository())
+    rows = [
+        {
+            "backup": each.label,
+            "kind": each.kind,
+            "ended": each.ended if as_json else f"{each.ended:%Y-%m-%d %H:%M:%S}",
+            "database": each.database_bytes if as_json else megabytes(each.database_bytes),
+            "stored": each.stored_bytes if as_json else megabytes(each.stored_bytes),
+            "timeline": each.timeline,
+            "state": "damaged" if each.is_damaged else "whole",
+        }
+        for each in archive.backups
+    ]
+    console.show(rows, as_json)
+    if not as_json and archive.backups:
+        last = archive.newest_segment_at
+        typer.echo(
+            f"Any moment (UTC) from {archive.backups[0].ended:%Y-%m-%d %H:%M:%S} on can be "
+            f"restored. WAL was archived last at {last:%Y-%m-%d %H:%M:%S}."
+        )
+
+
+@app.command()
+def verify() -> None:
+    """Verify the checksum of every backup file.
+
+    Intact files do not prove that a server can start from them, so test a restore now and then.
+    """
+    repository = pgbackrest.open_repository()
+    said = repository.run("verify", "--output=text", "--verbose")
+    typer.echo(said.strip())
+    if "status: error" in said or re.search(r"(missing|invalid|other): [1-9]", said):
+        raise OperatorError("some backups are damaged: make a new one, `saferoute backup --full`")
+
+
+@app.command()
+def health(as_json: console.AsJson = False) -> None:
+    """Show the health of the backups.
+
+    Each problem comes with advice. For monitoring, the exit code is 0 if no problem is rated red, 1
+    if one is, and 2 if the check itself failed. Red means that some point in time cannot be
+    restored, now or soon: there is no backup from the last two days, the backup folder is missing
+    or too full for the next full backup, WAL is not being archived, or some WAL was dropped.
+    """
+    found = backup_health.read(pgbackrest.open_repository())
+    if as_json:
+        console.show([{**found.facts, "problems": found.problems}], as_json)
+    else:
+        console.show([{"": key, "is": value} for key, value in found.facts.items()], as_json)
+        for sentence in found.problems:
+            typer.echo(sentence)
+    if found.state == "red":
+        raise typer.Exit(1)
+
+
+def make(repository: Repository, *, full: bool = False) -> Backup:
+    """Make a full or incremental backup, whichever is due, and return it."""
+    known = repository.backups()
+    week_ago = datetime.now(UTC) - FULL_EVERY
+    is_due = not any(each.kind == "full" and each.ended > week_ago for each in known)
+    kind = "full" if full or is_due else "incr"
+    if kind == "full" and known:
+        _require_room(repository, known)
+    with watched(f"Backing up ({'full' if kind == 'full' else 'what has changed'})") as watch:
+        try:
+            repository.run("backup", f"--type={kind}", "--log-level-console=detail", watch=watch)
+        except BackupError as error:
+            # Name the free space, because pgBackRest may report a full disk as a missing file.
+            if (free := backup_health.free_bytes(repository)) is None:
+                raise
+            room = f"{repository.location} has {megabytes(free)} free"
+            raise BackupError(f"The backup failed. {room}. {error}", error.code) from error
+    return repository.backups()[-1]
+
+
+def _require_room(repository: Repository, known: list[Backup]) -> None:
+    """Refuse a full backup that would fill the disk, because WAL archiving would then fail too."""
+    needed = backup_health.full_backup_bytes(known, known[-1].database_bytes)
+    if (free := backup_health.free_bytes(repository)) is None or free >= needed:
+        return
+    repository.run("expire")  # A shorter retention would otherwise apply only after a backup.
+    if (free := backup_health.free_bytes(repository) or 0) < needed:
+        raise OperatorError(
+            f"The backup was not begun. {repository.location} has {megabytes(free)} free, and it "
+            f"needs about {megabytes(needed)}. Make room, or lower SAFEROUTE_BACKUP_DAYS."
+        )
+
+
+@contextmanager
+def watched(title: str) -> Iterator[Callable[[str], None]]:
+    """Show a progress bar, and yield a callback that advances it from pgBackRest's output lines."""
+    done = 0
+    with bar(title, _PARTS) as advance:
+
+        def watch(line: str) -> None:
+            nonlocal done
+            if found := _DONE.search(line):
+                now = int(float(found[1]) * _PARTS / 100)
+                advance(max(0, now - done))
+                done = max(now, done)
+
+        yield watch

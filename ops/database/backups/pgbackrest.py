@@ -1,0 +1,318 @@
+"""Run pgBackRest, and read the contents of its repository."""
+
+import contextlib
+import json
+import os
+import re
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import psycopg
+
+from common.settings import Settings, settings
+from ops.servers import postgres as cluster
+from ops.shared.errors import OperatorError
+
+STANZA = "saferoute"
+_SEGMENT = re.compile(r"/([0-9A-F]{24})-[0-9a-f]{40}[^/]*$")
+_HISTORY = re.compile(r"/([0-9A-F]{8})\.history[^/]*$")
+_EXIT_OTHER_SERVER = 28
+"""pgBackRest's exit code if the repository belongs to another server, or to this server before a
+PostgreSQL upgrade.
+"""
+
+_ENVIRONMENT_OPTIONS = {
+    key: value for key, value in os.environ.items() if key.startswith("PGBACKREST_")
+}
+"""pgBackRest options from the environment, such as the credentials for S3."""
+
+Watch = Callable[[str], object]
+"""A callback for each line of a command's output."""
+
+
+@dataclass(frozen=True)
+class Backup:
+    """One backup in the repository."""
+
+    label: str
+    kind: str
+    began: datetime
+    ended: datetime
+    database_bytes: int
+    stored_bytes: int
+    first_segment: str
+    stop_lsn: int
+    is_damaged: bool
+
+    @property
+    def timeline(self) -> int:
+        """The server's timeline at the time of the backup."""
+        return int(self.first_segment[:8], 16)
+
+
+@dataclass(frozen=True)
+class Database:
+    """A database's system identifier, which its standbys and restores share, and major version."""
+
+    identifier: int
+    version: int
+
+
+@dataclass(frozen=True)
+class Stored:
+    """A file in the WAL archive, and the time `at` which it was archived."""
+
+    name: str
+    path: str
+    at: datetime
+
+
+@dataclass(frozen=True)
+class Repository:
+    """A pgBackRest repository, described by the configuration file `config`.
+
+    `variables` are the environment variables with which pgBackRest connects to PostgreSQL.
+    """
+
+    config: Path
+    variables: Mapping[str, str] = field(default_factory=dict, repr=False)
+    inside: tuple[str, ...] = ()
+    """A command prefix that runs pgBackRest inside a host of the simulated cluster. It is empty if
+    pgBackRest runs directly on this machine.
+    """
+
+    def run(self, *arguments: str, watch: Watch | None = None) -> str:
+        """Run pgBackRest as `postgres` and return its output.
+
+        If `watch` is given, it is called with each line of output as the line arrives.
+        """
+        if shutil.which("pgbackrest") is None:
+            raise OperatorError("pgbackrest is not installed: deploy/local/packages.sh run adds it")
+        as_user = cluster.postgres_user() if os.geteuid() == 0 and not self.inside else None
+        switch = ("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--")
+        begin = (*self.inside, *switch) if self.inside else ()
+        lines = []
+        with (
+            tempfile.TemporaryFile("w+") as complaints,
+            subprocess.Popen(
+                [*begin, "pgbackrest", f"--config={self.config}", f"--stanza={STANZA}", *arguments],
+                stdout=subprocess.PIPE,
+                stderr=complaints,
+                text=True,
+                cwd="/",
+                env={
+                    "PATH": os.environ["PATH"],
+                    "LANG": "C.UTF-8",
+                    **_ENVIRONMENT_OPTIONS,
+                    **self.variables,
+                },
+                user=as_user,
+                group=as_user,
+                extra_groups=[] if as_user else None,
+            ) as process,
+        ):
+            assert process.stdout is not None
+            for line in process.stdout:
+                lines.append(line)
+                if watch:
+                    watch(line.rstrip())
+            if process.wait():
+                complaints.seek(0)
+                raise BackupError(_reason(complaints.read().splitlines()), process.returncode)
+        return "".join(lines)
+
+    def prepare(self) -> None:
+        """Create the stanza (pgBackRest's record of a database server) if it does not exist yet.
+
+        Raises OperatorError if the repository holds the backups of another database. Taking it over
+        would stop that database's WAL archiving, and later expire its backups.
+        """
+        try:
+            self.run("stanza-create")
+        except BackupError as error:
+            if error.code != _EXIT_OTHER_SERVER:
+                raise
+            # pg_upgrade gives a database a new identifier, so a higher major version counts as the
+            # same database. A known identifier means that such an upgrade was undone.
+            is_upgraded = self.database().version > self.owners()[-1].version
+            if self.backups() and not is_upgraded and not self.knows_database():
+                raise OperatorError(
+                    f"{self.location} holds the backups of another database, and was not changed: "
+                    "send this server's backups to an empty path"
+                ) from error
+            self.run("stanza-upgrade")  # Older backups stay until they expire.
+
+    @property
+    def folder(self) -> Path | None:
+        """The repository's folder, or None if it is in a remote store such as S3."""
+        is_local = self._option("repo1-type", "posix") in ("posix", "cifs")
+        is_local = is_local and not self._option("repo1-host", "")
+        return Path(self._option("repo1-path")) if is_local else None
+
+    @property
+    def location(self) -> str:
+        """The repository's name in messages."""
+        return f"The backup folder {self.folder}" if self.folder else "The backup repository"
+
+    def database(self) -> Database:
+        """Identify the database in this machine's data folder. Its server need not be running."""
+        data = Path(self._option("pg1-path"))
+        # The system identifier is the first field of pg_control in every version of PostgreSQL.
+        identifier = (data / "global" / "pg_control").read_bytes()[:8]
+        version = int((data / "PG_VERSION").read_text())
+        return Database(int.from_bytes(identifier, sys.byteorder), version)
+
+    def owners(self) -> list[Database]:
+        """Return the databases that have used the repository. The last one uses it now."""
+        found = sorted(self._information().get("db", []), key=lambda entry: entry["id"])
+        return [Database(entry["system-id"], int(entry["version"])) for entry in found]
+
+    def knows_database(self) -> bool:
+        """Return whether this machine's database uses the repository, or has used it before."""
+        return self.database() in self.owners()
+
+    def is_standby(self) -> bool:
+        """Return whether this machine's server is a standby."""
+        where = psycopg.conninfo.make_conninfo(
+            settings().admin_conninfo,
+            host=self.variables["PGHOST"],
+            port=self._option("pg1-port"),
+            target_session_attrs="any",
+        )
+        with psycopg.connect(where) as connection:
+            return connection.execute("select pg_is_in_recovery()").fetchone() == (True,)
+
+    def backups(self) -> list[Backup]:
+        """Return all completed backups, oldest first."""
+        found = [_backup(entry) for entry in self._information().get("backup", [])]
+        return sorted(found, key=lambda each: each.ended)
+
+    def segments(self) -> dict[str, datetime]:
+        """Return the archived WAL segments, with the time each was archived."""
+        return {each.name: each.at for each in self._archived(_SEGMENT)}
+
+    def histories(self) -> dict[int, tuple[datetime, str]]:
+        """Map each timeline number to the time its history file was archived and the file's text.
+
+        Timeline 1 is left out, because it has no history file.
+        """
+        return {
+            int(each.name, 16): (each.at, self.run("repo-get", each.path))
+            for each in self._archived(_HISTORY)
+        }
+
+    def _option(self, name: str, default: str | None = None) -> str:
+        """Return an option of pgBackRest. The environment overrides the configuration file."""
+        if given := _ENVIRONMENT_OPTIONS.get(f"PGBACKREST_{name.upper().replace('-', '_')}"):
+            return given
+        try:
+            found = re.search(rf"^{name}=(.*)$", self.config.read_text(), re.MULTILINE)
+        except OSError as error:
+            raise OperatorError(f"{self.config} cannot be read: {error.strerror}") from error
+        if found:
+            return found[1].strip()
+        if default is None:
+            raise OperatorError(f"{self.config} does not say {name}")
+        return default
+
+    def _archived(self, pattern: re.Pattern[str]) -> Iterable[Stored]:
+        archives = self._information().get("archive", [])
+        if not archives:
+            return
+        folder = f"archive/{STANZA}/{archives[-1]['id']}"
+        listing = json.loads(self.run("repo-ls", "--output=json", "--recurse", folder) or "{}")
+        for name, entry in listing.items():
+            if entry["type"] == "file" and (found := pattern.search(f"/{name}")):
+                yield Stored(found[1], f"{folder}/{name}", _time(entry["time"]))
+
+    def _information(self) -> dict[str, Any]:
+        try:
+            found = json.loads(self.run("info", "--output=json"))
+        except ValueError as error:
+            raise OperatorError("pgbackrest does not say what is in its repository") from error
+        (stanza,) = found or [{}]
+        return dict(stanza)
+
+
+class BackupError(OperatorError):
+    """pgBackRest failed with the exit code `code`."""
+
+    def __init__(self, message: str, code: int) -> None:
+        super().__init__(message)
+        self.code = code
+
+
+def open_repository() -> Repository:
+    """Return the configured repository. Raises OperatorError if there is none."""
+    values = settings()
+    if values.backup_config is None:
+        raise OperatorError(
+            "no backups are set up here: SAFEROUTE_BACKUP_CONFIG names pgBackRest's configuration "
+            "(`saferoute stack up` sets it for the local profile)"
+        )
+    variables = {"PGHOST": own_address(values)}
+    if values.admin_password is not None:
+        # Pass the password in the environment, because other users can read a command's arguments.
+        variables["PGPASSWORD"] = values.admin_password.get_secret_value()
+    return Repository(values.backup_config, variables)
+
+
+def own_address(values: Settings) -> str:
+    """Return this machine's address among the database hosts.
+
+    pgBackRest must connect to the local server, because it reads that server's files.
+    """
+    for host, _ in values.hosts:
+        with socket.socket() as probe, contextlib.suppress(OSError):
+            probe.bind((host, 0))
+            return host
+    raise OperatorError(
+        f"none of SAFEROUTE_DATABASE_HOSTS ({values.database_hosts}) is this machine: backups are "
+        "made where a server's files are"
+    )
+
+
+def lsn(text: str) -> int:
+    """Convert a WAL position (LSN) such as "0/5000100" to an integer."""
+    high, _, low = text.partition("/")
+    return (int(high, 16) << 32) + int(low, 16)
+
+
+def _backup(entry: Mapping[str, Any]) -> Backup:
+    return Backup(
+        label=entry["label"],
+        kind={"full": "full", "diff": "differential", "incr": "incremental"}[entry["type"]],
+        began=_time(entry["timestamp"]["start"]),
+        # pgBackRest truncates the stop time to whole seconds. Add a second, so that `ended` is
+        # never earlier than the real end of the backup.
+        ended=_time(entry["timestamp"]["stop"] + 1),
+        database_bytes=entry["info"]["size"],
+        stored_bytes=entry["info"]["repository"]["delta"],
+        first_segment=entry["archive"]["start"],
+        stop_lsn=lsn(entry["lsn"]["stop"]),
+        is_damaged=bool(entry["error"]),
+    )
+
+
+def _time(seconds: int) -> datetime:
+    return datetime.fromtimestamp(seconds, UTC)
+
+
+def _reason(lines: list[str]) -> str:
+    """Extract the first error message from pgBackRest's log, without its time and code."""
+    for number, line in enumerate(lines):
+        if found := re.search(r"ERROR: \[\d+\]: (.*)", line):
+            more = lines[number + 1].strip() if number + 1 < len(lines) else ""
+            if more.startswith("***"):  # Omit the next lines, which dump the whole HTTP request.
+                return f"pgbackrest: {found[1].removesuffix(':')}"
+            is_cut = found[1].endswith(":") and more
+            return f"pgbackrest: {found[1]}{' ' + more if is_cut else ''}"
+    return f"pgbackrest failed: {lines[-1].strip() if lines else 'it said nothing'}"

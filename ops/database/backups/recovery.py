@@ -1,0 +1,128 @@
+"""Point-in-time recovery: choose a backup and timeline, restore it, and wait for the replay."""
+
+import os
+import re
+import shutil
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import UTC, datetime
+
+import psycopg
+
+from ops.database.backups import command as backup
+from ops.database.backups import timelines
+from ops.database.backups.pgbackrest import Backup, Repository
+from ops.servers import postgres as cluster
+from ops.servers.postgres import Server
+from ops.servers.waiting import wait
+from ops.shared.errors import OperatorError
+
+EXAMPLE = "2026-11-24T02:10:00+00:00"
+_SECONDS_TO_ARCHIVE = 60
+_RECOVERY_SETTINGS = (
+    "restore_command",
+    "recovery_target_time",
+    "recovery_target_timeline",
+    "recovery_target_action",
+)
+_FATAL = re.compile(r"\[\d+\] FATAL: +(.*)")
+"""Matches a fatal error of the server itself, but not of a client session, whose log lines have a
+user name before FATAL.
+"""
+
+
+@dataclass(frozen=True)
+class Way:
+    """A recovery plan: the backup and timeline that lead to `moment`.
+
+    If `moment` is None, recovery runs to the end of the archive.
+    """
+
+    moment: datetime | None
+    backup: Backup
+    timeline: int
+    archived_until: datetime | None
+
+    @property
+    def options(self) -> list[str]:
+        """The options that make `pgbackrest restore` follow this plan."""
+        common = [f"--set={self.backup.label}", f"--target-timeline={self.timeline}"]
+        if self.moment is None:
+            return [*common, "--type=default"]
+        target = f"--target={self.moment:%Y-%m-%d %H:%M:%S.%f}+00"
+        return [*common, "--type=time", target, "--target-action=promote"]
+
+
+def parse(text: str, now: datetime) -> datetime | None:
+    """Parse a target time. Return None for `latest`."""
+    if text == "latest":
+        return None
+    try:
+        moment = datetime.fromisoformat(text)
+    except ValueError as error:
+        raise OperatorError(f"{text} is not a moment: write it as {EXAMPLE}") from error
+    if moment.tzinfo is None:
+        raise OperatorError(f"{text} does not say its zone: write it as {EXAMPLE}")
+    if moment > now:
+        raise OperatorError(f"{text} is in the future: it is {now:%Y-%m-%dT%H:%M:%S}+00:00")
+    return moment.astimezone(UTC)
+
+
+def find_way(repository: Repository, moment: datetime | None) -> Way:
+    """Plan the recovery to `moment`. Raises OperatorError if it cannot be reached."""
+    archive = timelines.read(repository)
+    found, timeline = archive.way_to(moment or datetime.now(UTC))
+    return Way(moment, found, timeline, archive.newest_segment_at)
+
+
+def archive_everything(conninfo: str) -> None:
+    """Commit a transaction and wait until its WAL is archived.
+
+    Point-in-time recovery fails unless the archive has a commit after the target time.
+    """
+    with psycopg.connect(conninfo, autocommit=True) as connection:
+        connection.execute("select pg_current_xact_id()")
+        query = "select pg_walfile_name(pg_switch_wal())"
+        wanted = connection.execute(query).fetchone()
+        query = "select left(last_archived_wal, 24) >= %s from pg_stat_archiver"
+        wait(
+            lambda: connection.execute(query, wanted).fetchone() == (True,),
+            _SECONDS_TO_ARCHIVE,
+            "the newest WAL is not archived, so the moment may be out of reach: "
+            "`saferoute backup health` says more; nothing was changed",
+        )
+
+
+def fetch(repository: Repository, server: Server, way: Way) -> None:
+    """Restore the backup into the server's data folder, which must not exist yet."""
+    server.data.mkdir(mode=0o700)
+    if os.geteuid() == 0:
+        shutil.chown(server.data, cluster.postgres_user(), cluster.postgres_user())
+    with backup.watched(f"Restoring {way.backup.label}") as watch:
+        repository.run("restore", *way.options, "--log-level-console=detail", watch=watch)
+
+
+def wait_until_recovered(conninfo: str, said: Callable[[], str]) -> None:
+    """Wait until the server has finished recovery and accepts writes.
+
+    `said` returns the text of the server's log. Raise OperatorError if it shows a fatal error.
+    """
+    while not _is_recovered(conninfo):
+        if found := _FATAL.search(said()):
+            raise OperatorError(f"the server could not recover: {found[1]}")
+        time.sleep(0.1)
+
+
+def _is_recovered(conninfo: str) -> bool:
+    try:
+        with psycopg.connect(conninfo, autocommit=True) as connection:
+            if connection.execute("select pg_is_in_recovery()").fetchone() != (False,):
+                return False
+            # Reset the recovery settings. A standby cloned from this server would inherit them and
+            # stop replaying WAL at the old target time.
+            for name in _RECOVERY_SETTINGS:
+                connection.execute(f"alter system reset {name}")
+            return True
+    except psycopg.OperationalError:
+        return False

@@ -1,0 +1,66 @@
+"""Add region subpartitions to the time partitions that pg_partman created without them.
+
+If somebody runs pg_partman's maintenance by hand before we have created the next time partitions,
+pg_partman creates them as plain (unpartitioned) tables. These accept every row, but are not
+partitioned by region, and their names and bounds follow the session's time zone. This module
+converts them without data loss, in transactions that last milliseconds.
+"""
+
+import psycopg
+
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
+
+_PLAIN = """
+select p.period::oid, p.period::text, pg_get_userbyid(c.relowner), pg_get_userbyid(s.relowner)
+from core.periods(%(parent)s::regclass) as p
+inner join pg_class as c on c.oid = p.period
+inner join pg_class as s on s.oid = %(parent)s::regclass
+where c.relkind = 'r' order by p.lower_bound
+"""
+
+
+def adopt(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> int:
+    """Subpartition each plain time partition by region, and return how many were converted.
+
+    Rows are copied only if a partition's time bounds are misaligned. Such a partition is first
+    replaced by partitions with the correct bounds.
+    """
+    plain = _plain(connection, entry)
+    if not plain:
+        return 0
+    upkeep.patiently(
+        connection,
+        f"odd periods of {entry.name} were not replaced",
+        lambda: connection.execute("select core.realign_periods(%s)", [entry.parent]),
+    )
+    # Rename all plain tables before converting any of them, because a table may currently have the
+    # name that another table needs after its conversion.
+    remaining = _plain(connection, entry)
+    for period in remaining:
+        _step(connection, entry, "core.prepare_adoption", period)
+    for period in remaining:
+        for (name,) in connection.execute("select %s::oid::regclass::text", [period]).fetchall():
+            connection.execute(f"alter table {name} validate constraint adoption")
+        _step(connection, entry, "core.adopt_period", period)
+    return len(plain)
+
+
+def _plain(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> list[int]:
+    rows = connection.execute(_PLAIN, {"parent": entry.parent}).fetchall()
+    for _, name, owner, wanted in rows:
+        if owner != wanted:
+            raise OperatorError(
+                f"{name} was made by {owner}: as a superuser, alter table {name} owner to {wanted}"
+            )
+    return [oid for oid, *_ in rows]
+
+
+def _step(
+    connection: psycopg.Connection, entry: upkeep.PartitionSet, function: str, period: int
+) -> None:
+    upkeep.patiently(
+        connection,
+        f"a plain period of {entry.name} was not adopted",
+        lambda: connection.execute(f"select {function}(%s, %s::oid)", [entry.parent, period]),
+    )

@@ -1,0 +1,304 @@
+"""`saferoute partitions retire`: detach and drop expired time partitions, and expire archives.
+
+If a partition needs an archive, archiving comes first, so that nothing is changed if the disk is
+full. The partition is then detached without blocking reads or writes. Finally, one transaction
+checks that its rows still match the archive, and drops it. If a run is killed, the next run finds
+out where to resume from PostgreSQL's catalogue and `core.partition_archives`.
+"""
+
+from dataclasses import asdict, dataclass
+from datetime import UTC, datetime
+from typing import Annotated
+
+import psycopg
+import typer
+from psycopg.rows import class_row
+
+from ops.database import risk
+from ops.database.partitions import archive, archive_files, detaching
+from ops.database.partitions.archive import Archive, Watch
+from ops.shared import console, upkeep
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar
+from ops.shared.upkeep import PartitionSet
+
+_ATTEMPTS = 3
+
+Patience = Annotated[
+    float,
+    typer.Option(help="Seconds to wait for transactions that use the set.", min=0.1),
+]
+SetName = Annotated[str | None, typer.Argument(help="One partition set. Default: all.")]
+
+
+@dataclass(frozen=True)
+class Period:
+    """A time partition, as described by a row of `ops.partition_periods`."""
+
+    lower_bound: datetime
+    upper_bound: datetime
+    state: str
+    period: str | None
+    bytes: int | None
+    is_due: bool
+
+
+@dataclass(frozen=True)
+class Retired:
+    """The result of retiring a time partition, or of a dry run."""
+
+    set: str
+    period: str
+    state: str
+    rows: int
+    bytes: int
+    archive: str | None
+
+
+def retire(
+    name: SetName = None,
+    period: Annotated[
+        str | None,
+        typer.Argument(help="A period, as 2026-10-01 or 2026-10. Default: all that are due."),
+    ] = None,
+    early: Annotated[
+        bool,
+        typer.Option(
+            "--early", help="Retire it before its retention ends. The period itself must be over."
+        ),
+    ] = False,
+    dry_run: console.DryRun = False,
+    as_json: console.AsJson = False,
+    patience: Patience = detaching.PATIENCE,
+) -> None:
+    """Drop the time partitions (periods) whose retention has expired.
+
+    Crimes are archived first. Positions are deleted for good, unless you keep archives of them (see
+    `saferoute retention`). If you name a period, only that period is retired. A period that was
+    restored with --beside is dropped without being archived again, and its existing archive stays.
+    """
+    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
+        entries = [upkeep.find_set(connection, name)] if name else None
+        entries = entries or upkeep.partition_sets(connection)
+        if not dry_run:
+            upkeep.refuse_lagging_replica(connection)
+        done: list[Retired] = []
+        problems: list[str] = []
+        for entry in entries:
+            try:
+                if not dry_run:
+                    detaching.finish(connection, entry, patience)
+                for each in _chosen(connection, entry, period, early):
+                    if each.state == "archived":
+                        _print_already_retired(entry, each)
+                    elif dry_run:
+                        done.append(_would_retire(connection, entry, each))
+                    else:
+                        done.append(retire_period(connection, entry, each, patience))
+            except OperatorError as error:
+                problems.append(str(error))
+        if done and not dry_run:
+            risk.refresh(connection)
+    if done or not (period or problems):
+        console.show([asdict(each) for each in done], as_json)
+    if problems:
+        raise OperatorError("; ".join(problems))
+
+
+def retire_period(
+    connection: psycopg.Connection,
+    entry: PartitionSet,
+    period: Period,
+    patience: float = detaching.PATIENCE,
+) -> Retired:
+    """Archive a time partition if it needs that, and drop it. Resume where a killed run stopped."""
+    label = upkeep.label(entry, period.lower_bound)
+    if period.state == "beside":
+        return _drop_beside(connection, entry, period)
+    table = period.period
+    assert table is not None
+    question = "select core.needs_archive(%s::regclass, %s, %s)"
+    bounds = [entry.parent, period.lower_bound, period.upper_bound]
+    if connection.execute(question, bounds).fetchone() == (False,):
+        return _delete(connection, entry, period, patience)
+    with bar(f"Archiving {entry.name} {label}") as watch:
+        kept = archive.current(connection, entry.parent, period.lower_bound, table)
+        kept = kept or _archive(connection, entry, period, watch)
+        if period.state == "attached":
+            detaching.detach(connection, entry, table, patience)
+        detaching.free(connection, table)
+        for _ in range(_ATTEMPTS):
+            if _drop(connection, kept, table):
+                return Retired(
+                    entry.name, label, "archived", kept.row_count, kept.file_bytes, kept.file_name
+                )
+            kept = _archive(connection, entry, period, watch)
+    raise OperatorError(f"{table} is being written to though it is detached; it was not dropped")
+
+
+def expired_archives(connection: psycopg.Connection) -> list[tuple[datetime, list[str]]]:
+    """Return the days whose archives of positions have expired, each with its file names."""
+    return connection.execute(
+        "select lower_bound, array_agg(file_name) from core.partition_archives"
+        " where core.is_past_keeping(parent, lower_bound, upper_bound) group by lower_bound"
+        " having not bool_or(restored_as is not null and superseded_by is null) order by 1"
+    ).fetchall()
+
+
+def delete_expired_archives(connection: psycopg.Connection) -> None:
+    """Delete the expired archives of positions. `connection` must come from `upkeep.exclusive`."""
+    for _, names in expired_archives(connection):
+        # Delete the files first. If we were killed in between, a file without a row would stay for
+        # ever, and no erasure would find it.
+        for name in names:
+            try:
+                archive_files.discard(name)
+            except OSError as error:
+                raise OperatorError(
+                    f"the expired archive {name} cannot be deleted: {error.strerror}"
+                ) from error
+        connection.execute("delete from core.partition_archives where file_name = any(%s)", [names])
+
+
+def periods(connection: psycopg.Connection, entry: PartitionSet) -> list[Period]:
+    """Return all time partitions of a partitioned table, including archived ones, oldest first."""
+    with connection.cursor(row_factory=class_row(Period)) as cursor:
+        return cursor.execute(
+            "select lower_bound, upper_bound, state, period::text, bytes, is_due"
+            " from ops.partition_periods where parent = %s::regclass order by lower_bound",
+            [entry.parent],
+        ).fetchall()
+
+
+def due_periods(connection: psycopg.Connection, entry: PartitionSet) -> list[Period]:
+    """Return the time partitions that should be retired now.
+
+    These are the partitions past their retention, and the copies made by `restore --beside` whose
+    `keep_until` has passed.
+    """
+    held = {
+        kept.lower_bound
+        for kept in archive.archives(connection, entry.parent)
+        if kept.restored_as and (kept.keep_until is None or kept.keep_until > datetime.now(UTC))
+    }
+    return [
+        each
+        for each in periods(connection, entry)
+        if each.is_due or (each.state == "beside" and each.lower_bound not in held)
+    ]
+
+
+def named(
+    connection: psycopg.Connection, entry: PartitionSet, text: str, *, early: bool = False
+) -> Period:
+    """Return the time partition that `text` names. Raise OperatorError if it cannot be retired."""
+    lower = upkeep.period_start(entry, text)
+    found = [each for each in periods(connection, entry) if each.lower_bound == lower]
+    label = upkeep.label(entry, lower)
+    if not found:
+        raise OperatorError(f"{entry.name} has no period {label}: see `saferoute partitions list`")
+    if found[0].state == "archived":
+        return found[0]
+    if found[0].upper_bound > datetime.now(UTC):
+        raise OperatorError(f"{entry.name} {label} is not over: it cannot be retired")
+    if not (found[0].is_due or early or found[0].state == "beside"):
+        raise OperatorError(
+            f"{entry.name} {label} is not due: its retention (partman.part_config) has not passed, "
+            "or it was restored and is held; --early retires it all the same"
+        )
+    return found[0]
+
+
+def _chosen(
+    connection: psycopg.Connection, entry: PartitionSet, text: str | None, early: bool
+) -> list[Period]:
+    return [named(connection, entry, text, early=early)] if text else due_periods(connection, entry)
+
+
+def _print_already_retired(entry: PartitionSet, period: Period) -> None:
+    typer.echo(f"{entry.name} {upkeep.label(entry, period.lower_bound)} has been retired already.")
+
+
+def _archive(
+    connection: psycopg.Connection, entry: PartitionSet, period: Period, watch: Watch
+) -> Archive:
+    assert period.period is not None
+    return archive.write(
+        connection, entry.parent, period.lower_bound, period.upper_bound, period.period, watch
+    )
+
+
+def _delete(
+    connection: psycopg.Connection, entry: PartitionSet, period: Period, patience: float
+) -> Retired:
+    """Detach and drop a day of positions without an archive."""
+    table = period.period
+    assert table is not None
+    ((rows,),) = connection.execute(f"select count(*) from {table}").fetchall()  # noqa: S608
+    connection.execute("select core.note_periods(%s::regclass)", [entry.parent])
+    if period.state == "attached":
+        detaching.detach(connection, entry, table, patience)
+    detaching.free(connection, table)
+
+    def drop() -> None:
+        connection.execute("select core.drop_positions(%s::regclass)", [table])
+
+    def premake() -> None:
+        connection.execute("select core.premake(%s::regclass)", [entry.parent])
+
+    upkeep.patiently(connection, f"{table} could not be dropped", drop)
+    if not period.is_due:
+        # Phones may still upload positions of this day, so it needs an empty partition.
+        upkeep.patiently(connection, f"{table} could not be created again", premake)
+    label = upkeep.label(entry, period.lower_bound)
+    return Retired(entry.name, label, "deleted", rows, period.bytes or 0, None)
+
+
+def _drop(connection: psycopg.Connection, kept: Archive, table: str) -> bool:
+    def attempt() -> bool:
+        statement = "select core.drop_archived(%s, %s::regclass)"
+        row = connection.execute(statement, [kept.archive_id, table]).fetchone()
+        return row == (True,)
+
+    return upkeep.patiently(connection, f"{table} could not be dropped", attempt)
+
+
+def _drop_beside(connection: psycopg.Connection, entry: PartitionSet, period: Period) -> Retired:
+    """Drop the tables that `restore --beside` created, after verifying their archive files."""
+    of_period = archive.archives(connection, entry.parent, period.lower_bound)
+    beside = [kept for kept in of_period if kept.restored_as]
+    for kept in beside:
+        archive.verify(kept)
+
+    def attempt() -> None:
+        with connection.transaction():
+            connection.execute(
+                "update core.partition_archives"
+                " set restored_at = null, restored_as = null, keep_until = null"
+                " where archive_id = any(%s)",
+                [[kept.archive_id for kept in beside]],
+            )
+            for table in {kept.restored_as for kept in beside}:
+                connection.execute("select core.drop_beside(%s::regclass)", [table])
+
+    upkeep.patiently(connection, f"{period.period} could not be dropped", attempt)
+    return Retired(
+        entry.name,
+        upkeep.label(entry, period.lower_bound),
+        "archived",
+        sum(kept.row_count for kept in beside),
+        sum(kept.file_bytes for kept in beside),
+        ", ".join(kept.file_name for kept in beside),
+    )
+
+
+def _would_retire(connection: psycopg.Connection, entry: PartitionSet, period: Period) -> Retired:
+    counts, _ = archive.contents(connection, period.period or "")
+    return Retired(
+        entry.name,
+        upkeep.label(entry, period.lower_bound),
+        period.state,
+        sum(counts.values()),
+        period.bytes or 0,
+        None,
+    )

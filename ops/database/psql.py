@@ -1,0 +1,74 @@
+"""`saferoute psql`: open psql on a platform's database, with the address and password filled in."""
+
+import os
+import shutil
+from typing import Annotated, NoReturn
+
+import psycopg
+import typer
+from psycopg.conninfo import conninfo_to_dict
+
+from common.settings import settings
+from ops.shared.errors import OperatorError
+
+PASSES_OPTIONS = {"ignore_unknown_options": True}
+"""The command's context settings, with which options that it does not know go to psql."""
+_SERVERS = ("primary", "standby", "analysts")
+
+
+def psql(
+    arguments: Annotated[
+        list[str] | None,
+        typer.Argument(
+            metavar="[SERVER] [OPTIONS OF PSQL]",
+            help="`primary` (the default), `standby` or `analysts`, and then any options of psql.",
+        ),
+    ] = None,
+    username: Annotated[
+        str | None,
+        typer.Option(
+            "--username",
+            "-U",
+            metavar="ROLE",
+            help="The role. Default: `saferoute_owner`, or `analyst` on the analysts' server.",
+        ),
+    ] = None,
+) -> NoReturn:
+    """Open psql on the primary, a standby or the analysts' server.
+
+    The passwords of the platform's own roles come from its settings. For another role, psql asks.
+    """
+    words = arguments or []
+    server = words.pop(0) if words and not words[0].startswith("-") else "primary"
+    if server not in _SERVERS:
+        raise OperatorError(f"{server} is not a server: choose primary, standby or analysts")
+    program = shutil.which("psql")
+    if program is None:
+        raise OperatorError("psql is not installed: install the Debian package postgresql-client")
+    role = username or ("analyst" if server == "analysts" else "saferoute_owner")
+    # These two variables would override PGHOST, and lead to another server.
+    inherited = {k: v for k, v in os.environ.items() if k not in ("PGHOSTADDR", "PGSERVICE")}
+    os.execve(program, ["psql", *words], inherited | _variables(server, role))  # noqa: S606
+
+
+def _variables(server: str, role: str) -> dict[str, str]:
+    """Return libpq's environment variables for this server and role.
+
+    A connection string on the command line would show the password to every user of the machine.
+    """
+    values = settings()
+    passwords = {
+        values.admin_user: values.admin_password,
+        "saferoute_owner": values.owner_password,
+        "analyst": values.analyst_password,
+    }
+    parts = conninfo_to_dict(values.conninfo(role, passwords.get(role)))
+    if server == "standby":
+        if len(values.hosts) == 1:
+            raise OperatorError("this platform has no standby: use `saferoute psql primary`")
+        parts["target_session_attrs"] = "standby"
+    elif server == "analysts":
+        host, port = values.analyst_host
+        parts |= {"host": host, "port": port, "target_session_attrs": "any"}
+    names = {each.keyword: each.envvar for each in psycopg.pq.Conninfo.get_defaults()}
+    return {(names[key.encode()] or b"").decode(): str(value) for key, value in parts.items()}

@@ -1,0 +1,43 @@
+"""Updates the configured database: schema, migrations, passwords and partitions."""
+
+import psycopg
+
+from common.settings import settings
+from ops.database.schema import command as migrate
+from ops.database.schema import sources
+from ops.shared import logins
+from ops.shared.progress import step
+
+
+def install(phase: str | None = None) -> bool:
+    """Install the schema, or apply the pending migrations of `phase`, by default of all phases.
+
+    Return whether anything changed.
+    """
+    values = settings()
+    sources.create_database(values.admin_conninfo, values.database)
+    changed = bool(list(migrate.apply(values.admin_conninfo, phase)))
+    with step("Roles and periods"):
+        roles = {
+            "saferoute_owner": "owner_password",
+            "authenticator": "authenticator_password",
+            "replicator": "replicator_password",
+            "worker": "worker_password",
+        }
+        passwords = {role: logins.password(name) for role, name in roles.items()}
+        if changed or not all(logins.signs_in(role, secret) for role, secret in passwords.items()):
+            sources.set_passwords(values.admin_conninfo, passwords)
+        with psycopg.connect(values.admin_conninfo) as connection:
+            # Create pg_stat_statements here rather than in sql/. It needs a library in
+            # shared_preload_libraries, and we can rely on that only on servers that we configure.
+            connection.execute("create extension if not exists pg_stat_statements schema public")
+        with psycopg.connect(values.owner_conninfo) as connection:
+            # Create missing partitions: the platform may have been down for days, and new positions
+            # need today's partition.
+            connection.execute("select core.ensure_partitions()")
+    return changed
+
+
+def finish() -> None:
+    """Apply the migrations that had to wait until no process runs the previous code."""
+    list(migrate.apply(settings().admin_conninfo, "post"))

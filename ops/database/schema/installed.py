@@ -1,0 +1,285 @@
+"""Updates the objects that `sql/` defines, by rerunning the files that have changed.
+
+Existing tables are changed only by migrations. `create or replace` cannot change a function's
+arguments or result, or a view's columns. In those cases the old object is dropped first, and our
+views, policies and triggers that depend on it are recreated. If an object that `sql/` does not
+define depends on it, nothing is changed and the error names that object.
+"""
+
+import re
+from collections.abc import Sequence
+
+import psycopg
+
+from ops.database.schema import sources
+from ops.database.schema.sources import Source
+from ops.database.schema.statements import Statement, is_column, made, parts, statements
+from ops.shared.errors import OperatorError
+
+SCHEMAS = ("api", "auth", "live", "tasks", "routing", "tiles", "core", "analytics", "ops")
+EARLIER = "an earlier release"
+"""The value of `core.installed_files.path` for objects whose source file is unknown, because the
+release that installed them did not record its files.
+"""
+_RECORD_EXISTING_OBJECTS = """
+insert into core.installed_files (path, digest, makes)
+select %(path)s, '', array(
+    select format('function %%s.%%s', pronamespace::regnamespace, proname) from pg_proc
+    where pronamespace::regnamespace::text = any(%(schemas)s)
+        and proowner::regrole::text like 'saferoute%%'
+) || array(
+    select format('view %%s.%%s', relnamespace::regnamespace, relname) from pg_class
+    where relkind = 'v' and relnamespace::regnamespace::text = any(%(schemas)s)
+        and relowner::regrole::text like 'saferoute%%'
+)
+"""
+_FUNCTIONS = """
+select format('%%s.%%s', pronamespace::regnamespace, proname), oid
+from pg_proc where pronamespace::regnamespace::text = any(%s)
+"""
+_COLUMNS = """
+select attname from pg_attribute where attrelid = %s::regclass and attnum > 0 and not attisdropped
+"""
+# Lists the objects that DROP ... CASCADE would remove. In pg_depend, it is a view's rewrite rule
+# that depends on other objects, not the view itself. The query therefore also follows the internal
+# dependency (deptype 'i') from each rule to its view.
+_DEPENDENTS = """
+with recursive used_by (classid, objid) as (
+    select %(classid)s::regclass::oid, %(objid)s::oid
+    union
+    select x.classid, x.objid
+    from used_by as u
+    cross join lateral (
+        select d.classid, d.objid from pg_depend as d
+        where d.refclassid = u.classid and d.refobjid = u.objid
+        union all
+        select d.refclassid, d.refobjid from pg_depend as d
+        where d.classid = u.classid and d.objid = u.objid and d.deptype = 'i'
+    ) as x
+)
+select
+    u.classid::regclass::text,
+    pg_describe_object(u.classid, u.objid, 0),
+    case
+        when c.relkind = 'v'
+            then format('view %%s.%%s', c.relnamespace::regnamespace, c.relname)
+        when p.oid is not null
+            then format('function %%s.%%s', p.pronamespace::regnamespace, p.proname)
+    end
+from used_by as u
+left join pg_class as c on u.classid = 'pg_class'::regclass and c.oid = u.objid
+left join pg_proc as p on u.classid = 'pg_proc'::regclass and p.oid = u.objid
+where (u.classid, u.objid) <> (%(classid)s::regclass, %(objid)s::oid)
+"""
+_DROPPED = ("policy", "trigger", "view", "function", "procedure")
+_ON_TABLE = re.compile(r"\bon (?:only )?(\w+)\.")
+_ALWAYS_OURS = ("pg_rewrite", "pg_type", "pg_policy", "pg_trigger")
+_CANNOT_REPLACE = (
+    psycopg.errors.InvalidFunctionDefinition,
+    psycopg.errors.InvalidTableDefinition,
+)
+
+
+def begin_notes(connection: psycopg.Connection) -> None:
+    """Create `core.installed_files` in a database that predates that table, and record the
+    functions and views that the database already has.
+    """
+    found = next(each for each in sources.files() if each.name == "schema/040_migrations.sql")
+    with connection.transaction():
+        sources.prepare(connection)
+        connection.execute("set local role saferoute_owner")
+        connection.execute(found.text.encode())
+        connection.execute(_RECORD_EXISTING_OBJECTS, {"path": EARLIER, "schemas": list(SCHEMAS)})
+
+
+def outdated(connection: psycopg.Connection, found: Sequence[Source]) -> list[Source]:
+    """Return the files that are new or have changed since they were installed."""
+    noted: dict[str, str] = dict(
+        connection.execute("select path, digest from core.installed_files").fetchall()
+    )
+    return [source for source in found if noted.get(source.name) != source.digest]
+
+
+def obsolete(connection: psycopg.Connection, found: Sequence[Source]) -> list[str]:
+    """Return the installed objects that none of the files in `found` creates any more.
+
+    The installed objects are those recorded in `core.installed_files`.
+    """
+    return sorted(_recorded_objects(connection) - _created_objects(found))
+
+
+def run(connection: psycopg.Connection, changed: Sequence[Source]) -> None:
+    """Rerun these files. The caller must have opened a transaction."""
+    before: dict[str, int] = dict(connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall())
+    every = sources.files()
+    ours = _recorded_objects(connection) | _created_objects(every)
+    found = changed
+    # Make up to three passes. Dropping an object may cascade to other objects from `sql/`, which
+    # the next pass recreates, and recreating them may require further drops.
+    for _ in range(3):
+        if not _run_all(connection, found, before, ours):
+            break
+        there = {name for name, _ in connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()}
+        found = [
+            source for source in every if source.is_last or _has_missing_function(source, there)
+        ]
+    sources.note(connection, changed)
+
+
+def drop(connection: psycopg.Connection, obsolete: Sequence[str]) -> None:
+    """Drop the obsolete objects, and delete the records of files that no longer exist."""
+    for kind in _DROPPED:
+        names = [name for each, name in map(_kind_and_name, obsolete) if each == kind]
+        # Drop all views in a single statement, because they may depend on each other, and do the
+        # same for functions. DROP POLICY and DROP TRIGGER accept only one name at a time.
+        several = kind not in ("policy", "trigger")
+        for some in filter(None, [names] if several else [[name] for name in names]):
+            connection.execute(f"drop {kind} if exists {', '.join(some)}".encode())
+    connection.execute(
+        "update core.installed_files set makes = array("
+        "select x from unnest(makes) as x where x <> all(%(gone)s)) where makes && %(gone)s",
+        {"gone": list(obsolete)},
+    )
+    names = [source.name for source in sources.files()]
+    connection.execute("delete from core.installed_files where path <> all(%s)", [names])
+
+
+def _has_missing_function(source: Source, functions: set[str]) -> bool:
+    """Return whether one of the file's functions is missing from the database."""
+    made = map(_kind_and_name, source.makes)
+    return any(kind == "function" and name not in functions for kind, name in made)
+
+
+def _run_all(
+    connection: psycopg.Connection, found: Sequence[Source], before: dict[str, int], ours: set[str]
+) -> bool:
+    """Run the files. Return whether anything had to be dropped."""
+    first = [_run(connection, source, ours) for source in found if not source.is_last]
+    old = _drop_old_functions(connection, before, ours)
+    last = [_run(connection, source, ours) for source in found if source.is_last]
+    return any((*first, old, *last, _drop_old_functions(connection, before, ours)))
+
+
+def _run(connection: psycopg.Connection, source: Source, ours: set[str]) -> bool:
+    """Run one file. Return whether old functions or views had to be dropped to make it succeed."""
+    role = f"set local role {source.role}"
+    if source.has_tables:
+        connection.execute(role.encode())
+        _run_what_is_new(connection, source)
+        connection.execute("reset role")
+        return False
+    # Send the file together with the savepoint and role commands in one round trip, because there
+    # are hundreds of files. The commands are put on the file's first line, so that line numbers in
+    # errors still match the file.
+    text = Statement(1, f"savepoint file; {role}; {source.text}; reset role; release file")
+    try:
+        _execute(connection, source, text)
+        return False
+    except _CANNOT_REPLACE:
+        connection.execute("rollback to file")
+    for kind, name in map(_kind_and_name, source.makes):
+        if kind in ("function", "procedure", "view"):
+            _drop_old(connection, kind, name, ours)
+    _execute(connection, source, text)
+    return True
+
+
+def _run_what_is_new(connection: psycopg.Connection, source: Source) -> None:
+    """Run a file's statements, except those that create a table or index that already exists.
+
+    Those statements are skipped because even `create ... if not exists` can wait for locks. Raise
+    OperatorError if an existing table lacks a column that the file defines.
+    """
+    for statement in statements(source.text):
+        kind, name = made(statement.text) or ("", "")
+        if kind == "index":
+            on = _ON_TABLE.search(statement.text)
+            name = f"{on[1]}.{name}" if on else name
+        if kind not in ("table", "index") or not _exists(connection, name):
+            _execute(connection, source, statement)
+        elif kind == "table":
+            _refuse_missing_columns(connection, name, statement.text)
+
+
+def _execute(connection: psycopg.Connection, source: Source, statement: Statement) -> None:
+    try:
+        connection.execute(statement.text.encode())
+    except psycopg.Error as error:
+        position = int(error.diag.statement_position or 1) - 1
+        line = statement.line + statement.text.count("\n", 0, position)
+        error.add_note(f"sql/{source.name} line {line}")
+        raise
+
+
+def _refuse_missing_columns(connection: psycopg.Connection, table: str, text: str) -> None:
+    there = {name for (name,) in connection.execute(_COLUMNS, [table]).fetchall()}
+    missing = [name for name in parts(text) if is_column(name) and name not in there]
+    if missing:
+        raise OperatorError(
+            f"{table} has no column {missing[0]}, and no migration adds it: "
+            "`make migration NAME=add_a_thing` writes one"
+        )
+
+
+def _drop_old_functions(
+    connection: psycopg.Connection, before: dict[str, int], ours: set[str]
+) -> bool:
+    """Drop the old version of each function whose arguments changed.
+
+    Return whether any was dropped.
+
+    If the arguments differ, `create or replace` adds an overload and keeps the old function. We
+    never overload functions on purpose, so a second function of the same name is always a new
+    version. `before` maps each function's name to its OID before the files were run.
+    """
+    now = connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()
+    oids = {oid for _, oid in now}
+    old = [name for name, oid in now if before.get(name, oid) != oid and before[name] in oids]
+    for name in old:
+        row = connection.execute("select %s::regprocedure::text", [before.pop(name)]).fetchone()
+        assert row is not None
+        _drop_old(connection, "function", row[0], ours)
+    return bool(old)
+
+
+def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[str]) -> None:
+    """Drop a function or view, together with the objects from `sql/` that depend on it.
+
+    `ours` lists the objects from `sql/`. If any other object depends on the function or view, raise
+    OperatorError and drop nothing. Dependent policies and triggers are always assumed to come from
+    `sql/`.
+    """
+    catalogue, find = (
+        ("pg_class", "to_regclass")
+        if kind == "view"
+        else ("pg_proc", "to_regprocedure" if "(" in name else "to_regproc")
+    )
+    row = connection.execute(f"select {find}(%s)::oid".encode(), [name]).fetchone()
+    if row is None or row[0] is None:
+        return
+    found = connection.execute(_DEPENDENTS, {"classid": catalogue, "objid": row[0]}).fetchall()
+    for users_catalogue, description, user in found:
+        if users_catalogue not in _ALWAYS_OURS and user not in ours:
+            raise OperatorError(
+                f"{kind} {name} changes, and {description} uses it: drop that first, and make it "
+                "again afterwards"
+            )
+    connection.execute(f"drop {kind} {name} cascade".encode())
+
+
+def _recorded_objects(connection: psycopg.Connection) -> set[str]:
+    rows = connection.execute("select makes from core.installed_files").fetchall()
+    return {each for (makes,) in rows for each in makes}
+
+
+def _created_objects(found: Sequence[Source]) -> set[str]:
+    return {each for source in found for each in source.makes}
+
+
+def _exists(connection: psycopg.Connection, relation: str) -> bool:
+    return connection.execute("select to_regclass(%s)", [relation]).fetchone() != (None,)
+
+
+def _kind_and_name(made: str) -> tuple[str, str]:
+    kind, _, name = made.partition(" ")
+    return kind, name

@@ -1,0 +1,112 @@
+"""Reads `migrations/`: changes to existing tables, which rerunning `sql/` cannot make.
+
+Files are named `NNNN_text.sql` and numbered without gaps. The first line says how to apply one:
+
+    -- migration: pre|data|post [no-transaction] [superuser]
+
+`pre` runs before the changed files of `sql/`. `data` runs right after them, so it can call new
+functions. `post` runs once no old code is serving. `no-transaction` commits each statement
+separately, for commands that cannot run in a transaction. After a failure the whole file runs
+again, so its statements must be idempotent. `superuser` runs as the superuser instead of
+saferoute_owner.
+"""
+
+import hashlib
+import re
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+
+from common.places import FILES
+from ops.database.schema.statements import Statement, statements
+from ops.shared.errors import OperatorError
+
+DIRECTORY = FILES / "migrations"
+PHASES = ("pre", "data", "post")
+_NAME = re.compile(r"(\d{4})_([a-z0-9]+(?:_[a-z0-9]+)*)")
+_HEADER = "-- migration: "
+_FLAGS = ("no-transaction", "superuser")
+_EARLIER = re.compile(r"^-- also applied as sha256:([0-9a-f]{64})$", re.MULTILINE)
+_TRANSACTION_CONTROL = re.compile(
+    r"(begin|start\s+transaction|commit|end|rollback|abort|savepoint|prepare\s+transaction)\b",
+    re.IGNORECASE,
+)
+
+
+@dataclass(frozen=True)
+class Migration:
+    """A migration file. `name` is the file name without its extension."""
+
+    name: str
+    text: str
+    phase: str
+    in_transaction: bool
+    as_superuser: bool
+
+    @property
+    def number(self) -> int:
+        return int(self.name[:4])
+
+    @property
+    def title(self) -> str:
+        """The part of the name after the number."""
+        return self.name[5:]
+
+    @property
+    def checksum(self) -> str:
+        """The file's SHA-256, used to detect changes to an applied migration."""
+        return hashlib.sha256(self.text.encode()).hexdigest()
+
+    @property
+    def checksums(self) -> set[str]:
+        """The checksums that a database may have recorded for this migration.
+
+        They are the file's current checksum, and the checksums of its earlier versions, which the
+        file lists in `-- also applied as` comments.
+        """
+        return {self.checksum, *_EARLIER.findall(self.text)}
+
+    @cached_property
+    def statements(self) -> list[Statement]:
+        return list(statements(self.text))
+
+
+def known(directory: Path = DIRECTORY) -> list[Migration]:
+    """Return all migrations in order. Raise OperatorError if a file is invalid."""
+    found = [read(path) for path in sorted(directory.glob("*.sql"))]
+    for number, migration in enumerate(found, start=found[0].number if found else 1):
+        if migration.number != number:
+            raise OperatorError(
+                f"migrations/{migration.name}.sql should have number {number:04}: "
+                "numbers follow each other, each once"
+            )
+    return found
+
+
+def read(path: Path) -> Migration:
+    """Read and validate a migration file.
+
+    Its name and header must be well formed, and it must not contain transaction control statements
+    such as BEGIN or COMMIT.
+    """
+    if not _NAME.fullmatch(path.stem):
+        raise OperatorError(f"migrations/{path.name} is not named like 0007_add_a_thing.sql")
+    text = path.read_bytes().decode()
+    words = text.partition("\n")[0].removeprefix(_HEADER).split()
+    unknown = [word for word in words[1:] if word not in _FLAGS]
+    if not text.startswith(_HEADER) or words[:1] not in ([p] for p in PHASES) or unknown:
+        wrong = f", not with {unknown[0]}" if unknown else ""
+        raise OperatorError(
+            f"migrations/{path.name} line 1: a migration begins with "
+            f"`{_HEADER}pre|data|post [no-transaction] [superuser]`{wrong}"
+        )
+    migration = Migration(
+        path.stem, text, words[0], "no-transaction" not in words, "superuser" in words
+    )
+    for statement in migration.statements:
+        if control := _TRANSACTION_CONTROL.match(statement.text):
+            raise OperatorError(
+                f"migrations/{path.name} line {statement.line}: {control[0].lower()}: "
+                "the transaction is saferoute's"
+            )
+    return migration

@@ -1,1 +1,0 @@
-"""The demo: a fictional city and simulated walkers."""

@@ -1,0 +1,112 @@
+"""Checks of what can fill up: Redis, the disks and the backups."""
+
+import asyncio
+import os
+import shutil
+from pathlib import Path
+from typing import Any
+
+from redis.asyncio.cluster import ClusterNode
+from redis.exceptions import RedisError
+
+from common.redis import Redis, describe
+from common.settings import Settings, environment_file
+from ops.database.backups import health as backup_health
+from ops.database.backups import pgbackrest
+from ops.deployment.checklist.context import TIMEOUT_S, Verdicts, own_profile
+from ops.deployment.install.findings import Level
+from ops.servers.postgres import SYSTEM_STATE
+
+_REDIS_WARNING, _REDIS_PROBLEM = 0.7, 0.95
+_DISK_WARNING, _DISK_PROBLEM = 0.8, 0.9
+
+
+def redis_memory(values: Settings) -> Verdicts:
+    """Report the fullest Redis node, because one full node keeps its share of people out."""
+    replies = asyncio.run(_memory_of_nodes(values))
+    infos = {name: reply for name, reply in replies.items() if isinstance(reply, dict)}
+    if not infos:  # The subject "Redis" says why.
+        return
+    for name in sorted(replies.keys() - infos.keys()):
+        yield "warning", f"{name} cannot be measured: {replies[name]}"
+    fills = [
+        ((info["used_memory"] - info.get("mem_not_counted_for_evict", 0)) / limit, limit, name)
+        for name, info in infos.items()
+        if (limit := info.get("maxmemory"))
+    ]
+    if not fills:
+        yield "ok", "Redis reports no memory limit"
+        return
+    share, limit, name = max(fills)
+    text = f"{name} uses {min(share, 1):.0%} of its {limit / 2**20:,.0f} MB"
+    remedy = "raise its limit (docs/how-to/tune-the-servers.md)"
+    if share >= _REDIS_PROBLEM:
+        yield "problem", f"Redis is full, which stops every sign-in. {text}: {remedy}"
+    elif share >= _REDIS_WARNING:
+        yield "warning", f"{text}, and nobody can sign in once it is full: {remedy}"
+    else:
+        yield "ok", text
+
+
+async def _memory_of_nodes(values: Settings) -> dict[str, dict[str, Any] | str]:
+    """Return each configured node's INFO about memory, or the reason why it gave none."""
+
+    async def memory(node: ClusterNode) -> dict[str, Any] | str:
+        for name in ("socket_timeout", "socket_connect_timeout"):
+            node.connection_kwargs[name] = TIMEOUT_S
+        try:
+            return dict(await node.execute_command("INFO", "memory"))
+        except (OSError, RedisError) as error:
+            return describe(error)
+        finally:
+            await node.disconnect()
+
+    client = Redis(values)
+    nodes = client.nodes_manager.startup_nodes
+    try:
+        return dict(zip(nodes, await asyncio.gather(*map(memory, nodes.values())), strict=True))
+    finally:
+        await client.aclose()
+
+
+def disks(values: Settings) -> Verdicts:
+    """Report each disk of this machine on which the platform keeps files."""
+    folders = [environment_file().parent] if environment_file().is_file() else []
+    if profile := own_profile():
+        folders += [profile.servers, *(node.server.data for node in profile.databases)]
+        if profile.destination.url.startswith("/"):
+            folders.append(Path(profile.destination.url))
+    by_device: dict[int, Path] = {}
+    for folder in (*folders, SYSTEM_STATE, values.archive_directory):
+        if os.path.isdir(folder):  # noqa: PTH112 - Path.is_dir raises if a parent is closed to us
+            by_device.setdefault(folder.stat().st_dev, folder)
+    for folder in by_device.values():
+        usage = shutil.disk_usage(folder)
+        # Leave out the blocks that are reserved for root, as `df` does. PostgreSQL cannot use them.
+        share = usage.used / max(usage.used + usage.free, 1)
+        text = f"the disk of {folder} is {share:.0%} full, with {usage.free / 1e9:,.1f} GB free"
+        if share < _DISK_WARNING:
+            yield "ok", text
+        else:
+            level: Level = "problem" if share >= _DISK_PROBLEM else "warning"
+            yield level, f"{text}: make room (docs/how-to/disk-nearly-full.md)"
+
+
+def backups(values: Settings) -> Verdicts:
+    """Check that backups are recent and kept elsewhere, and that the next one fits."""
+    if values.own_servers:
+        yield "warning", "they are your provider's job: turn them on, and restore one once"
+        return
+    if values.backup_config is None and values.patroni_port is not None:
+        yield "warning", "only the hosts see them: run `saferoute backup health` on the primary's"
+        return
+    health = backup_health.read(pgbackrest.open_repository())
+    level: Level = "problem" if health.state == "red" else "warning"
+    yield from ((level, sentence) for sentence in health.problems)
+    profile = own_profile()
+    if profile and profile.destination.url == "local":
+        yield "problem", "they are on this machine, and lost with it: use `stack up --backup-to`"
+    elif not health.problems:
+        newest = health.facts["newest backup ended"]
+        place = f", at {profile.destination.url}" if profile else ""
+        yield "ok", f"the newest is of {newest:%Y-%m-%d %H:%M} UTC{place}"

@@ -1,0 +1,56 @@
+"""Checks of the cities: the age of their crimes, and their emergency numbers."""
+
+import shlex
+from datetime import UTC, datetime, timedelta
+
+from common.settings import Settings
+from ops.deployment.checklist.context import Verdicts, connect
+from ops.deployment.install.findings import Level
+from ops.loading.demo import city as demo_city
+
+_CRIMES_AGING = timedelta(days=120)
+"""Warn if a city's newest crime data are older than this. The limit is four months, because police
+forces publish up to three months late.
+"""
+_CRIMES_TOO_OLD = timedelta(days=400)
+"""Report a problem if a city's newest crime data are older than this. The limit is over a year,
+because some police forces publish only once a year.
+"""
+_CITIES = """
+select name, (upper(core.city_data_period(city_id)) at time zone time_zone - interval '1 s')::date
+from core.cities order by name
+"""
+
+
+def crime_data(_: Settings) -> Verdicts:
+    """Check that there is a real city, and that its crimes are recent."""
+    with connect() as connection:
+        cities = connection.execute(_CITIES).fetchall()
+    if not cities:
+        yield "problem", "there is no city, so there are no routes: `saferoute import osm`"
+    for name, until in cities:
+        if name == demo_city.NAME:
+            yield "problem", f"{name} is the made-up demo city"
+        elif until is None:
+            yield "warning", f"{name} has no crimes, so risk is unknown: `saferoute import crime`"
+        else:
+            age = datetime.now(UTC).date() - until
+            text = f"{name} has crimes until {until:%Y-%m-%d}, {max(age.days, 0):,} days ago"
+            if age <= _CRIMES_AGING:
+                yield "ok", text
+            else:
+                level: Level = "problem" if age > _CRIMES_TOO_OLD else "warning"
+                yield level, f"{text}: import newer ones"
+
+
+def emergency_numbers(_: Settings) -> Verdicts:
+    """Check that every city has an emergency number."""
+    query = """select c.name from core.cities as c, core.city_facts(c) as f
+        where f.emergency_number is null order by c.name"""
+    with connect() as connection:
+        cities = connection.execute(query).fetchall()
+    for (name,) in cities:
+        how = f"`saferoute cities set {shlex.quote(name)} --emergency-number NUMBER`"
+        yield "problem", f"{name} has no emergency number: run {how}"
+    if not cities:
+        yield "ok", "every city has an emergency number"

@@ -1,0 +1,101 @@
+"""Checks of the operator's choices: secrets, settings and retention."""
+
+import difflib
+import os
+
+from common.settings import Settings, environment_file
+from ops.deployment.checklist.context import Verdicts, connect, key_ids, own_profile
+from ops.deployment.local import environment
+from ops.people import expiry
+from ops.shared.errors import OperatorError
+
+_PREFIX = "SAFEROUTE_"
+_READ_ELSEWHERE = (
+    *("ENV_FILE", "ADMIN_URL", "SERVERS", "SERVER_NAMES", "GATEWAY_HOST", "BACKUP_TO"),
+    *("HTTPS", "CERTIFICATE_FOLDER", "FRONT_PROXIES", "ACME_URL", "ACME_EMAIL", "ACME_CA"),
+)
+"""The settings that commands read by themselves, and that are not fields of `Settings`."""
+_OF_TESTS = ("TEST", "SHARED")
+
+
+def secrets(values: Settings) -> Verdicts:
+    """Check that the secrets exist, and that no setting for development is on."""
+    file = environment_file()
+    faults = {
+        "SAFEROUTE_JWT_SECRET is set, and whoever has it can act as anybody: remove it": (
+            values.jwt_secret is not None
+        ),
+        "SAFEROUTE_OUTBOX_DIRECTORY is set, so codes and alerts may go to files: remove it": (
+            values.outbox_directory is not None
+        ),
+        "SAFEROUTE_LOOPBACK_ENDPOINTS lets webhooks reach this machine: remove it": (
+            values.loopback_endpoints
+        ),
+        "SAFEROUTE_AI_PROVIDER is the stand-in, which makes its texts up: remove it": (
+            values.ai_provider == "stand-in"
+        ),
+        "SAFEROUTE_SESSION_SECRET is not set, so nobody can sign in": values.session_secret is None,
+        f"every user of this machine can read {file}: chmod 600 it": (
+            file.is_file() and bool(file.stat().st_mode & 0o004)
+        ),
+        # Skip this check for a cluster (`patroni_port` is set), because its signing keys are on the
+        # cluster's hosts and not on the operator's machine.
+        "there is no signing key, so nobody can sign in: run `saferoute keys rotate`": (
+            values.patroni_port is None and not key_ids(values)
+        ),
+    }
+    yield from (("problem", text) for text, applies in faults.items() if applies)
+    if not any(faults.values()):
+        yield "ok", "no setting for development is on"
+
+
+def unknown(_: Settings) -> Verdicts:
+    """Warn about names in the environment and the settings file that nothing reads.
+
+    Values are never shown, because a misspelt name may hold a password.
+    """
+    known = {*(name.upper() for name in Settings.model_fields), *_READ_ELSEWHERE}
+    given = {name.upper() for name in (*os.environ, *environment.read(environment_file()))}
+    ours = {name.removeprefix(_PREFIX) for name in given if name.startswith(_PREFIX)}
+    names = sorted(name for name in ours - known if not name.startswith(_OF_TESTS))
+    for name in names:
+        nearest = difflib.get_close_matches(name, known, n=1)
+        advice = f"did you mean {_PREFIX}{nearest[0]}?" if nearest else "remove it"
+        yield "warning", f"{_PREFIX}{name} is not a setting, and is ignored: {advice}"
+    if not names:
+        yield "ok", f"every {_PREFIX} name is a known setting"
+
+
+def server_settings(_: Settings) -> Verdicts:
+    """Check that PostgreSQL and Redis accept their files, which may have been edited since they
+    started. Otherwise a mistake would show only when a server stays down after a crash or a reboot.
+    """
+    profile = own_profile()
+    if profile is None:
+        return
+    problems = []
+    try:
+        for node in profile.databases:
+            if node.server.exists:
+                node.server.parse_settings("PostgreSQL cannot restart until you correct a setting")
+    except OperatorError as error:
+        problems.append(str(error))
+    # All Redis nodes share the operator's file.
+    if mistake := profile.redis[0].mistake():
+        problems.append(f"Redis cannot restart until you correct {mistake}")
+    yield from (("problem", text) for text in problems)
+    if not problems:
+        yield "ok", "PostgreSQL and Redis accept their files of settings"
+
+
+def retention(_: Settings) -> Verdicts:
+    """Check that positions are not kept for ever."""
+    with connect() as connection:
+        positions = expiry.rules(connection)["positions"]
+    if positions.waits_for_choice:
+        how = "`saferoute retention set --archive-days N --dry-run`, with 0 for no archives"
+        yield "problem", f"positions, walks and alerts are kept for ever until you decide: {how}"
+    elif positions.kept_for is None:
+        yield "warning", "positions are kept for ever: set a retention in partman.part_config"
+    else:
+        yield "ok", f"positions are deleted after {positions.kept_for} (`saferoute retention show`)"

@@ -1,0 +1,145 @@
+"""Checks of the running platform: its database, programs, workers and recent messages."""
+
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+from common.settings import Settings
+from ops.deployment.checklist.context import Verdicts, connect, own_profile
+from ops.deployment.install.findings import Finding, Level
+from ops.deployment.local import service
+from ops.servers.processes import answers
+
+_CONCERNS = {
+    "workers": ("workers", "no task, watched walk or alert waits for a worker"),
+    "undelivered_alerts": ("alerts", "no message about an alert is late or was given up"),
+    "feeds": ("feeds", "no feed fails or has stopped growing, and no map is over a year old"),
+}
+"""The subject and the "ok" text of the rows of `ops.concerns()` that are always shown. Other rows
+are shown only while they are red.
+"""
+_SELF_TEST = "select passed_at, age_s, duration_s, problem from ops.self_test"
+_PENDING_RESTART = "select string_agg(name, ', ') from pg_settings where pending_restart"
+_FAILURES_IN_A_ROW = 3
+"""A channel is broken if its last messages failed for this many recipients. One or two failures may
+be mistyped addresses.
+"""
+_MESSAGES = """
+with recent as (
+    select channel, md5(address) as recipient, created_at as queued_at, error,
+        status = 'failed' or (sent_at is null and error is not null) as has_failed
+    from core.outbound_messages
+    where created_at > now() - interval '1 hour' and (sent_at is not null or error is not null)
+    union all
+    select channel, encode(address_digest, 'hex'), queued_at, error,
+        state = 'failed' or sent_at is null
+    from core.alert_deliveries
+    where queued_at > now() - interval '1 hour' and (sent_at is not null or error is not null)
+        and channel <> 'live' and state <> 'cancelled'
+), marked as (
+    select *, queued_at > coalesce(
+        max(queued_at) filter (where not has_failed) over (partition by channel), '-infinity'
+    ) as is_after_last_success
+    from recent
+)
+select channel, count(*), count(*) filter (where has_failed),
+    count(distinct recipient) filter (
+        where is_after_last_success and error not in ('channel not configured', 'endpoint gone')
+    ),
+    (array_agg(error order by queued_at desc) filter (where has_failed))[1]
+from marked group by channel order by channel
+"""
+
+
+def database(values: Settings) -> Verdicts:
+    """Check that the primary answers, and that its site settings are fit for the public."""
+    with connect() as connection:
+        site = connection.execute("select public_url, allows_local_webhooks from core.site")
+        ((links, allows_local_webhooks),) = site.fetchall()
+        ((pending,),) = connection.execute(_PENDING_RESTART).fetchall()
+    faults = {
+        f"links in messages begin with {links}: run `saferoute migrate`": (
+            values.public_url not in (None, links)
+        ),
+        "core.site.allows_local_webhooks lets webhooks reach this machine: set it to false": (
+            allows_local_webhooks
+        ),
+    }
+    yield from (("problem", text) for text, applies in faults.items() if applies)
+    if not any(faults.values()):
+        yield "ok", f"it takes writes, and links in messages begin with {links}"
+    if pending:
+        yield "warning", f"PostgreSQL must restart to apply {pending}: see docs/how-to/upgrade.md"
+
+
+def concerns(_: Settings) -> Iterator[Finding]:
+    """Report what the operator's page shows: red as a problem, and yellow as a warning."""
+    with connect() as connection:
+        rows = connection.execute("select concern, state, says, manual from ops.concerns()")
+        found = sorted(rows.fetchall())
+        ((passed_at, age_s, duration_s, failure),) = connection.execute(_SELF_TEST).fetchall()
+    for concern, state, says, manual in found:
+        subject, all_is_well = _CONCERNS.get(concern, (concern.replace("_", "-"), None))
+        if state == "red" or (state == "yellow" and all_is_well):
+            # "services" is also red for one user's dead webhook. Our providers have probes.
+            level: Level = "problem" if state == "red" and concern != "services" else "warning"
+            yield Finding(subject, level, f"{' '.join(says)} (docs/{manual}.md)")
+        elif all_is_well:
+            yield Finding(subject, "ok", all_is_well)
+        elif concern == "self_test":
+            if failure:
+                yield Finding(subject, "warning", f"the last test failed. {failure}")
+            elif passed_at is None:
+                yield Finding(subject, "warning", "none has passed yet: check again in two minutes")
+            else:
+                text = f"the last test alarm arrived {age_s:.0f} s ago, and took {duration_s:.1f} s"
+                yield Finding(subject, "ok", text)
+
+
+def messages(_: Settings) -> Verdicts:
+    """Report the codes, invitations and messages about alerts that failed in the last hour."""
+    with connect() as connection:
+        rows = connection.execute(_MESSAGES).fetchall()
+    for channel, tried, failed, in_a_row, error in rows:
+        text = f'{failed:,} of {tried:,} by {channel} failed in the last hour, last with "{error}"'
+        # A webhook is a user's own server, so its failures say nothing about ours.
+        if in_a_row >= _FAILURES_IN_A_ROW and channel != "webhook":
+            yield (
+                "problem",
+                f"{text}, and none was sent since: see docs/how-to/message-providers.md",
+            )
+        elif failed:
+            yield "warning", text
+    if not any(row[2] for row in rows):
+        yield "ok", f"{sum(row[1] for row in rows):,} sent in the last hour, and none failed"
+
+
+def availability(_: Settings) -> Verdicts:
+    """Check that the programs of a local installation run, and start again after a reboot."""
+    profile = own_profile()
+    if profile is None:
+        return
+    supervisor = profile.supervisor
+    running = [each.name for each in supervisor.processes() if each.pid] if supervisor.runs else []
+    if down := [name for name in profile.programs if name not in running]:
+        names = ", ".join(down) if running else "everything"
+        yield "problem", f"down: {names}. See `saferoute stack logs`, and run `saferoute stack up`"
+    urls = {
+        each.name: each.ready_url
+        for each in profile.processes
+        if each.name in running and each.port and each.ready_url
+    }
+    with ThreadPoolExecutor() as pool:
+        is_ready = dict(zip(urls, pool.map(answers, urls.values()), strict=True))
+    if stuck := [name for name in urls if not is_ready[name]]:
+        yield "problem", f"running, but not ready: {', '.join(stuck)}. See `saferoute stack logs`"
+    if service.is_meant() and service.is_enabled():
+        yield "ok", f"{service.UNIT} starts with the machine"
+    elif supervisor.is_in_foreground and not service.is_meant():
+        yield "warning", "make sure that `saferoute run all` starts again after a reboot"
+    else:
+        yield "problem", "nothing starts it after a reboot: that needs `--public` and systemd"
+    if not profile.replicas:
+        text = "no standby: while PostgreSQL restarts or is restored, no call for help is taken"
+        yield "warning", f"{text} (`saferoute replicas add`)"
+    text = "one machine: if it dies, no walk is watched, and the last minutes of data may be lost"
+    yield "warning", f"{text}; only the cluster survives that"

@@ -1,0 +1,266 @@
+"""Log in to each provider, without sending a message or paying for a call.
+
+Findings name hosts, status codes and settings. They never quote a URL or a provider's reply, which
+may contain a secret.
+"""
+
+import smtplib
+import ssl
+from concurrent.futures import ThreadPoolExecutor
+from email.utils import parseaddr
+from http import HTTPStatus
+from typing import Any
+from urllib.parse import urlsplit
+
+import httpx
+from py_vapid import Vapid02
+from pydantic import SecretStr
+
+from common import firebase, smtp, telegram
+from common.gateways import Gateway
+from common.providers import GEMINI_URL, OPENAI_URL
+from common.providers_file import MailServer, ProvidersFileError, providers_file
+from common.settings import Settings
+from ops.deployment.checklist.context import TIMEOUT_S, Verdicts
+from ops.deployment.install.findings import Level
+
+
+class ProbeError(Exception):
+    """A provider cannot be used. The message says why, and which setting to check."""
+
+
+def mail(values: Settings) -> Verdicts:
+    """Try the mail server of the settings."""
+    assert values.smtp_url is not None
+    yield "ok", _try_mail(values.smtp_url, values.mail_from, "SAFEROUTE_SMTP_URL")
+
+
+def listed_providers(values: Settings) -> Verdicts:
+    """Try the mail servers of the providers file, and connect to its SMS gateways."""
+    try:
+        listed = providers_file(values)
+    except ProvidersFileError as error:
+        raise ProbeError(str(error)) from None
+
+    def verdict(entry: MailServer | Gateway) -> tuple[Level, str]:
+        setting = f"the url of {entry.name} in SAFEROUTE_PROVIDERS_FILE"
+        try:
+            if isinstance(entry, MailServer):
+                return "ok", _try_mail(entry.url, entry.mail_from or values.mail_from, setting)
+            # A gateway's only known request sends an SMS, so send it no path and no password.
+            _send(
+                entry.name, setting, "GET", httpx.URL(entry.url).copy_with(path="/", userinfo=b"")
+            )
+        except ProbeError as error:
+            return "problem", str(error)
+        return "ok", f"{entry.name} answers. Its login is not tried, because that would send an SMS"
+
+    entries: list[MailServer | Gateway] = [*listed.gateways.values(), *listed.email]
+    with ThreadPoolExecutor() as pool:
+        yield from pool.map(verdict, entries)
+
+
+def _try_mail(address: SecretStr, sender: str | None, setting: str) -> str:
+    """Log in and name the sender, but no recipient. Return what worked, or raise ProbeError."""
+    try:
+        url = urlsplit(address.get_secret_value())
+        name = f"the mail server {url.hostname or 'localhost'}:{smtp.port(url)}"
+    except ValueError:
+        url = urlsplit("")
+    if url.scheme not in smtp.SCHEMES:
+        raise ProbeError(
+            f"{setting} is not valid: write smtp+starttls://user:password@host:587, with "
+            "special characters of the password percent-encoded"
+        )
+    local, at, domain = parseaddr(sender or "")[1].rpartition("@")
+    if not at:
+        raise ProbeError("SAFEROUTE_MAIL_FROM holds no address: write alerts@example.org")
+    try:
+        server = smtp.connect(url, TIMEOUT_S, reply_timeout_s=TIMEOUT_S)
+        try:
+            server.ehlo_or_helo_if_needed()
+            options = [] if local.isascii() else ["SMTPUTF8"]
+            code, _ = server.mail(f"{local}@{domain.encode('idna').decode()}", options)
+        finally:
+            smtp.close(server)
+    except OSError as error:  # The errors of smtplib and ssl are subclasses.
+        raise ProbeError(f"{name} {_mail_failure(error)}: check {setting}") from None
+    if code != 250:
+        raise ProbeError(
+            f"{name} refuses the sender ({code}): check SAFEROUTE_MAIL_FROM, and the user and "
+            f"password in {setting}"
+        )
+    return f"{name} accepts {'the login and ' if url.username else ''}the sender"
+
+
+def _mail_failure(error: OSError) -> str:
+    match error:
+        case smtplib.SMTPAuthenticationError():
+            return f"refuses the user or the password ({error.smtp_code})"
+        case smtplib.SMTPResponseException():
+            return f"refuses the connection ({error.smtp_code})"
+        case smtplib.SMTPNotSupportedError():
+            return f"lacks a feature ({error})"
+        case ssl.SSLCertVerificationError():
+            return f"has a certificate that is refused ({error.verify_message})"
+        case ssl.SSLError():
+            return "does not speak TLS on this port (port 587 needs smtp+starttls://)"
+        case TimeoutError():
+            return f"does not answer within {TIMEOUT_S} s (many hosters block ports 25 and 465)"
+    return f"cannot be reached ({error.strerror or type(error).__name__})"
+
+
+def twilio(values: Settings) -> Verdicts:
+    """Fetch the account's own record, which is free."""
+    assert values.twilio_auth_token is not None
+    sid = values.twilio_account_sid
+    answer = _request(
+        "Twilio",
+        "SAFEROUTE_TWILIO_URL",
+        "GET",
+        f"{values.twilio_url.rstrip('/')}/2010-04-01/Accounts/{sid}.json",
+        auth=(sid, values.twilio_auth_token.get_secret_value()),
+    )
+    settings = "SAFEROUTE_TWILIO_ACCOUNT_SID and SAFEROUTE_TWILIO_AUTH_TOKEN"
+    account = _accepted(answer, "Twilio", f"{settings}, and that the account is not suspended")
+    if (status := account.get("status")) != "active":
+        raise ProbeError(f"the Twilio account is {status or 'not active'}: see Twilio's console")
+    if account.get("type") == "Trial":
+        raise ProbeError("a trial account of Twilio reaches only verified numbers: upgrade it")
+    yield "ok", "Twilio accepts the login, and the account is active"
+
+
+def twilio_calls(values: Settings) -> Verdicts:
+    """Try Twilio if there is a number to call from. A short code or a service cannot call."""
+    if values.twilio_voice_number or (values.twilio_number or "").startswith("+"):
+        yield from twilio(values)
+    else:
+        yield (
+            "warning",
+            "switched off, so no call wakes a contact: set SAFEROUTE_TWILIO_VOICE_NUMBER",
+        )
+
+
+def web_push(values: Settings) -> Verdicts:
+    """Sign with the key. There is no login, because each browser has its own push service."""
+    assert values.vapid_private_key is not None
+    try:
+        key = Vapid02.from_string(values.vapid_private_key.get_secret_value())
+    except ValueError:
+        raise ProbeError(
+            "SAFEROUTE_VAPID_PRIVATE_KEY is not a key of 32 bytes in base64url"
+        ) from None
+    key.sign({"aud": "https://push.example", "sub": values.vapid_contact})
+    yield "ok", "the key signs notifications for browsers"
+
+
+def fcm(values: Settings) -> Verdicts:
+    """Get an access token, and let FCM validate a message without delivering it."""
+    assert values.fcm_service_account is not None
+    setting = "SAFEROUTE_FCM_SERVICE_ACCOUNT"
+    try:
+        account = firebase.read_account(values.fcm_service_account)
+    except firebase.KeyFileError as error:
+        raise ProbeError(str(error)) from None
+    answer = _request("Google", setting, "POST", account.token_url, data=account.token_request())
+    token = _accepted(answer, "Google", f"{setting} and this machine's clock").get("access_token")
+    answer = _request(
+        "Firebase",
+        "SAFEROUTE_FCM_URL",
+        "POST",
+        account.send_url(values.fcm_url),
+        json={"validate_only": True, "message": {"topic": "saferoute-check"}},
+        headers={"Authorization": f"Bearer {token}"},
+    )
+    _accepted(answer, "Firebase", f"that the account of {setting} may send in its project")
+    yield "ok", f"Firebase accepts the login for the project {account.project_id}"
+
+
+def models(values: Settings) -> Verdicts:
+    """List the provider's models, which is free."""
+    if values.ai_provider == "stand-in":  # The subject "secrets" reports it.
+        return
+    key = values.ai_key.get_secret_value().strip() if values.ai_key else ""
+    if not (key.isascii() and key.isprintable()) or (values.ai_provider == "gemini" and not key):
+        raise ProbeError("SAFEROUTE_AI_KEY is missing, or has characters that no key has")
+    if values.ai_provider == "gemini":
+        url = (values.ai_url or GEMINI_URL).rstrip("/").removesuffix("/v1beta") + "/v1beta"
+        headers = {"x-goog-api-key": key}
+    elif not values.ai_light_model:
+        raise ProbeError("the provider is only half configured: set SAFEROUTE_AI_LIGHT_MODEL")
+    else:
+        url = (values.ai_url or OPENAI_URL).rstrip("/")
+        headers = {"Authorization": f"Bearer {key}"} if key else {}
+    name = "the provider of models"
+    answer = _request(name, "SAFEROUTE_AI_URL", "GET", f"{url}/models", headers=headers)
+    if answer.status_code in (HTTPStatus.NOT_FOUND, HTTPStatus.METHOD_NOT_ALLOWED):
+        yield "warning", f"{name} lists no models, so SAFEROUTE_AI_URL and the key are untested"
+        return
+    _accepted(answer, name, "SAFEROUTE_AI_KEY")
+    yield "ok", f"{name} accepts the login"
+
+
+def ntfy(values: Settings) -> Verdicts:
+    """Ask the ntfy server for our account, which it also describes for anonymous callers."""
+    assert values.ntfy_url is not None
+    url = f"{values.ntfy_url.get_secret_value().rstrip('/')}/v1/account"
+    _accepted(_request("ntfy", "SAFEROUTE_NTFY_URL", "GET", url), "ntfy", "SAFEROUTE_NTFY_URL")
+    yield "ok", "ntfy answers"
+
+
+def telegram_bot(values: Settings) -> Verdicts:
+    """Ask Telegram where it sends the bot's updates, and whether they pile up."""
+    assert values.telegram_bot_token is not None
+    url = f"{values.telegram_url}/bot{values.telegram_bot_token.get_secret_value()}/getWebhookInfo"
+    answer = _request("Telegram", "SAFEROUTE_TELEGRAM_URL", "POST", url, json={})
+    webhook = _accepted(answer, "Telegram", "SAFEROUTE_TELEGRAM_BOT_TOKEN").get("result", {})
+    wanted = f"{values.public_url or ''}{telegram.CALLBACK_PATH}"
+    if not webhook.get("url", "").endswith(wanted):
+        raise ProbeError(
+            "the bot's buttons do not lead here: restart the workers, and read their log"
+        )
+    if webhook.get("pending_update_count") and webhook.get("last_error_message"):
+        raise ProbeError(f"Telegram cannot reach {wanted}: give the API the bot's token too")
+    yield "ok", "Telegram accepts the bot's token, and calls us back"
+
+
+def routing_engine(values: Settings) -> Verdicts:
+    """Connect to OSRM or Valhalla, which have no login."""
+    _request(str(values.routes_engine), "SAFEROUTE_ROUTES_URL", "GET", str(values.routes_url))
+    yield "ok", f"{values.routes_engine} answers"
+
+
+def google_routes(values: Settings) -> Verdicts:
+    """Connect without the key, because a request for a route is billed."""
+    _request("Google", "SAFEROUTE_GOOGLE_ROUTES_URL", "GET", values.google_routes_url)
+    yield "ok", "Google answers. The key is not tried, because that would be billed"
+
+
+def _send(name: str, setting: str, method: str, url: httpx.URL | str, **how: Any) -> httpx.Response:
+    """Send a request as the workers do, without a proxy. Raises ProbeError without a response."""
+    try:
+        return httpx.request(method, url, timeout=TIMEOUT_S, trust_env=False, **how)
+    except (httpx.HTTPError, httpx.InvalidURL) as error:
+        raise ProbeError(
+            f"{name} cannot be reached ({type(error).__name__}): check the firewall and {setting}"
+        ) from None
+
+
+def _request(name: str, setting: str, method: str, url: str, **how: Any) -> httpx.Response:
+    """Send a request. Raises ProbeError for a 5xx too."""
+    answer = _send(name, setting, method, url, **how)
+    if answer.is_server_error:
+        raise ProbeError(f"{name} is failing (HTTP {answer.status_code}): see its status page")
+    return answer
+
+
+def _accepted(answer: httpx.Response, name: str, suspects: str) -> dict[str, Any]:
+    """Return the JSON object of a successful response. Raises ProbeError for any other."""
+    if answer.status_code == HTTPStatus.TOO_MANY_REQUESTS:
+        raise ProbeError(f"{name} limits our requests (HTTP 429): check the account's quota")
+    if not answer.is_success:
+        raise ProbeError(f"{name} refuses the login (HTTP {answer.status_code}): check {suspects}")
+    try:
+        return dict(answer.json())
+    except (ValueError, TypeError):
+        raise ProbeError(f"another site answers in place of {name}: check its address") from None

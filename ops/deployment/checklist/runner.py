@@ -1,0 +1,78 @@
+"""The list of checks, and how they run: at the same time, and within one deadline."""
+
+import threading
+import time
+from collections.abc import Callable, Iterable, Mapping
+from functools import partial
+
+from common.settings import Settings, settings
+from ops.deployment.checklist import capacity, cities, configuration, operation, providers, site
+from ops.deployment.checklist.context import Verdicts
+from ops.deployment.install import checks
+from ops.deployment.install.findings import Finding
+
+Check = Callable[[Settings], Iterable[Finding]]
+_DEADLINE_S = 30
+"""A check that takes longer is a problem. Without a deadline, a dead mount would hang them all."""
+
+
+def findings() -> list[Finding]:
+    """Run every check. A check that fails to run counts as a problem, and the rest continue."""
+    values = settings()
+    # A call to supervisord changes the working directory, so no other check may run beside it.
+    last = run(_of_subjects({"availability": operation.availability}), values)
+    every: dict[str, Check] = {
+        **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
+        **_of_subjects({"server files": configuration.server_settings}),
+        "public address": site.public_address,
+        **_of_subjects({"database": operation.database, "channels": providers.channels}),
+        **_of_subjects({each.subject: each.examine for each in providers.PROVIDERS}),
+        **_of_subjects({"messages": operation.messages}),
+        "concerns": operation.concerns,
+        "Redis": checks.redis,
+        **_of_subjects(
+            {
+                "Redis memory": capacity.redis_memory,
+                "disks": capacity.disks,
+                "backups": capacity.backups,
+                "retention": configuration.retention,
+                "crime data": cities.crime_data,
+                "emergency": cities.emergency_numbers,
+            }
+        ),
+        "pg_dump": checks.pg_dump,
+        "route engine": lambda _: checks.route_engine(),
+        "server log": checks.server_log,
+    }
+    return run(every, values) + last
+
+
+def run(
+    every: Mapping[str, Check], values: Settings, deadline_s: float = _DEADLINE_S
+) -> list[Finding]:
+    """Run the checks at the same time, and return their findings in the order of `every`."""
+    late = f"cannot be checked: no result after {deadline_s:g} s"
+    found = {name: [Finding(name, "problem", late)] for name in every}
+
+    def attempt(name: str) -> None:
+        try:
+            found[name] = list(every[name](values))
+        except Exception as error:  # One broken check must not hide what the others find.
+            reason = str(error).partition("\n")[0] or type(error).__name__
+            found[name] = [Finding(name, "problem", f"cannot be checked: {reason}")]
+
+    # Use daemon threads and not an executor, which would wait for a hung check at exit.
+    threads = [threading.Thread(target=attempt, args=[name], daemon=True) for name in every]
+    end = time.monotonic() + deadline_s
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join(max(end - time.monotonic(), 0))
+    return [finding for name in every for finding in found[name]]
+
+
+def _of_subjects(examiners: Mapping[str, Callable[[Settings], Verdicts]]) -> dict[str, Check]:
+    def labelled(subject: str, values: Settings) -> list[Finding]:
+        return [Finding(subject, level, text) for level, text in examiners[subject](values)]
+
+    return {subject: partial(labelled, subject) for subject in examiners}

@@ -1,0 +1,84 @@
+"""Checks of the public address and its certificate."""
+
+import socket
+import ssl
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from urllib.parse import urlsplit
+
+import httpx
+
+from common.settings import Settings
+from ops.deployment.checklist.context import TIMEOUT_S, connect, key_ids, own_profile
+from ops.deployment.install.findings import Finding
+from ops.deployment.local import public
+
+_RENEW_BEFORE = timedelta(days=14)
+
+
+def public_address(values: Settings) -> Iterator[Finding]:
+    """Check the address that people use."""
+    url = values.public_url
+    # For a cluster, the settings on the operator's machine lack the URL, so query the database.
+    if url is None:
+        with connect() as connection:
+            ((url,),) = connection.execute("select public_url from core.site").fetchall()
+    if not public.is_reached_by_others(url):
+        how = "SAFEROUTE_PUBLIC_URL" if own_profile() is None else "`stack up --public`"
+        yield _problem(f"{url} opens on this machine only: give your domain to {how}")
+    elif not url.startswith("https://"):
+        yield _problem(f"{url} has no HTTPS, so positions travel unencrypted")
+    else:
+        yield from examine_site(url, key_ids(values))
+
+
+def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding]:
+    """Check that an HTTPS address leads to this platform, and that its certificate is not expiring.
+
+    The platform is recognised by finding one of `our_keys` in the JWKS that the address serves.
+    """
+    host, trust = urlsplit(url).hostname, ssl.create_default_context()
+    try:
+        with httpx.Client(verify=trust, timeout=TIMEOUT_S) as client:
+            answer = client.get(f"{url}/.well-known/jwks.json")
+            tls = answer.extensions["network_stream"].get_extra_info("ssl_object")
+            certificate: dict[str, Any] = (tls and tls.getpeercert()) or {}
+        shown = {key["kid"] for key in answer.raise_for_status().json()["keys"]}
+    except httpx.HTTPStatusError as error:
+        yield _problem(f"{url} answers {error.response.status_code}: does it lead here?")
+    except httpx.HTTPError as error:
+        yield _problem(_why_unreached(url, error))
+    except (ValueError, KeyError, TypeError):
+        yield _problem(f"{url} is another site: point {host} at this platform")
+    else:
+        if our_keys and not our_keys & shown:
+            yield _problem(f"{url} is another Safe Route: point {host} at this platform")
+            return
+        yield Finding("public address", "ok", f"{url} leads here")
+        if certificate:
+            end = datetime.fromtimestamp(ssl.cert_time_to_seconds(certificate["notAfter"]), UTC)
+            yield _certificate(end)
+
+
+def _certificate(end: datetime) -> Finding:
+    left = end - datetime.now(UTC)
+    days = f"{end:%Y-%m-%d}, in {round(left / timedelta(days=1))} days"
+    if left < _RENEW_BEFORE:
+        return Finding("certificate", "problem", f"it expires on {days}: renew it")
+    return Finding("certificate", "ok", f"it is valid until {days}")
+
+
+def _problem(text: str) -> Finding:
+    return Finding("public address", "problem", text)
+
+
+def _why_unreached(url: str, error: BaseException) -> str:
+    cause: BaseException | None = error
+    while cause is not None:
+        if isinstance(cause, ssl.SSLCertVerificationError):
+            return f"browsers refuse the certificate of {url}: {cause.verify_message}"
+        if isinstance(cause, socket.gaierror):
+            return f"{urlsplit(url).hostname} has no address in the DNS"
+        cause = cause.__cause__ or cause.__context__
+    return f"{url} does not answer ({error}): check the gateway, DNS and the firewall"

@@ -1,0 +1,83 @@
+"""Checks before a simulated cluster starts: free memory and free ports."""
+
+import re
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from ops.deployment.ha import inventory as ports
+from ops.deployment.ha import namespaces
+from ops.deployment.ha.inventory import Host, Inventory
+from ops.shared.errors import OperatorError
+
+LEAST_MEMORY = 3 * 2**30
+PATIENCE_S = 20
+"""Seconds to wait for the programs of a killed supervisor to release their ports."""
+_BUS_OFFSET = 10_000  # Redis's default cluster bus port is the client port plus this.
+
+
+def refuse_too_little_memory(inventory: Inventory) -> None:
+    """Raise OperatorError if the cluster does not exist yet and too little memory is free."""
+    if namespaces.existing(inventory):
+        return
+    for line in Path("/proc/meminfo").read_text().splitlines():
+        if line.startswith("MemAvailable:"):
+            available = int(line.split()[1]) * 1024
+            if available < LEAST_MEMORY:
+                raise OperatorError(
+                    f"a cluster of {len(inventory.hosts)} hosts takes about "
+                    f"{LEAST_MEMORY / 2**30:.0f} GB of memory, and {available / 2**30:.1f} GB "
+                    "are free"
+                )
+
+
+def refuse_taken_ports(inventory: Inventory, is_running: Callable[[Host], bool]) -> None:
+    """Raise OperatorError if another program listens on a port that a stopped host will need."""
+    there = namespaces.existing(inventory)
+    deadline = time.monotonic() + PATIENCE_S
+    for host in inventory.everyone:
+        if host.name not in there or is_running(host):
+            continue
+        while taken := _taken(inventory, host):
+            if time.monotonic() > deadline:
+                raise OperatorError(
+                    f"port {taken[0]} of host {host.name} is taken by another program "
+                    f"({taken[1]}); nothing was started"
+                )
+            time.sleep(0.2)
+
+
+def _taken(inventory: Inventory, host: Host) -> tuple[int, str] | None:
+    """Return a port that the host needs but that is in use, with a description of its process.
+
+    Return None if all of the host's ports are free.
+    """
+    command = (
+        *namespaces.inside(inventory, host),
+        "ss",
+        "--no-header",
+        "--listening",
+        "--tcp",
+        "-np",
+    )
+    listed = subprocess.run(command, capture_output=True, text=True, check=False).stdout
+    for line in listed.splitlines():
+        port = int(line.split()[3].rpartition(":")[2])
+        if port in _ours(host in inventory.gateways):
+            who = re.search(r'"([^"]+)",pid=(\d+)', line)
+            return port, f"{who[1]}, process {who[2]}" if who else "of whom nothing is known"
+    return None
+
+
+def _ours(is_gateway: bool) -> set[int]:
+    postgres = {ports.POSTGRES_PORT, ports.ANALYSTS_PORT}
+    if is_gateway:
+        statistics = {ports.HAPROXY_STATISTICS_PORT, ports.NGINX_STATUS_PORT}
+        return postgres | statistics | {80, 443, ports.REPLICAS_PORT}
+    redis = {port + offset for port in ports.REDIS_PORTS for offset in (0, _BUS_OFFSET)}
+    ours = {ports.API_PORT, ports.LIVE_PORT, ports.API_ADMIN_PORT, ports.LIVE_ADMIN_PORT}
+    patroni = {ports.PATRONI_PORT, ports.ANALYSTS_PATRONI_PORT}
+    etcd = {ports.ETCD_PORT, ports.ETCD_PEER_PORT}
+    metrics = {ports.WORKER_METRICS_PORT, ports.ROUTING_METRICS_PORT}
+    return postgres | redis | ours | patroni | etcd | metrics

@@ -1,0 +1,125 @@
+"""`saferoute ha`: set up a highly available cluster, on simulated or on real hosts."""
+
+from dataclasses import replace
+from pathlib import Path
+from typing import Annotated
+
+import typer
+from rich.console import Console
+from rich.table import Table
+
+from common import signing_keys
+from ops.deployment.ha import cluster, files, identities, inventory, place, secrets, units
+from ops.deployment.ha.cluster import Cluster
+from ops.shared import public_address
+from ops.shared.errors import OperatorError
+
+app = typer.Typer(
+    help="A highly available cluster. It is simulated on this machine, with a network namespace "
+    "for each of three hosts and two gateways, or made of real hosts: see deploy/README.md.",
+    no_args_is_help=True,
+)
+_INVENTORY_HELP = "Which hosts there are: a TOML file."
+InventoryFile = Annotated[Path, typer.Option("--inventory", help=_INVENTORY_HELP)]
+InventoryOfClone = Annotated[
+    Path,
+    # Show the default as a relative path, so that the generated command reference does not contain
+    # a path of the machine that generated it.
+    typer.Option("--inventory", help=_INVENTORY_HELP, show_default="deploy/ha/inventory.toml"),
+]
+
+
+@app.command()
+def up(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
+    """Start the simulated cluster.
+
+    Missing hosts are created. Programs that are already running are left alone.
+    """
+    found = cluster.of(inventory_file)
+    cluster.up(found)
+    _show(found)
+
+
+@app.command()
+def down(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
+    """Remove the simulated cluster with its data."""
+    cluster.down(cluster.of(inventory_file))
+
+
+@app.command()
+def status(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
+    """Show which programs run on each host."""
+    _show(cluster.of(inventory_file))
+
+
+@app.command()
+def render(
+    inventory_file: InventoryFile,
+    out: Annotated[Path, typer.Option(help="A folder; only its owner may look into it.")],
+    major: Annotated[int, typer.Option(help="Version of PostgreSQL on the hosts.")] = 15,
+) -> None:
+    """Write the configuration files for real hosts.
+
+    Each host gets a tar file to unpack at `/`. Passwords and the key that signs access tokens are
+    generated once and stored in the output folder, so never commit that folder. If you change the
+    inventory, run the command again: it rewrites the tar files with the same passwords and key.
+    """
+    found = Cluster(inventory.read(inventory_file), out.absolute())
+    out.mkdir(parents=True, exist_ok=True)
+    out.chmod(0o700)
+    there, passwords = place.real(major), secrets.known(out)
+    if found.inventory.tls:
+        identities.make(found.inventory, found.issued)
+    operator = replace(there, etc=found.state)
+    files.write(files.render(found.inventory, None, operator, passwords, found.issued))
+    if not signing_keys.read(out / "keys"):
+        signing_keys.add(out / "keys")
+    for host in found.inventory.everyone:
+        content = files.render(found.inventory, host, there, passwords, found.issued)
+        content |= units.render(found.inventory, host, there)
+        content[there.etc / "inventory.toml"] = place.File(inventory_file.read_text())
+        if host in found.inventory.hosts:
+            for key in (out / "keys").glob("*.jwk"):
+                known = place.File(key.read_text(), "saferoute", 0o600)
+                content[there.shared / "keys" / key.name] = known
+        files.pack(content, out / f"{host.name}.tar")
+        typer.echo(f"{out}/{host.name}.tar: {len(content)} files for {host.address}")
+    typer.echo(f"{found.settings_file}: settings of whoever operates it")
+
+
+@app.command()
+def install(
+    inventory_file: InventoryFile,
+    out: Annotated[Path, typer.Option(help="The folder that `saferoute ha render` wrote.")],
+) -> None:
+    """Install the schema, the roles and Redis Cluster on running hosts.
+
+    Run this on a machine in the hosts' network. It is safe to repeat. After an update, it applies
+    the migrations.
+    """
+    found = Cluster(inventory.read(inventory_file), out.absolute())
+    if not found.settings_file.exists():
+        raise OperatorError(f"{out} has no saferoute.env: `saferoute ha render` first")
+    cluster.finish(found)
+
+
+def _show(found: Cluster) -> None:
+    table = Table("host", "address", "programs", "down", box=None)
+    for host in found.inventory.everyone:
+        supervisor = found.supervisor(host)
+        there = supervisor.processes() if supervisor.runs else []
+        running = [process.name for process in there if process.runs]
+        missing = [each.name for each in found.programs(host) if each.name not in running]
+        table.add_row(host.name, str(host.address), " ".join(running), " ".join(missing))
+    Console(soft_wrap=True).print(table)
+    typer.echo(f"Public address {found.url}, settings and passwords {found.state}/saferoute.env")
+    primary = found.patroni.primary() if found.is_up else None
+    if primary:
+        cluster.use(found)
+        if sentence := public_address.warning((primary.host, primary.port)):
+            typer.echo(sentence)
+    if found.inventory.tls and found.issued.exists():
+        days = identities.days_left(found.inventory, found.issued)
+        typer.echo(
+            f"Certificates are good for {days} days; `up` renews those that have less than 30"
+        )

@@ -1,0 +1,155 @@
+"""The inventory: a TOML file that lists a cluster's hosts."""
+
+import tomllib
+from ipaddress import IPv4Address, IPv4Network
+from pathlib import Path
+from typing import Annotated, Self
+
+from pydantic import BaseModel, Field, ValidationError, model_validator
+
+from common.places import FILES
+from common.settings import Settings
+from ops.servers.sizing import Machine
+from ops.shared.errors import OperatorError
+
+DEFAULT = FILES / "deploy" / "ha" / "inventory.toml"
+Name = Annotated[str, Field(pattern=r"^[a-z][a-z0-9]{0,5}$")]
+"""A host's name. It is short because it becomes part of a network interface's name."""
+OwnSettings = dict[
+    Annotated[str, Field(pattern=r"^[a-z][a-z0-9_.-]*$")],
+    Annotated[str, Field(pattern=r'^[^"\\\n]*$', coerce_numbers_to_str=True)],
+]
+
+ETCD_PORT, ETCD_PEER_PORT = 2379, 2380
+PATRONI_PORT, ANALYSTS_PATRONI_PORT = 8008, 8009
+POSTGRES_PORT, REPLICAS_PORT, ANALYSTS_PORT = 15432, 15433, 15434
+"""HAProxy on the gateways listens on all three ports. On the hosts, PostgreSQL listens on
+POSTGRES_PORT, and the analysts' standby on ANALYSTS_PORT.
+"""
+REDIS_PORTS = (16379, 16380)
+API_PORT, LIVE_PORT = 18010, 18020
+API_ADMIN_PORT, LIVE_ADMIN_PORT, WORKER_METRICS_PORT = 18090, 18092, 18094
+ROUTING_METRICS_PORT = 18096
+HAPROXY_STATISTICS_PORT = 8404
+NGINX_STATUS_PORT = 8405
+
+
+class Host(BaseModel, frozen=True):
+    """A machine's name and its address in the cluster's network."""
+
+    name: Name
+    address: IPv4Address
+
+    def at(self, port: int) -> str:
+        """Return `address:port` for this host."""
+        return f"{self.address}:{port}"
+
+
+class Inventory(BaseModel, frozen=True, extra="forbid"):
+    """The contents of an inventory file: a cluster's network, hosts, gateways and TLS options."""
+
+    name: str = Field(pattern=r"^[a-z][a-z0-9]{0,11}$")
+    """The cluster's name in Patroni. It also prefixes the network namespaces of simulated hosts."""
+    network: IPv4Network
+    """The cluster's network. Only addresses in it may connect to the internal services."""
+    interface: str = Field(default="eth0", pattern=r"^[a-z][a-z0-9.-]{0,14}$")
+    """The network interface to which a gateway assigns the virtual IP address `public`."""
+    public: IPv4Address
+    """The virtual IP address that clients connect to. One gateway holds it at a time."""
+    url: Annotated[str | None, Settings.model_fields["public_url"]] = None
+    """The value of SAFEROUTE_PUBLIC_URL on every host, such as https://walks.example. It is None if
+    the cluster has no domain name.
+    """
+    hosts: tuple[Host, ...]
+    """The hosts that run etcd, PostgreSQL, Redis, the API, the live gateway and the workers."""
+    gateways: tuple[Host, ...]
+    """The two hosts that run nginx, HAProxy and keepalived."""
+    analysts: Name | None = None
+    """The name of the host that also runs the read-only standby for analysts, if there is one."""
+    tls: bool = False
+    """Whether to encrypt all traffic between hosts, with the cluster's own certificates."""
+    certificate: Path | None = None
+    """The folder on each gateway that holds the certificate which nginx presents to clients.
+
+    Its files are `fullchain.pem` and `privkey.pem`, and the user www-data must be able to read
+    both. If this is unset and `tls` is on, nginx presents the certificate that the cluster's
+    private authority issued.
+    """
+    memory_gb: float = Field(default=4, ge=2, le=100_000)
+    """The memory of the smallest host, for which PostgreSQL and Redis are sized."""
+    disk_gb: float = Field(default=40, ge=2, le=10_000_000)
+    """The size of the smallest host's data disk, which limits the WAL."""
+    postgresql: OwnSettings = {}
+    """The operator's own PostgreSQL settings, which override the generated ones."""
+    redis: OwnSettings = {}
+    """The operator's own Redis settings, which override the generated ones."""
+
+    @model_validator(mode="before")
+    @classmethod
+    def _tables(cls, given: object) -> object:
+        if isinstance(given, dict):
+            for key in ("hosts", "gateways"):
+                if isinstance(given.get(key), dict):
+                    named = given[key].items()
+                    given = {**given, key: [{"name": n, "address": a} for n, a in named]}
+        return given
+
+    @model_validator(mode="after")
+    def _consistent(self) -> Self:
+        if len(self.hosts) < 3 or len(self.hosts) % 2 == 0:
+            raise ValueError("hosts: three, or a larger odd number, so that most of them agree")
+        if len(self.gateways) != 2:
+            raise ValueError("gateways: two, so that one of them may die")
+        names = [host.name for host in self.everyone]
+        addresses = [self.public, *(host.address for host in self.everyone)]
+        if len(set(names)) < len(names) or len(set(addresses)) < len(addresses):
+            raise ValueError("a name or an address is given twice")
+        strangers = [str(address) for address in addresses if address not in self.network]
+        if strangers:
+            raise ValueError(f"{', '.join(strangers)}: not in the network {self.network}")
+        if self.analysts is not None and self.analysts not in [host.name for host in self.hosts]:
+            raise ValueError(f"analysts: {self.analysts} is none of the hosts")
+        return self
+
+    @property
+    def everyone(self) -> tuple[Host, ...]:
+        """All hosts, followed by the gateways."""
+        return (*self.hosts, *self.gateways)
+
+    @property
+    def machine(self) -> Machine:
+        """The size of a host."""
+        return Machine(int(self.memory_gb * 1024), int(self.disk_gb * 1024))
+
+    @property
+    def scheme(self) -> str:
+        """The URL scheme of the public address."""
+        return "https" if self.tls or self.certificate else "http"
+
+    @property
+    def router(self) -> IPv4Address:
+        """The network's first address, which a simulated cluster gives to its bridge."""
+        return self.network[1]
+
+    def host(self, name: str) -> Host:
+        """Return the host or gateway with this name. Raise OperatorError if there is none."""
+        for host in self.everyone:
+            if host.name == name:
+                return host
+        known = ", ".join(host.name for host in self.everyone)
+        raise OperatorError(f"there is no host {name}: {known}")
+
+
+def read(path: Path) -> Inventory:
+    """Read an inventory file. Raise OperatorError if it is invalid."""
+    try:
+        return Inventory.model_validate(tomllib.loads(path.read_text()))
+    except OSError as error:
+        raise OperatorError(f"{path} cannot be read: {error.strerror}") from error
+    except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
+        raise OperatorError(f"{path} is not TOML: {error}") from error
+    except ValidationError as error:
+        first = error.errors()[0]
+        where = ".".join(str(part) for part in first["loc"])
+        said = first["msg"].removeprefix("Value error, ")
+        raise OperatorError(f"{path}: {f'{where}: ' if where else ''}{said}") from error

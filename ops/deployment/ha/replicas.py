@@ -1,0 +1,236 @@
+"""The implementation of `saferoute replicas` for clusters that Patroni manages."""
+
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from common.places import HOME
+from common.settings import environment_file, settings
+from ops.deployment.ha.patroni import Member, Patroni
+from ops.servers.identity import Identity
+from ops.servers.replica_status import ServerStatus
+from ops.servers.supervision import Supervisor
+from ops.servers.waiting import wait
+from ops.shared.errors import OperatorError
+from ops.shared.progress import step
+
+_STREAMING_TIMEOUT_S = 60
+_COPY_TIMEOUT_S = 4 * 3600
+_HEALTHY_STATES = ("running", "streaming")
+
+
+def names() -> dict[str, str]:
+    """Return a dict from each PostgreSQL server's `host:port` to its Patroni member name."""
+    return {f"{member.host}:{member.port}": member.name for member in _patroni().members()}
+
+
+def judge(found: list[ServerStatus]) -> None:
+    """Add each problem that Patroni reports to the matching server's status in `found`."""
+    members = _patroni().members()
+    if not members:
+        for seen in found[:1]:
+            seen.add_problem("Patroni does not answer: nobody would take over.")
+    known = {member.name: member for member in members}
+    for seen in found:
+        member = known.get(seen.name)
+        if member is not None and member.state not in _HEALTHY_STATES:
+            seen.add_problem(
+                f"Patroni says: {member.state}. `saferoute replicas add {seen.name}` starts it; "
+                "where it cannot follow then, once more the same copies it anew.",
+                "yellow" if _is_passive(member) else "red",
+            )
+
+
+def candidate(name: str | None) -> tuple[str, str | None]:
+    """Check that a switchover is possible, and return (current primary, new primary) by name.
+
+    `name` is the standby to promote. If it is None, the second value is None too, and Patroni will
+    choose the standby. Raise OperatorError if the switchover is not possible.
+    """
+    members = _patroni().members()
+    leader = next((member for member in members if member.is_primary), None)
+    if leader is None:
+        raise OperatorError(
+            "there is no primary; Patroni makes one by itself: `saferoute replicas status`"
+        )
+    if name is None:
+        return leader.name, None
+    member = _find(members, name)
+    if member == leader:
+        raise OperatorError(f"{name} is the primary already")
+    if member.tags.get("nofailover"):
+        raise OperatorError(f"{name} never becomes the primary (its tag nofailover)")
+    if member.state != "streaming":
+        raise OperatorError(f"{name} is {member.state}: `saferoute replicas status` says more")
+    return leader.name, name
+
+
+def switch_over(leader: str, next_one: str | None) -> str:
+    """Promote a standby, and wait until the old primary streams from it.
+
+    Return a message for the operator.
+    """
+    patroni = _patroni()
+    with step("Switching over"):
+        if next_one:
+            wait(
+                lambda: _find(patroni.members(), next_one).may_take_over,
+                _STREAMING_TIMEOUT_S,
+                f"commits do not count on {next_one}: `saferoute replicas status` says more",
+            )
+        began = time.monotonic()
+        patroni.switch_over(leader, next_one)
+    seconds = time.monotonic() - began
+
+    def follows() -> bool:
+        now = {member.name: member for member in patroni.members()}
+        return leader in now and now[leader].state == "streaming"
+
+    with step(f"{leader} follows the new primary"):
+        wait(
+            follows, _STREAMING_TIMEOUT_S, f"{leader} does not follow: `saferoute replicas status`"
+        )
+    primary = patroni.primary()
+    return f"{primary.name if primary else 'Nobody'} is the primary, after {seconds:.1f} s."
+
+
+def refuse_to_remove(name: str) -> None:
+    """Raise OperatorError if the member is the primary or the last promotable standby."""
+    members = _patroni().members()
+    member = _find(members, name)
+    if member.role == "leader":
+        raise OperatorError(
+            f"{name} is the primary: first make another one, `saferoute replicas switchover`"
+        )
+    others = [
+        each.name
+        for each in members
+        if each != member and each.state == "streaming" and not _is_passive(each)
+    ]
+    if not _is_passive(member) and not others:
+        raise OperatorError(
+            f"{name} is the only standby that commits wait for and that could take over"
+        )
+
+
+def remove(name: str) -> str:
+    """Stop a member of a simulated cluster, keeping its data. Return a message to print.
+
+    For a real host, raise OperatorError with the `systemctl` command to run there.
+    """
+    host = _supervisor(name)
+    if host is None:
+        raise OperatorError(
+            f"this machine does not run the programs of {name}: on its host, "
+            f"systemctl disable --now {_unit(name)}"
+        )
+    with step(f"Stopping {name}"):
+        host.stop_process(_program(name))
+        wait(
+            lambda: all(
+                each.name != name for each in _patroni().members() if each.state in _HEALTHY_STATES
+            ),
+            _STREAMING_TIMEOUT_S,
+            f"{name} does not end",
+        )
+    return (
+        f"{name} is out. Patroni forgets its slot half an hour from now; until then the primary "
+        f"keeps WAL for it. `saferoute replicas add {name}` has it follow again."
+    )
+
+
+def add(name: str, ask: Callable[[str], None]) -> str:
+    """Make a member follow the primary again, and return a message to print.
+
+    A stopped member of a simulated cluster is started. A broken member is replaced with a fresh
+    copy of the primary, after `ask` has obtained the operator's confirmation.
+    """
+    patroni = _patroni()
+    member = next((each for each in patroni.members() if each.name == name), None)
+    host = _supervisor(name)
+    if host is not None and not host.process(_program(name)).runs:
+        with step(f"Starting {name}"):
+            host.start_process(_program(name))
+            wait(
+                lambda: _state(name) == "streaming",
+                _STREAMING_TIMEOUT_S,
+                _not_streaming_message(name),
+            )
+        return f"{name} follows the primary."
+    if member is None:
+        raise OperatorError(
+            f"Patroni knows of no member {name}: systemctl enable --now {_unit(name)} on its host; "
+            "a further host is put into the inventory, see deploy/README.md"
+        )
+    if member.state in _HEALTHY_STATES:
+        return f"{name} is {member.state}: there is nothing to do."
+    ask(f"{name} is {member.state}. Delete its data and copy the primary to it?")
+    with step(f"Copying the primary to {name}"):
+        patroni.reinitialize(member)
+        wait(
+            lambda: _state(name) == "streaming",
+            _COPY_TIMEOUT_S,
+            f"{name} is not copied yet; see its log",
+        )
+    return f"{name} follows the primary."
+
+
+def _patroni() -> Patroni:
+    values = settings()
+    password = values.patroni_password
+    files = (values.tls_ca, values.tls_certificate, values.tls_key)
+    if any(files) and not all(files):
+        # Reject partial TLS settings: falling back to HTTP would send the password in clear text.
+        raise OperatorError(
+            "Patroni is asked by TLS: SAFEROUTE_TLS_CA, SAFEROUTE_TLS_CERTIFICATE and "
+            "SAFEROUTE_TLS_KEY are needed, and one of them is not set"
+        )
+    return Patroni(
+        [f"{host}:{values.patroni_port}" for host, _ in values.hosts],
+        password.get_secret_value() if password else None,
+        Identity(*(HOME / path for path in files if path)) if all(files) else None,
+    )
+
+
+def _find(members: list[Member], name: str) -> Member:
+    for member in members:
+        if member.name == name:
+            return member
+    if not members:
+        raise OperatorError("no Patroni answers: is the cluster up?")
+    known = ", ".join(member.name for member in members)
+    raise OperatorError(f"Patroni knows of no member {name}: {known}")
+
+
+def _is_passive(member: Member) -> bool:
+    """Return whether the member is an asynchronous standby that Patroni never promotes.
+
+    The analysts' standby is such a member.
+    """
+    return bool(member.tags.get("nofailover") and member.tags.get("nosync"))
+
+
+def _state(name: str) -> str | None:
+    return next((each.state for each in _patroni().members() if each.name == name), None)
+
+
+def _not_streaming_message(name: str) -> str:
+    return f"{name} was started and does not follow: once more the same copies it anew"
+
+
+def _program(name: str) -> str:
+    return "patroni-analysts" if name == "analysts" else "patroni"
+
+
+def _unit(name: str) -> str:
+    return f"saferoute-{_program(name)}"
+
+
+def _supervisor(name: str) -> Supervisor | None:
+    """Return the supervisor that runs this member, or None if its host is not simulated."""
+    for path in sorted(environment_file().parent.glob("*/supervisor.sock")):
+        host = Supervisor(Path(path).parent)
+        is_its = host.folder.name == name or name == "analysts"
+        if is_its and any(each.name == _program(name) for each in host.processes()):
+            return host
+    return None

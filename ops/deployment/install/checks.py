@@ -1,0 +1,188 @@
+"""Checks of Redis, of this machine's programs and of PostgreSQL's log settings.
+
+Each check reports a failure as a `Finding` instead of raising. `saferoute install` runs the checks
+before it installs, and `saferoute check` runs them on a finished installation.
+"""
+
+import asyncio
+import time
+from typing import Any
+
+import psycopg
+from redis import exceptions
+from redis.asyncio.cluster import ClusterNode
+
+from common import processor
+from common.redis import BUDGET_S, Redis, describe
+from common.settings import Settings
+from common.tls import TlsError
+from ops.database.partitions import client_programs
+from ops.deployment.install import needs
+from ops.deployment.install.findings import Finding
+from ops.shared.errors import OperatorError
+
+_REDIS_MAJOR = 7
+"""The oldest supported Redis version. We need sharded pub/sub, which came with Redis 7."""
+_TIMEOUT_S = 5
+_PINGS = 5
+_PROBE_SCRIPT = "return redis.call('SPUBLISH', KEYS[1], '')"
+"""A script that tests whether Lua and sharded pub/sub work, without storing anything."""
+_REDIS_FAILURES = (OSError, RuntimeError, exceptions.RedisError)
+
+
+def redis(settings: Settings) -> list[Finding]:
+    """Check that Redis responds and supports what sessions and live positions need."""
+    try:
+        return asyncio.run(_redis(settings))
+    except TlsError as error:
+        return [Finding("Redis", "problem", str(error))]
+
+
+def pg_dump(settings: Settings) -> list[Finding]:
+    """Check that this machine's pg_dump can archive partitions of the installed database."""
+    try:
+        with psycopg.connect(settings.owner_conninfo) as connection:
+            return pg_dump_for(connection.info.server_version // 10000)
+    except psycopg.Error:
+        return [Finding("pg_dump", "warning", "not compared: the database does not answer")]
+
+
+def pg_dump_for(major: int) -> list[Finding]:
+    """Check that this machine's pg_dump can read a server of this major version."""
+    try:
+        found = client_programs.newest().major
+    except OperatorError:
+        found = 0
+    if found >= major:
+        return [Finding("pg_dump", "ok", f"version {found}, for PostgreSQL {major}")]
+    text = (
+        f"{f'version {found} cannot read PostgreSQL {major}' if found else 'it is not installed'}, "
+        f"so positions would outlive their retention: install postgresql-client-{major} on the "
+        "host of the worker `bulk`"
+    )
+    return [Finding("pg_dump", "problem", text)]
+
+
+def route_engine() -> list[Finding]:
+    """Report whether the route engine can use RoutingKit on this CPU, or must use slower SciPy."""
+    if notice := processor.notice():
+        return [Finding("route engine", "warning", notice)]
+    return [Finding("route engine", "ok", "this processor runs RoutingKit")]
+
+
+def server_log(settings: Settings) -> list[Finding]:
+    """Check that PostgreSQL is configured not to write walkers' positions to its log."""
+    try:
+        with psycopg.connect(settings.owner_conninfo) as connection:
+            return log_findings(unset_log_settings(connection))
+    except psycopg.Error:
+        return [Finding("server log", "warning", "not checked: the database does not answer")]
+
+
+def unset_log_settings(connection: psycopg.Connection) -> dict[str, str]:
+    """Return the log parameters that still have to be set, with their required values.
+
+    A parameter counts as set if it has the required value either on our role or server-wide.
+    """
+    query = """
+        select coalesce(
+            (select %(name)s || '=' || %(value)s = any(rolconfig) from pg_roles
+             where rolname = %(role)s),
+            false
+        ) or exists (
+            select from pg_settings
+            where name = %(name)s and setting = %(value)s and source <> 'user'
+        )
+    """
+    return {
+        name: value
+        for role, name, value in needs.read().log_settings
+        if connection.execute(query, {"role": role, "name": name, "value": value}).fetchone()
+        != (True,)
+    }
+
+
+def log_findings(unset: dict[str, str]) -> list[Finding]:
+    """Return an "ok" finding, or a warning if `unset` lists any log parameters.
+
+    The warning says that walkers' positions may reach the server's log until these are set.
+    """
+    if not unset:
+        return [Finding("server log", "ok", "it keeps no positions")]
+    wanted = ", ".join(f"{name} = {value}" for name, value in unset.items())
+    text = (
+        f"positions may reach it: set {wanted} in the server's parameters, or have a superuser run "
+        "the output of `saferoute install --sql`"
+    )
+    return [Finding("server log", "warning", text)]
+
+
+async def _redis(settings: Settings) -> list[Finding]:
+    client = Redis(settings)
+    nodes = list(client.nodes_manager.startup_nodes.values())
+    failures = []
+    try:
+        for node in nodes:
+            # Use a longer timeout than ordinary requests, so that a slow Redis is reported as slow
+            # rather than as unreachable.
+            for name in ("socket_timeout", "socket_connect_timeout"):
+                node.connection_kwargs[name] = _TIMEOUT_S
+            try:
+                return await _examine(node, is_alone=len(nodes) == 1)
+            except _REDIS_FAILURES as error:
+                failures.append(f"{node.name} {_redis_failure(error, settings)}")
+        return [Finding("Redis", "problem", failures[0])]
+    finally:
+        await client.aclose()
+
+
+def _redis_failure(error: BaseException, settings: Settings) -> str:
+    url = settings.parsed_redis_url
+    if url and isinstance(error, exceptions.AuthenticationError):
+        return "refuses the user or the password of the URL"
+    if isinstance(error, exceptions.ResponseError):
+        return f"refuses a command that Safe Route needs: {error}"
+    if url and isinstance(error, exceptions.ConnectionError | exceptions.TimeoutError):
+        scheme = "rediss:// if it wants TLS" if url.sslmode == "disable" else "redis:// for no TLS"
+        return f"{describe(error)}: check the address, and use {scheme}"
+    return describe(error)
+
+
+async def _examine(node: ClusterNode, *, is_alone: bool) -> list[Finding]:
+    info: dict[str, Any] = await node.execute_command("INFO")
+    version = str(info.get("redis_version", "0"))
+
+    def problem(text: str) -> list[Finding]:
+        return [Finding("Redis", "problem", f"{node.name} {text}")]
+
+    if int(version.partition(".")[0]) < _REDIS_MAJOR:
+        return problem(f"is version {version}: Redis {_REDIS_MAJOR} or Valkey is needed")
+    if info.get("cluster_enabled"):
+        kind = "a cluster"
+        if (await node.execute_command("CLUSTER INFO"))["cluster_slots_ok"] != "16384":
+            return problem("belongs to a cluster in which some slots have no working master")
+    else:
+        kind = "one server"
+        if not is_alone:
+            return problem("has no cluster mode, so it must be the only address")
+        if info.get("role") == "slave":
+            return problem("is a replica: use the address of its primary")
+        await node.execute_command("EVAL", _PROBE_SCRIPT, 1, "saferoute:check")
+    found = [Finding("Redis", "ok", f"version {version}, {kind}, at {node.name}")]
+    if (policy := info.get("maxmemory_policy", "noeviction")) != "noeviction":
+        text = f"with maxmemory-policy {policy}, a full Redis signs people out: set noeviction"
+        found.append(Finding("Redis", "warning", text))
+    quickest = min([await _round_trip(node) for _ in range(_PINGS)])
+    if quickest > BUDGET_S / 2:
+        text = (
+            f"it answers in {quickest * 1000:.0f} ms, and sign-in fails after "
+            f"{BUDGET_S * 1000:.0f} ms: use a Redis in the same region"
+        )
+        found.append(Finding("Redis", "warning", text))
+    return found
+
+
+async def _round_trip(node: ClusterNode) -> float:
+    begun = time.monotonic()
+    await node.execute_command("PING")
+    return time.monotonic() - begun

@@ -1,0 +1,50 @@
+"""Make commands that manage servers refuse to run if a provider or DBA manages those servers."""
+
+from collections.abc import Callable
+from functools import wraps
+from typing import Any
+
+import typer
+
+from common.settings import settings
+from ops.shared.errors import OperatorError
+
+_PAGE = "docs/how-to/use-your-own-database.md"
+_ADVICE = {
+    "backup": "backups are the job of your provider or DBA: switch on point-in-time recovery there",
+    "restore": "a restore is the job of your provider or DBA, but people who were erased since "
+    f"must be erased again: follow {_PAGE} before you start it",
+    "replicas": "replicas and failover are the job of your provider or DBA: /ready of the API "
+    "shows each server, and `saferoute install` takes a new list of them",
+}
+
+
+def guard(app: typer.Typer) -> None:
+    """Make `backup`, `restore` and `replicas` refuse to run if a provider or DBA runs PostgreSQL.
+
+    Call this before `target.guard`, which wraps each command so that it selects the settings file.
+    That wrapper must be the outer one, because our check reads the selected settings.
+    """
+    for command in app.registered_commands:
+        assert command.callback is not None
+        if advice := _ADVICE.get(command.name or command.callback.__name__):
+            command.callback = _guarded(command.callback, advice)
+    for group in app.registered_groups:
+        below = group.typer_instance
+        if below is not None and (advice := _ADVICE.get(str(group.name))):
+            for entry in (*below.registered_commands, below.registered_callback):
+                if entry is not None and entry.callback is not None:
+                    entry.callback = _guarded(entry.callback, advice)
+
+
+def _guarded(function: Callable[..., Any], advice: str) -> Callable[..., Any]:
+    @wraps(function)
+    def guarded(**given: Any) -> Any:
+        # Skip the check in a command group's callback if a subcommand follows. The settings file
+        # has not been selected at that point, and the subcommand has its own check.
+        is_final = getattr(given.get("context"), "invoked_subcommand", None) is None
+        if is_final and settings().own_servers:
+            raise OperatorError(f"on your own database, {advice}")
+        return function(**given)
+
+    return guarded

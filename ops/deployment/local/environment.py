@@ -1,0 +1,166 @@
+"""Create and update saferoute.env, the settings file of a local installation."""
+
+import os
+import re
+import secrets
+from collections.abc import Mapping
+from pathlib import Path
+
+import typer
+from dotenv import dotenv_values
+
+from common.settings import settings
+from ops.database.backups import archiving
+from ops.deployment.local import public
+from ops.servers import postgres as cluster
+from ops.servers import private
+from ops.servers.processes import connected
+from ops.shared.errors import OperatorError
+
+_SECRETS = (
+    "ADMIN_PASSWORD",
+    "OWNER_PASSWORD",
+    "AUTHENTICATOR_PASSWORD",
+    "REPLICATOR_PASSWORD",
+    "ANALYST_PASSWORD",
+    "WORKER_PASSWORD",
+    "REDIS_PASSWORD",
+    "JWT_SECRET",
+    "SESSION_SECRET",
+    "BACKUP_PASSPHRASE",
+)
+DEVELOPMENT = ("SAFEROUTE_OUTBOX_DIRECTORY", "SAFEROUTE_JWT_SECRET", "SAFEROUTE_LOOPBACK_ENDPOINTS")
+"""Settings that are only for development.
+
+They are removed from a public server's settings file, together with the settings that select the
+stand-in (mock) AI provider.
+"""
+_MODELS = "SAFEROUTE_AI_PROVIDER"
+
+
+def read(path: Path) -> dict[str, str]:
+    """Return the file's settings, or an empty dict if it does not exist."""
+    return {key: value or "" for key, value in dotenv_values(path).items()}
+
+
+def settle(path: Path) -> dict[str, str]:
+    """Add any missing settings to the settings file, and return all settings in it."""
+    known = read(path)
+    if _is_without_gateway(known):
+        known = _with_gateway(known)
+        write(path, known)
+    if public.read(known) is not None:
+        known = _without_development(path, known)
+    wanted = _complete(known, path.parent)
+    if wanted != known:
+        write(path, wanted)
+    return wanted
+
+
+def write(path: Path, values: Mapping[str, str]) -> None:
+    """Replace the settings file with `values`, and clear this process's cached `Settings`."""
+    quoted = {key: re.sub(r"(['\\])", r"\\\1", value) for key, value in values.items()}
+    private.write(path, "".join(f"{key}='{value}'\n" for key, value in quoted.items()))
+    settings.cache_clear()
+
+
+def _without_development(path: Path, known: dict[str, str]) -> dict[str, str]:
+    """Remove the development settings from the settings file and from `os.environ`.
+
+    Print the names of the removed settings, and return the remaining settings.
+    """
+    removed = set()
+    kept = dict(known)
+    for place in (kept, os.environ):
+        names: tuple[str, ...] = DEVELOPMENT
+        if place.get(_MODELS) == "stand-in":
+            names += (_MODELS, "SAFEROUTE_AI_URL")
+        removed |= {name for name in names if place.pop(name, None) is not None}
+    if removed:
+        write(path, kept)
+        typer.echo(f"A public server does not use {', '.join(sorted(removed))}: removed.", err=True)
+    return kept
+
+
+def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
+    """Return the file's existing settings (`known`), plus defaults and generated secrets."""
+    values = settings()
+    addresses = {
+        "SAFEROUTE_DATABASE_HOSTS": values.database_hosts,
+        "SAFEROUTE_GATEWAY_PORT": str(values.gateway_port),
+        "SAFEROUTE_REDIS_HOSTS": values.redis_hosts,
+    }
+    for key, value in addresses.items():
+        if known.get(key, value) != value:
+            raise OperatorError(
+                f"{key} is {value}, but this profile was made with {known[key]}: "
+                "leave it, or `saferoute stack clean` first"
+            )
+    passwords = {f"SAFEROUTE_{name}": secrets.token_urlsafe(32) for name in _SECRETS}
+    # Unlike `addresses` above, these settings may change between runs. That is safe because no
+    # stored data depend on them. It also lets an installation from an older version gain these
+    # settings without being recreated.
+    later = {
+        "SAFEROUTE_API_PORT": str(values.api_port),
+        "SAFEROUTE_LIVE_PORT": str(values.live_port),
+        "SAFEROUTE_ANALYST_ADDRESS": values.analyst_address,
+        "SAFEROUTE_ADMIN_PORT": str(values.admin_port),
+    }
+    site = public.read(known)
+    is_public = site is not None or public.is_reached_by_others(values.public_url)
+    if values.ai_provider or not is_public:
+        # Default to the stand-in (mock) AI provider, so that route analyses work without an account
+        # at a real provider.
+        later[_MODELS] = values.ai_provider or "stand-in"
+    if later.get(_MODELS) == "stand-in" and values.ai_url is not None:
+        later["SAFEROUTE_AI_URL"] = values.ai_url
+    sharing = connected(is_small="," not in values.redis_hosts)
+    # Each API process gets a pool and one monitoring connection. On a small public server, a large
+    # pool only makes a surge worse: each new backend first spends CPU time on filling its caches.
+    pool = min(16, 2 * (os.cpu_count() or 1) + 2) if site else 16
+    issuing = {
+        "SAFEROUTE_ISSUER": f"http://127.0.0.1:{values.gateway_port}",
+        "SAFEROUTE_OUTBOX_DIRECTORY": str(folder / "outbox"),
+        "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
+        # A rolling restart needs no extra connections, because the old process exits before the new
+        # one starts.
+        "SAFEROUTE_API_PROCESSES": str(sharing),
+        "SAFEROUTE_DATABASE_CONNECTIONS": str((pool + 1) * sharing + 1),
+        "SAFEROUTE_SIGNING_KEYS_DIRECTORY": str(folder / "keys"),
+    }
+    usual = {**addresses, **passwords, **issuing}
+    if is_public:
+        usual = {key: value for key, value in usual.items() if key not in DEVELOPMENT}
+        if site or not public.is_reached_by_others(known.get("SAFEROUTE_ISSUER")):
+            later["SAFEROUTE_ISSUER"] = str(values.public_url)
+    if "SAFEROUTE_SERVERS" not in known and site:
+        usual["SAFEROUTE_ARCHIVE_DIRECTORY"] = str(folder / "archive")
+    wanted = {**usual, **known, **later}
+    if "SAFEROUTE_SERVERS" not in wanted:
+        servers = cluster.servers_folder(folder)
+        cluster.make_parent(servers)
+        wanted["SAFEROUTE_SERVERS"] = str(servers)
+    configuration = str(archiving.configuration(Path(wanted["SAFEROUTE_SERVERS"])))
+    return {"SAFEROUTE_BACKUP_CONFIG": configuration, **wanted}
+
+
+def _is_without_gateway(known: Mapping[str, str]) -> bool:
+    """Return whether the settings are from an old version without the nginx gateway.
+
+    In that version, clients connected directly to the API's port.
+    """
+    return "SAFEROUTE_API_PORT" in known and "SAFEROUTE_GATEWAY_PORT" not in known
+
+
+def _with_gateway(known: Mapping[str, str]) -> dict[str, str]:
+    """Upgrade the settings of an old version that had no nginx gateway, and return them.
+
+    The gateway takes over the API's old port, so that clients can keep using the same URL.
+    """
+    public = known["SAFEROUTE_API_PORT"]
+    moved = {
+        "SAFEROUTE_GATEWAY_PORT": public,
+        "SAFEROUTE_API_PORT": str(int(public) + 10),
+        "SAFEROUTE_LIVE_PORT": str(int(public) + 20),
+    }
+    return {**known, **moved}

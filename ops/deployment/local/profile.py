@@ -1,0 +1,410 @@
+"""Describe a local installation (a `Profile`): its folders, servers, ports and programs.
+
+The state folder is the folder that holds `SAFEROUTE_ENV_FILE` (default `.local/saferoute.env`). It
+contains the settings, the logs and supervisord's socket. PostgreSQL's data directories are there
+too, unless the system user `postgres` cannot access the folder.
+"""
+
+import fcntl
+import getpass
+import hashlib
+import os
+import sys
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from common import signing_keys
+from common.places import FILES, HOME, IS_CLONE, REPOSITORY, STATE
+from common.settings import Settings, environment_file, settings
+from ops.database.backups import archiving, destination
+from ops.database.backups.destination import Destination
+from ops.deployment.local import environment, public
+from ops.deployment.local.public import Public
+from ops.servers import nginx, redis_cluster, sizing, supervision
+from ops.servers import postgres as cluster
+from ops.servers.nginx import Gateway
+from ops.servers.nodes import Node, analysts_standby, api_server
+from ops.servers.postgres import Server
+from ops.servers.processes import Process, processes
+from ops.servers.redis_cluster import RedisNode
+from ops.servers.supervision import Supervisor
+from ops.shared.errors import OperatorError
+from ops.shared.progress import step
+
+_TO_BUS = 10_000  # Redis's default cluster bus port is the client port plus this.
+_REDIS_NODES = 6
+NAMES = "SAFEROUTE_SERVER_NAMES"
+GATEWAY_HOST = "SAFEROUTE_GATEWAY_HOST"
+
+
+@dataclass(frozen=True)
+class Profile:
+    """The folders, servers and ports of an installation that runs entirely on this machine."""
+
+    folder: Path
+    servers: Path
+    nodes: tuple[Node, ...]
+    """The PostgreSQL servers that the API uses: the current primary and its replicas."""
+    analysts: Node | None
+    """The standby reserved for analysts, or None if analysts use one of the API's servers."""
+    redis: tuple[RedisNode, ...]
+    gateway: Gateway
+    processes: tuple[Process, ...]
+    public: Public | None
+    """The domain and HTTPS settings, or None if the installation was not started with --public."""
+    destination: Destination
+
+    @property
+    def supervisor(self) -> Supervisor:
+        return Supervisor(self.folder)
+
+    @property
+    def url(self) -> str:
+        """The address at which programs of this machine reach the gateway."""
+        return f"http://127.0.0.1:{self._gateway_port}"
+
+    @property
+    def _gateway_port(self) -> int:
+        return int((self.gateway.plain or self.gateway.listen)[0].rpartition(":")[2])
+
+    @property
+    def databases(self) -> tuple[Node, ...]:
+        """All PostgreSQL servers, including the analysts' standby."""
+        return (*self.nodes, self.analysts) if self.analysts else self.nodes
+
+    @property
+    def primary(self) -> Node:
+        """The current primary server, which is the first of `nodes` until a switchover happens."""
+        found = [node for node in self.nodes if not node.server.is_standby]
+        made = [node for node in found if node.server.exists]
+        if not found:
+            raise OperatorError(
+                "no server is the primary, as a switchover was interrupted: "
+                "`saferoute replicas switchover` brings it to its end"
+            )
+        return (made or found)[0]
+
+    @property
+    def replicas(self) -> tuple[Node, ...]:
+        """The standbys that the API reads from."""
+        return tuple(node for node in self.nodes if node != self.primary)
+
+    @property
+    def standbys(self) -> tuple[Node, ...]:
+        """All standbys, in start order."""
+        return tuple(node for node in self.databases if node != self.primary)
+
+    @property
+    def ports(self) -> dict[str, int]:
+        """The port of each program that has one."""
+        servers = {node.name: node.server.port for node in self.databases}
+        redis = {node.name: node.port for node in self.redis}
+        ours = {process.name: process.port for process in self.processes if process.port}
+        return {**servers, **redis, **ours, "gateway": self._gateway_port}
+
+    @property
+    def programs(self) -> list[str]:
+        """The names of all programs, in start order."""
+        ours = [process.name for process in self.processes]
+        servers = [name for name in self.ports if name not in (*ours, "gateway")]
+        return [*servers, *ours, "gateway", *(["mirror"] if self.destination.is_mirrored else [])]
+
+    def ports_of(self, programs: Collection[str]) -> dict[str, int]:
+        """Return every port that these programs listen on, keyed by a label for error messages."""
+        found = {name: port for name, port in self.ports.items() if name in programs}
+        for node in self.redis:
+            if node.name in programs and node.bus_port:
+                found[f"{node.name}'s bus"] = node.bus_port
+        if self.public and "gateway" in programs:
+            found |= self.public.ports
+        for process in self.processes:
+            if process.name in programs and process.admin_port:
+                found[f"{process.name}'s admin port"] = process.admin_port
+        return found
+
+    def supervisors_configuration(self) -> str:
+        """Return supervisord's configuration, which lists the programs and their commands."""
+        servers = [node.server for node in self.databases]
+        mirror = {
+            "program": destination.MIRROR,
+            "folder": archiving.configuration(self.servers).parent,
+        }
+        return supervision.configuration(
+            caller=getpass.getuser(),
+            state=self.folder,
+            clone=self.folder if self.public and not IS_CLONE else HOME,
+            python=sys.executable,
+            postgres={server.data.name: server.data for server in servers},
+            postgres_bin=self._postgres_bin() if servers else None,
+            postgres_user=cluster.postgres_user(),
+            redis=self.redis,
+            redis_program=redis_cluster.program() if self.redis else None,
+            redis_user=redis_cluster.user(),
+            processes=self.processes,
+            groups=self._groups(),
+            gateway=self.gateway,
+            gateway_program=supervision.TEMPLATES / "gateway.sh",
+            gateway_user=nginx.user(),
+            mirror=mirror if self.destination.is_mirrored else None,
+        )
+
+    def _groups(self) -> dict[str, list[str]]:
+        """Group hyphenated program names by their prefix, such as `api` or `redis`."""
+        found: dict[str, list[str]] = {}
+        for name in self.programs:
+            group, _, number = name.partition("-")
+            if number:
+                found.setdefault(group, []).append(name)
+        return found
+
+    @property
+    def variables(self) -> dict[str, str]:
+        """The environment variables that every program gets."""
+        return {"SAFEROUTE_ENV_FILE": str(self.folder / "saferoute.env")}
+
+    @property
+    def settled(self) -> list[str]:
+        """The names of the variables in the settings file.
+
+        Programs must not inherit these variables from the caller's environment, because the
+        inherited values would override those in the file.
+        """
+        return list(environment.read(self.folder / "saferoute.env"))
+
+    def code_digest(self, package: str) -> str:
+        """Return a hash of a package's code, the `common` package, the lock file and the settings.
+
+        If the hash has changed since the package's processes started, they need a restart.
+        """
+        sources = sorted(
+            path for name in (package, "common") for path in REPOSITORY.glob(f"{name}/**/*.py")
+        )
+        others = [FILES / "requirements" / "runtime.lock", self.folder / "saferoute.env"]
+        return _digest(*(path.read_bytes() for path in [*sources, *others] if path.exists()))
+
+    def remember(self, name: str, digest: str) -> None:
+        """Save a value under `name`, so that the next `saferoute stack up` can detect a change."""
+        (self.folder / f"{name}.digest").write_text(digest)
+
+    def remembered(self, name: str) -> str | None:
+        """Return the value that `remember` saved under `name`, or None if there is none."""
+        path = self.folder / f"{name}.digest"
+        return path.read_text() if path.exists() else None
+
+    @contextmanager
+    def lock(self) -> Iterator[None]:
+        """Lock the installation, so that two commands cannot change it at the same time.
+
+        If the lock is taken, raise OperatorError. If supervisord runs in the foreground, as under
+        systemd, wait for the lock instead, because the service holds it while starting its
+        programs.
+        """
+        # Do not follow a symlink here. Root opens this file in a folder that the service's user can
+        # write to, so that user could otherwise make root open or create any file.
+        handle = os.open(self.folder / "lock", os.O_WRONLY | os.O_CREAT | os.O_NOFOLLOW, 0o666)
+        with os.fdopen(handle, "w") as stream:
+            try:
+                fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError as error:
+                if not self.supervisor.is_in_foreground:
+                    message = "another `saferoute stack` command is at work here"
+                    raise OperatorError(message) from error
+                with step("Waiting for the start of the service, or for another command"):
+                    fcntl.flock(stream, fcntl.LOCK_EX)
+            yield
+
+    def _postgres_bin(self) -> Path:
+        """Return the `bin` folder of the PostgreSQL version that created the data directory."""
+        version = self.nodes[0].server.data / "PG_VERSION"
+        if not version.exists():
+            return cluster.bin_directory()
+        path = Path("/usr/lib/postgresql") / version.read_text().strip() / "bin"
+        if not (path / "postgres").exists():
+            raise OperatorError(
+                f"the data were made by PostgreSQL {version.read_text().strip()}, "
+                "which is no longer installed: install it, or `saferoute stack clean`"
+            )
+        return path
+
+
+def open_profile() -> Profile:
+    """Return the local installation's `Profile`, creating any missing folders and secrets."""
+    _check_addresses(settings())
+    env_file = environment_file()
+    refuse_anothers_folder(env_file)
+    env_file.parent.mkdir(parents=True, exist_ok=True)
+    # Other users may traverse the folder to reach the servers' data, but may not list it.
+    env_file.parent.chmod(0o711)
+    wanted = environment.settle(env_file)
+    if not signing_keys.read(settings().signing_keys_directory):
+        signing_keys.add(settings().signing_keys_directory)
+    profile = _profile(env_file.parent, Path(wanted["SAFEROUTE_SERVERS"]), settings())
+    _check_ports(profile)
+    return profile
+
+
+def refuse_anothers_folder(env_file: Path) -> None:
+    """Raise OperatorError unless `env_file` can be the settings file of a local installation.
+
+    The installation needs a folder of its own, because `saferoute stack clean` deletes the whole
+    folder.
+    """
+    if env_file.name != "saferoute.env":
+        raise OperatorError(
+            f"the settings of a local profile are in a saferoute.env: not {env_file}"
+        )
+    if environment.read(env_file).get("SAFEROUTE_OWN_SERVERS", "").lower() == "true":
+        raise OperatorError(
+            f"{env_file} is for your own PostgreSQL and Redis: `saferoute run all` starts the rest"
+        )
+    folder = env_file.parent
+    if not env_file.exists() and folder != STATE and folder.exists() and any(folder.iterdir()):
+        raise OperatorError(
+            f"{folder} has other files, and a local profile needs a folder of its own: let "
+            f"SAFEROUTE_ENV_FILE name {folder / 'saferoute' / 'saferoute.env'}"
+        )
+
+
+def find_profile() -> Profile:
+    """Return the local installation's `Profile`, or raise OperatorError if none exists yet."""
+    env_file = environment_file()
+    servers = environment.read(env_file).get("SAFEROUTE_SERVERS")
+    if not servers:
+        raise OperatorError(f"{env_file} is not of a local profile: `saferoute stack up` makes one")
+    _check_addresses(settings())
+    return _profile(env_file.parent, Path(servers), settings())
+
+
+def change_nodes(ports: Mapping[str, int]) -> Profile:
+    """Save a new list of database servers in the settings, and return the updated `Profile`.
+
+    `ports` maps each server's name to its port.
+    """
+    if "SAFEROUTE_DATABASE_HOSTS" in os.environ:
+        raise OperatorError(
+            "SAFEROUTE_DATABASE_HOSTS is set in the environment, which goes before "
+            f"{environment_file()}, where it has to change: unset it"
+        )
+    known = environment.read(environment_file())
+    addresses = [f"127.0.0.1:{port}" for port in ports.values()]
+    if find_profile().analysts is None:
+        # This installation has no separate standby for analysts, so point them at the most recently
+        # added server, where their long queries do the least harm.
+        known["SAFEROUTE_ANALYST_ADDRESS"] = addresses[-1]
+    known["SAFEROUTE_DATABASE_HOSTS"] = ",".join(addresses)
+    known[NAMES] = ",".join(ports)
+    environment.write(environment_file(), known)
+    return find_profile()
+
+
+def _names(values: Settings) -> list[str]:
+    """Return the names of the API's database servers, in the order of their addresses."""
+    known = environment.read(environment_file())
+    return (known.get(NAMES) or "primary,replica").split(",")
+
+
+def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
+    known = environment.read(folder / "saferoute.env")
+    site, is_small = public.read(known), len(values.redis_nodes) == 1
+    options = archiving.options(archiving.configuration(servers))
+    is_shared = values.analyst_host in values.hosts
+    machine = sizing.this_machine(servers)
+    is_server = site is not None or public.is_reached_by_others(values.public_url)
+    sizes = (machine if is_server else machine.shared).postgres(len(values.hosts) + (not is_shared))
+    options |= sizes
+    ours = processes(values, is_small=is_small)
+    address = f"{known.get(GATEWAY_HOST, '127.0.0.1')}:{values.gateway_port}"
+    gateway = gateway_of(servers, ours, address)
+    if site:
+        gateway = site.expose(gateway)
+    elif public.is_reached_by_others(values.public_url):
+        # The URL is public but our nginx listens only on loopback, so public traffic must arrive
+        # through another proxy on this machine. Trust the proxies that the settings list.
+        gateway = replace(gateway, proxies=tuple(filter(None, values.trusted_proxies.split(","))))
+    analysts = analysts_standby(
+        Server(servers / "analysts", values.analyst_host[1]), values.database, sizes
+    )
+    return Profile(
+        folder=folder,
+        servers=servers,
+        nodes=tuple(
+            api_server(name, Server(servers / name, port), options, admits_analysts=is_shared)
+            for name, (_, port) in zip(_names(values), values.hosts, strict=True)
+        ),
+        analysts=None if is_shared else analysts,
+        redis=tuple(
+            RedisNode(
+                *(servers / f"redis-{number}", port, None if is_small else port + _TO_BUS),
+                settings=machine.redis(1 if is_small else _REDIS_NODES // 2),
+                own_file=servers / redis_cluster.OWN_SETTINGS,
+            )
+            for number, (_, port) in enumerate(values.redis_nodes, 1)
+        ),
+        gateway=gateway,
+        processes=ours,
+        public=site,
+        destination=destination.read(known),
+    )
+
+
+def gateway_of(servers: Path, ours: tuple[Process, ...], address: str) -> Gateway:
+    """Return the configuration of an nginx gateway that listens on `address`.
+
+    It forwards requests to the API and live gateway processes in `ours`.
+    """
+    api, live = (
+        tuple(f"127.0.0.1:{process.port}" for process in ours if process.words == (package,))
+        for package in ("api", "api.live")
+    )
+    beat = tuple(f"127.0.0.1:{each.admin_port}" for each in ours if each.name == "worker-beat")
+    # Run one nginx worker per API process. That is plenty, because nginx needs only a fifth of the
+    # API's CPU time. More workers are slower, because each wake-up then handles a single event
+    # instead of a batch: with two API processes, four workers took 110 µs per request instead of
+    # 70 µs.
+    return Gateway(servers / "gateway", (address,), api, live, schedulers=beat, workers=len(api))
+
+
+def _check_addresses(values: Settings) -> None:
+    try:
+        hosts, analysts, redis = values.hosts, values.analyst_host, values.redis_nodes
+    except ValueError as error:
+        raise OperatorError(
+            "SAFEROUTE_DATABASE_HOSTS, SAFEROUTE_ANALYST_ADDRESS and SAFEROUTE_REDIS_HOSTS are "
+            f"written host:port, but they are {values.database_hosts}, {values.analyst_address} "
+            f"and {values.redis_hosts}"
+        ) from error
+    if len(hosts) != len(_names(values)) or any(host != "127.0.0.1" for host, _ in hosts):
+        raise OperatorError(
+            "the local profile is a primary and a replica on 127.0.0.1, and those that "
+            "`saferoute replicas add` has made, "
+            f"but SAFEROUTE_DATABASE_HOSTS is {values.database_hosts}"
+        )
+    is_public = public.read(environment.read(environment_file())) is not None
+    if analysts[0] != "127.0.0.1" or (analysts in hosts and not is_public):
+        raise OperatorError(
+            "the analysts' standby of the local profile has a port of its own on 127.0.0.1, "
+            f"but SAFEROUTE_ANALYST_ADDRESS is {values.analyst_address}"
+        )
+    sizes = (1, _REDIS_NODES) if is_public else (_REDIS_NODES,)
+    if len(set(redis)) not in sizes or any(host != "127.0.0.1" for host, _ in redis):
+        raise OperatorError(
+            f"the Redis Cluster of the local profile is {_REDIS_NODES} nodes on 127.0.0.1, "
+            f"but SAFEROUTE_REDIS_HOSTS is {values.redis_hosts}"
+        )
+
+
+def _check_ports(profile: Profile) -> None:
+    takers: dict[int, str] = {}
+    for name, port in profile.ports_of(profile.programs).items():
+        if port in takers:
+            raise OperatorError(f"port {port} is given to both {takers[port]} and {name}")
+        takers[port] = name
+
+
+def _digest(*parts: bytes) -> str:
+    total = hashlib.sha256()
+    for part in parts:
+        total.update(hashlib.sha256(part).digest())
+    return total.hexdigest()

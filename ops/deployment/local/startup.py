@@ -1,0 +1,243 @@
+"""Start and stop the programs of a local installation in dependency order."""
+
+import time
+from functools import partial
+
+import typer
+
+from ops.database.schema import installation
+from ops.deployment.local import backups, databases, interruptions, unfinished
+from ops.deployment.local.profile import Profile, find_profile
+from ops.servers import redis_cluster
+from ops.servers import roll as rolling
+from ops.servers.ports import listens, refuse_taken_ports
+from ops.servers.processes import STAND_IN
+from ops.servers.roll import Member
+from ops.shared import logins
+from ops.shared.errors import OperatorError
+from ops.shared.progress import step
+
+_CAN_WAIT = ("routing", "worker", "mirror", "model")
+"""The kinds of program whose restart fails no call: their work waits, or is done elsewhere."""
+
+
+def boot() -> None:
+    """Start the public server's programs after a reboot.
+
+    The standbys start last, so that a slow standby cannot delay the handling of SOS calls.
+    """
+    profile = find_profile()
+    with profile.lock():
+        # Read the profile again, because another command may have changed it while we waited for
+        # the lock.
+        profile = find_profile()
+        if not profile.primary.server.exists:
+            # There is nothing to start yet: the first `saferoute stack up` is about to create the
+            # primary.
+            return
+        unfinished.refuse_unfinished(profile)
+        databases.start_primary(profile)
+        _start_redis(profile)
+        changed = installation.install()
+        _start_gateway(profile)
+        start_services(profile, changed)
+        start_followers(profile)
+
+
+def start_or_update(profile: Profile, restart: bool | None) -> None:
+    """Start all programs, or bring running ones to this code and these settings while they serve.
+
+    `restart` is explained in `interruptions.is_allowed`.
+    """
+    if databases.must_stop(profile):
+        what = "PostgreSQL must restart to apply its new settings, so calls will fail."
+        _require_consent(profile, what, restart)
+    start_supervisor(profile, restart)
+    # The phase `post` drops what the previous code uses, so it waits until that code has stopped.
+    is_rolling = _is_serving(profile)
+    changed = start_database(profile, "pre" if is_rolling else None)
+    start_followers(profile)
+    start_services(profile, changed)
+    if is_rolling:
+        installation.finish()
+    _restart_databases(profile, restart)
+
+
+def _restart_databases(profile: Profile, restart: bool | None) -> None:
+    """Restart the PostgreSQL servers whose new settings need it, if the operator allows that."""
+    # The standbys come first, because a standby stops replaying if limits such as max_connections
+    # are lower than the primary's.
+    nodes = (*profile.standbys, profile.primary)
+    pending = [(node, names) for node in nodes if (names := databases.pending_restart(node))]
+    if not pending:
+        return
+    changed = ", ".join(sorted({name for _, names in pending for name in names}))
+    what = f"PostgreSQL must restart to apply {changed}. Meanwhile calls fail, even an SOS."
+    if not interruptions.is_allowed(profile, what, restart):
+        typer.echo(
+            "PostgreSQL keeps its old values, and everything else is up to date. At a quiet "
+            f"moment, run `{interruptions.RESTART_NOW}`.",
+            err=True,
+        )
+        return
+    for node, _ in pending:
+        databases.restart(profile, node)
+    with step("Waiting for the processes to reconnect"):
+        for member in members(profile):
+            profile.supervisor.wait(member.program, member.is_ready)
+
+
+def members(profile: Profile) -> list[Member]:
+    """Return Safe Route's own processes, in the order in which they are started and restarted."""
+    is_small = len(profile.redis) == 1
+    return [
+        Member(process.name, profile.supervisor, process.ready_url, may_pause=is_small)
+        for process in profile.processes
+        if process.name != STAND_IN
+    ]
+
+
+def _is_serving(profile: Profile) -> bool:
+    """Return whether any of Safe Route's own processes is running."""
+    ours = {process.name for process in profile.processes}
+    return any(each.runs and each.name in ours for each in profile.supervisor.processes())
+
+
+def start_database(profile: Profile, phase: str | None = None) -> bool:
+    """Start the primary, prepare the backup repository, and install or update the schema.
+
+    `phase` limits the migration to that phase. Return whether the schema changed.
+    """
+    backups.refuse_to_start_empty(profile)
+    databases.start_primary(profile)
+    backups.prepare(profile)
+    return installation.install(phase)
+
+
+def start_followers(profile: Profile) -> None:
+    """Start Redis and the standbys. A standby that cannot catch up is copied afresh."""
+    for standby in profile.standbys:
+        databases.start_standby(profile, standby)
+    databases.admit_analysts(profile)
+    _start_redis(profile)
+
+
+def start_services(profile: Profile, schema_changed: bool) -> None:
+    """Start Safe Route's processes, nginx and, if configured, the program that mirrors backups."""
+    start_ours(profile, schema_changed=schema_changed)
+    _start_gateway(profile)
+    if profile.destination.is_mirrored:
+        profile.supervisor.start_process("mirror")
+
+
+def stop_services(profile: Profile) -> None:
+    """Stop the gateway, and then all Safe Route processes, so that none writes to the database."""
+    supervisor, ours = profile.supervisor, {process.name for process in profile.processes}
+    supervisor.stop_process("gateway")
+    for name in ours:
+        supervisor.stop_process(name, wait=False)
+    while any(each.pid for each in supervisor.processes() if each.name in ours):
+        time.sleep(0.1)
+
+
+def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
+    """Start supervisord without its programs, or give it the new configuration.
+
+    Raise OperatorError if that would interrupt the service, and the operator does not allow it.
+    `restart` is explained in `interruptions.is_allowed`.
+    """
+    supervisor = profile.supervisor
+    configuration = profile.supervisors_configuration()
+    if supervisor.runs and supervisor.configuration != configuration:
+        affected = supervisor.affected_by(configuration)
+        if needed := [name for name in affected if not name.startswith(_CAN_WAIT)]:
+            what = f"These programs must restart together, so calls will fail: {', '.join(needed)}."
+            _require_consent(profile, what, restart)
+        with step("Applying the new list of programs"):
+            supervisor.update(configuration)
+    if supervisor.runs:
+        down = {process.name for process in supervisor.processes() if not process.runs}
+        refuse_taken_ports(profile.ports_of(down), patience=0)
+        return
+    # Unless the installation is new, wait up to 5 s for its ports to become free, because the
+    # programs of a killed supervisord may still be exiting.
+    refuse_taken_ports(
+        profile.ports_of(profile.programs), patience=5 if profile.nodes[0].server.exists else 0
+    )
+    supervisor.start(configuration, profile.variables, without=profile.settled)
+
+
+def _require_consent(profile: Profile, what: str, restart: bool | None) -> None:
+    """Raise OperatorError unless the operator allows a restart without which we cannot go on."""
+    if not interruptions.is_allowed(profile, what, restart):
+        raise OperatorError(
+            "this change cannot be made one process at a time, so everything runs as before: at a "
+            f"quiet moment, run `{interruptions.RESTART_NOW}`"
+        )
+
+
+def _start_redis(profile: Profile) -> None:
+    password, mark = logins.password("redis_password"), profile.servers / "redis.ready"
+    if not mark.exists():
+        for node in profile.redis:
+            profile.supervisor.stop_process(node.name)
+            node.empty()
+    databases.configure_redis(profile)
+    first, last = profile.redis[0], profile.redis[-1]
+    title = f"Redis Cluster on 127.0.0.1:{first.port} to {last.port}"
+    with step(title if first.bus_port else f"Redis on 127.0.0.1:{first.port}"):
+        for node in profile.redis:
+            profile.supervisor.start_process(node.name)
+        for node in profile.redis:
+            profile.supervisor.wait(node.name, partial(node.answers, password))
+        if not mark.exists() and first.bus_port:
+            redis_cluster.create(profile.redis, password)
+        mark.touch()
+        try:
+            redis_cluster.wait_until_whole(profile.redis, password)
+        except OperatorError as error:
+            raise OperatorError(f"{error}: see docs/how-to/redis-cluster.md") from error
+
+
+def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
+    """Start the route engine, the API, the live gateways and the workers.
+
+    Processes that are already running are restarted one by one if their code, the settings or the
+    schema changed, or if they do not become ready.
+    """
+    supervisor = profile.supervisor
+    _stop_outdated_stand_in(profile)
+    running = {process.name for process in supervisor.processes() if process.runs}
+    for process in profile.processes:
+        if process.name not in running:
+            supervisor.start_process(process.name)
+    titles = {"routing": "Route engine", "api": "API and live gateways", "worker": "Workers"}
+    for package, title in titles.items():
+        wanted, mark = profile.code_digest(package), f"{package}-code"
+        is_outdated = schema_changed or profile.remembered(mark) != wanted
+        with step(title):
+            # Wait for the processes that were down first, so that they serve while a peer restarts.
+            for member in sorted(members(profile), key=lambda each: each.program in running):
+                if member.package != package:
+                    continue
+                if member.program in running and (is_outdated or member.is_stuck()):
+                    supervisor.stop_process(member.program)
+                rolling.start(member)
+        profile.remember(mark, wanted)
+
+
+def _stop_outdated_stand_in(profile: Profile) -> None:
+    """Stop the stand-in (mock) AI provider if its code has changed. The caller then restarts it."""
+    wanted = profile.code_digest("ops")
+    if STAND_IN in profile.programs and profile.remembered("ops-code") != wanted:
+        profile.supervisor.stop_process(STAND_IN)
+        profile.remember("ops-code", wanted)
+
+
+def _start_gateway(profile: Profile) -> None:
+    supervisor, gateway = profile.supervisor, profile.gateway
+    if gateway.configure() and supervisor.process("gateway").runs:
+        supervisor.signal_process("gateway", "HUP")
+    with step(f"Gateway on {profile.public.url if profile.public else profile.url}"):
+        supervisor.start_process("gateway")
+        supervisor.wait("gateway", lambda: listens("127.0.0.1", gateway.port))

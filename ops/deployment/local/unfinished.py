@@ -1,0 +1,49 @@
+"""Read and write the note file that records a restore while it is in progress.
+
+The file holds the target time, the path of the old data folder, and the recent changes (such as
+erasures) that the restore must not undo.
+"""
+
+import json
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from ops.deployment.local.profile import Profile
+from ops.servers import private
+from ops.shared.errors import OperatorError
+
+
+def note(profile: Profile) -> Path:
+    """Return the path of the note file, which exists only while a restore is unfinished."""
+    return profile.servers / "backup" / "restore.json"
+
+
+def write_note(
+    profile: Profile, moment: datetime | None, old: Path | None, kept: dict[str, Any]
+) -> None:
+    """Write the note file atomically. Call this before moving any data.
+
+    Only the file's owner can read it, because it holds personal data.
+    """
+    to = moment.isoformat() if moment else "latest"
+    text = json.dumps({"to": to, "old": str(old) if old else None, "kept": kept})
+    private.write(note(profile), text)
+
+
+def read_note(profile: Profile) -> dict[str, Any]:
+    """Return the note file's target time (`to`), old data folder (`old`) and changes (`kept`)."""
+    return dict(json.loads(note(profile).read_text()))
+
+
+def refuse_unfinished(profile: Profile) -> None:
+    """Raise OperatorError if a restore was interrupted.
+
+    The platform must not start then, because the restore may have brought back people who were
+    erased.
+    """
+    if note(profile).exists():
+        to = read_note(profile)["to"]
+        raise OperatorError(
+            f"a restore was cut off. Run it again: saferoute restore --to {to} --yes"
+        )

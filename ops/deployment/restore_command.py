@@ -1,0 +1,115 @@
+"""`saferoute restore --to`: point-in-time recovery of the whole database."""
+
+import shlex
+from datetime import UTC, datetime
+from typing import Annotated
+
+import psycopg
+import typer
+
+from common.settings import settings
+from ops.database.backups import pgbackrest, recovery
+from ops.database.backups.pgbackrest import STANZA
+from ops.database.backups.recovery import EXAMPLE, Way
+from ops.deployment import target
+from ops.deployment.local import recovery as local_recovery
+from ops.deployment.local.profile import find_profile
+from ops.shared import console, upkeep
+from ops.shared.errors import OperatorError
+
+_LOST = """
+select t.what, t.number
+from (
+    select 'walks' as what, count(*) as number from core.journeys where started_at > %(moment)s
+    union all select 'alerts', count(*) from core.alerts where raised_at > %(moment)s
+        and user_id is distinct from core.self_test_user()
+    union all select 'accounts', count(*) from core.users where created_at > %(moment)s
+    union all select 'contacts', count(*) from core.contacts where added_at > %(moment)s
+        and user_id <> core.self_test_user()
+) as t where t.number > 0
+"""
+
+
+def restore(
+    to: Annotated[
+        str | None,
+        typer.Option(
+            metavar="TIME",
+            help=f"The time with its zone, such as {EXAMPLE}, or `latest` for all archived WAL.",
+        ),
+    ] = None,
+    yes: Annotated[
+        bool, typer.Option("--yes", help="Restore. Without it, only show the plan.")
+    ] = False,
+    discard_old: Annotated[
+        bool,
+        typer.Option("--discard-old", help="Delete the old data that earlier restores have kept."),
+    ] = False,
+) -> None:
+    """Restore the whole database to a point in time. Without --yes, only show the plan.
+
+    Everything written after that time is lost, with these exceptions: erased people are erased
+    again, contacts who declined stay declined, and revoked keys and links stay revoked. The
+    platform is down during the restore. The old data are kept until you run this command with
+    --discard-old. If a restore is interrupted, run it again.
+
+    To bring back a single archived time partition, use `saferoute partitions restore` instead.
+    """
+    if discard_old:
+        if to is not None:
+            raise OperatorError(
+                "use --discard-old without --to, once you have looked at what was restored"
+            )
+        local_recovery.discard(find_profile(), yes=yes)
+        return
+    if to is None:
+        raise OperatorError(f"--to says the moment, as in --to {EXAMPLE}")
+    way = recovery.find_way(pgbackrest.open_repository(), recovery.parse(to, datetime.now(UTC)))
+    if target.current().kind not in (target.Kind.LOCAL, target.Kind.SERVER):
+        _show(way, "yours to keep")
+        _show_command(way)
+        if yes:
+            raise OperatorError(
+                "this is a cluster: Patroni is stopped on all its hosts first, and this command is "
+                "one of the steps of docs/how-to/back-up-and-restore.md; nothing was changed"
+            )
+        return
+    profile = find_profile()
+    local_recovery.check(profile, way)
+    _show(way, f"kept as {local_recovery.place_for_old(profile).name}")
+    if not yes:
+        typer.echo("Nothing was changed: --yes does it.")
+        return
+    local_recovery.restore(profile, way)
+
+
+def _show(way: Way, old: str) -> None:
+    backup = way.backup
+    until = f"{way.archived_until:%Y-%m-%d %H:%M:%S}" if way.archived_until else "never"
+    facts = {
+        "to": f"{way.moment:%Y-%m-%d %H:%M:%S.%f} UTC" if way.moment else "all that is archived",
+        "from backup": f"{backup.label} ({backup.kind}), {backup.database_bytes / 1e6:,.1f} MB",
+        "with WAL": f"of timeline {way.timeline}, from {backup.first_segment}, until {until}",
+        "is lost": _lost(way.moment) if way.moment else "what was not archived",
+        "old data": f"are {old}",
+    }
+    console.show([{"": key, "is": value} for key, value in facts.items()], as_json=False)
+
+
+def _show_command(way: Way) -> None:
+    """Print the pgBackRest command with which the operator restores a server of an HA cluster."""
+    config = settings().backup_config
+    words = ["pgbackrest", f"--config={config}", f"--stanza={STANZA}", "restore", *way.options]
+    typer.echo(shlex.join(words))
+
+
+def _lost(moment: datetime) -> str:
+    """Describe the data written since `moment`, with counts if the database is reachable."""
+    try:
+        with upkeep.connect() as connection:
+            rows = connection.execute(_LOST, {"moment": moment}).fetchall()
+    except psycopg.Error:
+        return "all that was written since; the primary cannot be asked what"
+    return (
+        f"all that was written since: {', '.join(f'{n:,} {what}' for what, n in rows) or 'little'}"
+    )

@@ -1,0 +1,67 @@
+"""`saferoute roll`: restart the processes of the selected installation without downtime."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Annotated
+
+import typer
+from rich.console import Console
+
+from ops.deployment import target
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import inventory, members
+from ops.deployment.local import startup
+from ops.deployment.local.profile import find_profile
+from ops.servers import roll as rolling
+from ops.servers.roll import Kind, Member
+from ops.shared.errors import OperatorError
+
+_progress = Console(stderr=True, highlight=False, soft_wrap=True)
+
+
+def roll(
+    only: Annotated[Kind | None, typer.Option(help="Only processes of this kind.")] = None,
+) -> None:
+    """Restart the running processes one after another.
+
+    Use it after a new release or a changed setting, to replace the API, live gateways and workers
+    without downtime. In the local profile and the simulated cluster it replaces all of them. On a
+    real host it replaces only that host's processes.
+
+    Each process finishes its requests before it exits. The command waits until the replacement is
+    ready before it restarts the next process. If a replacement does not become ready, the command
+    stops, and the remaining processes keep running.
+    """
+    with _locked_members() as (found, others):
+        wanted = [member for member in found if only in (None, member.kind)]
+        rolling.roll(wanted, lambda text: _progress.print(f"[green]✓[/] {text}"), others)
+
+
+@contextmanager
+def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
+    """Yield two lists: the processes to restart, and the equivalent processes on other hosts.
+
+    The second list is empty unless this machine is a host of a real cluster. A local installation
+    or a simulated cluster is locked against other commands until the `with` block ends.
+    """
+    platform = target.current()
+    match platform.kind:
+        case target.Kind.HOST:
+            yield members.of_this_host(inventory.read(target.INVENTORY))
+        case target.Kind.CLUSTER:
+            simulated = clusters.of(inventory.DEFAULT)
+            if not simulated.is_up:
+                raise OperatorError("the simulated cluster does not run: `make ha-up`")
+            with clusters.held(simulated):
+                yield members.of_cluster(simulated), []
+        case target.Kind.LOCAL | target.Kind.SERVER:
+            profile = find_profile()
+            with profile.lock():
+                if not profile.supervisor.runs:
+                    raise OperatorError("the local profile does not run: `saferoute stack up`")
+                yield startup.members(profile), []
+        case None:
+            raise OperatorError(
+                f"no process on this machine belongs to {platform}: run `saferoute roll` on each "
+                "of its hosts, or `saferoute stack up` for a local profile"
+            )

@@ -1,0 +1,117 @@
+"""`saferoute run`: run one service or all services in the foreground, for containers
+and systemd.
+"""
+
+import os
+import sys
+from dataclasses import replace
+from enum import StrEnum
+from typing import Annotated, NoReturn
+
+import typer
+
+from common.settings import environment_file, settings
+from ops.database.backups.destination import Destination
+from ops.deployment import stack_command as stack
+from ops.deployment.local import environment, foreground, public, service, startup
+from ops.deployment.local.profile import GATEWAY_HOST, Profile, gateway_of, open_profile
+from ops.servers.processes import connected, processes
+from ops.shared.errors import OperatorError
+
+
+class Program(StrEnum):
+    """The programs that `run` accepts."""
+
+    API = "api"
+    LIVE = "live"
+    ROUTING = "routing"
+    WORKER = "worker"
+    ALL = "all"
+
+
+class Queue(StrEnum):
+    """The worker queues, and the scheduler `beat`."""
+
+    ALARM = "alarm"
+    DEFAULT = "default"
+    BULK = "bulk"
+    BEAT = "beat"
+
+
+def run(
+    program: Annotated[Program, typer.Argument(help="The program.")],
+    queue: Annotated[Queue | None, typer.Argument(help="For `worker`: its queue.")] = None,
+    listen: Annotated[
+        str | None,
+        typer.Option(metavar="ADDRESS", help="The IPv4 address to listen on, such as 0.0.0.0."),
+    ] = None,
+    behind_proxy: Annotated[
+        str | None,
+        typer.Option(
+            metavar="ADDRESS",
+            help="For `all` on your own database: the proxies whose X-Forwarded-For names the "
+            "client, as addresses or networks with commas.",
+        ),
+    ] = None,
+) -> None:
+    """Run one program, or all, in the foreground until SIGTERM.
+
+    If the settings were written by `saferoute install`, `all` runs the API, the live gateway, the
+    route engine, the workers and nginx, and uses your own PostgreSQL and Redis. Otherwise `all`
+    runs the whole local profile, including PostgreSQL and Redis.
+    """
+    if (program is Program.WORKER) != (queue is not None):
+        raise OperatorError(f"`worker`, and only `worker`, takes a queue: {', '.join(Queue)}")
+    if program is not Program.ALL:
+        if behind_proxy:
+            raise OperatorError("without nginx, name your proxy in SAFEROUTE_TRUSTED_PROXIES")
+        if listen:
+            address = public.checked_address(listen)
+            os.environ.update(SAFEROUTE_API_HOST=address, SAFEROUTE_LIVE_HOST=address)
+        module = "api.live" if program is Program.LIVE else program.value
+        command = [sys.executable, "-m", module, *([queue.value] if queue else [])]
+        os.execv(command[0], command)  # noqa: S606
+    known = environment.read(environment_file())
+    if listen:
+        known[GATEWAY_HOST] = public.checked_address(listen)
+    if "SAFEROUTE_SERVERS" not in known and settings().authenticator_password is not None:
+        _run_programs(known.get(GATEWAY_HOST), behind_proxy)
+    if behind_proxy:
+        raise OperatorError("a profile gets its proxy from `saferoute stack up --behind-proxy`")
+    _run_profile(known.get(GATEWAY_HOST))
+
+
+def _run_profile(listen: str | None) -> NoReturn:
+    service.continue_as_user()
+    file = environment_file()
+    # Set the settings file explicitly, so that `stack up` does not select another installation on
+    # this machine.
+    os.environ["SAFEROUTE_ENV_FILE"] = str(file)
+    profile = open_profile()
+    if listen:
+        environment.write(file, {**environment.read(file), GATEWAY_HOST: listen})
+        profile = open_profile()
+    foreground.serve(profile, profile.variables, startup.boot if service.is_meant() else stack.up)
+
+
+def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
+    """Supervise our programs and nginx, using the operator's own PostgreSQL and Redis."""
+    values, folder = settings(), environment_file().with_name("run")
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        raise OperatorError(f"{folder} is needed for logs: {error.strerror}") from error
+    ours = processes(values, is_small=True)
+    gateway = gateway_of(folder, ours, f"{listen or '127.0.0.1'}:{values.gateway_port}")
+    if proxies:
+        gateway = public.behind(gateway, public.checked_proxies(proxies))
+        gateway = replace(gateway, public_scheme=(values.public_url or "").partition(":")[0])
+    profile = Profile(folder, folder, (), None, (), gateway, ours, None, Destination())
+    variables = {
+        "SAFEROUTE_ENV_FILE": str(environment_file()),
+        "SAFEROUTE_API_HOST": "127.0.0.1",
+        "SAFEROUTE_LIVE_HOST": "127.0.0.1",
+        "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
+        "SAFEROUTE_API_PROCESSES": str(max(values.api_processes, connected(is_small=True))),
+    }
+    foreground.serve(profile, variables, lambda: startup.start_services(profile, False))

@@ -1,0 +1,366 @@
+"""`saferoute stack`: the platform on one machine, for trying it or as a public server."""
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from typing import Annotated, Any
+
+import psycopg
+import typer
+from rich.console import Console
+from typer.core import TyperCommand
+
+from common.places import FILES, IS_CLONE
+from common.settings import environment_file, settings
+from ops.database.backups import archiving, pgbackrest
+from ops.database.backups import health as backup_health
+from ops.database.backups.recovery import find_way
+from ops.database.partitions import health
+from ops.deployment import checklist
+from ops.deployment.local import (
+    backups,
+    certificates,
+    choices,
+    databases,
+    first_city,
+    interruptions,
+    recovery,
+    route_engine,
+    service,
+    startup,
+    unfinished,
+)
+from ops.deployment.local import logs as stack_logs
+from ops.deployment.local import public as publishing
+from ops.deployment.local import status as stack_status
+from ops.deployment.local.profile import Profile, find_profile
+from ops.loading import first_route
+from ops.loading.first_route import City
+from ops.shared import settings_file
+from ops.shared.errors import OperatorError
+from ops.shared.progress import step
+
+app = typer.Typer(
+    help="The platform on this machine: the local profile, or a public server.",
+    no_args_is_help=True,
+)
+_progress = Console(stderr=True, highlight=False, soft_wrap=True)
+_ACCESS_LOGS = 14
+"""Days for which a public server keeps its access log."""
+Restart = Annotated[
+    bool | None,
+    typer.Option(
+        "--restart/--no-restart",
+        help="Allow or put off a restart that interrupts the service. Default: ask. Without a "
+        "terminal, it is put off while an alert is open or a walk is watched.",
+    ),
+]
+
+
+class _Up(TyperCommand):
+    """The `up` command, extended to accept --behind-proxy without a value.
+
+    Typer has no optional values, so the default 127.0.0.1 is filled in before parsing.
+    """
+
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        is_alone = [following.startswith("-") for following in [*args[1:], "-"]]
+        completed = [
+            f"{word}=127.0.0.1" if word == "--behind-proxy" and alone else word
+            for word, alone in zip(args, is_alone, strict=False)
+        ]
+        return super().parse_args(ctx, completed)
+
+
+def _server(text: str, metavar: str) -> Any:
+    return typer.Option(help=text, metavar=metavar, rich_help_panel="A public server")
+
+
+def _switch(name: str, text: str) -> Any:
+    return typer.Option(name, help=text, rich_help_panel="A public server")
+
+
+def _backups(text: str, metavar: str) -> Any:
+    return typer.Option(help=text, metavar=metavar, rich_help_panel="Backups")
+
+
+@app.command(cls=_Up)
+def up(
+    osm: Annotated[Path | None, typer.Option(help="Load this map (PBF).")] = None,
+    crime: Annotated[Path | None, typer.Option(help="Load these crimes (CSV).")] = None,
+    city: Annotated[
+        str | None,
+        typer.Option(
+            help="The city's name. Default: the map file's name. Without --osm, a city that is "
+            "not there yet is downloaded."
+        ),
+    ] = None,
+    public: Annotated[
+        str | None,
+        _server(
+            "Serve everybody at this address, as a systemd service. By default the certificate "
+            "comes from Let's Encrypt, and you accept its terms.",
+            "https://DOMAIN",
+        ),
+    ] = None,
+    certificate: Annotated[
+        Path | None, _server("Use fullchain.pem and privkey.pem of this folder.", "FOLDER")
+    ] = None,
+    behind_proxy: Annotated[
+        str | None,
+        _server(
+            "Your own proxy serves HTTPS, and its X-Forwarded-For names the client. Give its "
+            "addresses or networks, with commas, unless it runs on this machine.",
+            "[ADDRESS]",
+        ),
+    ] = None,
+    acme_url: Annotated[str | None, _server("Directory of another ACME authority.", "URL")] = None,
+    acme_email: Annotated[str | None, _server("Your contact for the authority.", "EMAIL")] = None,
+    acme_ca: Annotated[
+        Path | None, _server("Root certificate of a private authority's directory.", "FILE")
+    ] = None,
+    full_size: Annotated[
+        bool, _switch("--full-size", "Give a new server two standbys and a Redis Cluster.")
+    ] = False,
+    analysts: Annotated[bool, _switch("--analysts", "Give analysts their own standby.")] = False,
+    backup_to: Annotated[
+        str | None,
+        _backups("s3://BUCKET/PATH, ssh://USER@HOST/PATH, a mounted folder, or `local`.", "PLACE"),
+    ] = None,
+    s3_endpoint: Annotated[
+        str | None,
+        _backups(
+            "The S3 service. Its keys are read from PGBACKREST_REPO1_S3_KEY and "
+            "PGBACKREST_REPO1_S3_KEY_SECRET.",
+            "HOST",
+        ),
+    ] = None,
+    s3_region: Annotated[str | None, _backups("Its region, if not us-east-1.", "REGION")] = None,
+    backup_ssh_key: Annotated[
+        Path | None, _backups("Private key that the other machine accepts.", "FILE")
+    ] = None,
+    from_backup: Annotated[
+        Path | None,
+        _backups("Replace a lost server: take its saferoute.env, and restore its data.", "FILE"),
+    ] = None,
+    restart: Restart = None,
+    settings_only: Annotated[bool, typer.Option(hidden=True)] = False,
+) -> None:
+    """Start the local profile, or a public server with --public.
+
+    The local profile is an installation on this machine for trials and development. It loads a demo
+    city if it has no city, and shows a sample walk. Running programs are replaced one at a time
+    if their code or settings have changed, and options are saved for later runs.
+    """
+    wish = first_city.Wish(osm, crime, city)
+    site = publishing.Options(public, certificate, behind_proxy, acme_url, acme_email, acme_ca)
+    chosen = choices.Choices(
+        site, full_size, analysts, backup_to, s3_endpoint, s3_region, backup_ssh_key, from_backup
+    )
+    _select_platform(changes=True, makes_server=chosen.makes_server)
+    # Install missing Debian packages, except in a Git clone, where the Makefile does that.
+    if not IS_CLONE and not (service.is_meant() and os.geteuid()):
+        _add_debian_packages("server" if chosen.makes_server else "run")
+    if service.is_meant() and os.geteuid() == 0:
+        if backup_to and backup_to.startswith("/"):
+            service.refuse_hidden(Path(backup_to))
+        service.set_up([*sys.argv[1:], "--settings-only"], lambda: _may_restart_service(restart))
+        service.continue_as_user()
+    profile = choices.apply(chosen)
+    if settings_only:
+        return
+    if service.is_meant() and not profile.supervisor.runs:
+        raise OperatorError("the service does not run: start it with `sudo saferoute stack up`")
+    if not profile.servers.is_relative_to(profile.folder):
+        _progress.print(
+            f"The user postgres cannot reach {profile.folder}: its data are in {profile.servers}."
+        )
+    if from_backup and (not profile.primary.server.exists or unfinished.note(profile).exists()):
+        archiving.configure(profile.servers, profile.primary.server, profile.destination)
+        recovery.restore(profile, find_way(pgbackrest.open_repository(), None))
+    _report(profile, _start(profile, wish, restart))
+
+
+@app.command()
+def down() -> None:
+    """Stop everything, keeping the data. A public server starts again at the next boot."""
+    _select_platform(changes=True)
+    profile = find_profile()
+    if not profile.supervisor.runs:
+        _progress.print("Nothing runs.")
+        return
+    with profile.lock():
+        _stop(profile)
+
+
+@app.command()
+def status() -> None:
+    """Show the running programs, their addresses and each standby's lag.
+
+    Exits with 1 if something is down.
+    """
+    _select_platform(changes=False)
+    if down := stack_status.show(find_profile()):
+        typer.echo(f"Down: {', '.join(down)}. `saferoute stack up` starts what is stopped.")
+        raise typer.Exit(1)
+
+
+@app.command()
+def logs(
+    name: Annotated[
+        str | None,
+        typer.Argument(help="A program, such as `api-1`, or a kind, such as `api`. Default: all."),
+    ] = None,
+    lines: Annotated[int, typer.Option(min=0, help="How many lines of each log.")] = 30,
+    follow: Annotated[
+        bool, typer.Option("--follow", "-f", help="Keep showing new lines, until Ctrl-C.")
+    ] = False,
+) -> None:
+    """Show the last lines of one program's log, or of every log."""
+    _select_platform(changes=False)
+    service.continue_as_user()
+    stack_logs.show(find_profile(), name, lines, follow=follow)
+
+
+@app.command()
+def daily() -> None:
+    """Renew a public server's certificate if it expires soon, and rotate its access log.
+
+    The systemd timer saferoute-daily runs this command.
+    """
+    _select_platform(changes=True)
+    service.continue_as_user()
+    profile = find_profile()
+    log = profile.gateway.access_log
+    if log.exists() and log.stat().st_size:
+        for age in range(_ACCESS_LOGS - 1, -1, -1):
+            if (older := log.with_name(f"{log.name}.{age}") if age else log).exists():
+                older.replace(log.with_name(f"{log.name}.{age + 1}"))
+        if profile.supervisor.runs and profile.supervisor.process("gateway").runs:
+            profile.supervisor.signal_process("gateway", "USR1")
+    certificates.provide(profile, renew=True)
+
+
+@app.command()
+def clean(
+    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+) -> None:
+    """Stop the installation and delete all its data.
+
+    Its logs, passwords and systemd units are deleted too. Backups that are stored outside its
+    folders are kept.
+    """
+    _select_platform(changes=True)
+    profile = find_profile()
+    if not yes:
+        whose = f"the public server {profile.public.url}, " if profile.public else ""
+        typer.confirm(
+            f"Delete {whose}{profile.folder} and {profile.servers}?", abort=True, err=True
+        )
+    with profile.lock():
+        if profile.supervisor.runs:
+            _stop(profile)
+        with step("Deleting the data"):
+            if service.is_meant():
+                service.remove()
+            # Delete the settings file last, because it records where the other files are.
+            shutil.rmtree(profile.servers, ignore_errors=True)
+            shutil.rmtree(profile.folder)
+
+
+def _select_platform(*, changes: bool, makes_server: bool = False) -> None:
+    """Switch to the public server's settings file if that server exists or is being created.
+
+    Do nothing if --on or SAFEROUTE_ENV_FILE already names a file. `changes` is true for a command
+    that modifies the installation. Such a command is refused if this machine has both a development
+    installation and a public server, because it could mean either.
+    """
+    if "SAFEROUTE_ENV_FILE" in os.environ or not (makes_server or service.SETTINGS.exists()):
+        return
+    trial = environment_file()
+    if trial.exists() and makes_server:
+        _progress.print(
+            f"The local profile in {trial.parent} is separate, and its data are not moved. "
+            "`saferoute --on local stack clean` deletes it."
+        )
+    elif trial.exists():
+        if changes:
+            raise OperatorError(
+                "the local profile and a public server are on this machine: say which one is "
+                "meant, by --on local or --on server right after `saferoute`"
+            )
+        _progress.print("Acting on the public server; for the local profile: --on local")
+    if changes and not makes_server and service.runs_other_code():
+        raise OperatorError(
+            "this machine's public server runs another clone's code: use that clone, or name the "
+            "server with `saferoute --on server`"
+        )
+    if os.geteuid() != 0 and not os.access(service.SETTINGS, os.R_OK):
+        raise OperatorError("a public server is a service of this machine: use sudo")
+    settings_file.read_from(service.SETTINGS)
+
+
+def _start(profile: Profile, wish: first_city.Wish, restart: bool | None) -> City | None:
+    """Start all programs and load the requested files. Return the city for the sample walk."""
+    with profile.lock():
+        unfinished.refuse_unfinished(profile)
+        startup.start_or_update(profile, restart)
+        demo_folder = None if _is_public(profile) else profile.folder / "demo"
+        city = first_city.load(settings().owner_conninfo, wish, demo_folder)
+        databases.wait_for_replay(profile)
+        if city:
+            route_engine.wait_for_streets(profile)
+        backups.make_first(profile)
+    return city
+
+
+def _may_restart_service(restart: bool | None) -> bool:
+    settings.cache_clear()  # Another process has just written the settings.
+    what = f"The unit {service.UNIT} has changed, so everything must restart, and calls will fail."
+    if interruptions.is_allowed(find_profile(), what, restart):
+        return True
+    _progress.print(f"The old unit stays. At a quiet moment, run `{interruptions.RESTART_NOW}`.")
+    return False
+
+
+def _report(profile: Profile, city: City | None) -> None:
+    stack_status.show(profile)
+    typer.echo(health.summary())
+    typer.echo(backup_health.summary())
+    url = settings().public_url or profile.url
+    if city:
+        try:
+            first_route.show(url, *first_route.ask(profile.url, settings().owner_conninfo, city))
+        except (OperatorError, psycopg.Error) as error:
+            typer.echo(f"\nThe platform is up, but shows no sample walk: {error}")
+    typer.echo(f"\nConsole: {url}/walk")
+    if _is_public(profile):
+        typer.echo("\nBefore people rely on it (saferoute check):")
+        checklist.show([each for each in checklist.findings() if each.level != "ok"])
+    else:
+        typer.echo(
+            "Analysts: docs/how-to/draw-the-city-as-an-analyst.md has a connection "
+            "and a first query"
+        )
+
+
+def _is_public(profile: Profile) -> bool:
+    return profile.public is not None or publishing.is_reached_by_others(settings().public_url)
+
+
+def _add_debian_packages(target: str) -> None:
+    """Install the missing Debian packages. Prints nothing if all are present."""
+    script = FILES / "deploy" / "local" / "packages.sh"
+    if subprocess.run(["bash", script, target], check=False).returncode:
+        raise OperatorError("programs that the platform needs are missing; nothing was started")
+
+
+def _stop(profile: Profile) -> None:
+    with step("Stopping the gateway and all that is behind it"):
+        profile.supervisor.stop_process("gateway")
+        if service.is_meant():
+            service.stop()
+        if profile.supervisor.runs:
+            profile.supervisor.stop(at_once=[process.name for process in profile.processes])

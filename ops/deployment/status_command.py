@@ -1,0 +1,57 @@
+"""`saferoute status`: show which programs of the selected platform are running."""
+
+import typer
+
+from common.settings import environment_file, settings
+from ops.deployment import stack_command as stack
+from ops.deployment import target
+from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import inventory, members
+from ops.servers.roll import Member
+from ops.servers.supervision import Supervisor
+from ops.servers.systemd import Systemd
+from ops.shared import console, logins
+
+
+def status() -> None:
+    """Show which programs are running, and exit with 1 if one is down.
+
+    For the local profile and a public server, this is `saferoute stack status`. `saferoute check`
+    looks deeper.
+    """
+    match target.current().kind:
+        case target.Kind.LOCAL | target.Kind.SERVER:
+            stack.status()
+            return
+        case target.Kind.HOST:
+            mine, others = members.of_this_host(inventory.read(target.INVENTORY))
+            states = {member.name: member.is_ready() for member in (*mine, *others)}
+        case target.Kind.CLUSTER:
+            found = members.of_cluster(clusters.of(inventory.DEFAULT))
+            states = {member.name: _is_ready(member) for member in found}
+        case None:
+            states = _programs_here()
+    states = {"PostgreSQL's primary": logins.answers(settings().owner_conninfo), **states}
+    rows = [{"program": name, "state": "up" if is_up else "down"} for name, is_up in states.items()]
+    console.show(rows, False)
+    if len(states) == 1:
+        typer.echo("No program of this platform is installed here: run this command on its hosts.")
+    if not all(states.values()):
+        raise typer.Exit(1)
+
+
+def _is_ready(member: Member) -> bool:
+    try:
+        return member.is_ready()
+    except OSError:  # The simulated host is off, so its supervisord does not answer.
+        return False
+
+
+def _programs_here() -> dict[str, bool]:
+    """Return whether each program that serves your own database from this machine is running."""
+    supervisor = Supervisor(environment_file().with_name("run"))
+    if supervisor.configuration is None:
+        return {name: Systemd().is_working(name) for name in Systemd().enabled()}
+    if not supervisor.runs:
+        return {"saferoute run all": False}
+    return {each.name: supervisor.is_working(each.name) for each in supervisor.processes()}

@@ -1,0 +1,1 @@
+"""Load cities: their streets, places and crimes, from files or from feeds."""

@@ -1,0 +1,118 @@
+"""Read crime files: text, workbooks and GIS files, compressed or not."""
+
+import bz2
+import gzip
+import hashlib
+import lzma
+import zipfile
+import zlib
+from collections.abc import Generator, Iterator, Sequence
+from contextlib import closing
+from itertools import chain, islice
+from pathlib import Path
+from typing import IO, BinaryIO, cast
+
+from ops.loading.crimes import kinds, layers
+from ops.loading.crimes import text as crime_text
+from ops.loading.crimes import workbooks as crime_workbooks
+from ops.loading.crimes.formats import FileError, Format, UnknownFormatError, choose
+from ops.loading.crimes.tables import LOOKED_AT, Row, find_header, table
+
+Source = layers.Source
+
+_PACKED = ((b"\x1f\x8b", gzip.open), (b"BZh", bz2.open), (b"\xfd7zXZ\0", lzma.open))
+_BROKEN = (EOFError, zlib.error, lzma.LZMAError, gzip.BadGzipFile, zipfile.BadZipFile)
+
+
+def size(path: Source) -> int:
+    """Return the size in bytes of a file, or the extracted size of a ZIP member."""
+    return path.stat().st_size if isinstance(path, Path) else path.root.getinfo(path.at).file_size
+
+
+def most_unpacked(packed: int) -> int:
+    """Return how many bytes a compressed file of `packed` bytes is allowed to expand to.
+
+    The limit is 200 times the compressed size, but at least 50 MB. It stops decompression bombs and
+    leaves room for real tables, which expand up to 30 times.
+    """
+    return max(50_000_000, 200 * packed)
+
+
+def digest(path: Source) -> str:
+    """Return the SHA-256 of the file. For a shapefile, it covers the companion files too."""
+    found = hashlib.sha256()
+    try:
+        for part in (path, *(other for _, other in sorted(layers.companions(path).items()))):
+            with part.open("rb") as stream:
+                while block := stream.read(1 << 20):
+                    found.update(block)
+    except _BROKEN as error:
+        raise FileError(f"{path.name} is cut off or damaged: {error}") from error
+    return found.hexdigest()
+
+
+def rows(
+    path: Source,
+    stream: IO[bytes],
+    formats: Sequence[Format],
+    decoding: crime_text.Decoding | None = None,
+) -> Generator[Row, None, None]:
+    """Yield the header and then each row, as (line number, fields).
+
+    A row that spans several lines has the number of its last line. Titles and blank rows are
+    skipped; see `tables.table`. Raises FileError if the file is not a table, has no header that
+    matches one of `formats`, or is truncated.
+    """
+    most = most_unpacked(size(path))
+    try:
+        plain = _unpacked(stream)
+        decoding = decoding or crime_text.Decoding()
+        kind = layers.kind_of(plain.read(kinds.HEAD))
+        plain.seek(0)
+        if kind:
+            with closing(layers.rows(path, plain, kind, most, decoding)) as features:
+                yield from table(features, formats)
+        elif crime_workbooks.is_workbook(plain, most):
+            found = table(_sheet(plain, formats), formats)
+            line, header = next(found)
+            yield line, header
+            time = choose(formats, header).positions(header)["time"] - 1
+            yield from crime_workbooks.without_half_dates(found, time)
+        else:
+            yield from table(crime_text.rows(plain, formats, most, decoding), formats)
+    except UnknownFormatError as error:
+        error.args = (f"{path.name} {error}",)
+        raise
+    except FileError as error:
+        raise FileError(f"{path.name} {error}") from error
+    except _BROKEN as error:
+        raise FileError(f"{path.name} is cut off or damaged: {error}") from error
+
+
+def _unpacked(stream: IO[bytes]) -> IO[bytes]:
+    head = stream.read(6)
+    stream.seek(0)
+    for magic, unpack in _PACKED:
+        if head.startswith(magic):
+            return cast("IO[bytes]", unpack(cast("BinaryIO", stream)))
+    return stream
+
+
+def _sheet(stream: IO[bytes], formats: Sequence[Format]) -> Iterator[Row]:
+    """Return the rows of the workbook's sheet whose header matches one of `formats`.
+
+    If no sheet matches, use the sheet with the most filled cells in its first rows. If several
+    match, raise FileError.
+    """
+    fullest: Iterator[Row] = iter(())
+    most_cells = 0
+    found = {}
+    for name, sheet in crime_workbooks.sheets(stream):
+        top = list(islice(sheet, LOOKED_AT))
+        if (cells := sum(bool(cell) for _, row in top for cell in row)) > most_cells:
+            fullest, most_cells = chain(top, sheet), cells
+        if find_header(top, formats) is not None:
+            found[name] = chain(top, sheet)
+    if len(found) > 1:
+        raise FileError(f"has the header on several sheets ({', '.join(found)}): save each as CSV")
+    return next(iter(found.values()), fullest)

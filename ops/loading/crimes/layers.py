@@ -1,0 +1,185 @@
+"""Read the points of GeoJSON files, shapefiles and GeoPackages as rows of text, with GDAL."""
+
+import re
+import tempfile
+import warnings
+import zipfile
+from collections.abc import Generator, Iterator
+from contextlib import contextmanager
+from decimal import Decimal
+from pathlib import Path
+from typing import IO, Any, cast
+
+from ops.loading.crimes.formats import FileError, plain
+from ops.loading.crimes.tables import Row
+from ops.loading.crimes.text import Decoding
+from ops.shared import optional
+
+Source = Path | zipfile.Path
+"""A file, or a member of a ZIP archive."""
+
+GEOJSON, SHAPEFILE, GEOPACKAGE = ".geojson", ".shp", ".gpkg"
+_POSITION = ["x", "y"]
+_SHAPEFILE_PARTS = (".shx", ".dbf", ".prj", ".cpg")
+_GEOJSON = re.compile(rb'(\xef\xbb\xbf)?\s*\{.*"(FeatureCollection"|features"\s*:)', re.DOTALL)
+_BATCH_ROWS = 5000
+_ENDS = 4096
+"""The number of bytes at each end of a GeoJSON file that are searched for marks of paging."""
+
+
+def kind_of(head: bytes) -> str | None:
+    """Detect GeoJSON, a shapefile or a GeoPackage from a file's first bytes, or return None."""
+    if head.startswith(b"\x00\x00\x27\x0a"):
+        return SHAPEFILE
+    if head.startswith(b"SQLite format 3") and head.startswith(b"GP", 68):
+        return GEOPACKAGE
+    # Exclude ArcGIS JSON, which also has "features" but is not GeoJSON.
+    return GEOJSON if _GEOJSON.match(head) and b'"esri' not in head else None
+
+
+def companions(path: Source) -> dict[str, Source]:
+    """Return the files that accompany a .shp file (.dbf, .shx, ...), keyed by suffix.
+
+    The result is empty for any other kind of file.
+    """
+    if path.suffix.lower() != SHAPEFILE:
+        return {}
+    folder = cast("Source", path.parent)
+    return {
+        other.suffix.lower(): other
+        for other in folder.iterdir()
+        if other.stem == path.stem and other.suffix.lower() in _SHAPEFILE_PARTS
+    }
+
+
+def rows(
+    path: Source, stream: IO[bytes], kind: str, most: int, decoding: Decoding
+) -> Generator[Row, None, None]:
+    """Yield a header row and then one row per feature, each as (feature number, fields).
+
+    `stream` is the decompressed file. The columns x and y hold the feature's point, in degrees if
+    the file states its coordinate system. They are empty for lines and polygons. Raises FileError
+    if the file cannot be read.
+    """
+    with optional.imports():
+        from pyogrio import errors
+    if kind == SHAPEFILE and (missing := {".shx", ".dbf"} - companions(path).keys()):
+        raise FileError(f"is a shapefile without its {' and '.join(sorted(missing))} beside it")
+    is_assumed = kind == SHAPEFILE and not decoding.encoding and ".cpg" not in companions(path)
+    with _copied(path, stream, kind, most) as copy:
+        if kind == GEOJSON and _is_one_page(copy):
+            raise FileError(
+                "says that it holds only a part of the portal's rows: download it with "
+                "`saferoute feeds add`"
+            )
+        try:
+            for number, fields in _features(copy, kind, decoding.encoding):
+                if is_assumed and (odd := [text for text in fields if not text.isascii()]):
+                    decoding.assumed = (
+                        f"No .cpg file names the encoding: feature {number} has {odd[0][:60]!r}. "
+                        "If that is misspelt, import it again with --encoding"
+                    )
+                    is_assumed = False
+                yield number, fields
+        except UnicodeDecodeError as error:
+            raise FileError(
+                "has text that is not UTF-8: name its encoding, such as --encoding windows-1252"
+            ) from error
+        except (errors.DataSourceError, errors.DataLayerError, OSError) as error:
+            cause = str(error).replace(str(copy), path.name).partition(";")[0]
+            raise FileError(f"is cut off or damaged: {' '.join(cause.split())}") from error
+
+
+def _is_one_page(path: Path) -> bool:
+    """Return whether a GeoJSON file has the mark that ArcGIS or an OGC server puts on a page."""
+    with path.open("rb") as file:
+        ends = file.read(_ENDS)
+        file.seek(max(0, path.stat().st_size - _ENDS))
+        ends += file.read()
+    counts = dict(re.findall(rb'"number(Matched|Returned)"\s*:\s*(\d+)', ends))
+    if len(counts) == 2 and int(counts[b"Returned"]) < int(counts[b"Matched"]):
+        return True
+    return re.search(rb'"exceededTransferLimit"\s*:\s*true', ends) is not None
+
+
+@contextmanager
+def _copied(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[Path]:
+    """Copy the file to a temporary folder, and yield the path of the copy.
+
+    GDAL needs the file on disk, decompressed and with the right suffix.
+    """
+    with tempfile.TemporaryDirectory(prefix="saferoute-") as folder:
+        copy = Path(folder, "crimes" + kind)
+        _copy(stream, copy, most)
+        for suffix, other in companions(path).items():
+            with other.open("rb") as part:
+                _copy(part, copy.with_suffix(suffix), None)
+        yield copy
+
+
+def _copy(stream: IO[bytes], target: Path, most: int | None) -> None:
+    with target.open("wb") as copy:
+        while block := stream.read(1 << 20):
+            copy.write(block)
+            if most is not None and copy.tell() > most:
+                raise FileError("holds too much for the size it is packed to: unpack it first")
+
+
+def _features(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
+    import pyogrio
+    import pyproj
+    import shapely
+
+    options: dict[str, Any] = {"datetime_as_string": True, "batch_size": _BATCH_ROWS}
+    dataset = str(path)
+    if kind == GEOJSON:
+        # Force the GeoJSON driver, because GDAL's other JSON drivers may open further files.
+        dataset = f"GeoJSON:{path}"
+        options["DATE_AS_STRING"] = "YES"
+    elif kind == SHAPEFILE:
+        options["encoding"] = encoding
+    else:
+        layers = [name for name, shape in pyogrio.list_layers(path) if _may_be_points(shape)]
+        if len(layers) != 1:
+            raise FileError(
+                f"has {len(layers)} layers of points ({', '.join(layers) or 'none'}): "
+                "export the one with the crimes"
+            )
+        options["layer"] = layers[0]
+    with (
+        warnings.catch_warnings(action="ignore"),
+        pyogrio.open_arrow(dataset, use_pyarrow=True, **options) as (layer, batches),
+    ):
+        geometry = layer["geometry_name"] or "wkb_geometry"
+        names = [name for name in batches.schema.names if name != geometry]
+        yield 0, _POSITION + [f"{n} (attribute)" if plain(n) in _POSITION else n for n in names]
+        to_degrees = None
+        if layer["crs"] and not pyproj.CRS(layer["crs"]).is_engineering:
+            to_degrees = pyproj.Transformer.from_crs(layer["crs"], 4326, always_xy=True)
+        number = 0
+        for batch in batches:
+            shapes = shapely.from_wkb(batch[geometry].to_pylist(), on_invalid="ignore")
+            # Treat a multipoint with one member as a point. Other shapes get NaN coordinates.
+            shapes[shapely.get_num_geometries(shapes) != 1] = None
+            points = shapely.get_geometry(shapes, 0)
+            points[shapely.is_empty(points)] = None
+            x, y = shapely.get_x(points), shapely.get_y(points)
+            if to_degrees:
+                x, y = (values.round(9) for values in to_degrees.transform(x, y))
+            columns = [x.tolist(), y.tolist(), *(batch[name].to_pylist() for name in names)]
+            for values in zip(*columns, strict=True):
+                number += 1
+                yield number, [_text(value) for value in values]
+
+
+def _may_be_points(shape: str | None) -> bool:
+    return shape is not None and ("Point" in shape or shape == "Unknown")
+
+
+def _text(value: object) -> str:
+    if isinstance(value, float):
+        number = Decimal(repr(value))
+        if not number.is_finite():
+            return ""
+        return str(int(value)) if value.is_integer() else f"{number:f}"
+    return "" if value is None else str(value).replace("\0", "")

@@ -1,0 +1,352 @@
+"""Load a crime file into the database.
+
+Python reads the file and identifies its columns. SQL interprets and validates the rows, and decides
+which are new, replaced or removed (`core.compare_crime_file`, `core.store_crime_file`).
+"""
+
+import json
+from collections import Counter
+from collections.abc import Sequence
+from concurrent.futures import wait
+from contextlib import closing
+from dataclasses import dataclass, field, replace
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import psycopg
+from psycopg.types.json import Json, Jsonb
+
+from ops.database import risk
+from ops.loading.crimes import files as crime_files
+from ops.loading.crimes import guessing
+from ops.loading.crimes.formats import (
+    FileError,
+    Format,
+    FormatName,
+    UnknownFormatError,
+    choose,
+    mapped,
+    wanted,
+)
+from ops.loading.crimes.layers import Source
+from ops.loading.crimes.text import Decoding
+from ops.loading.importing import importing, in_background
+from ops.shared import priority, upkeep
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar, progress
+
+REASONS = {
+    "fields": "more or fewer fields than the header",
+    "time": "no time that can be read",
+    "future": "later than tomorrow",
+    "position": "no position that can be read",
+    "outside": "more than 300 km from the city",
+    "pile": "on a point that stands for a secret or unknown place",
+}
+_PAGE_SIZES = (1000, 2000)
+"""The numbers of rows at which Socrata and ArcGIS end a download by default."""
+_SRID_HINT = (
+    ". If the coordinates are not degrees, add srid=EPSG-CODE to --map, "
+    "or leave out --map to have it guessed"
+)
+
+
+@dataclass(frozen=True)
+class Request:
+    """The operator's options for importing a crime file."""
+
+    city: str
+    format_name: FormatName = FormatName.AUTO
+    mapping: str | None = None
+    source: str | None = None
+    coverage: Path | None = None
+    time_zone: str | None = None
+    dry_run: bool = False
+    is_day_first: bool | None = None
+    """Whether dates put the day before the month. If None, the order is inferred from the dates in
+    the file.
+    """
+    encoding: str | None = None
+    keeps_piles: bool = False
+    is_counted: bool = False
+    """Whether the caller has checked that the file has all the rows of its publisher."""
+    refuses_upheaval: bool = False
+    """Whether to load nothing if the file would change many of the stored crimes."""
+
+
+@dataclass(frozen=True)
+class Summary:
+    """The outcome of importing a file, as `core.crime_import_summary` returns it."""
+
+    read: int
+    loaded: int
+    replaced: int
+    unchanged: int
+    removed: int
+    rejected: dict[str, int]
+    outside_the_streets: int
+    unknown_categories: dict[str, int]
+    coverage: list[dict[str, Any]]
+    examples: dict[str, dict[str, Any]] = field(default_factory=dict)
+    notes: list[str] = field(default_factory=list)
+    hours: list[int] = field(default_factory=list)
+    """The number of crimes in each of the 24 hours of the day, in the city's time zone."""
+    without_hour: int = 0
+    newest: str | None = None
+    """The date of the newest crime in the file, in ISO 8601."""
+    publisher: str | None = None
+    mapping: str | None = None
+    """The value of `--map`, as given or guessed. It is None for a known format."""
+
+    def reasons(self) -> Counter[str]:
+        """Count the rejected rows by reason.
+
+        Each key is the reason in words, followed by the first line that was rejected for it.
+        """
+        words: Counter[str] = Counter()
+        for reason, count in self.rejected.items():
+            first = self.examples.get(reason)
+            example = f" (line {first['line']}: {first['value']})" if first else ""
+            words[REASONS[reason] + example] = count
+        return words
+
+
+def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool = True) -> Summary:
+    """Load the file in one transaction, and then refresh the risk scores of streets.
+
+    A failure leaves the crimes unchanged, but any monthly partitions that were created for the file
+    remain, empty. A dry run writes nothing. Concurrent imports wait for each other. `conninfo` must
+    log in as the database owner. To load several files, pass `refreshes_risk=False` and refresh
+    once at the end. Raises OperatorError if nothing can be loaded.
+    """
+    prepare = partial(risk.prepare, city=request.city)
+    with importing(conninfo) as connection:
+        priority.give_way(connection)
+        preparing = None if request.dry_run else in_background(conninfo, prepare)
+        with connection.transaction(force_rollback=request.dry_run):
+            summary = _import(connection, conninfo, path, request)
+            if sum(summary.rejected.values()) == summary.read:
+                reasons = ", ".join(f"{why}: {n:,}" for why, n in summary.reasons().items())
+                is_misplaced = summary.rejected.keys() & {"position", "outside"}
+                hint = _SRID_HINT if is_misplaced and request.mapping else ""
+                raise FileError(f"{path.name} holds no row that can be loaded ({reasons}){hint}")
+        if preparing is not None:
+            # Ignore an error, because the refresh does any work that the preparation left undone.
+            with bar("Preparing the map"):
+                preparing.exception()
+            _refresh_statistics_and_risk(connection, conninfo, path.name, summary, refreshes_risk)
+    return summary
+
+
+def _analyze(connection: psycopg.Connection) -> None:
+    """Update the query planner's statistics of crimes.
+
+    Autovacuum never analyzes a partitioned table. Without statistics, searches for crimes scan
+    whole monthly partitions.
+    """
+    priority.give_way(connection)
+    # Use a tenth of the default sample size to save time, because ANALYZE samples every monthly
+    # partition separately.
+    connection.execute("set default_statistics_target = 10")
+    connection.execute("analyze core.crime_data")
+
+
+def _refresh_statistics_and_risk(
+    connection: psycopg.Connection, conninfo: str, name: str, summary: Summary, refreshes_risk: bool
+) -> None:
+    """Update the query planner's statistics and the risk scores of streets, at the same time."""
+    has_changed = summary.loaded + summary.replaced + summary.removed > 0
+    analyzing = in_background(conninfo, _analyze) if has_changed else None
+    try:
+        if refreshes_risk:
+            risk.refresh(connection)
+        with bar("Updating statistics"):
+            # The second session may have failed only because the server had no free connection.
+            if analyzing is not None and analyzing.exception():
+                _analyze(connection)
+    except psycopg.Error as error:
+        if analyzing is not None:
+            # Let ANALYZE finish, because `saferoute refresh-risk` does not repeat it.
+            wait([analyzing])
+        raise OperatorError(
+            f"{name} is loaded, but the risk of streets does not follow yet "
+            f"({str(error).splitlines()[0]}): run `saferoute refresh-risk`"
+        ) from error
+
+
+def _import(
+    connection: psycopg.Connection, conninfo: str, path: Source, request: Request
+) -> Summary:
+    area = None if request.coverage is None else _read_json(request.coverage)
+    compare = """
+        select core.compare_crime_file(
+            p_city_id => %s, p_publisher => %s, p_header => %s, p_columns => %s, p_srid => %s,
+            p_file_name => %s, p_file_digest => %s, p_time_zone => %s, p_is_day_first => %s,
+            p_keeps_piles => %s
+        )::text
+    """
+    store = "select core.store_crime_file(%s::core.crime_loads, %s, %s)"
+    try:
+        with bar("Waiting for other imports"):
+            city_id = _value(connection, "select core.begin_crime_import(%s)", [request.city])
+        digest = crime_files.digest(path)
+        decoding = Decoding(request.encoding)
+        formats, guessed = _formats(connection, city_id, path, request)
+        _check_kind(connection, formats[0].kind)
+        header, chosen = _stage(connection, path, formats, decoding)
+        if crime_files.digest(path) != digest:
+            raise FileError(
+                f"{path.name} changed while it was read, and nothing was loaded: "
+                "import it once it is complete"
+            )
+        positions = chosen.positions(header)
+        if chosen.kind is not None:
+            header = [*header, "category of all rows"]
+            positions["category"] = len(header)
+        with bar("Comparing"):
+            offsets = _value(
+                connection,
+                "select to_jsonb(core.judge_offsets(%s, %s, %s, %s))",
+                [city_id, header, Jsonb(positions), request.time_zone],
+            )
+            columns = Jsonb(offsets["columns"])
+            values = [city_id, chosen.publisher, header, columns, chosen.srid, path.name, digest]
+            how = [request.time_zone, request.is_day_first, request.keeps_piles]
+            read = _value(connection, compare, values + how)
+        if not request.dry_run:
+            _make_months(connection, conninfo)
+        with bar("Loading"):
+            given = None if area is None else Json(area)
+            summary = _value(connection, store, [read, given, request.dry_run])
+    except (psycopg.errors.InvalidParameterValue, psycopg.errors.NoDataFound) as error:
+        raise OperatorError(error.diag.message_primary or str(error)) from error
+    doubtful = "select core.count_doubtful_changes(%s)"
+    if request.refuses_upheaval and (count := _value(connection, doubtful, [Jsonb(summary)])):
+        raise FileError(
+            f"the download would rewrite or remove {count:,} stored crimes of {chosen.publisher}, "
+            "so it was not loaded. If that is right, run `saferoute feeds add` with --source"
+        )
+    notes = [
+        guessed and f"The columns were guessed: {guessing.options(chosen.publisher, guessed)}",
+        decoding.assumed,
+        *summary["notes"],
+        offsets["note"],
+    ]
+    if summary["read"] in _PAGE_SIZES and not request.is_counted:
+        notes.append(
+            f"{path.name} has exactly {summary['read']:,} rows, which is where many portals end a "
+            "download without saying so. To get all rows, give `saferoute feeds add` the "
+            "address of the portal's data set."
+        )
+    return replace(
+        Summary(**summary),
+        notes=[note for note in notes if note],
+        publisher=chosen.publisher,
+        mapping=guessed or request.mapping,
+    )
+
+
+def _check_kind(connection: psycopg.Connection, kind: str | None) -> None:
+    """Raise OperatorError if the kind that was given for all rows has no category."""
+    known = "select category from core.crime_categories_of(array[%s])"
+    if kind is not None and _value(connection, known, [kind]) is None:
+        listed = "select string_agg(category, ', ' order by category) from core.crime_categories"
+        raise OperatorError(
+            f"{kind} is not a kind of crime; there are {_value(connection, listed, [])}"
+        )
+
+
+def _formats(
+    connection: psycopg.Connection, city_id: int, path: Source, request: Request
+) -> tuple[Sequence[Format], str | None]:
+    """Return the formats that the file may have, and its `--map` if that had to be guessed."""
+    formats = wanted(request.format_name, request.mapping, request.source)
+    if len(formats) == 1:
+        return formats, None
+    try:
+        with (
+            bar("Looking at the columns"),
+            path.open("rb") as stream,
+            closing(crime_files.rows(path, stream, formats, Decoding(request.encoding))) as rows,
+        ):
+            next(rows)
+    except UnknownFormatError as file:
+        usual = "select core.usual_publisher(%s, %s)"
+        source = request.source or _value(connection, usual, [city_id, list(file.header)])
+        try:
+            mapping = guessing.guess(connection, city_id, file, source, path.name)
+        except FileError as error:
+            raise FileError(f"{path.name} {error}") from None
+        return [mapped(mapping, source)], mapping
+    return formats, None
+
+
+def _make_months(connection: psycopg.Connection, conninfo: str) -> None:
+    """Create the monthly partitions that the rows need, each in its own transaction.
+
+    If the import's transaction created them, its locks would block other maintenance until the
+    import ends.
+    """
+    months = connection.execute("select month, prefixes from core.missing_crime_periods()")
+    missing = months.fetchall()
+    if not missing:
+        return
+    make = "select core.make_period('core.crime_data', %s, %s)"
+    with importing(conninfo) as maker, bar("Making months", len(missing)) as made:
+        for month in missing:
+            name = f"{month[0]:%Y-%m}"
+            try:
+                upkeep.patiently(maker, f"the month {name}", partial(maker.execute, make, month))
+            except psycopg.errors.DuplicateTable as error:
+                raise OperatorError(
+                    f"the crimes of {name} were detached: `saferoute partitions restore crime_data "
+                    f"{name}` puts them back, then import again"
+                ) from error
+            made(1)
+
+
+def _stage(
+    connection: psycopg.Connection, path: Source, formats: Sequence[Format], decoding: Decoding
+) -> tuple[list[str], Format]:
+    """Copy the file's rows into core.crime_staging, and return its header and format."""
+    statement = "copy core.crime_staging (line_number, fields) from stdin"
+    with (
+        path.open("rb") as stream,
+        closing(crime_files.rows(path, stream, formats, decoding)) as rows,
+        progress() as bars,
+    ):
+        reading = bars.add_task("Reading bytes", total=crime_files.size(path))
+        _, header = next(rows)
+        chosen = choose(formats, header)
+        added = [] if chosen.kind is None else [chosen.kind]
+        with connection.cursor() as cursor, cursor.copy(statement) as copy:
+            for count, (line_number, fields) in enumerate(rows):
+                copy.write_row((line_number, _array(fields + added)))
+                if count % 1000 == 0:
+                    bars.update(reading, completed=stream.tell())
+    return header, chosen
+
+
+def _array(fields: list[str]) -> str:
+    """Format a PostgreSQL array literal by hand, because psycopg's adapter is slow.
+
+    The adapter took 1.2 s of the 1.7 s needed to copy 45,808 rows.
+    """
+    whole = "".join(fields)
+    if "\\" in whole or '"' in whole:
+        fields = [field.replace("\\", "\\\\").replace('"', '\\"') for field in fields]
+    return '{"' + '","'.join(fields) + '"}'
+
+
+def _read_json(path: Path) -> Any:
+    try:
+        return json.loads(path.read_text("utf-8"))
+    except ValueError as error:
+        raise OperatorError(f"{path.name} is not a GeoJSON file: {error}") from error
+
+
+def _value(connection: psycopg.Connection, statement: str, parameters: list[Any]) -> Any:
+    row = connection.execute(statement, parameters).fetchone()
+    assert row is not None
+    return row[0]

@@ -1,0 +1,93 @@
+"""`saferoute crime-precision`: set how precisely crimes are shown (`core.crime_precision`)."""
+
+from enum import StrEnum
+from typing import Annotated
+
+import psycopg
+import typer
+
+from ops.shared import console, upkeep
+from ops.shared.errors import OperatorError
+
+app = typer.Typer(
+    help="How exactly crimes are shown to apps, on maps and to analysts.", no_args_is_help=True
+)
+Source = Annotated[str, typer.Option(help="A source or a publisher; all if not given.")]
+Category = Annotated[str, typer.Option(help="Such as 'sexual offence'; all if not given.")]
+
+_LIST = "select source, category, level from core.crime_precision order by source, category"
+_SET = """
+insert into core.crime_precision (source, category, level) values (%s, %s, %s)
+on conflict (source, category) do update set level = excluded.level
+"""
+_IS_LOADED = """
+select from core.crime_coverage where %(source)s in ('*', source)
+    or starts_with(source, %(source)s || '/')
+"""
+
+
+class Level(StrEnum):
+    """The precision levels, as listed in `core.precision_levels`."""
+
+    EXACT = "exact"
+    STREET = "street"
+    AREA = "area"
+    HIDDEN = "hidden"
+
+
+@app.command("list")
+def list_rules(as_json: console.AsJson = False) -> None:
+    """List the precision rules. A crime that matches no rule is shown exactly as published."""
+    with upkeep.connect() as connection:
+        console.show(upkeep.rows(connection, _LIST, []), as_json)
+
+
+@app.command("set")
+def set_rule(
+    level: Annotated[
+        Level,
+        typer.Argument(
+            help="exact: as published. street: 100 m and the day. area: 1 km and the month. "
+            "hidden: only in analysts' groups of ten or more."
+        ),
+    ],
+    source: Source = "*",
+    category: Category = "*",
+) -> None:
+    """Set how exactly the crimes of a source or a category are shown.
+
+    If several rules match a crime, a rule that names both a source and a category takes precedence.
+    Without such a rule, the least precise of the matching rules applies.
+    """
+    category = category.strip().lower()
+    if not source.strip():
+        raise OperatorError("--source is empty; leave it out to mean all sources")
+    with upkeep.connect() as connection:
+        _check_category(connection, category)
+        connection.execute(_SET, [source, category, level.value])
+        console.show(upkeep.rows(connection, _LIST, []), as_json=False)
+        if not connection.execute(_IS_LOADED, {"source": source}).rowcount:
+            typer.echo(
+                f"No crimes of {source} are loaded. The rule applies once they are; "
+                "`saferoute cities sources` lists the names."
+            )
+
+
+@app.command()
+def unset(source: Source = "*", category: Category = "*") -> None:
+    """Remove a rule.
+
+    A built-in rule comes back with the next upgrade. To turn it off, set it to `exact` instead.
+    """
+    statement = "delete from core.crime_precision where source = %s and category = lower(%s)"
+    with upkeep.connect() as connection:
+        if not connection.execute(statement, [source, category.strip()]).rowcount:
+            raise OperatorError(f"there is no rule for source {source} and category {category}")
+        console.show(upkeep.rows(connection, _LIST, []), as_json=False)
+
+
+def _check_category(connection: psycopg.Connection, category: str) -> None:
+    query = "select category from core.crime_categories order by severity desc, category"
+    known = [name for (name,) in connection.execute(query)]
+    if category not in ("*", *known):
+        raise OperatorError(f"there is no category {category!r}; there are {', '.join(known)}")

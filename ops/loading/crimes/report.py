@@ -1,0 +1,78 @@
+"""Print the summary of a crime import."""
+
+import io
+import sys
+from collections.abc import Sequence
+from typing import Any
+
+from typer import echo
+
+from ops.loading.crimes.loading import Summary
+from ops.loading.crimes.names import map_command
+from ops.shared.console import print_summary
+
+_CHART_ROWS = 4
+_BLOCKS = " ▁▂▃▄▅▆▇█"
+
+
+def hour_chart(hours: Sequence[int], without_hour: int, blocks: str = _BLOCKS) -> list[str]:
+    """Draw a bar chart of crimes by hour. `blocks` are the bar characters, from empty to full."""
+    most = max(hours, default=0)
+    if not most:
+        return ["No crime has an hour, so the risk is the same by day and by night."]
+    steps = len(blocks) - 1
+    # Round up, so that an hour with even one crime is visible.
+    heights = [-(-count * steps * _CHART_ROWS // most) for count in hours]
+    rows = [
+        "".join(2 * blocks[min(steps, max(0, height - row * steps))] for height in heights)
+        for row in reversed(range(_CHART_ROWS))
+    ]
+    title = f"Crimes by hour, city time (most: {most:,} at {hours.index(most):02}:00"
+    title += f"; {without_hour:,} have no hour)" if without_hour else ")"
+    axis = "".join(f"{hour:<6}" for hour in range(0, 25, 3))
+    return [title, *(f"  {row}".rstrip() for row in (*rows, axis))]
+
+
+def print_import(title: str, summary: Summary) -> None:
+    """Print an import's row counts, its chart of crimes by hour, and its notes.
+
+    For each crime name that has no category, also print the command that assigns a category.
+    """
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        # Replace characters that cannot be encoded, so that "km²" does not fail in an ASCII locale.
+        sys.stdout.reconfigure(errors="replace")
+    figures: dict[str, int | str] = {
+        "read": summary.read,
+        "loaded": summary.loaded,
+        "replaced": summary.replaced,
+        "unchanged": summary.unchanged,
+        "removed": summary.removed,
+        "outside the streets, kept": summary.outside_the_streets,
+    }
+    for name, count in sorted(summary.unknown_categories.items()):
+        figures[f"loaded as other: {name or '(no category)'}"] = count
+    for area in summary.coverage:
+        figures[f"covered by {area['source']}"] = _covered(area)
+    print_summary(title, figures, summary.reasons())
+    is_unicode = (sys.stdout.encoding or "").lower().startswith("utf")
+    chart = hour_chart(summary.hours, summary.without_hour, _BLOCKS if is_unicode else " .#")
+    echo("\n".join(chart))
+    for note in summary.notes:
+        echo(note)
+    if summary.unknown_categories:
+        echo("Say what the names loaded as other stand for:")
+    for name in sorted(summary.unknown_categories):
+        echo(f"  {map_command(name)}")
+
+
+def _covered(area: dict[str, Any]) -> str:
+    """Describe the area and period that a source covers, from `core.crime_import_summary`."""
+    text = f"{area['square_km']} km², {area['since']} to {area['until']}"
+    missing = area["missing"]
+    if len(missing) > 3:
+        text += f", without {len(missing)} months from {missing[0]} to {missing[-1]}"
+    elif missing:
+        text += f", without {', '.join(missing)}"
+    if area["reports_on"]:
+        text += f"; reports on {area['reports_on']}, so it makes no street known"
+    return text

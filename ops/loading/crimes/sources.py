@@ -1,0 +1,99 @@
+"""Find the crime files at the given paths, including those in folders and ZIP archives."""
+
+import re
+import sys
+import zipfile
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import cast
+
+from ops.loading.crimes import workbooks as crime_workbooks
+from ops.loading.crimes.files import most_unpacked
+from ops.loading.crimes.formats import FileError
+from ops.loading.crimes.layers import Source, companions
+
+_TABLES = re.compile(
+    r"\.(csv|tsv|tab|xls[xmb]?|ods|geojson|shp|gpkg|zip)(\.(gz|bz2|xz))?$", re.IGNORECASE
+)
+# .txt files are imported only if the folder or archive has no other table. Next to a table, a .txt
+# file is usually documentation.
+_TEXTS = re.compile(r"\.txt(\.(gz|bz2|xz))?$", re.IGNORECASE)
+# Files to skip: downloads from data.police.uk also hold outcomes and stop-and-search records.
+_NOT_CRIMES = re.compile(r"\d{4}-\d\d-.+-(outcomes|stop-and-search)\.csv", re.IGNORECASE)
+_METHODS = {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA}
+_ENCRYPTED = 1
+
+
+def find(paths: Sequence[Path]) -> tuple[list[Source], list[str]]:
+    """Return the files to import, and the names of those that are skipped.
+
+    Files keep the order given, and are sorted by name within a folder or archive. Raises FileError
+    if a path contains no crime file.
+    """
+    found = list(dict.fromkeys(file for path in paths for file in _files_of(path)))
+    if len(found) == 1:
+        return found, []
+    crimes = [file for file in found if not _NOT_CRIMES.fullmatch(file.name)]
+    left_out = [file.name for file in found if _NOT_CRIMES.fullmatch(file.name)]
+    if not crimes:
+        raise FileError(f"there are no street crimes in {', '.join(left_out)[:300]}")
+    return crimes, left_out
+
+
+def _files_of(path: Path) -> Iterator[Source]:
+    if path.is_dir():
+        inside = {str(file.relative_to(path)): file for file in path.rglob("*") if file.is_file()}
+        for name in _crime_file_names(inside, path.name):
+            yield from _files_of(inside[name])
+    elif _is_archive(path):
+        archive = zipfile.ZipFile(path)
+        names = [member.filename for member in archive.infolist() if not member.is_dir()]
+        for name in _crime_file_names(names, path.name):
+            member = zipfile.Path(archive, name)
+            for part in (member, *companions(member).values()):
+                _refuse_unreadable(archive.getinfo(cast("zipfile.Path", part).at), path.name)
+            yield member
+    else:
+        yield path
+
+
+def _is_archive(path: Path) -> bool:
+    try:
+        with path.open("rb") as stream:
+            is_packed = stream.read(4).startswith(crime_workbooks.ZIP)
+            stream.seek(0)
+            return is_packed and not crime_workbooks.is_workbook(stream, sys.maxsize)
+    except zipfile.BadZipFile as error:
+        raise FileError(f"{path.name} is cut off or damaged: {error}") from error
+
+
+def _crime_file_names(names: Iterable[str], holder: str) -> list[str]:
+    """Return the file names that may be crime files, sorted so that "2" comes before "10".
+
+    Hidden files are skipped. If there is only one file, it is returned whatever its suffix. Raises
+    FileError if there is no candidate.
+    """
+    seen = [name for name in names if not re.search(r"(^|[/\\])(\.|__MACOSX)", name)]
+    for kind in (_TABLES, _TEXTS):
+        if tables := list(filter(kind.search, seen)):
+            return sorted(tables, key=_natural_sort_key)
+    if len(seen) == 1:
+        return seen
+    raise FileError(f"{holder} holds no crime file; it has {', '.join(seen)[:300] or 'no files'}")
+
+
+def _natural_sort_key(name: str) -> list[tuple[int, str]]:
+    return [(int(part or 0), text) for text, part in re.findall(r"(\D*)(\d*)", name)]
+
+
+def _refuse_unreadable(member: zipfile.ZipInfo, archive: str) -> None:
+    name = f"{member.filename} in {archive}"
+    if member.flag_bits & _ENCRYPTED:
+        raise FileError(f"{name} is protected by a password: unpack it first")
+    if member.compress_type not in _METHODS:
+        raise FileError(f"{name} is packed by a method that is not known here: unpack it first")
+    if member.file_size > most_unpacked(member.compress_size):
+        raise FileError(
+            f"{name} holds {member.file_size / 1e9:,.1f} GB, packed to a suspiciously small size: "
+            "if it is right, unpack it first"
+        )

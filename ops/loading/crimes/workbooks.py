@@ -1,0 +1,102 @@
+"""Read the sheets of an Excel or LibreOffice workbook as rows of text."""
+
+import io
+import re
+import zipfile
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from typing import IO
+
+from python_calamine import (
+    CalamineError,
+    CalamineSheet,
+    CalamineWorkbook,
+    PasswordError,
+    SheetVisibleEnum,
+)
+
+from ops.loading.crimes.formats import FileError
+from ops.loading.crimes.tables import Row
+
+# The first bytes of a ZIP archive with members, and of an empty ZIP archive.
+ZIP = (b"PK\x03\x04", b"PK\x05\x06")
+_OLD_EXCEL = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+_PARTS = {"xl/workbook.xml", "xl/workbook.bin", "content.xml"}
+_SAVE = "open it in a spreadsheet and save the sheet as CSV (UTF-8)"
+_SHORT_DATE = re.compile(r"\s*\d\d?[/.-]\d\d?[/.-]\d")
+_DATE = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d")
+_HALF_A_SECOND = timedelta(milliseconds=500)
+
+
+def is_workbook(stream: IO[bytes], most: int) -> bool:
+    """Return whether the stream, positioned at its start, is a workbook.
+
+    Raises FileError if the workbook expands to more than `most` bytes.
+    """
+    head = stream.read(len(_OLD_EXCEL))
+    stream.seek(0)
+    if not head.startswith(ZIP):
+        return head == _OLD_EXCEL
+    parts = {part.filename: part.file_size for part in zipfile.ZipFile(stream).infolist()}
+    stream.seek(0)
+    if _PARTS.isdisjoint(parts):
+        return False
+    if sum(parts.values()) > most:
+        raise FileError(f"unpacks to {sum(parts.values()):,} bytes, too many for a workbook")
+    return True
+
+
+def sheets(stream: IO[bytes]) -> Iterator[tuple[str, Iterator[Row]]]:
+    """Yield the name and the numbered rows of each visible sheet."""
+    try:
+        book = CalamineWorkbook.from_filelike(io.BytesIO(stream.read()))
+        for sheet in book.sheets_metadata:
+            if sheet.visible is SheetVisibleEnum.Visible:
+                yield sheet.name, _rows(book.get_sheet_by_name(sheet.name))
+    except PasswordError as error:
+        raise FileError(f"is protected by a password: {_SAVE}") from error
+    except CalamineError as error:
+        raise FileError(f"is a workbook that cannot be read ({error}): {_SAVE}") from error
+
+
+def without_half_dates(rows: Iterator[Row], time: int) -> Iterator[Row]:
+    """Yield the rows unchanged, but raise FileError if a spreadsheet may have swapped day and
+    month.
+
+    A spreadsheet program that expects month-first dates reads 03/04/2019 as a date, with day and
+    month swapped, but leaves 13/04/2019 as text. The same happens the other way round. So the error
+    is raised if the column at index `time` (0-based) has both date cells and dates as text.
+    """
+    has_dates, short = False, None
+    for line, fields in rows:
+        if _SHORT_DATE.match(fields[time]):
+            short = short or f"line {line} has the text {fields[time]}"
+        elif _DATE.fullmatch(fields[time]):
+            has_dates = True
+        if has_dates and short:
+            raise FileError(
+                f"has dates of which a spreadsheet may have swapped day and month: {short}, other "
+                "lines have dates. Import the file as it was before, or make all of them dates"
+            )
+        yield line, fields
+
+
+def _rows(sheet: CalamineSheet) -> Iterator[Row]:
+    for number, cells in enumerate(sheet.iter_rows(), 1):
+        yield number, [cell if isinstance(cell, str) else _text(cell) for cell in cells]
+
+
+def _text(cell: float | bool | date | time | timedelta) -> str:
+    """Return a cell's value as text.
+
+    A date gets the time 00:00:00, because a workbook cannot tell a plain date from midnight. The
+    import decides later, from the other rows, whether that time is real.
+    """
+    if isinstance(cell, bool):
+        return str(cell).upper()
+    if isinstance(cell, float | int):
+        return str(int(cell)) if cell == int(cell) else f"{Decimal(repr(cell)):f}"
+    if isinstance(cell, datetime):
+        return (cell + _HALF_A_SECOND).isoformat(" ", "seconds")
+    return f"{cell} 00:00:00" if isinstance(cell, date) else str(cell)

@@ -1,0 +1,1 @@
+"""Generate the streets and crimes of Wexbourne, the fictional demo city."""

@@ -1,0 +1,165 @@
+"""Find a place by its name, and download and cut the smallest map that covers it."""
+
+import hashlib
+import re
+from array import array
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import osmium
+import shapely
+from shapely.geometry import shape
+
+from common.settings import settings
+from ops.loading.feeds.datasets import Box
+from ops.loading.feeds.web import FeedError, Web, downloads, not_data
+from ops.loading.streets.files import MOST_DEGREES
+from ops.shared.progress import bar
+
+CREDIT, LICENCE = "© OpenStreetMap contributors", "ODbL 1.0"
+_MARGIN_DEGREES = 0.01
+"""How far the map reaches beyond the city, so that walks along its border are found."""
+_CLEAR_LEAD = 0.15
+"""A place wins over its namesakes if its importance in Nominatim (0 to 1) is this much higher."""
+
+
+@dataclass(frozen=True)
+class Place:
+    """A city as the geocoder knows it."""
+
+    name: str
+    full_name: str
+    outline: Any
+    importance: float
+
+    @property
+    def box(self) -> list[float]:
+        """The bounds of the city's map."""
+        west, south, east, north = self.outline.bounds
+        margin = _MARGIN_DEGREES
+        return [west - margin, south - margin, east + margin, north + margin]
+
+
+@dataclass(frozen=True)
+class Extract:
+    """One day's version of a map file."""
+
+    url: str
+    size: int
+    md5: str
+
+
+def find_place(web: Web, name: str) -> Place:
+    """Look a city up with one request. Raises FeedError if the name is unknown or ambiguous."""
+    query = {"q": name, "format": "jsonv2", "featureType": "settlement", "accept-language": "en"}
+    outline = {"polygon_geojson": "1", "polygon_threshold": "0.001"}
+    answer = web.get(f"{settings().geocoder_url.rstrip('/')}/search", query | outline)
+    try:
+        found = sorted(map(_place, answer), key=lambda place: -place.importance)
+    except (LookupError, TypeError, ValueError, AttributeError) as error:
+        raise FeedError("SAFEROUTE_GEOCODER_URL does not answer as Nominatim does") from error
+    if not found:
+        raise FeedError(f"no place is called {name}: check the spelling, or add the country")
+    best = found[0]
+    # A city is often listed again, as a point or as a district of the same name.
+    others = [place for place in found if not place.outline.intersects(best.outline)]
+    if others and others[0].importance > best.importance - _CLEAR_LEAD:
+        names = "; ".join(place.full_name for place in (best, *others))
+        raise FeedError(f"{name} may be several places, so add its region after a comma: {names}")
+    west, south, east, north = best.box
+    if max(east - west, north - south) > MOST_DEGREES:
+        raise FeedError(f"{best.full_name} spans more than {MOST_DEGREES} degrees: name a city")
+    return best
+
+
+def _place(found: dict[str, Any]) -> Place:
+    outline = shapely.make_valid(shape(found["geojson"]))
+    if not outline.area:
+        south, north, west, east = map(float, found["boundingbox"])
+        outline = shapely.box(west, south, east, north)
+    # Leave out distant islands, such as those of Tokyo.
+    centre = shapely.Point(float(found["lon"]), float(found["lat"]))
+    parts = shapely.get_parts(outline)
+    main = min(parts, key=centre.distance)
+    outline = shapely.union_all([part for part in parts if part.distance(main) < 0.1])
+    return Place(found["name"], found["display_name"], outline, float(found.get("importance") or 0))
+
+
+def smallest_map(web: Web, place: Place) -> str:
+    """Return the address of the smallest extract in the map server's index that covers the city."""
+    index = web.get(settings().map_index_url)
+    covering = []
+    try:
+        for extract in index["features"]:
+            area = shapely.make_valid(shape(extract["geometry"]))
+            # Allow for simplified outlines, which differ along a shared border.
+            if area.intersection(place.outline).area >= 0.98 * place.outline.area:
+                covering.append((area.area, str(extract["properties"]["urls"]["pbf"])))
+    except (LookupError, TypeError, ValueError, AttributeError) as error:
+        raise FeedError("SAFEROUTE_MAP_INDEX_URL is not an index like Geofabrik's") from error
+    if not covering:
+        raise FeedError(f"no map covers {place.full_name}: use `saferoute import osm FILE`")
+    return min(covering)[1]
+
+
+def look(web: Web, url: str) -> Extract:
+    """Return today's version of a map.
+
+    The address redirects to a dated file. The checksum is that of the dated file, because the two
+    could otherwise be of different days.
+    """
+    head = web.head(url)
+    if not head.url.path.endswith(".pbf"):
+        raise FeedError(f"{url} no longer leads to a map: run `saferoute cities add` again")
+
+    def checksum(response: Any) -> str:
+        if found := re.match(r"[0-9a-f]{32}\b", response.text):
+            return found[0]
+        raise not_data(response)
+
+    md5 = web.get(f"{head.url}.md5", read=checksum)
+    return Extract(str(head.url), int(head.headers.get("Content-Length", 0)), md5)
+
+
+def fetch(web: Web, extract: Extract, box: Box, target: Path) -> None:
+    """Download the extract, verify it, and write the part within `box` to `target`.
+
+    An interrupted download stays, and the next call for the same version continues it.
+    """
+    whole = downloads() / f"{extract.md5}.osm.pbf"
+    web.download(extract.url, whole, is_verified=True)
+    try:
+        with whole.open("rb") as file:
+            found = hashlib.file_digest(file, lambda: hashlib.md5(usedforsecurity=False))
+        if found.hexdigest() != extract.md5:
+            raise FeedError(f"{extract.url} does not match its checksum: download it again later")
+        with bar("Cutting out the city"):
+            _cut(whole, box, target)
+    except RuntimeError as error:  # osmium raises this for a damaged file and for a full disk.
+        raise FeedError(f"cannot cut the city out of {extract.url}: {error}") from error
+    finally:
+        whole.unlink()
+
+
+def _cut(whole: Path, box: Box, target: Path) -> None:
+    """Keep the nodes in the box, the whole ways that touch it, and the relations of both."""
+    west, south, east, north = (round(degrees * 1e7) for degrees in box)
+    kept = osmium.IdTracker()
+    entity: Any
+    for entity in osmium.FileProcessor(whole, osmium.osm.NODE):
+        at = entity.location
+        if west <= at.x <= east and south <= at.y <= north:
+            kept.add_node(entity.id)
+    # Add the ways' other nodes afterwards, or they would pull in ever more ways.
+    nodes = array("q")
+    for entity in osmium.FileProcessor(whole, osmium.osm.WAY).with_filter(kept.contains_filter()):
+        kept.add_way(entity.id)
+        nodes.extend(node.ref for node in entity.nodes)
+    relations = osmium.FileProcessor(whole, osmium.osm.RELATION).with_filter(kept.contains_filter())
+    for relation in [each.id for each in relations]:
+        kept.add_relation(relation)
+    for node in nodes:
+        kept.add_node(node)
+    with osmium.SimpleWriter(str(target)) as writer:
+        osmium.apply(str(whole), kept.id_filter(), writer)

@@ -1,0 +1,66 @@
+"""Turn an `opening_hours` tag into the weekly schedules that core.places stores."""
+
+import re
+from collections.abc import Iterable
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from ops.loading.streets.schedule import DAY, Calendar, Clock
+
+_WEEKS = 366
+"""Hours that depend on the date are stored for seven years, beginning with the year before the
+import. Outside these years they are unknown.
+"""
+_WEEKLY = re.compile(r"(Mo|Tu|We|Th|Fr|Sa|Su|[-,])* [-+,:\d]*")
+"""Matches the days and times of a rule that is the same in every week."""
+_BARE_HOURS = re.compile(
+    r"(?<![\d:.])(1[0-2]|0?\d)(?::\d\d)? ?- ?([1-9])(?::\d\d)?(?![\d:.]| ?[ap])"
+)
+"""Matches times such as "9-5" or "10:00-6:30", whose end probably means the afternoon."""
+
+
+class Schedule(NamedTuple):
+    """The columns of core.places that hold opening hours. All are None if the hours are unknown."""
+
+    open_minutes: list[str] | None = None
+    unknown_minutes: list[str] | None = None
+    first_week: date | None = None
+    week_schedules: list[int] | None = None
+
+
+class PlaceHours:
+    """Reads the opening hours of one city's places."""
+
+    def __init__(self, clock: Clock) -> None:
+        new_year = date(clock.since.year - 1, 1, 1)
+        self._monday = new_year - timedelta(new_year.weekday())
+        self._week = Calendar(clock, self._monday, 7, is_strict=True)
+        self._years = Calendar(clock, self._monday, 7 * _WEEKS, is_strict=True)
+
+    def schedule(self, tag: str) -> Schedule:
+        """Return when a place with this tag is open, and when the tag leaves that unknown."""
+        # Drop the fallback rules after "||", which usually say "by appointment".
+        rules = self._week.rules(tag.partition("||")[0])
+        if (
+            rules is None
+            # The dates of school holidays are not known.
+            or any("SH" in rule.days for rule in rules)
+            or any(int(end) <= int(start) for start, end in _BARE_HOURS.findall(tag))
+        ):
+            return Schedule()
+        is_weekly = all(_WEEKLY.fullmatch(f"{rule.days} {rule.times}") for rule in rules)
+        days = (self._week if is_weekly else self._years).days(rules)
+        weeks = [tuple(days[monday : monday + 7]) for monday in range(0, len(days), 7)]
+        numbers = {week: number for number, week in enumerate(dict.fromkeys(weeks), start=1)}
+        return Schedule(
+            [_multirange(day.open for day in week) for week in numbers],
+            [_multirange(day.unknown for day in week) for week in numbers],
+            None if is_weekly else self._monday,
+            None if is_weekly else [numbers[week] for week in weeks],
+        )
+
+
+def _multirange(days: Iterable[int]) -> str:
+    """Return the minutes of a week's days as a PostgreSQL multirange that counts from Monday."""
+    bits = "".join(f"{minutes:0{DAY}b}"[::-1] for minutes in days)
+    return "{" + ",".join(f"[{run.start()},{run.end()})" for run in re.finditer("1+", bits)) + "}"

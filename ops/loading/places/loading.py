@@ -1,0 +1,132 @@
+"""Load the places, addresses and base map of an OSM file, as a step of the street import."""
+
+from collections.abc import Callable, Iterator
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+import psycopg
+import shapely
+import tzfpy
+from psycopg.rows import dict_row
+from rich.progress import Progress
+
+from ops.loading.places import tags as osm_tags
+from ops.loading.places.hours import PlaceHours, Schedule
+from ops.loading.places.reader import MapObject, ObjectReader
+from ops.loading.places.sea import sea
+from ops.loading.streets.files import not_whole, open_map
+from ops.loading.streets.schedule import Clock
+
+READER = 3
+"""The version of the code that reads places. Increase it if a change yields different places from
+the same file, so that the next import reads the file again.
+"""
+_BOUNDS = """
+select st_xmin(b), st_ymin(b), st_xmax(b), st_ymax(b)
+from (select walkable_bounds from core.cities where city_id = %s) as c (b)
+"""
+_SUMMARY = """
+select
+    (select count(*) from core.places as p where p.city_id = c.city_id) as places,
+    (select count(*) from core.addresses as a where a.city_id = c.city_id) as addresses,
+    (select count(*) from core.map_features as m where m.city_id = c.city_id) as "map features",
+    f.display_name as "name for people",
+    coalesce(f.emergency_number, 'unknown: see `saferoute cities set`') as "emergency number"
+from core.cities as c, core.city_facts(c) as f
+where c.city_id = %s
+"""
+
+
+def replace(
+    connection: psycopg.Connection, city_id: int, path: Path | None, clock: Clock, bars: Progress
+) -> None:
+    """Replace the city's places with those of the file, or remove them if `path` is None.
+
+    Call this function in the transaction that stores the streets. The search index is built when
+    that transaction commits.
+    """
+    connection.execute("select core.remove_places(%s)", [city_id])
+    # Derive the country from the city's position, not from its time zone: the operator may have
+    # given the time zone of a neighbouring country.
+    connection.execute(
+        "update core.cities set country = core.country_at(%s, %s, %s)"
+        " where city_id = %s and country is null",
+        [tzfpy.get_tz(clock.lon, clock.lat), clock.lon, clock.lat, city_id],
+    )
+    if path is None:
+        return
+    bounds = connection.execute(_BOUNDS, [city_id]).fetchone()
+    assert bounds is not None
+    connection.execute("create temporary table map_objects of core.map_object on commit drop")
+    reading = bars.add_task("Reading places", total=None)
+    with connection.cursor() as cursor, cursor.copy("copy map_objects from stdin") as copy:
+        for number, row in enumerate(_rows(path, clock, bounds), start=1):
+            copy.write_row(row)
+            if number % 1000 == 0:
+                bars.update(reading, completed=number)
+    bars.update(reading, description="Storing and indexing places")
+    connection.execute("select core.store_places(%s)", [city_id])
+
+
+def summary(connection: psycopg.Connection, city_id: int | None) -> dict[str, int | str]:
+    """Return a city's name, emergency number and counts of places, addresses and map features.
+
+    Return {} if the city does not exist.
+    """
+    with connection.cursor(row_factory=dict_row) as cursor:
+        return cursor.execute(_SUMMARY, [city_id]).fetchone() or {}
+
+
+def _rows(path: Path, clock: Clock, bounds: tuple[float, ...]) -> Iterator[tuple[Any, ...]]:
+    """Yield rows of the SQL type core.map_object."""
+    hours = lru_cache(maxsize=4096)(PlaceHours(clock).schedule)
+    coastlines = []
+    try:
+        for found in ObjectReader(open_map(path)):
+            if found.tags.get("natural") == "coastline" and found.wkb:
+                coastlines.append(shapely.from_wkb(found.wkb))
+            if found.is_area and (level := osm_tags.admin_level(found.tags)):
+                name = osm_tags.name(found.tags)
+                yield found.wkb, True, "boundaries", level, None, name, *[None] * 5, *Schedule()
+            if found.tags.get("type") != "boundary" and (row := _row(found, hours)):
+                yield row
+    except (RuntimeError, UnicodeDecodeError) as error:
+        raise not_whole(path, error) from None
+    lines = [line for line in coastlines if shapely.get_dimensions(line) == 1]
+    for polygon in sea(lines, bounds) if lines else []:
+        yield polygon.wkb_hex, True, "water", "sea", *[None] * 7, *Schedule()
+
+
+def _row(found: MapObject, hours: Callable[[str], Schedule]) -> tuple[Any, ...] | None:
+    """Return the `core.map_object` row for an OSM object.
+
+    Return None if neither the place search nor the base map needs the object.
+    """
+    tags = found.tags
+    name = osm_tags.name(tags)
+    if found.wkb is None:
+        if not name or "highway" not in tags:
+            return None
+        return *[None] * 5, name, osm_tags.other_names(tags), *[None] * 4, *Schedule()
+    area = osm_tags.area_drawing(tags) if found.is_area else None
+    drawing = area or (None if found.is_node else osm_tags.line_drawing(tags))
+    kind = osm_tags.place_kind(tags, is_node=found.is_node)
+    house_number = tags.get("addr:housenumber")
+    if not (drawing or kind or house_number):
+        return None
+    help_kind = osm_tags.help_kind(tags, kind) if kind else None
+    opening_hours = tags.get("opening_hours") if help_kind else None
+    return (
+        found.wkb,
+        found.is_area and (area is not None or drawing is None),
+        *(drawing or (None, None)),
+        kind,
+        name,
+        (kind and osm_tags.other_names(tags)) or None,
+        tags.get("addr:street") or tags.get("addr:place"),
+        house_number,
+        help_kind,
+        opening_hours,
+        *(hours(opening_hours) if opening_hours else Schedule()),
+    )

@@ -1,0 +1,385 @@
+"""Build the walking network of an OSM file: read the ways, cut them into edges, measure them."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, cast
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ops.loading.streets.files import not_whole, open_map
+from ops.loading.streets.reader import MapReader, Way
+from ops.loading.streets.squares import area_within
+from ops.loading.streets.squares import crossings as straight_lines
+from ops.loading.streets.surroundings import Surrounding, point_sets
+from ops.loading.streets.walkable import TimedTags
+from ops.shared.errors import OperatorError
+
+Integers = NDArray[np.int64]
+Floats = NDArray[np.float64]
+Flags = NDArray[np.bool_]
+
+TOO_SHORT = "fewer than two nodes in the file"
+
+
+@dataclass(frozen=True)
+class Ways:
+    """The walkable ways of a file, with their nodes concatenated into flat arrays.
+
+    An index i into these arrays is called a position. `way[i]` is the index into `ways`, `node[i]`
+    is the OSM node, and `lonlat[i]` holds the coordinates (EPSG:4326; NaN if the file lacks the
+    node). Longitudes continue across the date line: 180.1 follows 179.9.
+
+    `barriers` are impassable nodes. `gates` are nodes that are closed at some hours, and `parks`
+    are areas that are closed at some hours.
+    """
+
+    ways: list[Way]
+    way: Integers
+    node: Integers
+    lonlat: Floats
+    barriers: list[int]
+    gates: dict[int, TimedTags]
+    parks: list[tuple[TimedTags, Any]]
+    ways_read: int
+    rejected: Counter[str]
+    surroundings: Sequence[Surrounding] = ()
+
+
+@dataclass(frozen=True)
+class Streets:
+    """The walking network: edges between vertices, in flat arrays.
+
+    Edge e belongs to `ways[way[e]]` and runs along `lonlat[first[e] : last[e] + 1]`, from vertex
+    `source[e]` to vertex `target[e]`. Vertices are numbered from 0. `length_m[e]` is its length on
+    the spheroid. `component[e]` is its connected component, and component 1 has the most vertices.
+    """
+
+    ways: list[Way]
+    lonlat: Floats
+    vertices: Floats
+    way: Integers
+    first: Integers
+    last: Integers
+    source: Integers
+    target: Integers
+    length_m: Floats
+    component: Integers
+    gates: dict[int, TimedTags]
+    """Vertices that are closed at some hours."""
+    parks: list[tuple[TimedTags, Any]]
+    """Areas, such as parks, whose opening hours apply to the paths in them."""
+    ways_read: int
+    rejected: Counter[str]
+    surroundings: Sequence[Surrounding] = ()
+    """The land use, buildings and roads around the streets.
+
+    If an area's outline does not close, its shape is empty.
+    """
+
+    @property
+    def is_connected(self) -> Flags:
+        """For each edge, whether it belongs to the largest connected component."""
+        return cast(Flags, self.component == 1)
+
+
+def read(path: Path, advance: Callable[[int], object] = lambda _: None) -> Ways:
+    """Read the walkable ways of an OSM file, reporting the number of ways read to `advance`.
+
+    Raises OperatorError if it is not a complete map of one city, or has no walkable way.
+    """
+    try:
+        reader = MapReader(open_map(path))
+        reader.read(advance)
+    except (RuntimeError, UnicodeDecodeError) as error:
+        raise not_whole(path, error) from None
+    ways = _ways(reader)
+    if not len(ways.way):
+        raise OperatorError(f"{path} holds no walkable way")
+    return ways
+
+
+def _ways(reader: MapReader) -> Ways:
+    """Convert the polylines that the reader has collected to `Ways`.
+
+    Station platforms that touch no other walkable way are dropped, and straight paths across
+    squares are added.
+    """
+    lines = reader.lines
+    sizes, node = np.asarray(lines.sizes, np.int64), np.asarray(lines.node, np.int64)
+    _join_at_date_line(node, np.asarray(lines.x), np.asarray(lines.y))
+    lonlat = _continuous(np.column_stack((lines.x, lines.y)) / 1e7)
+    line, start = np.repeat(np.arange(len(sizes)), sizes), np.concatenate(([0], np.cumsum(sizes)))
+    is_walked = np.array([way is not None for way in lines.ways], bool)
+    is_joined = _shared(node, np.where(is_walked[line], line, -1)) & ~np.isnan(lonlat[:, 0])
+    for number, way in enumerate(lines.ways):
+        if (
+            way
+            and way.highway == "platform"
+            and not is_joined[start[number] : start[number + 1]].any()
+        ):
+            is_walked[number] = False
+
+    ways, crossings = list(lines.ways), []
+    for area in reader.areas:
+        if area.way and all(is_walked[number] for number in area.lines):
+            outline = [np.arange(start[number], start[number + 1]) for number in area.lines]
+            positions = np.concatenate([*outline, np.zeros(0, np.int64)])
+            entrances = np.flatnonzero(is_joined[positions])
+            entrances = entrances[np.unique(node[positions[entrances]], return_index=True)[1]]
+            if len(entrances) > 1:
+                pairs = straight_lines([lonlat[part] for part in outline], entrances)
+                crossings.append(positions[pairs].ravel())
+                ways.extend([lines.ways[area.lines[0]]] * len(pairs))
+    keep = is_walked[line]
+    drawn = np.concatenate([np.flatnonzero(keep), *crossings]).astype(np.int64)
+    ways_drawn = np.concatenate((line[keep], np.repeat(np.arange(len(sizes), len(ways)), 2)))
+    is_used = np.bincount(ways_drawn, minlength=len(ways)) > 0
+    return Ways(
+        ways=[cast(Way, ways[number]) for number in np.flatnonzero(is_used).tolist()],
+        way=(np.cumsum(is_used) - 1)[ways_drawn],
+        node=node[drawn],
+        lonlat=lonlat[drawn],
+        barriers=reader.barriers,
+        gates=reader.gates,
+        parks=[
+            (area.hours, area_within([lonlat[start[i] : start[i + 1]] for i in area.lines]))
+            for area in reader.areas
+            if area.hours
+        ],
+        ways_read=reader.ways_read,
+        rejected=reader.rejected,
+        surroundings=list(_surroundings(reader, lonlat, start)),
+    )
+
+
+def _surroundings(reader: MapReader, lonlat: Floats, start: Integers) -> Iterator[Surrounding]:
+    """Yield the surroundings with their geometry. Line i is `lonlat[start[i] : start[i + 1]]`."""
+    import shapely  # Imported late, so that other `saferoute` commands start faster.
+
+    signs = {kind: [np.asarray(xy).reshape(-1, 2) / 1e7] for kind, xy in reader.signs.items()}
+    for area in reader.areas:
+        outline = [lonlat[start[i] : start[i + 1]] for i in area.lines]
+        if area.kind in signs:
+            signs[area.kind] += outline
+        elif area.kind:
+            yield Surrounding(area.kind, area_within(outline))
+    for number, row in reader.other_lines:
+        line = lonlat[start[number] : start[number + 1]]
+        if len(known := line[~np.isnan(line[:, 0])]) > 1:
+            yield row._replace(shape=shapely.linestrings(known))
+    for kind, lon, lat in reader.crossings:
+        yield Surrounding(kind, shapely.Point(lon, lat))
+    for kind, parts in signs.items():
+        places = np.concatenate(parts)
+        # Drop nodes that the file lacks, whose coordinates are invalid.
+        places = places[np.abs(places[:, 1]) <= 90]
+        if len(places) and len(streets_lon := lonlat[~np.isnan(lonlat[:, 0]), 0]):
+            # Shift longitudes by 360 degrees if needed, to match streets that cross the date line.
+            places[:, 0] += 360 * np.round((streets_lon[0] - places[:, 0]) / 360)
+            yield from point_sets(kind, places)
+
+
+def _join_at_date_line(node: Integers, x: Integers, y: Integers) -> None:
+    """Rejoin ways that cross the date line, where OSM splits them in two.
+
+    Nodes that have the same latitude and a longitude of 180 or -180 get the same id.
+    """
+    at_line = np.abs(x) == 1_800_000_000
+    _, first, place = np.unique(y[at_line], return_index=True, return_inverse=True)
+    node[at_line] = node[at_line][first][place]
+
+
+def _continuous(lonlat: Floats) -> Floats:
+    """Remove the jump in longitude at the date line, and set invalid coordinates to NaN."""
+    lonlat[(np.abs(lonlat) > (180, 90)).any(axis=1)] = np.nan
+    lon = lonlat[:, 0]
+    if len(lon) and np.nanmax(lon, initial=-180) - np.nanmin(lon, initial=180) > 180:
+        is_east = np.nanmedian(lon) > 0
+        lon[lon < 0 if is_east else lon > 0] += 360 if is_east else -360
+    return lonlat
+
+
+def _shared(node: Integers, line: Integers) -> Flags:
+    """Return, for each entry of `node`, whether that node is on at least two walkable lines.
+
+    `line[i]` is the number of the line that `node[i]` is on, or -1 if that line is not walkable.
+    """
+    nodes, index = np.unique(node, return_inverse=True)
+    last = np.full(len(nodes), -1)
+    np.maximum.at(last, index, line)
+    is_shared = np.zeros(len(nodes), bool)
+    is_shared[index[(line >= 0) & (line < last[index])]] = True
+    return is_shared[index]
+
+
+def _among(values: Integers, few: Integers) -> Flags:
+    """Return whether each of `values` is in `few`. Unlike np.isin, this does not sort `values`,
+    which is large.
+    """
+    few = np.sort(few)
+    return np.searchsorted(few, values, "left") < np.searchsorted(few, values, "right")
+
+
+def cut(ways: Ways) -> Streets:
+    """Cut ways into edges at shared nodes, barriers, gates and missing nodes.
+
+    At an impassable barrier, each edge ends at a separate vertex, so that no route can pass
+    through. A loop is cut in two, because the route search ignores edges from a vertex to itself.
+    """
+    way, part, node, lonlat = _runs(ways)
+    nodes, node_index, uses = np.unique(node, return_inverse=True, return_counts=True)
+    is_barrier = _among(nodes, np.array(ways.barriers, np.int64))[node_index]
+    is_gate = _among(nodes, np.array(list(ways.gates), np.int64))[node_index]
+    ends = np.ones(len(part) + 1, bool)
+    ends[1:-1] = part[1:] != part[:-1]
+    is_cut = (uses[node_index] > 1) | is_barrier | is_gate | ends[:-1] | ends[1:]
+    first, last = _pairs(np.flatnonzero(is_cut), part)
+    loops = node_index[first] == node_index[last]
+    is_cut[(first[loops] + last[loops]) // 2] = True
+    first, last = _pairs(np.flatnonzero(is_cut), part)
+    if not len(first):
+        raise OperatorError("the file holds no walkable way whose nodes it holds too")
+
+    order = np.argsort(_z_order(lonlat[first]), kind="stable")
+    first, last = first[order], last[order]
+    # Edge ends that have the same key become one vertex. The key is normally the node's index. An
+    # end at a barrier gets a unique key instead (`own` or `own + 1`), which disconnects the edge
+    # from the other edges at that barrier.
+    own = len(nodes) + 2 * np.arange(len(first))
+    keys = np.column_stack(
+        (
+            np.where(is_barrier[first], own, node_index[first]),
+            np.where(is_barrier[last], own + 1, node_index[last]),
+        )
+    )
+    where, vertex = _numbered(keys.ravel())
+    source, target = vertex.reshape(-1, 2).T
+    edge_ends = np.column_stack((first, last)).ravel()
+    at_gate = is_gate[edge_ends]
+    gates = zip(node[edge_ends[at_gate]].tolist(), vertex[at_gate].tolist(), strict=True)
+    lengths = np.concatenate(([0.0], np.cumsum(segment_metres(lonlat))))
+    lost = len(ways.ways) - int(np.count_nonzero(np.bincount(way[first])))
+    return Streets(
+        ways=ways.ways,
+        lonlat=lonlat,
+        vertices=lonlat[edge_ends[where]],
+        way=way[first],
+        first=first,
+        last=last,
+        source=source,
+        target=target,
+        length_m=lengths[last] - lengths[first],
+        component=_ranked_component(source, target, len(where)),
+        gates={number: ways.gates[gate] for gate, number in gates},
+        parks=ways.parks,
+        ways_read=ways.ways_read,
+        rejected=ways.rejected + Counter({TOO_SHORT: lost}),
+        surroundings=ways.surroundings,
+    )
+
+
+def _runs(ways: Ways) -> tuple[Integers, Integers, Integers, Floats]:
+    """Split the ways into runs, which are stretches without any node missing from the file.
+
+    Return four arrays, with the way, run number, node and coordinates of every position. Positions
+    whose node is missing are left out. Adjacent nodes at the same place are merged, so that no edge
+    has zero length.
+    """
+    known: Flags = ~np.isnan(ways.lonlat[:, 0])
+    new_run = np.concatenate(([True], ways.way[1:] != ways.way[:-1])) | ~known
+    way, part = ways.way[known], np.cumsum(new_run)[known]
+    node, lonlat = ways.node[known], ways.lonlat[known]
+    same_place = (part[1:] == part[:-1]) & (lonlat[1:] == lonlat[:-1]).all(axis=1)
+    node = _merge(node, node[:-1][same_place], node[1:][same_place])
+    keep = np.concatenate(([True], ~same_place)) if len(way) else np.zeros(0, bool)
+    return way[keep], cast(Integers, part[keep]), node[keep], lonlat[keep]
+
+
+def _merge(node: Integers, one: Integers, other: Integers) -> Integers:
+    """Return the node ids in `node`, with each pair `one[i]` and `other[i]` merged into one id."""
+    if not len(one):
+        return node
+    nodes = np.union1d(one, other)
+    one, other = np.searchsorted(nodes, one), np.searchsorted(nodes, other)
+    _, label = _components(one, other, len(nodes))
+    _, representative = np.unique(label, return_index=True)
+    merged, is_merged = node.copy(), _among(node, nodes)
+    merged[is_merged] = nodes[representative[label]][np.searchsorted(nodes, node[is_merged])]
+    return merged
+
+
+def _pairs(cuts: Integers, part: Integers) -> tuple[Integers, Integers]:
+    """Return the first and the last position of each edge.
+
+    `cuts` lists the positions at which ways are cut, and `part` gives the run number (see `_runs`)
+    of every position. Two consecutive cuts form an edge if they are in the same run.
+    """
+    same = part[cuts[:-1]] == part[cuts[1:]]
+    return cuts[:-1][same], cuts[1:][same]
+
+
+def _numbered(keys: Integers) -> tuple[Integers, Integers]:
+    """Renumber the distinct keys from 0, in order of first appearance.
+
+    Return two arrays: the index in `keys` at which each distinct key first appears, and `keys` with
+    every key replaced by its new number.
+    """
+    places = np.arange(len(keys))
+    first = np.full(keys.max() + 1, len(keys))
+    np.minimum.at(first, keys, places)
+    is_first = first[keys] == places
+    return np.flatnonzero(is_first), (np.cumsum(is_first) - 1)[first[keys]]
+
+
+def _z_order(lonlat: Floats) -> Integers:
+    """Return each point's position on a Z-order curve over the bounding box.
+
+    Sorting edges by this value keeps neighbouring edges together on disk. A search of 3 km x 3 km
+    in Porto then reads a third as many pages as with the edges in the file's order.
+    """
+    low = lonlat.min(axis=0)
+    size = float((lonlat.max(axis=0) - low).max()) or 1.0
+    bits = ((lonlat - low) / size * 0xFFFF).astype(np.int64)
+    for shift, mask in ((8, 0x00FF00FF), (4, 0x0F0F0F0F), (2, 0x33333333), (1, 0x55555555)):
+        bits = (bits | bits << shift) & mask
+    return cast(Integers, bits[:, 0] | bits[:, 1] << 1)
+
+
+def _components(source: Integers, target: Integers, vertices: int) -> tuple[int, Integers]:
+    # Imported late, because it would add a third of a second to every `saferoute` command.
+    from scipy.sparse import coo_array
+    from scipy.sparse.csgraph import connected_components
+
+    links = coo_array((np.ones(len(source), bool), (source, target)), (vertices, vertices))
+    count, label = connected_components(links, directed=False)
+    return count, label
+
+
+def _ranked_component(source: Integers, target: Integers, vertices: int) -> Integers:
+    """Return the number of each edge's connected component.
+
+    Components are numbered from 1 by descending number of vertices. Ties keep their original order.
+    """
+    count, label = _components(source, target, vertices)
+    rank = np.empty(count, np.int64)
+    rank[np.argsort(-np.bincount(label), kind="stable")] = np.arange(1, count + 1)
+    return rank[label[source]]
+
+
+def segment_metres(lonlat: Floats) -> Floats:
+    """Return the n - 1 distances in metres between n consecutive positions, on the WGS 84 spheroid.
+
+    This uses the radii of curvature at each segment's middle latitude: Snyder, Map Projections: A
+    Working Manual (USGS Professional Paper 1395, 1987), p. 24-25. For segments of a street the
+    error is below 1e-6 (compared with PostGIS in the tests).
+    """
+    a, e2 = 6378137.0, 0.00669437999014
+    lon, lat = np.radians(lonlat).T
+    middle = (lat[1:] + lat[:-1]) / 2
+    w = 1 - e2 * np.sin(middle) ** 2
+    east = a / np.sqrt(w) * np.cos(middle) * np.diff(lon)
+    north = a * (1 - e2) / w**1.5 * np.diff(lat)
+    return cast(Floats, np.hypot(east, north))

@@ -1,0 +1,290 @@
+"""Read the ways, barriers, squares and parks of an OSM file, and their surroundings."""
+
+import math
+from array import array
+from collections import Counter
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+from itertools import islice, pairwise
+from typing import Any, NamedTuple
+
+import osmium
+
+from ops.loading.streets import hazards, surroundings, walkable
+from ops.loading.streets.walkable import Tags, TimedTags
+
+_TIMED = ("opening_hours", *(f"{key}:conditional" for key in walkable.CONDITIONAL))
+_NODE_KEYS = ("barrier", "ford", *_TIMED, *surroundings.NODE_KEYS)
+_KINDS = ("highway", "railway", "public_transport")
+_OUTLINES = {"multipolygon", "boundary"}
+_CORNERS = 4
+"""At most this many corners of a building are read.
+
+Reading all corners would take three times as long.
+"""
+
+
+class Way(NamedTuple):
+    """A walkable way: its display attributes, allowed direction and opening hours."""
+
+    osm_way_id: int
+    highway: str
+    name: str | None
+    is_lit: bool | None
+    direction: int
+    hours: TimedTags | None = None
+    level: int = 0
+    has_sidewalk: bool | None = None
+    is_sidewalk: bool = False
+    speed_kmh: float | None = None
+
+
+@dataclass(frozen=True)
+class Area:
+    """An area of the map that matters for walking.
+
+    `way` is set for a square that can be walked across, `hours` for a park with opening hours, and
+    `kind` for an area that belongs in `core.road_surroundings`.
+    """
+
+    way: Way | None
+    hours: TimedTags | None
+    kind: str | None
+    """The area's kind in `core.road_surroundings`, or None if it is not stored there."""
+    members: tuple[int, ...] = ()
+    """The ids of the ways that form its outline."""
+    lines: list[int] = field(default_factory=list)
+    """The indexes in `Lines` of the lines that form the area's outline."""
+
+
+class Lines:
+    """Polylines in flat arrays, each with its `Way` if it is walkable.
+
+    Line i has `sizes[i]` nodes. `x` and `y` are degrees times 10^7, or 2^31 - 1 if unknown.
+    """
+
+    def __init__(self) -> None:
+        self.ways: list[Way | None] = []
+        self.sizes, self.node = array("q"), array("q")
+        self.x, self.y = array("i"), array("i")
+
+    def add(self, nodes: Any, way: Way | None) -> int:
+        """Append a line and return its index."""
+        for reference in nodes:
+            location = reference.location
+            self.node.append(reference.ref)
+            self.x.append(location.x)
+            self.y.append(location.y)
+        self.sizes.append(len(nodes))
+        self.ways.append(way)
+        return len(self.ways) - 1
+
+
+class MapReader:
+    """Reads a file in several passes, nodes before ways, so the file's order does not matter."""
+
+    def __init__(self, file: osmium.io.File) -> None:
+        self.lines = Lines()
+        self.areas: list[Area] = []
+        self.barriers: list[int] = []
+        self.gates: dict[int, TimedTags] = {}
+        """Nodes that are closed at some hours."""
+        self.signs = {"building": array("i"), "shop": array("i")}
+        """The locations of buildings and shops, which are signs that people are nearby.
+
+        Each array alternates x and y, in degrees times 10^7.
+        """
+        self.crossings: list[tuple[str, float, float]] = []
+        """The kind (`surroundings.CROSSINGS`), longitude and latitude of lights and crossings."""
+        self.other_lines: list[tuple[int, surroundings.Surrounding]] = []
+        """Ferry routes, main roads, and roads that are not walkable. Each item is the line's index
+        in `lines`, and a `Surrounding` whose shape is filled in later.
+        """
+        self._file = file
+        self._versions: dict[int, int] = {}
+        self._line_of: dict[int, int] = {}
+        self._reasons: dict[int, str] = {}
+        # Keep a reference to the index of node positions. `NodeLocationsForWays` uses the index,
+        # but does not protect it from garbage collection.
+        self._table = osmium.index.create_map("flex_mem")
+        # Use this one handler in all passes over the file. While reading nodes it detects whether
+        # they are out of order, and if so, it sorts the index before it locates the first way's
+        # nodes.
+        self._positions = osmium.NodeLocationsForWays(self._table)
+        self._positions.ignore_errors()
+
+    @property
+    def ways_read(self) -> int:
+        """The number of streets read, walkable or not."""
+        return len(self._versions)
+
+    @property
+    def rejected(self) -> Counter[str]:
+        """The number of ways left out, by reason."""
+        return Counter(self._reasons.values())
+
+    def read(self, advance: Callable[[int], object]) -> None:
+        """Read the whole file, reporting the number of ways read to `advance`."""
+        self._read_nodes_and_relations()
+        handlers = [] if self._ways_carry_positions() else [self._positions]
+        wanted = osmium.filter.KeyFilter(*_KINDS, *_TIMED, *surroundings.AREA_KEYS, "route")
+        for count, way in enumerate(self._entities(osmium.osm.WAY, *handlers, wanted)):
+            self._add(way)
+            if count % 1000 == 0:
+                advance(self.ways_read)
+        self._read_outlines(handlers)
+        if min(self.lines.node, default=0) < 0:
+            self._find_drawn_nodes()
+
+    def _entities(self, kinds: Any, *handlers: Any) -> Iterable[Any]:
+        with osmium.io.Reader(self._file, kinds) as reader:
+            yield from osmium.OsmFileIterator(reader, *handlers)
+
+    def _read_nodes_and_relations(self) -> None:
+        of_nodes = osmium.filter.KeyFilter(*_NODE_KEYS, "highway", "crossing")
+        of_nodes.enable_for(osmium.osm.NODE)
+        of_relations = osmium.filter.KeyFilter(*_KINDS, *_TIMED, *surroundings.AREA_KEYS)
+        of_relations.enable_for(osmium.osm.RELATION)
+        kinds = osmium.osm.NODE | osmium.osm.RELATION
+        for entity in self._entities(kinds, self._positions, of_nodes, of_relations):
+            tags = entity.tags
+            if entity.is_relation():
+                if tags.get("type") in _OUTLINES:
+                    members = tuple(member.ref for member in entity.members if member.type == "w")
+                    kind = surroundings.land(tags) or surroundings.sign_of_people(tags)
+                    self._add_area(tags, _way(entity.id, tags), kind, members)
+                continue
+            if crossing := surroundings.crossing(tags):
+                self._add_crossing(crossing, entity.location)
+            if any(key in tags for key in _NODE_KEYS):
+                self._add_node(entity)
+
+    def _add_node(self, entity: Any) -> None:
+        tags = entity.tags
+        if sign := surroundings.sign_of_people(tags):
+            self.signs[sign].extend((entity.location.x, entity.location.y))
+        is_closed = walkable.closes(tags) and not walkable.opens_at_times(tags)
+        if is_closed or hazards.is_deep_ford(tags):
+            self.barriers.append(entity.id)
+        elif walkable.is_passage(tags) and (hours := walkable.hours(tags)):
+            self.gates[entity.id] = hours
+
+    def _ways_carry_positions(self) -> bool:
+        """Return whether the file stores coordinates in its ways. Such a file may omit
+        the nodes.
+        """
+        for way in self._entities(osmium.osm.WAY):
+            if len(way.nodes):
+                return any(reference.location.valid() for reference in way.nodes)
+        return False
+
+    def _add(self, way: Any) -> None:
+        if walkable.kind(way.tags) is None:
+            self._add_surrounding(way)
+            return
+        # Copy the tags into a dict, because we look up some 40 keys per street. islice avoids
+        # iterating past the end, where osmium would throw a slow C++ exception.
+        tags, number = dict(islice(way.tags, len(way.tags))), way.id
+        if way.version <= self._versions.get(number, -1):
+            return  # Keep the newest version: merged extracts can contain a way twice.
+        self._versions[number] = way.version
+        if number in self._line_of:
+            self.lines.ways[self._line_of.pop(number)] = None
+        if surroundings.is_main_road(tags):
+            self._add_line("main road", way)
+        elif tags.get("footway") == "crossing" and (crossing := surroundings.crossing(tags)):
+            for node in way.nodes:
+                self._add_crossing(crossing, node.location)
+        found = _way(number, tags)
+        hazard = found and hazards.hazard(tags, lambda: _length_m(way.nodes))
+        if found is None or hazard:
+            self._reasons[number] = hazard or walkable.refusal(tags) or ""
+            if surroundings.is_public_road(tags):
+                self._add_line("road", way)
+            return
+        self._reasons.pop(number, None)
+        self._line_of[number] = self.lines.add(way.nodes, found)
+        if way.is_closed() and walkable.is_area(tags):
+            self._add_area(tags, found, None, (number,))
+
+    def _add_surrounding(self, way: Any) -> None:
+        tags, nodes = way.tags, way.nodes
+        if surroundings.is_ferry(tags):
+            self._add_line("ferry", way)
+        elif len(nodes) > 2 and way.is_closed():
+            land = surroundings.land(tags)
+            if not land and (sign := surroundings.sign_of_people(tags)):
+                for corner in range(0, len(nodes) - 1, math.ceil((len(nodes) - 1) / _CORNERS)):
+                    node = nodes[corner]
+                    self.signs[sign].extend((node.x, node.y))
+            else:
+                self._add_area(tags, None, land, (way.id,))
+
+    def _add_crossing(self, kind: str, location: Any) -> None:
+        if location.valid():
+            self.crossings.append((kind, location.lon, location.lat))
+
+    def _add_line(self, kind: str, way: Any) -> None:
+        row = surroundings.Surrounding(
+            kind, None, walkable.name(way.tags), walkable.is_lit(way.tags)
+        )
+        self.other_lines.append((self.lines.add(way.nodes, None), row))
+
+    def _add_area(
+        self, tags: Tags, way: Way | None, kind: str | None, members: tuple[int, ...]
+    ) -> None:
+        hours = walkable.hours(tags) if way is None and walkable.is_park(tags) else None
+        if way or hours or kind:
+            self.areas.append(Area(way, hours, kind, members))
+
+    def _read_outlines(self, handlers: list[Any]) -> None:
+        """Read the ways that outline areas, and mark the outlines of squares as walkable."""
+        wanted = {member for area in self.areas for member in area.members} - self._line_of.keys()
+        if wanted:
+            for way in self._entities(osmium.osm.WAY, *handlers, osmium.filter.IdFilter(wanted)):
+                if way.id not in self._line_of:
+                    self._line_of[way.id] = self.lines.add(way.nodes, None)
+        for area in self.areas:
+            for member in area.members:
+                if (line := self._line_of.get(member)) is not None:
+                    area.lines.append(line)
+                    if area.way and not self.lines.ways[line]:
+                        self.lines.ways[line] = area.way._replace(osm_way_id=member)
+
+    def _find_drawn_nodes(self) -> None:
+        """Fill in the coordinates of nodes with negative ids.
+
+        Map editors give such ids to nodes that have not been uploaded to OSM yet.
+        """
+        places = {
+            node.id: (node.location.x, node.location.y)
+            for node in self._entities(osmium.osm.NODE)
+            if node.id < 0
+        }
+        for position, node in enumerate(self.lines.node):
+            if node in places:
+                self.lines.x[position], self.lines.y[position] = places[node]
+
+
+def _way(number: int, tags: Tags) -> Way | None:
+    """Build a `Way` from its tags, or return None if it is never walkable."""
+    if walkable.refusal(tags) and not walkable.opens_at_times(tags):
+        return None
+    return Way(
+        number,
+        walkable.kind(tags) or "",
+        walkable.name(tags),
+        walkable.is_lit(tags),
+        walkable.direction(tags),
+        walkable.hours(tags),
+        walkable.level(tags),
+        walkable.has_sidewalk(tags),
+        walkable.is_sidewalk(tags),
+        min(hazards.speed_kmh(tags), 999) or None,
+    )
+
+
+def _length_m(nodes: Any) -> float:
+    """Return the length of a way in metres, skipping any nodes that are missing from the file."""
+    places = [osmium.geom.Coordinates(node.location) for node in nodes if node.location.valid()]
+    return sum(osmium.geom.haversine_distance(*ends) for ends in pairwise(places))

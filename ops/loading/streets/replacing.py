@@ -1,0 +1,42 @@
+"""Check what importing a new map would replace in an existing city."""
+
+from collections.abc import Sequence
+
+import psycopg
+
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
+
+_OLD_CITY = """
+select c.name,
+    not c.walkable_bounds && n.bounds as is_elsewhere,
+    st_distancesphere(st_centroid(c.walkable_bounds), st_centroid(n.bounds)) / 1000 as km,
+    (select count(*) from core.road_edges as e where e.city_id = c.city_id) as edges,
+    (
+        select count(*) from core.crime_key as k
+        where k.source in (select core.crime_sources(c.city_id))
+    ) as crimes
+from core.cities as c, st_makeenvelope(%s, %s, %s, %s, 4326) as n (bounds)
+where c.city_id = %s
+"""
+
+
+def check(
+    connection: psycopg.Connection, city_id: int, bounds: Sequence[float], may_move: bool
+) -> tuple[dict[str, int], bool]:
+    """Return counts of the rows that a new map would replace, and whether it is of another place.
+
+    `bounds` are the new map's west, south, east and north. The map is of another place if they do
+    not overlap the city's current bounds. In that case, raise OperatorError unless `may_move` is
+    true.
+    """
+    [old] = upkeep.rows(connection, _OLD_CITY, [*bounds, city_id])
+    if not old["is_elsewhere"]:
+        return {"old edges": old["edges"]}, False
+    if not may_move:
+        raise OperatorError(
+            f"this map is of another place, {old['km']:,.0f} km from {old['name']}, and nothing "
+            f"was changed. Give it another name with --city, or add --replace to remove "
+            f"{old['name']} with its {old['edges']:,} edges and {old['crimes']:,} crimes"
+        )
+    return {"old edges": old["edges"], "old crimes": old["crimes"]}, True

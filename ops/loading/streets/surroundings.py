@@ -1,0 +1,169 @@
+"""The parts of a map around its streets: land use, buildings, shops, other roads and ferries.
+
+This module only extracts and stores them. The SQL function `core.rate_isolation` uses them to rate
+how isolated each street is, and `core.find_road_contacts` to find the crossings of main roads.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+import numpy as np
+import psycopg
+from numpy.typing import NDArray
+
+from ops.loading.streets.walkable import Tags, forbids, level
+
+Floats = NDArray[np.float64]
+
+NODE_KEYS = ("shop", "amenity", "tourism", "addr:housenumber")
+AREA_KEYS = ("building", "shop", "amenity", "landuse", "leisure", "natural")
+"""The OSM tag keys that mark an area as relevant to `land` or `sign_of_people`.
+
+The reader filters by these keys, so that it can skip other areas.
+"""
+
+_LAND = {
+    "woods": {
+        "natural": {"wood", "scrub", "heath", "wetland"},
+        "landuse": {"forest"},
+        "leisure": {"nature_reserve"},
+    },
+    "cemetery": {"landuse": {"cemetery"}, "amenity": {"grave_yard"}},
+    "park": {
+        "leisure": {"park", "garden", "recreation_ground", "common", "golf_course"},
+        "landuse": {"recreation_ground", "allotments"},
+    },
+    "industrial": {"landuse": {"industrial", "port", "brownfield", "quarry", "landfill"}},
+}
+_KIND_OF_LAND = {
+    (key, value): kind
+    for kind, by_key in _LAND.items()
+    for key, values in by_key.items()
+    for value in values
+}
+_LAND_KEYS = tuple(dict.fromkeys(key for key, _ in _KIND_OF_LAND))
+_STAFFED = {
+    *("bar", "pub", "restaurant", "cafe", "fast_food", "nightclub", "cinema", "theatre"),
+    *("pharmacy", "police", "hospital", "fuel"),
+}
+_EMPTY_AT_NIGHT = {
+    *("no", "industrial", "warehouse", "garage", "garages", "carport", "parking", "shed", "hut"),
+    *("roof", "ruins", "hangar", "barn", "greenhouse", "service", "construction", "storage_tank"),
+    *("toilets", "kiosk", "chapel", "mausoleum"),
+}
+_PUBLIC_ROADS = {
+    *("trunk", "primary", "secondary", "tertiary", "unclassified", "residential", "living_street"),
+    *("primary_link", "secondary_link", "tertiary_link", "busway"),
+}
+_MAIN_ROADS = {"motorway", "trunk", "primary", "secondary"}
+CROSSINGS = ("lights", "markings", "no crossing")
+_TRAFFIC = ("main road", *CROSSINGS)
+"""The kinds that only the import needs. They are not stored in core.road_surroundings."""
+_POINTS_IN_A_ROW = 1000
+
+
+class Surrounding(NamedTuple):
+    """A row of core.road_surroundings. `shape` is a Shapely geometry in degrees."""
+
+    kind: str
+    shape: Any
+    name: str | None = None
+    is_lit: bool | None = None
+
+
+def land(tags: Tags) -> str | None:
+    """Return "woods", "cemetery", "park" or "industrial" for such an area, otherwise None."""
+    for key in _LAND_KEYS:
+        if (value := tags.get(key)) and (kind := _KIND_OF_LAND.get((key, value))):
+            return kind
+    return None
+
+
+def sign_of_people(tags: Tags) -> str | None:
+    """Return "shop" for a place with staff and customers, "building" for a house, or None."""
+    is_shop = tags.get("shop") not in (None, "no", "vacant")
+    if is_shop or tags.get("amenity") in _STAFFED or tags.get("tourism") in ("hotel", "hostel"):
+        return "shop"
+    if building := tags.get("building"):
+        return None if building in _EMPTY_AT_NIGHT else "building"
+    return "building" if tags.get("addr:housenumber") else None
+
+
+def is_public_road(tags: Tags) -> bool:
+    """Return whether a way is a public road that is not underground.
+
+    Such a road is stored even if it is closed to walkers, because a separately mapped sidewalk may
+    run beside it.
+    """
+    return tags.get("highway") in _PUBLIC_ROADS and level(tags) >= 0
+
+
+def is_main_road(tags: Tags) -> bool:
+    """Return whether a way is a secondary or more important road, or a slip road of one."""
+    return (tags.get("highway") or "").removesuffix("_link") in _MAIN_ROADS
+
+
+def crossing(tags: Tags) -> str | None:
+    """Return which of `CROSSINGS` a node or a crosswalk is, or None."""
+    kind, highway = tags.get("crossing"), tags.get("highway")
+    if kind == "no":
+        return "no crossing"
+    if "traffic_signals" in (kind, highway) or tags.get("crossing:signals") == "yes":
+        return "lights"
+    markings = tags.get("crossing:markings")
+    is_bare = markings == "no" if markings else kind in ("unmarked", "informal")
+    return "markings" if (kind or markings or highway == "crossing") and not is_bare else None
+
+
+def is_ferry(tags: Tags) -> bool:
+    """Return whether a way is the line of a ferry that takes walkers."""
+    return tags.get("route") == "ferry" and not forbids(tags)
+
+
+def point_sets(kind: str, places: Floats) -> Iterator[Surrounding]:
+    """Group points into multipoints, so that few rows are stored.
+
+    No query needs the points singly: a city's points are always read all together.
+    """
+    import shapely  # Imported late, so that other `saferoute` commands start faster.
+
+    for begin in range(0, len(places), _POINTS_IN_A_ROW):
+        yield Surrounding(kind, shapely.multipoints(places[begin : begin + _POINTS_IN_A_ROW]))
+
+
+def store(connection: psycopg.Connection, city_id: int, found: Sequence[Surrounding]) -> None:
+    """Insert the surroundings of a city.
+
+    Invalid polygons are repaired, and large polygons are subdivided so that the spatial index is
+    selective. Main roads and crossings go into the temporary table traffic_objects instead.
+    """
+    connection.execute(
+        "create temporary table traffic_objects (kind text, name text, geom geometry)"
+        " on commit drop"
+    )
+    with connection.cursor() as cursor, cursor.copy("copy traffic_objects from stdin") as copy:
+        for each in found:
+            if each.kind in _TRAFFIC:
+                copy.write_row((each.kind, each.name, f"SRID=4326;{each.shape.wkb_hex}"))
+    connection.execute("create index on traffic_objects using gist (geom)")
+    connection.execute("analyze traffic_objects")
+    found = [each for each in found if each.kind not in _TRAFFIC]
+    if not found:
+        return
+    kinds, shapes, names, lit = zip(*found, strict=True)
+    connection.execute(
+        """
+        insert into core.road_surroundings (city_id, kind, name, is_lit, geom)
+        select %s, u.kind, u.name, u.is_lit, part.geom
+        from unnest(%s::text[], %s::text[], %s::boolean[], %b::bytea[])
+            as u (kind, name, is_lit, wkb)
+        cross join lateral st_geomfromwkb(u.wkb, 4326) as whole (geom)
+        cross join lateral (
+            select whole.geom where st_dimension(whole.geom) < 2
+            union all
+            select st_subdivide(st_collectionextract(st_makevalid(whole.geom), 3), 64)
+            where st_dimension(whole.geom) = 2
+        ) as part (geom)
+        """,
+        [city_id, list(kinds), list(names), list(lit), [shape.wkb for shape in shapes]],
+    )

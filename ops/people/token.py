@@ -1,0 +1,37 @@
+"""`saferoute token`: sign an access token for development or for an operator."""
+
+import uuid
+from typing import Annotated
+
+import typer
+
+from common import own_tokens
+from common.settings import Settings, settings
+from ops.shared.errors import OperatorError
+
+LIFETIME = 12 * 3600
+"""The lifetime of a token from `saferoute token`, in seconds."""
+
+
+def token(
+    role: Annotated[
+        str, typer.Option(help="Database role the caller becomes; web_operator for the console.")
+    ] = "authenticated",
+    sub: Annotated[uuid.UUID | None, typer.Option(help="The person: a UUID.")] = None,
+    name: Annotated[
+        str | None, typer.Option(help="The name that is recorded with an operator's decisions.")
+    ] = None,
+) -> None:
+    """Print a token for development, or for an operator. It is valid for twelve hours."""
+    print(sign(settings(), role, sub, name))
+
+
+def sign(known: Settings, role: str, sub: uuid.UUID | None, name: str | None = None) -> str:
+    """Return a token for this role and person, which expires in `LIFETIME` seconds."""
+    claims = {"role": role, "sub": sub and str(sub), "name": name}
+    signed = own_tokens.sign(known, {k: v for k, v in claims.items() if v is not None}, LIFETIME)
+    if signed is None:
+        raise OperatorError(
+            "there is nothing to sign with: neither SAFEROUTE_JWT_SECRET nor a signing key here"
+        )
+    return signed

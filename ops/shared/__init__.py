@@ -1,0 +1,1 @@
+"""Code that all commands share: errors, output, settings and database sessions."""

@@ -1,0 +1,48 @@
+"""Passwords and connection strings for the PostgreSQL servers of a local installation."""
+
+import psycopg
+
+from common.settings import settings
+from ops.shared.errors import OperatorError
+
+
+def password(name: str) -> str:
+    """Return the secret setting with this name. Raises OperatorError if it is not set."""
+    secret = getattr(settings(), name)
+    if secret is None:
+        raise OperatorError(f"SAFEROUTE_{name.upper()} is not set")
+    return str(secret.get_secret_value())
+
+
+def server_conninfo(port: int) -> str:
+    """Return the superuser's connection string for the server on this port."""
+    return psycopg.conninfo.make_conninfo(
+        host="127.0.0.1",
+        port=port,
+        user="postgres",
+        password=password("admin_password"),
+        dbname="postgres",
+        connect_timeout=5,
+        **settings().libpq_tls,
+    )
+
+
+def answers(conninfo: str) -> bool:
+    """Return whether the server accepts a connection. A wrong password raises an error."""
+    try:
+        psycopg.connect(conninfo).close()
+    except psycopg.OperationalError as error:
+        if "password authentication failed" in str(error):
+            raise
+        return False
+    return True
+
+
+def signs_in(role: str, secret: str, conninfo: str | None = None) -> bool:
+    """Return whether this role can log in, on the primary or at `conninfo`."""
+    where = conninfo or psycopg.conninfo.make_conninfo(settings().admin_conninfo, dbname="postgres")
+    try:
+        psycopg.connect(where, user=role, password=secret).close()
+    except psycopg.OperationalError:
+        return False
+    return True

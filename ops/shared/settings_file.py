@@ -1,0 +1,63 @@
+"""Make this process read its settings from a given file, even if environment variables conflict."""
+
+import os
+from pathlib import Path
+
+from dotenv import dotenv_values
+
+from common.settings import Settings, environment_file, settings
+from ops.shared.errors import OperatorError
+
+_HOSTS = "SAFEROUTE_DATABASE_HOSTS"
+_PASSWORDS = ("SAFEROUTE_ADMIN_PASSWORD", "SAFEROUTE_OWNER_PASSWORD")
+
+
+def is_in_environment() -> bool:
+    """Return whether environment variables select the database, as in a systemd unit."""
+    return any(name in os.environ for name in (_HOSTS, *_PASSWORDS))
+
+
+def is_anything_known() -> bool:
+    """Return whether any setting exists, in the environment or in the settings file."""
+    others = (name for name in os.environ if name.startswith("SAFEROUTE_"))
+    return environment_file().exists() or any(name != "SAFEROUTE_ENV_FILE" for name in others)
+
+
+def is_contradicted(file: Path) -> bool:
+    """Return whether the environment variables describe a different installation than `file`.
+
+    They do if both the database hosts and a password differ from the file's. If only the hosts or
+    only the passwords differ, the variables are taken to override single settings of the same
+    installation.
+    """
+    found = known(file)
+    return _differs(found, _HOSTS) and any(_differs(found, name) for name in _PASSWORDS)
+
+
+def read_from(file: Path) -> None:
+    """Make this process read its settings from `file` from now on.
+
+    Environment variables normally take precedence over the file. If they name other database hosts
+    or passwords than the file, all settings are removed from the environment, so that the settings
+    of two installations are never mixed.
+    """
+    if file.exists() and not os.access(file, os.R_OK):
+        raise OperatorError(
+            f"{file} cannot be read by this user: use sudo, or name other settings "
+            "(`saferoute --on FILE`, SAFEROUTE_ENV_FILE)"
+        )
+    found = known(file)
+    if any(_differs(found, name) for name in (_HOSTS, *_PASSWORDS)):
+        for name in Settings.model_fields:
+            os.environ.pop(f"SAFEROUTE_{name.upper()}", None)
+    os.environ["SAFEROUTE_ENV_FILE"] = str(file)
+    settings.cache_clear()
+
+
+def known(file: Path) -> dict[str, str | None]:
+    """Return a settings file's values, or an empty dict if it cannot be read."""
+    return dotenv_values(file) if os.access(file, os.R_OK) else {}
+
+
+def _differs(found: dict[str, str | None], name: str) -> bool:
+    return name in found and os.environ.get(name, found[name]) != found[name]

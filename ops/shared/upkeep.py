@@ -1,0 +1,200 @@
+"""Shared code for maintenance commands: an exclusive session, and bounded lock waits.
+
+The session logs in as the database owner and holds an advisory lock, so only one maintenance
+command runs at a time. A statement that needs a strong table lock waits at most `LOCK_TIMEOUT` and
+is then retried. The wait must be short because other statements, such as the API's inserts, queue
+behind a statement that is waiting for an ACCESS EXCLUSIVE lock.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Any, TypeVar
+
+import psycopg
+from psycopg.rows import class_row, dict_row
+from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_random
+
+from common.settings import settings
+from ops.shared.errors import OperatorError
+
+LOCK_TIMEOUT = 40
+"""The milliseconds that one attempt may wait for a lock. The time is short, because other queries
+on the table are blocked while the attempt waits.
+"""
+ATTEMPTS = 100
+"""How often a statement is tried before the command gives up. Attempts are 50 to 300 ms apart."""
+_KEY = "saferoute upkeep"
+_OPTIONS = (
+    # Have the server check every second that we are still connected, so that the locks of a killed
+    # command are released quickly.
+    "-c client_connection_check_interval=1000 -c timezone=UTC -c client_min_messages=warning "
+    # Turn JIT off: compiling our catalogue views took 8 s, while running them took 0.4 s.
+    "-c jit=off"
+)
+_HOLDER = """
+select a.pid, a.backend_start from pg_locks as l inner join pg_stat_activity as a on a.pid = l.pid
+where l.locktype = 'advisory' and l.granted and l.objsubid = 1
+    and l.database = (select oid from pg_database where datname = current_database())
+    and (l.classid::bigint << 32 | l.objid::bigint) = hashtextextended(%s, 0)
+"""
+_LAGGING = """
+select application_name, extract(epoch from replay_lag)
+from pg_stat_replication
+where replay_lag > make_interval(secs => %s) and application_name <> all(%s)
+order by replay_lag desc limit 1
+"""
+
+Outcome = TypeVar("Outcome")
+
+
+@dataclass(frozen=True)
+class PartitionSet:
+    """A table that is partitioned by time, as registered in `core.partition_sets`.
+
+    `parent` is the table's schema-qualified name, `control` is the column that it is partitioned
+    by, and `unit` is the span of one partition: "day" or "month".
+    """
+
+    parent: str
+    control: str
+    unit: str
+
+    @property
+    def name(self) -> str:
+        """The table's name without its schema."""
+        return self.parent.rpartition(".")[2]
+
+
+@contextmanager
+def exclusive() -> Iterator[psycopg.Connection]:
+    """Connect as the database owner and take the maintenance lock.
+
+    Raises OperatorError if another command holds the lock.
+    """
+    with connect() as connection:
+        row = connection.execute(
+            "select pg_try_advisory_lock(hashtextextended(%s, 0))", [_KEY]
+        ).fetchone()
+        if row != (True,):
+            holder = connection.execute(_HOLDER, [_KEY]).fetchone()
+            who = f" (process {holder[0]}, since {holder[1]:%F %T} UTC)" if holder else ""
+            raise OperatorError(f"another upkeep command is at work{who}; nothing was changed")
+        try:
+            yield connection
+        finally:
+            # Release the lock explicitly. The server ends a closed session a moment later, and the
+            # next command of a script could still find the lock taken.
+            with suppress(psycopg.Error):
+                connection.execute("select pg_advisory_unlock(hashtextextended(%s, 0))", [_KEY])
+
+
+def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:
+    """Connect as the owner in autocommit mode, to the primary or to the server at `address`."""
+    where = (
+        {"host": address[0], "port": str(address[1]), "target_session_attrs": "any"}
+        if address
+        else {}
+    )
+    return psycopg.connect(
+        psycopg.conninfo.make_conninfo(settings().owner_conninfo, **where),
+        options=_OPTIONS,
+        application_name="saferoute upkeep",
+        autocommit=True,
+    )
+
+
+def patiently(connection: psycopg.Connection, what: str, action: Callable[[], Outcome]) -> Outcome:
+    """Run `action` with a lock timeout of `LOCK_TIMEOUT`, and retry it if it cannot get a lock.
+
+    After `ATTEMPTS` failures, raise an OperatorError whose message starts with `what`. `action`
+    must be safe to retry, so it should be one transaction or a single statement.
+    """
+    connection.execute(f"set lock_timeout = {LOCK_TIMEOUT}")
+    attempts = Retrying(
+        retry=retry_if_exception_type(
+            (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
+        ),
+        stop=stop_after_attempt(ATTEMPTS),
+        wait=wait_random(0.05, 0.3),
+        reraise=True,
+    )
+    try:
+        return attempts(action)
+    except (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected) as error:
+        raise OperatorError(
+            f"{what}: the lock was not free within {LOCK_TIMEOUT} ms, {ATTEMPTS} times; "
+            "pg_locks and pg_stat_activity say who holds it"
+        ) from error
+    finally:
+        connection.execute("reset lock_timeout")
+
+
+def refuse_lagging_replica(connection: psycopg.Connection) -> None:
+    """Raise OperatorError if a replica lags by more than the setting `max_replay_lag_s`.
+
+    Retiring, splitting or restoring partitions writes a lot of WAL, which would make a lagging
+    replica fall even further behind. Replicas in `lag_tolerant_replicas` are ignored.
+    """
+    values = settings()
+    tolerant = [name.strip() for name in values.lag_tolerant_replicas.split(",")]
+    row = connection.execute(_LAGGING, [values.max_replay_lag_s, tolerant]).fetchone()
+    if row is not None:
+        raise OperatorError(
+            f"replica {row[0]} is {row[1]:.0f} s behind, more than SAFEROUTE_MAX_REPLAY_LAG_S "
+            f"({values.max_replay_lag_s:g} s); nothing was changed"
+        )
+
+
+def partition_sets(connection: psycopg.Connection) -> list[PartitionSet]:
+    """Return all tables that are partitioned by time, sorted by name."""
+    with connection.cursor(row_factory=class_row(PartitionSet)) as cursor:
+        return cursor.execute(
+            "select format('%s.%s', n.nspname, c.relname) as parent, s.control, s.unit"
+            " from core.partition_sets as s inner join pg_class as c on c.oid = s.parent"
+            " inner join pg_namespace as n on n.oid = c.relnamespace order by c.relname"
+        ).fetchall()
+
+
+def find_set(connection: psycopg.Connection, name: str) -> PartitionSet:
+    """Return the partition set with this name, which may include the schema."""
+    known = partition_sets(connection)
+    for entry in known:
+        if name in (entry.name, entry.parent):
+            return entry
+    names = ", ".join(entry.name for entry in known)
+    raise OperatorError(f"{name} is not a partition set; there are {names}")
+
+
+def period_start(entry: PartitionSet, text: str) -> datetime:
+    """Parse the name of a time partition, and return the partition's lower bound in UTC.
+
+    The name is a day such as 2026-10-01, or a month such as 2026-10.
+    """
+    complete = f"{text}-01" if entry.unit == "month" and text.count("-") == 1 else text
+    try:
+        start = datetime.fromisoformat(complete)
+    except ValueError as error:
+        example = "2026-10-01" if entry.unit == "day" else "2026-10"
+        raise OperatorError(
+            f"{text} is not a period of {entry.name}: write its {entry.unit}, as in {example}"
+        ) from error
+    start = start.astimezone(UTC) if start.tzinfo else start.replace(tzinfo=UTC)
+    midnight = start.replace(hour=0, minute=0, second=0, microsecond=0)
+    return midnight.replace(day=1) if entry.unit == "month" else midnight
+
+
+def label(entry: PartitionSet, lower: datetime) -> str:
+    """Return the name of the time partition that starts at `lower`, such as 2026-10-01 for a daily
+    partition or 2026-10 for a monthly partition.
+    """
+    return f"{lower:%Y-%m-%d}" if entry.unit == "day" else f"{lower:%Y-%m}"
+
+
+def rows(
+    connection: psycopg.Connection, query: str, values: Sequence[object] | Mapping[str, object]
+) -> list[dict[str, Any]]:
+    """Run a query and return its rows as dicts, for `console.show`."""
+    with connection.cursor(row_factory=dict_row) as cursor:
+        return cursor.execute(query.encode(), values).fetchall()
