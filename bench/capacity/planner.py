@@ -7,7 +7,7 @@ from typing import Any
 from bench.capacity import forecast
 from common.places import REPOSITORY
 
-SCHEMA = REPOSITORY / "sql" / "schema"
+SCHEMA = REPOSITORY / "sql" / "schema" / "planning"
 
 
 def feed(measured: dict[str, Any], schema: Path = SCHEMA) -> None:
@@ -18,13 +18,13 @@ def feed(measured: dict[str, Any], schema: Path = SCHEMA) -> None:
     values = ", ".join(f"{share * factor:.2f}" for factor in (0.75, 1, 1.75))
     source = f"fitted to bench/capacity, at {users:,} users on two cores"
     _replace(
-        schema / "195_plan_inputs.sql",
+        schema / "450_plan_inputs.sql",
         r"(\('busy_cost_share'), [\d., ]+, ('.*'), 'fitted to [^']*', '[\d-]+'",
         rf"\1, {values}, \2, '{source}', '{measured['date'][:10]}'",
     )
     watched = users * mix.walks_a_second_a_user * mix.walk_minutes * 60 * mix.watched_share
     _replace(
-        schema / "196_plan_quantities.sql",
+        schema / "455_plan_quantities.sql",
         r"'positions', \d+, 'bench/capacity'",
         f"'positions', {round(watched * mix.positions_a_minute / 60, -1):.0f}, 'bench/capacity'",
     )

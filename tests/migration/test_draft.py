@@ -108,6 +108,12 @@ def test_a_change_that_cannot_be_drafted_is_listed_as_a_comment(
     assert len(written.to_do) == 1
 
 
+def test_a_moved_table_is_not_reported_as_removed(clone: Sources) -> None:
+    (clone.folder / "sql/schema/100_paint.sql").unlink()
+    clone.write("sql/schema/paint/200_tins.sql", PAINT)
+    assert "--|" not in clone.text("paint")
+
+
 def test_redrafting_keeps_manual_edits(clone: Sources) -> None:
     clone.write("sql/schema/100_paint.sql", PAINT.replace("float8", "numeric"))
     path = clone.draft("numbers").path

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ops.database.schema import sources
 from tests.migration.checkout import Checkout
 
 RATE = """\
@@ -90,6 +91,27 @@ def test_objects_removed_from_sql_are_dropped_only_in_the_post_phase(checkout: C
     assert checkout.query(there) == [(True, True)]
     assert checkout.query("select polname from pg_policy") == [("every",)]
     assert checkout.migrate() == []
+
+
+def test_a_moved_file_is_run_again_only_if_it_changes(checkout: Checkout) -> None:
+    (checkout.folder / "sql/schema/930_rates.sql").unlink()
+    checkout.write("schema/rates/940_views.sql", RATES.format(more=""))
+    assert checkout.migrate() == []
+    # Dropping an object also deletes the records of the old paths.
+    (checkout.folder / "sql/schema/910_policies.sql").unlink()
+    assert len(checkout.migrate("post")) == 1
+    assert checkout.migrate() == []
+    (checkout.folder / "sql/schema/rates/940_views.sql").unlink()
+    for more in (", name", ""):
+        checkout.write("schema/rates/950_views.sql", RATES.format(more=more))
+        assert checkout.migrate() == ["sql/schema/rates/950_views.sql"]
+
+
+def test_schema_files_have_unique_numbers_and_the_topics_of_the_functions() -> None:
+    paths = list(sources.SQL.glob("schema/**/*.sql"))
+    assert len({path.name[:3] for path in paths}) == len(paths)
+    topics = {path.name for path in sources.SQL.glob("functions/*")} | {"partitions"}
+    assert {path.parent.name for path in paths if path.name >= "100"} <= topics
 
 
 def test_an_error_in_one_sql_file_rolls_back_the_other_changes(checkout: Checkout) -> None:

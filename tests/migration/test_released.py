@@ -15,7 +15,8 @@ import psycopg
 import pytest
 
 from ops.database.schema.migrations import known
-from ops.database.schema.upgrade import bring_up_to_date
+from ops.database.schema.sources import files
+from ops.database.schema.upgrade import bring_up_to_date, state_of
 from tests.migration.awkward_rows import CUSTOM_TEXTS, CUSTOMIZED, HOURS, NUMBERS, add_awkward_rows
 from tests.migration.dump import roles, rows, schema_text
 from tests.migration.releases import ALERT, DATABASE, DUMPS, RELEASES, WALKER, call, server_of
@@ -103,6 +104,8 @@ class Upgrade:
     name: str
     primary: Primary
     before: Tables
+    rerun: set[str]
+    """The digests of the files of sql/ that the migration had to run."""
 
 
 @pytest.fixture(scope="module")
@@ -116,8 +119,9 @@ def upgrade_of(cluster_directory: Path) -> Iterator[Callable[[str], Upgrade]]:
             with psycopg.connect(primary.conninfo(DATABASE)) as connection:
                 add_awkward_rows(connection, name)
                 before = rows_of(connection)
+                rerun = {source.digest for source in state_of(connection, known()).outdated}
             list(bring_up_to_date(primary.conninfo(DATABASE), known()))
-            return Upgrade(name, primary, before)
+            return Upgrade(name, primary, before, rerun)
 
         yield upgrade
 
@@ -216,6 +220,19 @@ def test_every_row_is_kept(upgrade: Upgrade, migrated: psycopg.Connection) -> No
     assert not lost, "one lost row of each table"
 
 
+@only("6ff6b81.dump", "9f1e343.dump")  # The first release did not record its files.
+def test_files_that_were_only_moved_are_not_run_again(upgrade: Upgrade) -> None:
+    paths = dict(row[1:].split(",")[1::-1] for row in upgrade.before["core.installed_files"][1])
+    moved = {each.digest for each in files() if paths.get(each.digest, each.name) != each.name}
+    assert moved
+    assert not moved & upgrade.rerun
+
+
+def test_a_second_migration_has_nothing_to_do(migrated: psycopg.Connection) -> None:
+    state = state_of(migrated, known())
+    assert (state.pending, state.outdated, state.obsolete) == ([], [], [])
+
+
 def test_message_texts_are_updated_unless_customized(
     upgrade: Upgrade, migrated: psycopg.Connection, from_sources: psycopg.Connection
 ) -> None:
@@ -230,7 +247,7 @@ def test_customized_forecast_inputs_and_prices_are_kept(migrated: psycopg.Connec
     tokens, price = "name = 'ai_input_tokens'", "(provider, item) = ('hetzner', 'core_month')"
     migrated.execute(f"update core.plan_inputs set likely = 2000 where {tokens}")
     migrated.execute(f"update core.plan_prices set price = 9 where {price}")
-    for pattern in ("sql/schema/19?_plan_[ip][nr]*.sql", "migrations/*_prices_of_forecasts.sql"):
+    for pattern in ("sql/schema/*/*_plan_[ip][nr]*.sql", "migrations/*_prices_of_forecasts.sql"):
         for file in sorted(Path(__file__).parents[2].glob(pattern)):
             migrated.execute(file.read_bytes())
     kept = migrated.execute(

@@ -28,7 +28,7 @@ def test_the_limit_lies_below_every_failure_and_no_step_is_repeated(first, passi
 
 
 def test_the_planner_gets_the_measured_load_and_the_fitted_cost(tmp_path):
-    for file in planner.SCHEMA.glob("19[56]_plan_*.sql"):
+    for file in planner.SCHEMA.glob("*_plan_*.sql"):
         shutil.copy(file, tmp_path)
     step = {"users": 400_000, "cores": {"api": 0.5, "primary": 1.0}}
     planner.feed({"limit": 400_000, "steps": [step], "date": "2031-01-02"}, tmp_path)

@@ -71,18 +71,20 @@ def _changes(root: Path, draft: Draft) -> Iterator[str]:
     """
     since = _last_migration(root, draft.path)
     changed = _git(root, "diff", "--name-only", "--no-renames", since, "--", "sql/schema").split()
+    # Look for each object in all files, because it or its file may have been moved.
+    now = _created_objects("".join(each.text for each in sources.files() if each.has_tables))
     for path in sorted(changed):
         if not sources.Source(root / path).has_tables:
             continue
         before = _git(root, "show", f"{since}:{path}", fails=False)
-        now = (root / path).read_text() if (root / path).exists() else ""
         yield from _compared(draft, path, before, now)
 
 
-def _compared(draft: Draft, path: str, before: str, now: str) -> Iterator[str]:
+def _compared(
+    draft: Draft, path: str, before: str, new: dict[tuple[str, str], str]
+) -> Iterator[str]:
     """Yield draft lines for the objects that changed or were removed in one file."""
-    old, new = _created_objects(before), _created_objects(now)
-    for key, text in old.items():
+    for key, text in _created_objects(before).items():
         if key not in new:
             kind, name = key
             draft.to_do.append(f"what becomes of the {kind} {name}, which {path} no longer makes")

@@ -93,11 +93,19 @@ def begin_notes(connection: psycopg.Connection) -> None:
 
 
 def outdated(connection: psycopg.Connection, found: Sequence[Source]) -> list[Source]:
-    """Return the files that are new or have changed since they were installed."""
+    """Return the files that are new or have changed since they were installed.
+
+    A file that has only been moved or renamed is recognised by its digest, and is not returned.
+    """
     noted: dict[str, str] = dict(
         connection.execute("select path, digest from core.installed_files").fetchall()
     )
-    return [source for source in found if noted.get(source.name) != source.digest]
+    moved = {noted[path] for path in noted.keys() - {source.name for source in found}}
+    return [
+        source
+        for source in found
+        if source.digest not in ({noted[source.name]} if source.name in noted else moved)
+    ]
 
 
 def obsolete(connection: psycopg.Connection, found: Sequence[Source]) -> list[str]:
@@ -140,7 +148,10 @@ def drop(connection: psycopg.Connection, obsolete: Sequence[str]) -> None:
         "select x from unnest(makes) as x where x <> all(%(gone)s)) where makes && %(gone)s",
         {"gone": list(obsolete)},
     )
-    names = [source.name for source in sources.files()]
+    # Record moved files under their new paths first, or the next migration would rerun them.
+    found = sources.files()
+    sources.note(connection, found)
+    names = [source.name for source in found]
     connection.execute("delete from core.installed_files where path <> all(%s)", [names])
 
 

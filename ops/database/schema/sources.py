@@ -2,7 +2,8 @@
 
 The order is: the files of `sql/schema` numbered up to 899, `sql/partitions`, `sql/functions`, and
 then the files of `sql/schema` numbered from 900 (views, triggers and policies, which refer to
-functions). Every file is idempotent.
+functions). Only the number orders the files of `sql/schema`, whichever topic's folder they are in.
+Every file is idempotent.
 """
 
 import hashlib
@@ -38,7 +39,7 @@ class Source:
 
     path: Path
 
-    @property
+    @cached_property
     def name(self) -> str:
         """The file's path relative to `sql/`."""
         return self.path.relative_to(SQL).as_posix()
@@ -81,12 +82,12 @@ class Source:
     @property
     def _number(self) -> int | None:
         name = self.path.name
-        return int(name.partition("_")[0]) if self.path.parent.name == "schema" else None
+        return int(name.partition("_")[0]) if self.name.startswith("schema/") else None
 
 
 def files() -> list[Source]:
     """Return the files of `sql/` in install order."""
-    schema = [Source(path) for path in sorted((SQL / "schema").glob("*.sql"))]
+    schema = sorted(map(Source, SQL.glob("schema/**/*.sql")), key=lambda source: source.path.name)
     others = [*sorted((SQL / "partitions").glob("*.sql")), *sorted(SQL.glob("functions/**/*.sql"))]
     return [
         *(source for source in schema if not source.is_last),

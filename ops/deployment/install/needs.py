@@ -58,7 +58,7 @@ class Needs:
 
 def read() -> Needs:
     """Parse the requirements from the current SQL files."""
-    paths = sorted((sources.SQL / "schema").glob("*.sql"))
+    paths = sorted((sources.SQL / "schema").rglob("*.sql"))
     everything, privileged = "".join(path.read_text() for path in paths), _privileged()
     return Needs(
         roles={

@@ -10,7 +10,7 @@ create table if not exists core.guidance_phrases (
     primary key (language, phrase)
 );
 comment on table core.guidance_phrases is 'The words of turn-by-turn instructions in each language.';
-comment on column core.guidance_phrases.phrase is 'The key of the phrase. sql/schema/152_guidance_phrases.sql lists the arguments of each phrase.';
+comment on column core.guidance_phrases.phrase is 'The key of the phrase. sql/schema/guidance/200_guidance_phrases.sql lists the arguments of each phrase.';
 comment on column core.guidance_phrases.words is 'A template for format(), capitalised as in the middle of a sentence.';
 grant select on core.guidance_phrases to saferoute_api;
 

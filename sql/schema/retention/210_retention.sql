@@ -1,4 +1,4 @@
--- How long personal data is kept. The rules themselves are in 970_retentions.sql, because they name every table.
+-- How long personal data is kept. The rules themselves are in retention/991_rules.sql, because they name every table.
 create table if not exists core.retention_choice (
     is_only_row boolean primary key default true check (is_only_row),
     archive_days integer check (archive_days between 0 and 36500)

@@ -1,5 +1,5 @@
 -- The registry of personal data, and the receipts of erasures. A table needs a row of its own in
--- core.user_data only if the defaults of 970_retentions.sql do not suit it. A test finds tables that have none.
+-- core.user_data only if the defaults of retention/991_rules.sql do not suit it. A test finds tables that have none.
 create table if not exists core.user_data (
     relation regclass primary key,
     user_column text not null,
