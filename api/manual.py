@@ -12,13 +12,26 @@ from html import escape
 
 from markdown_it import MarkdownIt
 from starlette.requests import Request
-from starlette.responses import HTMLResponse, Response
+from starlette.responses import HTMLResponse, RedirectResponse, Response
 from starlette.routing import Route
 
 from api.errors import no_such_path
 from common.places import FILES
 
 FOLDERS = ("tutorials", "how-to", "reference", "explanations")
+_MERGED = {
+    "explanations/failover": "explanations/faults",
+    "how-to/change-your-settings": "how-to/use-the-console",
+    "how-to/give-integrators-a-key": "how-to/sign-people-in",
+    "how-to/manage-cities": "how-to/add-a-city",
+    "reference/console": "how-to/use-the-console",
+    "reference/database-providers": "how-to/use-your-own-database",
+    "reference/incidents": "how-to/moderate-reports",
+    "reference/inputs": "reference/http",
+    "reference/own-account": "reference/auth",
+    "reference/walk-wishes": "reference/routes",
+}
+"""Addresses that earlier releases served, and the pages that now have their content."""
 _NAME = re.compile("[a-z0-9-]+")
 _STYLE = (
     "body{max-width:50em;margin:0 auto;padding:1em;font:106%/1.5 sans-serif;overflow-wrap:anywhere}"
@@ -44,6 +57,8 @@ async def _answer(request: Request) -> Response:
     folder, name = request.path_params["folder"], request.path_params["name"].removesuffix(".md")
     if folder not in FOLDERS or not _NAME.fullmatch(name):
         raise no_such_path()
+    if page := _MERGED.get(f"{folder}/{name}"):
+        return RedirectResponse(f"../{page}", 301)
     return HTMLResponse(_page(folder, name), headers=_HEADERS)
 
 

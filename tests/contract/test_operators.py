@@ -86,5 +86,6 @@ def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Clien
     shown = client.get("/manual/how-to/look-after-replicas.md")
     assert shown.status_code == 200
     assert "default-src 'none'" in shown.headers["content-security-policy"]
+    assert "Moderate" in client.get("/manual/reference/incidents", follow_redirects=True).text
     for path in ("how-to/nothing", "how-to/..%2fREADME", "sql/schema", "reference/%2e%2e"):
         assert_error(client.get(f"/manual/{path}"), 404, "PGRST125")

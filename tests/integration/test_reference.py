@@ -36,17 +36,17 @@ def test_every_option_has_a_help_text_and_every_command_has_a_section_in_the_ref
 
 def test_the_page_of_commands_lists_every_option() -> None:
     page = commands.page(get_command(app))
-    sections = dict(section.split("\n", 1) for section in page.split("\n### ")[1:])
+    rows = dict(row.split("`", 1) for row in page.split("\n|`")[1:])
     missing = [
         f"{path} {name}"
         for path, command in commands.leaves(get_command(app))
         for option in command.params
         if option.param_type_name == "option" and not option.hidden
         for name in option.opts
-        if f"`{name}`" not in sections[path]
+        if f"`{name}`" not in rows[path]
     ]
     assert not missing
-    assert "|`--lock-timeout`|`0.1`|" in sections["saferoute migrate"]
+    assert "`--lock-timeout`=`0.1`" in rows["saferoute migrate"]
 
 
 def test_the_performance_page_lists_every_benchmark_that_has_a_headline() -> None:

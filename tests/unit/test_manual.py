@@ -16,7 +16,8 @@ from tests.support.tutorials import blocks
 
 DOCS = REPOSITORY / "docs"
 PAGES = [
-    *(REPOSITORY / name for name in ("README.md", "CONTRIBUTING.md", "deploy/README.md")),
+    *sorted(REPOSITORY.glob("*.md")),
+    REPOSITORY / "deploy/README.md",
     *sorted(REPOSITORY.glob("bench/*/README.md")),
     *sorted(DOCS.rglob("*.md")),
 ]

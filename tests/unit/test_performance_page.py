@@ -1,6 +1,4 @@
-"""Tests that docs/performance.md reports benchmark results completely, including every missed goal
-and every peer (a system that a result is compared with).
-"""
+"""Tests that docs/performance.md shows the strongest peer of a result, and every missed goal."""
 
 import json
 from dataclasses import asdict
@@ -21,10 +19,12 @@ def row(page, start):
     return next(line for line in page.splitlines() if line.startswith(f"|{start}"))
 
 
-def test_a_headline_result_lists_every_system_that_it_is_compared_with(tmp_path):
-    peers = [Result(CALLS, 1700, "1/s", *peer) for peer in (("FastAPI", 6.6), ("bare", 0.61))]
-    record(tmp_path, "rpc", *peers)
-    assert "6.6 × FastAPI; 0.61 × bare" in row(performance.page(tmp_path), "calls of one API")
+def test_a_headline_result_is_compared_with_its_strongest_peer(tmp_path):
+    peers = (("FastAPI", 6.6), ("PostGraphile", 1.3), ("commit abc", 1.1))
+    record(tmp_path, "rpc", *(Result(CALLS, 1700, "1/s", *peer) for peer in peers))
+    record(tmp_path, "tiles", *(Result("from a standby, p50", 5, "ms", *peer) for peer in peers))
+    assert "|1.3 × PostGraphile|" in row(performance.page(tmp_path), "calls of one API")
+    assert "|6.6 × FastAPI|" in row(performance.page(tmp_path), "map tile")
 
 
 def test_every_missed_goal_is_listed_even_if_it_is_not_a_headline_result(tmp_path):

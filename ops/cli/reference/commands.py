@@ -10,8 +10,8 @@ from ops.cli.reference.markdown import table
 _HEAD = """\
 # Commands
 
-`saferoute reference` generates this page. `saferoute COMMAND --help` describes a command in more
-detail. In a clone, the command is `.venv/bin/saferoute`.
+`saferoute reference` generates this page. `saferoute COMMAND --help` explains each
+option; a value after `=` is its default. In a clone, the command is `.venv/bin/saferoute`.
 
 To choose the [platform](../how-to/run-it-on-one-machine.md#which-platform-a-command-acts-on) that
 a command acts on, put `--on local`, `--on server`, `--on cluster`, `--on host` or `--on FILE`
@@ -41,39 +41,28 @@ def leaves(command: Any, path: str = "saferoute") -> Iterator[tuple[str, Any]]:
 
 
 def _task_section(command: Any, task: str, names: list[str]) -> str:
-    sections = [
-        _command_section(path, leaf)
+    rows = [
+        (
+            f"`{path}`",
+            leaf.get_short_help_str(200),
+            " ".join(_usage(each) for each in leaf.params if not getattr(each, "hidden", False)),
+        )
         for name in names
         for path, leaf in leaves(command.commands[name], f"saferoute {name}")
     ]
-    return f"\n## {task}\n" + "".join(sections) if sections else ""
-
-
-def _command_section(path: str, command: Any) -> str:
-    text = f"\n### {path}\n\n{command.get_short_help_str(200)}\n"
-    rows = [
-        (_usage(parameter), _default(parameter), parameter.help)
-        for parameter in command.params
-        if not getattr(parameter, "hidden", False)
-    ]
-    return text + "\n" + table(("argument or option", "default", "meaning"), rows) if rows else text
+    return f"\n## {task}\n\n{table(('command', 'purpose', 'arguments'), rows)}" if rows else ""
 
 
 def _usage(parameter: Any) -> str:
-    """Return the spellings of an option, or the placeholder of an argument."""
-    if parameter.param_type_name == "option":
-        return ", ".join(f"`{name}`" for name in (*parameter.opts, *parameter.secondary_opts))
-    placeholder = re.sub(r"[\[\]]", "", parameter.metavar or parameter.name)
-    return f"`{placeholder.upper()}`"
+    """Return the placeholder of an argument, or the spellings of an option with its default.
 
-
-def _default(parameter: Any) -> str:
-    """Return the text for a parameter's default: "required", or the default value.
-
-    Only numbers and strings are shown. Other defaults are left out: a path, for example, differs
-    from one machine to the next.
+    Only numbers and strings are shown as defaults, because a path differs between machines.
     """
+    if parameter.param_type_name != "option":
+        placeholder = re.sub(r"[\[\]]", "", parameter.metavar or parameter.name).upper()
+        return f"`{placeholder}`" if parameter.required else f"`[{placeholder}]`"
+    names = "/".join(f"`{name}`" for name in (*parameter.opts, *parameter.secondary_opts))
     if parameter.required:
-        return "required"
+        return f"{names} (required)"
     default = getattr(parameter.default, "value", parameter.default)  # Unwrap an enum.
-    return f"`{default}`" if type(default) in (int, float, str) and default != "" else ""
+    return f"{names}=`{default}`" if type(default) in (int, float, str) and default != "" else names

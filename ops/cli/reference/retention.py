@@ -20,7 +20,7 @@ deleted. It shows a new installation. `saferoute retention show` prints the list
 - An open alert keeps its position, its walk and its contacts until it has ended.
 - An expired alert leaves a record without people or places: its times, its states and its hash
   chain. The analysts' [anonymous figures](../explanations/anonymous-figures.md) stay too.
-- A person can [delete a walk or the whole account](own-account.md) at any time before that.
+- A person can [delete a walk or the whole account](auth.md#delete-the-account) before that.
 - Messages that were sent stay with their recipients, and with your SMS, mail and push providers.
 - If you use your own PostgreSQL and Redis, their files and backups follow your provider's rules.
 """
