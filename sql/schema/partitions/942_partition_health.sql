@@ -29,17 +29,6 @@ periods as materialized (
     left join pg_catalog.pg_class as c on p.period = c.oid
 ),
 
--- Measuring every leaf takes seconds. This is separate so that a query of only the state and the problems skips it.
-sizes as (
-    select
-        p.parent,
-        sum(p.leaves) filter (where p.state = 'attached')::bigint as leaves,
-        sum(p.row_estimate) filter (where p.state = 'attached')::bigint as row_estimate,
-        sum(p.bytes)::bigint as bytes
-    from ops.partition_periods as p
-    group by p.parent
-),
-
 standing as (
     select
         p.parent,
@@ -323,7 +312,16 @@ select
     f.next_retirement,
     f.next_retirement_at
 from facts as f
-left join sizes as z on f.parent = z.parent
+-- Measuring every leaf is slow. The planner removes this join if a query needs no size, which it cannot do with a CTE.
+left join (
+    select
+        p.parent,
+        sum(p.leaves) filter (where p.state = 'attached')::bigint as leaves,
+        sum(p.row_estimate) filter (where p.state = 'attached')::bigint as row_estimate,
+        sum(p.bytes)::bigint as bytes
+    from ops.partition_periods as p
+    group by p.parent
+) as z on f.parent = z.parent
 left join (
     select
         x.parent,
