@@ -54,6 +54,10 @@ def _search(server: OneServer) -> list[Way]:
             response = client.post(f"https://127.0.0.1:{server.port}/rpc/safe_routes", json=trip)
         if response.is_client_error:  # The trip ends in a river or outside the city.
             return None
+        # A few trips need a detour of 30 km or more, which PostgreSQL may not find in time.
+        if response.status_code == 503:
+            print(f"Left out a trip whose search failed: {trip} {response.text}", flush=True)
+            return None
         walk = response.raise_for_status().json()["features"][-1]
         if not _METRES[0] <= walk["properties"]["length_m"] <= _METRES[1]:
             return None
