@@ -45,6 +45,7 @@ from ops.people import alerts, api_keys, expiry, keys, messages, token
 from ops.people import command as users
 from ops.plan import command as plan
 from ops.servers import pgbouncer as pooler
+from ops.shared import logins
 from ops.shared.errors import OperatorError
 
 OWN = frozenset(
@@ -176,7 +177,7 @@ def main() -> None:
     except (OperatorError, TlsError) as error:
         _exit_with_error(str(error))
     except psycopg.OperationalError as error:
-        _exit_with_error(f"the database does not answer: {str(error).splitlines()[0]}")
+        _exit_with_error(logins.explain_failure(error))
 
 
 def _exit_with_error(message: str) -> NoReturn:

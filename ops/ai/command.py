@@ -76,7 +76,7 @@ def cost(
     unknown. It counts against the budget. Days and months are in UTC.
     """
     if day and month:
-        raise OperatorError("say --day or --month, not both")
+        raise OperatorError("give either --day or --month, not both")
     begins, period = _period(of, "day" if day else "month" if month else None)
     periods = [period] if of or day or month else ["day", "month"]
     values = {"day": begins, "period": period, "periods": periods}
@@ -120,7 +120,9 @@ def budget(
     called unless the overall budget (`*`) is set.
     """
     if not re.fullmatch(r"\*|[a-z_]+", feature):
-        raise OperatorError(f"{feature} is not a feature: write analysis, or '*' in quotes")
+        raise OperatorError(
+            f"{feature} is not a feature with a budget: write analysis, or '*' in quotes for all"
+        )
     wanted = {"day": _dollars(day), "month": _dollars(month)}
     with upkeep.connect() as connection:
         with connection.transaction():
@@ -140,7 +142,10 @@ def budget(
         rows = upkeep.rows(connection, _BUDGETS, values)
     console.show(rows, as_json)
     if not any(row["feature"] == "*" for row in rows):
-        typer.echo("No model is asked: set a budget for everything together, '*'.", err=True)
+        typer.echo(
+            "Models are off until you set a total budget: `saferoute ai budget --day USD`.",
+            err=True,
+        )
 
 
 @app.command()
@@ -178,13 +183,14 @@ def reconcile(
         compared = ai_reconciling.compare(connection, invoice)
     if compared is None:
         raise OperatorError(
-            f"{file.name} is of {span}, and no model of provider {invoice.provider} was asked then"
+            f"{file.name} covers {span}, but no calls to {invoice.provider} are recorded for that "
+            "time: check the file and --month"
         )
     console.show(compared.rows, as_json, title=f"{span}, in {invoice.unit}")
     if compared.unexplained:
         typer.echo(
-            f"{compared.unexplained} {invoice.unit} are not explained: see "
-            "docs/how-to/look-after-spending.md",
+            f"{compared.unexplained} {invoice.unit} of the invoice are not explained by the "
+            "recorded model calls: see docs/how-to/look-after-spending.md",
             err=True,
         )
         raise typer.Exit(_EXIT_UNEXPLAINED)
@@ -219,13 +225,16 @@ def _dollars(text: str | None) -> Decimal | None:
         return None
     amount = _number(text.removeprefix("$"))
     if amount is None:
-        raise OperatorError(f"{text} is not an amount: write US dollars, as 2.50, or none")
+        raise OperatorError(f"{text} is not an amount: write US dollars, such as 2.50, or none")
     return amount
 
 
 def _rate(text: str) -> Decimal:
     if not (rate := _number(text)):
-        raise OperatorError(f"--rate {text} is not a rate: write what a US dollar costs, as 0.92")
+        raise OperatorError(
+            f"--rate {text} is not a rate: give the price of one US dollar in the invoice's "
+            "currency, such as 0.92"
+        )
     return rate
 
 

@@ -170,9 +170,9 @@ def _invoice(
     if place is None:
         widest = max((fields for _, fields in top), key=len, default=[])
         raise FileError(
-            "is not an invoice or usage export that is known: its columns are "
-            f"{', '.join(filter(None, widest))[:200] or 'none'}. Download the Cost table of Google "
-            "Cloud Billing, or the costs of OpenAI's usage page, as CSV"
+            "is not an invoice or usage export in a known format: its columns are "
+            f"{', '.join(filter(None, widest))[:200] or 'none'}. Download the Cost table of "
+            "Google Cloud Billing, or the costs of OpenAI's usage page, as CSV"
         )
     above = {plain(fields[0]): fields[1].strip() for _, fields in top[:place] if len(fields) > 1}
     header = top[place][1]
@@ -239,7 +239,10 @@ def _of_project(lines: list[dict[str, str]], project: str) -> list[dict[str, str
     found = [line for line in lines if project in (line.get("project"), line.get("project_name"))]
     if not found:
         known = {line.get("project") or line.get("project_name") or "" for line in lines} - {""}
-        raise FileError(f"has no project {project}: it has {', '.join(sorted(known)) or 'none'}")
+        raise FileError(
+            f"has no project {project}: set --project to one of "
+            f"{', '.join(sorted(known)) or 'none'}"
+        )
     return found
 
 
@@ -262,8 +265,9 @@ def _check_currency(
     elif rate is None or len(said) > 1:
         named = above.get("currency exchange rate")
         raise FileError(
-            f"is in {currency}, and calls are counted in US dollars. Say what a US dollar has "
-            "cost, " + (f"by the invoice --rate {named}" if named else "as --rate 0.92")
+            f"is in {currency}, but model costs are recorded in US dollars. Give the price of one "
+            "US dollar, "
+            + (f"which the invoice states: --rate {named}" if named else "such as --rate 0.92")
         )
 
 
@@ -276,15 +280,17 @@ def _period(
     days = {_day(text) for text in said}
     ends = {_day(line["ends"]) for line in lines if line.get("ends")}
     if not days and month is None:
-        raise FileError("does not say of which month it is: add --month, as --month 2026-11")
+        raise FileError("does not state its month: add --month, such as --month 2026-11")
     first, last = min(days, default=month), max(days, default=month)
     assert first is not None
     assert last is not None
     if month is not None and {first.replace(day=1), last.replace(day=1)} != {month}:
-        raise FileError(f"is of {first:%Y-%m-%d} to {last:%Y-%m-%d}, not of {month:%Y-%m}")
+        raise FileError(
+            f"covers {first:%Y-%m-%d} to {last:%Y-%m-%d}, not {month:%Y-%m}: correct --month"
+        )
     if not ends:
         if first.replace(day=1) != last.replace(day=1):
-            raise FileError(f"is of {first:%Y-%m} to {last:%Y-%m}: export one month")
+            raise FileError(f"covers {first:%Y-%m} to {last:%Y-%m}: export one month")
         first = first.replace(day=1)
         ends = {(first + timedelta(days=32)).replace(day=1)}
     return first, max(ends)
@@ -309,7 +315,7 @@ def _day(text: str) -> date:
                 days.add(date(year, month, day))
     if len(days) == 1:
         return days.pop()
-    raise FileError(f"has the date {text}, which is not clear: write it as 2026-11-30")
+    raise FileError(f"has the ambiguous date {text}: write it as 2026-11-30")
 
 
 def _numbers(texts: Sequence[str]) -> list[Decimal]:
@@ -325,10 +331,13 @@ def _numbers(texts: Sequence[str]) -> list[Decimal]:
         if all(map(number.fullmatch, bare)):
             readings.append([Decimal(x.replace(group, "").replace(point, ".")) for x in bare])
     if not readings:
-        raise FileError(f"has amounts that are no numbers, as {max(texts, key=len)[:50]}")
+        raise FileError(
+            f"has amounts that are not numbers, such as {max(texts, key=len)[:50]}: download it "
+            "again"
+        )
     if readings[0] != readings[-1]:
         raise FileError(
-            f"has amounts such as {max(bare, key=len)}, whose mark may be that of decimals or of "
+            f"has amounts such as {max(bare, key=len)}, whose separator could mark decimals or "
             "thousands: save it with all decimals"
         )
     return readings[0]

@@ -93,7 +93,7 @@ def list_rows(
             more += max(0, _waiting(connection, kind, reason) - limit)
     console.show(rows, as_json)
     if more:
-        typer.echo(f"{more:,} more wait; --limit shows more of them.", err=True)
+        typer.echo(f"{more:,} more rows are in quarantine. Raise --limit to see them.", err=True)
 
 
 @app.command()
@@ -104,7 +104,7 @@ def explain(ids: Ids = None, as_json: console.AsJson = False) -> None:
     """
     chosen = _parse(ids)
     if not chosen:
-        raise OperatorError("which? saferoute quarantine list names the ids")
+        raise OperatorError("give the ids of the rows to explain: see `saferoute quarantine list`")
     with _session() as connection:
         _refuse_unknown(connection, chosen)
         found = [_explained(connection, row) for row in chosen]
@@ -141,7 +141,9 @@ def fix(
     """
     chosen = _parse(ids)
     if bool(chosen) == bool(reason) or bool(chosen) != bool(changes) or bool(reason) != swap:
-        raise OperatorError("fix either IDs with --set KEY=VALUE, or --reason with --swap")
+        raise OperatorError(
+            "say what to change: give either IDs with --set KEY=VALUE, or --reason with --swap"
+        )
     with _session() as connection, connection.transaction(force_rollback=dry_run):
         _refuse_unknown(connection, chosen)
         for row in chosen:
@@ -170,7 +172,7 @@ def replay(
     """
     chosen = _parse(ids)
     if chosen and reason:
-        raise OperatorError("replay either IDs or --reason")
+        raise OperatorError("say which rows to replay: give either IDs or --reason")
     with _session() as connection:
         _refuse_unknown(connection, chosen)
         kinds = [kind for kind in KINDS if any(row.kind == kind for row in chosen)]
@@ -189,9 +191,11 @@ def replay(
         return
     for entry in outcome:
         count = _pluralized(entry["replayed"], entry["kind"])
-        typer.echo(f"{count} replayed, {entry['waiting']:,} wait{_dry_run_suffix(dry_run)}")
+        typer.echo(
+            f"{count} replayed, {entry['waiting']:,} still in quarantine{_dry_run_suffix(dry_run)}"
+        )
     for found in stay:
-        typer.echo(f"{found['id']} stays: {found['explanation']}")
+        typer.echo(f"{found['id']} stays in quarantine: {found['explanation']}")
 
 
 @app.command()
@@ -210,7 +214,7 @@ def discard(
     """
     chosen = _parse(ids)
     if bool(chosen) == bool(reason):
-        raise OperatorError("discard either IDs or --reason")
+        raise OperatorError("say which rows to discard: give either IDs or --reason")
     with _session() as connection:
         _refuse_unknown(connection, chosen)
         if reason:
@@ -281,7 +285,7 @@ def _parse(ids: list[str] | None) -> list[Row]:
         match = re.fullmatch(r"(point|crime):([1-9]\d{0,17})", text)
         if match is None:
             raise OperatorError(
-                f"{text} is not an id: write point:12 or crime:7, as they are listed"
+                f"{text} is not an id such as point:12 or crime:7: see `saferoute quarantine list`"
             )
         rows.append(Row(match[1], int(match[2])))
     return list(dict.fromkeys(rows))
@@ -302,7 +306,7 @@ def _kinds(
     kinds = [kind for kind in asked if reason is None or (kind, reason) in known]
     if not kinds:
         reasons = ", ".join(dict.fromkeys(each for kind, each in known if kind in asked))
-        raise OperatorError(f"{reason} is not a reason; there are {reasons}")
+        raise OperatorError(f"{reason} is not a reason: choose one of {reasons}")
     return kinds
 
 
@@ -328,7 +332,10 @@ def _is_waiting(connection: psycopg.Connection, row: Row) -> bool:
 def _refuse_unknown(connection: psycopg.Connection, chosen: list[Row]) -> None:
     for row in chosen:
         if not _is_waiting(connection, row):
-            raise OperatorError(f"{row.id} is not in the quarantine; nothing was changed")
+            raise OperatorError(
+                f"{row.id} is not in the quarantine: see `saferoute quarantine list`; nothing was "
+                "changed"
+            )
 
 
 def _values(changes: list[str], row: Row) -> dict[str, str | None]:
@@ -340,7 +347,7 @@ def _values(changes: list[str], row: Row) -> dict[str, str | None]:
     for change in changes:
         key, equals, value = change.partition("=")
         if not (key and equals):
-            raise OperatorError(f"--set {change}: write KEY=VALUE")
+            raise OperatorError(f"--set {change} is not valid: write KEY=VALUE")
         values[key] = value or (None if row.kind == "point" else "")
     return values
 

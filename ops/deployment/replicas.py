@@ -72,15 +72,20 @@ def add(
     """
     if _is_managed():
         if name is None or port is not None:
-            raise OperatorError("with Patroni, name the member that is to come back")
+            raise OperatorError(
+                "in a cluster, name the member to add again, without --port: see "
+                "`saferoute replicas status`"
+            )
         typer.echo(members.add(name, lambda question: _confirm(question, yes)))
         return
     if name is not None:
-        raise OperatorError("in the local profile a replica gets its name by itself: leave it out")
+        raise OperatorError(
+            "on a single machine, replicas are named automatically: leave out the name"
+        )
     profile = local_replicas.running()
     with profile.lock():
         made = local_replicas.add(profile, port)
-    typer.echo(f"{made} follows the primary, and the API reads from it.")
+    typer.echo(f"The new replica {made} follows the primary, and the API reads from it.")
 
 
 @app.command()
@@ -102,14 +107,14 @@ def remove(
     profile = local_replicas.running()
     if local_replicas.is_leftover(profile, name):
         local_replicas.clear(profile, name)
-        typer.echo(f"{name} was removed before; what was left of it is gone now, too.")
+        typer.echo(f"The replica {name} was removed before. Its leftovers are now deleted.")
         return
     node = local_replicas.find(profile, name)
     local_replicas.refuse_to_remove(profile, node)
     _confirm(f"Remove {name} and delete {node.server.data}?", yes)
     with profile.lock():
         local_replicas.remove(profile, node)
-    typer.echo(f"{name} is gone.")
+    typer.echo(f"Removed the replica {name}.")
 
 
 @app.command()
@@ -140,7 +145,7 @@ def switchover(
     _confirm(f"Make {target.name} the primary instead of {profile.primary.name}?", yes)
     with profile.lock():
         seconds = local_replicas.switch_over(profile, target)
-    typer.echo(f"{target.name} is the primary; there was none for {seconds:.1f} s.")
+    typer.echo(f"{target.name} is the primary. Writes were paused for {seconds:.1f} s.")
 
 
 def _is_managed() -> bool:

@@ -61,10 +61,16 @@ def run(
     runs the whole local profile, including PostgreSQL and Redis.
     """
     if (program is Program.WORKER) != (queue is not None):
-        raise OperatorError(f"`worker`, and only `worker`, takes a queue: {', '.join(Queue)}")
+        raise OperatorError(
+            f"`saferoute run worker` needs a queue ({', '.join(Queue)}), and the other programs "
+            "take none"
+        )
     if program is not Program.ALL:
         if behind_proxy:
-            raise OperatorError("without nginx, name your proxy in SAFEROUTE_TRUSTED_PROXIES")
+            raise OperatorError(
+                "--behind-proxy works only with `saferoute run all`: for a single program, name "
+                "your proxy in SAFEROUTE_TRUSTED_PROXIES"
+            )
         if listen:
             address = public.checked_address(listen)
             os.environ.update(SAFEROUTE_API_HOST=address, SAFEROUTE_LIVE_HOST=address)
@@ -77,7 +83,10 @@ def run(
     if "SAFEROUTE_SERVERS" not in known and settings().authenticator_password is not None:
         _run_programs(known.get(GATEWAY_HOST), behind_proxy)
     if behind_proxy:
-        raise OperatorError("a profile gets its proxy from `saferoute stack up --behind-proxy`")
+        raise OperatorError(
+            "--behind-proxy cannot be set here for this installation: use "
+            "`saferoute stack up --behind-proxy`"
+        )
     _run_profile(known.get(GATEWAY_HOST))
 
 
@@ -100,7 +109,7 @@ def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
     try:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise OperatorError(f"{folder} is needed for logs: {error.strerror}") from error
+        raise OperatorError(f"cannot create the log folder {folder}: {error.strerror}") from error
     ours = processes(values, is_small=True)
     gateway = gateway_of(folder, ours, f"{listen or '127.0.0.1'}:{values.gateway_port}")
     if proxies:

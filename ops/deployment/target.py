@@ -88,7 +88,9 @@ def name(on: str, *, is_new: bool = False) -> None:
         kind = Kind(on)
         if kind not in (found := _platforms_here()) and not is_new:
             there = _list(found) or "no platform"
-            raise OperatorError(f"{kind.words} is not on this machine: there is {there}")
+            raise OperatorError(
+                f"{kind.words} is not on this machine, which has {there}: correct --on"
+            )
         settings_file.read_from(_settings_of(kind))
         return
     file = Path(on).expanduser().absolute()
@@ -114,7 +116,8 @@ def settle(*, changes: bool) -> None:
         # machine.
         if not settings_file.is_anything_known():
             raise OperatorError(
-                f"SAFEROUTE_ENV_FILE names {environment_file()}, which is not there"
+                f"SAFEROUTE_ENV_FILE names {environment_file()}, which does not exist: correct or "
+                "unset it"
             )
         if settings_file.is_contradicted(environment_file()):
             settings_file.read_from(environment_file())
@@ -122,7 +125,7 @@ def settle(*, changes: bool) -> None:
         found = _platforms_here()
         if len(found) > 1 and changes:
             raise OperatorError(
-                f"{_list(found)} are on this machine: say which one is meant, by {_options(found)} "
+                f"{_list(found)} are on this machine: choose one with {_options(found)} "
                 "right after `saferoute`; nothing was changed"
             )
         if found:
@@ -130,8 +133,8 @@ def settle(*, changes: bool) -> None:
             others = found[1:]
         elif not settings_file.is_anything_known():
             raise OperatorError(
-                "this clone and this machine have no platform: `saferoute stack up` makes one, and "
-                "`saferoute --on FILE` acts on the one whose settings are in FILE"
+                "no installation of Safe Route was found on this machine: create one with "
+                "`saferoute stack up`, or name a settings file with `saferoute --on FILE`"
             )
     if others or sys.stderr.isatty():
         more = f"; for {_list(others)}: {_options(others)}" if others else ""

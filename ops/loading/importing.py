@@ -42,7 +42,7 @@ def importing(conninfo: str) -> Iterator[psycopg.Connection]:
         except psycopg.errors.DiskFull as error:
             raise OperatorError(
                 "the disk of the database server is full, and nothing was loaded "
-                f"({error.diag.message_primary})"
+                f"({error.diag.message_primary}): free some space, then import again"
             ) from error
 
 

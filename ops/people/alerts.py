@@ -51,7 +51,7 @@ def resolve(
         answer = connection.execute("select ops.resolve_alert(%s)", [alert]).fetchone()
     if answer != (True,):
         raise OperatorError(f"{alert} is not an open alert: `saferoute alerts list` lists them")
-    typer.echo("The alert is closed. The workers will tell its contacts.")
+    typer.echo("The alert is closed. The workers will notify the walker's contacts.")
 
 
 @app.command("dead-letters")
@@ -82,16 +82,17 @@ def replay(
     its delivery id.
     """
     if (delivery is None) != everything:
-        raise OperatorError("name one delivery, or say --all")
+        raise OperatorError("give either the id of one undelivered message or --all")
     found = _dead_letters(delivery, are_open=True)
     if delivery is not None and not found:
         raise OperatorError(
-            f"{delivery} is not a dead letter: `saferoute alerts dead-letters` lists them"
+            f"{delivery} is not a dead letter (a message that could not be delivered): "
+            "`saferoute alerts dead-letters` lists them"
         )
     if everything and not yes:
         console.show(found, as_json)
         if found:
-            typer.echo("Nothing was sent: --yes sends them.", err=True)
+            typer.echo("Nothing was sent. Add --yes to send these messages again.", err=True)
         return
     with upkeep.connect() as connection:
         sent = [
@@ -123,7 +124,7 @@ def verify(
     if problems:
         raise typer.Exit(_EXIT_TAMPERED)
     if not as_json:
-        typer.echo("Every event is as it was written.")
+        typer.echo("The history of alerts is intact: no event has been altered.")
 
 
 def _dead_letters(delivery: UUID | None, are_open: bool) -> list[dict[str, Any]]:

@@ -65,7 +65,9 @@ def create(
         typer.echo(json.dumps({"api_key_id": str(row[0]), "api_key": row[1]}))
         return
     typer.echo(row[1])
-    typer.secho(f"Key {row[0]} of {name}. It is not shown again.", err=True)
+    typer.secho(
+        f"Created API key {row[0]} for {name}. Save it now: it is not shown again.", err=True
+    )
 
 
 @app.command("list")
@@ -92,14 +94,17 @@ def revoke(
         found = _find(connection, key)
         row = connection.execute("select ops.revoke_api_key(%s)", [found["api_key_id"]]).fetchone()
     assert row is not None
-    typer.echo(f"Key {found['api_key_id']} of {found['name']} is revoked since {row[0]:%F %T} UTC.")
+    typer.echo(f"Key {found['api_key_id']} of {found['name']} was revoked at {row[0]:%F %T} UTC.")
 
 
 def _limit(text: str) -> tuple[str, int, int]:
     """Parse a rate limit such as `routes=600/60` into (endpoint class, requests, seconds)."""
     found = re.fullmatch(r"([a-z_]+)=(\d{1,9})/(\d{1,9})", text)
     if found is None:
-        raise OperatorError(f"{text} is no limit: write routes=600/60; nothing was changed")
+        raise OperatorError(
+            f"{text} is not a rate limit: write CLASS=CALLS/SECONDS, such as routes=600/60; "
+            "nothing was changed"
+        )
     return found[1], int(found[2]), int(found[3])
 
 
@@ -111,13 +116,15 @@ def _find(connection: psycopg.Connection, text: str) -> dict[str, Any]:
     """
     beginning = text.lower().removeprefix("sr_").partition("_")[0].replace("-", "")
     if not re.fullmatch("[0-9a-f]{8,32}", beginning):
-        raise OperatorError("a key is named by its id or its beginning, as `api-keys list` does")
+        raise OperatorError("that is not an API key's id or prefix: see `saferoute api-keys list`")
     with connection.cursor(row_factory=dict_row) as cursor:
         found = cursor.execute(_FIND, [beginning]).fetchall()
     if not found:
-        raise OperatorError(f"there is no key {beginning}; nothing was changed")
+        raise OperatorError(
+            f"there is no key {beginning}: see `saferoute api-keys list`; nothing was changed"
+        )
     if len(found) > 1:
-        raise OperatorError(f"{len(found)} keys begin with {beginning}; nothing was changed")
+        raise OperatorError(f"{len(found)} keys begin with {beginning}: give the whole id")
     return found[0]
 
 

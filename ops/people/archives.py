@@ -119,8 +119,9 @@ def _rewrite(
         kept = archive.copy(connection, others, draft.as_string(connection))
         if kept + removed != entry.row_count:
             raise OperatorError(
-                f"{entry.file_name} holds {kept + removed:,} rows and was recorded with "
-                f"{entry.row_count:,}; it was left as it is"
+                f"the archive {entry.file_name} has {kept + removed:,} rows instead of "
+                f"{entry.row_count:,}, so the person was not erased from it: put the file back "
+                "from a backup, then run the command again"
             )
         return archive.replace(connection, entry, draft.as_string(connection))
     finally:

@@ -84,7 +84,8 @@ def sign_out(user: User) -> None:
         ended = sessions.end_all(user_id)
     except RedisGoneError as error:
         raise OperatorError(
-            f"Redis, where the sessions are, cannot be asked: {error}. Run it again once it can"
+            f"cannot end the person's sessions, because Redis failed: {error}. Check "
+            "`saferoute status`, then run the command again"
         ) from error
     with upkeep.connect() as connection:
         connection.execute("select core.remove_devices(%s, null, null)", [user_id])
@@ -114,7 +115,7 @@ def erase(
         if connection.execute(query, [user_id]).rowcount:
             typer.echo(
                 "This person has an open alert. Erasing them ends it, and their contacts are not "
-                "told. Look at `saferoute alerts list` first.",
+                "notified. Look at `saferoute alerts list` first.",
                 err=True,
             )
     if dry_run:
@@ -130,17 +131,21 @@ def erase(
             receipt, out_of_reach = erasure.erase(connection, user_id, wait)
         except psycopg.errors.InsufficientPrivilege as error:
             raise OperatorError(
-                f"{error.diag.message_primary}: it has rows like those of people and does not "
-                "belong to saferoute_owner; drop it or hand it over, then run it again"
+                f"{error.diag.message_primary}. That table may hold personal data, but does not "
+                "belong to saferoute_owner: drop it or change its owner, then run the command "
+                "again"
             ) from error
     _show(receipt, as_json)
     if save is not None:
         _write_new(save, json.dumps(receipt, indent=2) + "\n")
     if out_of_reach:
         raise OperatorError(
-            "the person is erased, but not from archives out of reach: "
+            "the person is erased, except from these missing or damaged archives: "
             + "; ".join(out_of_reach)
-            + ". If one is put back, run it again; `partitions restore` leaves the person out"
+            + (
+                ". If you recover one, run the command again. `saferoute partitions restore` "
+                "never restores an erased person"
+            )
         )
 
 
@@ -232,7 +237,8 @@ def _user_id(text: str) -> UUID:
     if Path(word).is_file():
         return _person_of(_read(Path(word)))
     raise OperatorError(
-        "the person is named by a UUID, which `saferoute users find` prints; nothing was changed"
+        "expected a user id (a UUID): find it with `saferoute users find ADDRESS`; nothing was "
+        "changed"
     )
 
 
@@ -240,7 +246,7 @@ def _person_of(copy: dict[str, Any]) -> UUID:
     with upkeep.connect() as connection:
         found = erasure.find(connection, str(copy.get("user_digest")))
     if found is None:
-        raise OperatorError("nothing of the person of this receipt is in the database")
+        raise OperatorError("the database has no data of the person on this erasure receipt")
     return found
 
 
@@ -248,7 +254,10 @@ def _read(path: Path) -> dict[str, Any]:
     try:
         content = json.loads(path.read_text())
     except (OSError, ValueError) as error:
-        raise OperatorError(f"{path} is neither the id of an erasure nor a receipt") from error
+        raise OperatorError(
+            f"{path} is neither the id of an erasure nor a receipt: give a file written by "
+            "`saferoute users erase --save`"
+        ) from error
     if not isinstance(content, dict):
         raise OperatorError(f"{path} is not a receipt")
     return content
@@ -277,7 +286,7 @@ def _show(found: dict[str, Any], as_json: bool) -> None:
         if "removed" in entry
     ]
     console.show(rows, as_json=False, title=f"Receipt {found['erasure_id']}")
-    asked = ["the primary", *found["proof"]["asked"]]
-    typer.echo(f"Nothing is left on {', '.join(asked)}.")
+    asked = ["the primary", *(f"the standby {name}" for name in found["proof"]["asked"])]
+    typer.echo(f"Checked {' and '.join(asked)}: nothing of this person is left.")
     for name, lsn in found["proof"]["replayed"].items():
-        typer.echo(f"Replica {name} has replayed it (at {lsn}).")
+        typer.echo(f"Replica {name} has replayed the erasure (at WAL position {lsn}).")

@@ -43,7 +43,7 @@ def finish(connection: psycopg.Connection) -> None:
     problems: list[str] = []
     if journeys:
         try:
-            with bar("Archives, rows read") as advance:
+            with bar("Searching archives (rows read)") as advance:
                 archives.remove_journeys(connection, journeys, advance)
             connection.execute("select core.finish_removed_journeys(%s)", [journeys])
         except OperatorError as error:

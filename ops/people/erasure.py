@@ -42,7 +42,7 @@ def erase(
     watched = [journey_id for (journey_id,) in connection.execute(query, [user_id])]
     for _ in range(_ROUNDS):
         erasure_id = _begin(connection, user_id)
-        with bar("Archives, rows read") as advance:
+        with bar("Searching archives (rows read)") as advance:
             out_of_reach += person_archives.settle(connection, erasure_id, user_id, advance)
         with bar("Rows removed") as advance:
             _remove(connection, user_id, advance)
@@ -50,14 +50,15 @@ def erase(
             break
     else:
         raise OperatorError(
-            "rows of this person keep arriving: see that nobody signs in as them, then run it again"
+            "the erasure is not finished, because new rows of this person keep arriving: run "
+            "`saferoute users sign-out`, then erase them again"
         )
     (lsn,) = connection.execute("select pg_current_wal_flush_lsn()::text").fetchone()  # type: ignore[misc]
     proven, problems = proof.replicas(connection, user_id, lsn, seconds)
     if problems:
         raise OperatorError(
-            f"nothing is left of this person on the primary, but {'; '.join(problems)}: "
-            "run it again to prove it there"
+            f"the person is erased on the primary, but {'; '.join(problems)}: check "
+            "`saferoute replicas status`, then run the command again"
         )
     _clear_redis(user_id, watched)
     statement = "select core.finish_erasure(%s, %s, %s)"
@@ -72,7 +73,7 @@ def count(connection: psycopg.Connection, user_id: UUID) -> list[dict[str, Any]]
     with bar("Tables read", len(proof.tables(connection))) as advance:
         for relation, rows in proof.count(connection, user_id, lambda: advance(1)).values():
             found[relation] = found.get(relation, 0) + rows
-    with bar("Archives, rows read") as advance:
+    with bar("Searching archives (rows read)") as advance:
         for entry in person_archives.candidates(connection, user_id):
             rows = sum(1 for _ in person_archives.rows(connection, entry, user_id, advance))
             found[entry.file_name] = rows
@@ -86,12 +87,17 @@ def receipt(connection: psycopg.Connection, erasure_id: UUID) -> Receipt:
         [erasure_id],
     ).fetchone()
     if row is None or row[0] is None:
-        raise OperatorError("there is no receipt with this id")
+        raise OperatorError(
+            "there is no receipt with this id: use the id that `saferoute users erase` printed"
+        )
     if row[1] is None:
-        raise OperatorError(f"the erasure {erasure_id} is not finished: run it again")
+        raise OperatorError(
+            f"the erasure {erasure_id} is not finished: run `saferoute users erase` again"
+        )
     if row[1] != row[2]:
         raise OperatorError(
-            f"the receipt {erasure_id} was changed in the ledger: it proves nothing"
+            f"the receipt {erasure_id} was altered in the database, so it does not prove the "
+            "erasure: run `saferoute users erase` again"
         )
     return dict(row[0])
 
@@ -101,10 +107,15 @@ def check(connection: psycopg.Connection, copy: Receipt) -> Receipt:
     try:
         genuine = receipt(connection, UUID(str(copy.get("erasure_id"))))
     except ValueError as error:
-        raise OperatorError("this is not a receipt: it has no erasure_id") from error
+        raise OperatorError(
+            "the file is not a receipt of an erasure: it has no erasure_id"
+        ) from error
     row = connection.execute("select core.receipt_digest(%s)", [Jsonb(copy)]).fetchone()
     if row != (genuine["digest"],):
-        raise OperatorError(f"this is not the receipt {genuine['erasure_id']}: its digest differs")
+        raise OperatorError(
+            "the file differs from the stored receipt: print the genuine one with `saferoute "
+            f"users receipt {genuine['erasure_id']}`"
+        )
     return genuine
 
 
@@ -125,14 +136,16 @@ def _begin(connection: psycopg.Connection, user_id: UUID) -> UUID:
         assert row is not None
         return UUID(str(row[0]))
 
-    return upkeep.patiently(connection, "an upload of this person goes on", begin)
+    return upkeep.patiently(
+        connection, "the erasure could not start during this person's upload", begin
+    )
 
 
 def _remove(connection: psycopg.Connection, user_id: UUID, advance: archive.Watch) -> None:
     touched: set[str] = set()
     while removed := upkeep.patiently(
         connection,
-        "rows of this person are being written",
+        "this person's rows could not be deleted",
         lambda: connection.execute(_STEP, [user_id, STEP_ROWS]).fetchall(),
     ):
         touched.update(leaf for leaf, _ in removed)
@@ -157,8 +170,8 @@ def _clear_redis(user_id: UUID, journey_ids: list[UUID]) -> None:
         sessions.end_all(user_id, journey_ids)
     except RedisGoneError as error:
         raise OperatorError(
-            "nothing is left of this person in the database, but Redis, where their sessions are, "
-            f"cannot be asked: {error}. Run it again once it can"
+            "the person is erased from the database, but their sessions remain, because Redis "
+            f"failed: {error}. Check `saferoute status`, then run the command again"
         ) from error
 
 

@@ -108,7 +108,7 @@ def choose(
         typer.echo(f"Positions would be kept {kept}. Nothing was changed.")
         return
     if any(due.values()) and not yes:
-        typer.confirm("Have these deleted? It cannot be undone.", abort=True, err=True)
+        typer.confirm("Delete these data? It cannot be undone.", abort=True, err=True)
     with upkeep.exclusive() as connection:
         connection.execute(statement, [archive_days])
     typer.echo(f"Positions are kept {kept}. The next `partitions maintain` deletes what is older.")
@@ -130,7 +130,7 @@ def apply_rules(connection: psycopg.Connection) -> None:
     for (name,) in connection.execute(query).fetchall():
         step = partial(_expire, connection, name)
         try:
-            while upkeep.patiently(connection, f"expired {name} are in use", step):
+            while upkeep.patiently(connection, f"expired {name} could not be deleted", step):
                 pass
         except (OperatorError, psycopg.Error) as error:
             problems.append(f"{name}: {str(error).splitlines()[0]}")

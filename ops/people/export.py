@@ -66,7 +66,10 @@ def export(
             connection.execute("set transaction isolation level repeatable read")
             files = _write_tables(connection, user_id, bundle, archived)
         if not any(entry["rows"] for entry in files):
-            raise OperatorError("nothing is kept of this person; no file was written")
+            raise OperatorError(
+                "no data of this person are stored, so no file was written: check the id with "
+                "`saferoute users find`"
+            )
         manifest = {
             "user_id": str(user_id),
             "exported_at": datetime.now(UTC).isoformat(timespec="seconds"),
@@ -96,7 +99,7 @@ def _load_archives(
     """Load the person's rows of each archive into a temporary table."""
     loaded = []
     with progress() as bars:
-        task = bars.add_task("Archives, rows read", total=None)
+        task = bars.add_task("Searching archives (rows read)", total=None)
         for entry in person_archives.candidates(connection, user_id):
             if entry.file_name in missing:
                 continue

@@ -24,8 +24,10 @@ def rotate() -> None:
     try:
         key = signing_keys.add(settings().signing_keys_directory)
     except (OSError, ValueError, KeyError) as error:
-        raise OperatorError(f"the folder of the keys cannot be used: {error}") from error
-    print(f"{key.kid} signs from {_time(key.signs_from)}")
+        raise OperatorError(
+            f"cannot add a signing key ({error}): check SAFEROUTE_SIGNING_KEYS_DIRECTORY"
+        ) from error
+    print(f"{key.kid} is the new key. It signs tokens from {_time(key.signs_from)}")
 
 
 @app.command("list")
@@ -37,7 +39,9 @@ def list_(as_json: console.AsJson = False) -> None:
     try:
         keys = signing_keys.read(settings().signing_keys_directory)
     except (OSError, ValueError, KeyError) as error:
-        raise OperatorError(f"the folder of the keys cannot be read: {error}") from error
+        raise OperatorError(
+            f"cannot read the signing keys ({error}): check SAFEROUTE_SIGNING_KEYS_DIRECTORY"
+        ) from error
     now = time.time()
     current = signing_keys.signing(keys, now)
     rows = [

@@ -85,7 +85,7 @@ def send_test(
     if progress.provider == "outbox":
         _stop(
             "provider",
-            "There is none, so the worker wrote the message to SAFEROUTE_OUTBOX_DIRECTORY.",
+            "No provider is set, so the worker wrote the message to SAFEROUTE_OUTBOX_DIRECTORY.",
             f"To send it, set {_SETTINGS[message['channel']]}, and restart the workers.",
         )
     if progress.error:
@@ -136,8 +136,11 @@ def _failure(progress: _Progress, channel: str, wait_s: float) -> tuple[str, str
         return "The worker has no provider for this address.", (
             f"Set {_SETTINGS[channel]}. {restart}"
         )
-    problem = progress.error or f"It did not answer within {wait_s:g} s."
-    return problem, f"Check the address, your account there, and {_SETTINGS[channel]}. {restart}"
+    problem = progress.error or f"The provider did not answer within {wait_s:g} s."
+    return (
+        problem,
+        f"Check the address, your account with the provider, and {_SETTINGS[channel]}. {restart}",
+    )
 
 
 def _report(verdict: str, step: str, text: str) -> None:

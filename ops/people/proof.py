@@ -64,19 +64,25 @@ def replicas(
         try:
             rows = _count_on_replica(host, port, user_id, lsn, deadline)
         except psycopg.OperationalError as error:
-            problems.append(f"{name} does not answer ({str(error).strip().splitlines()[0]})")
+            problems.append(
+                f"the standby {name} does not answer ({str(error).strip().splitlines()[0]})"
+            )
             continue
         if rows is None:
             continue
         asked[name] = max(rows, 0)
         if rows:
             problems.append(
-                f"{name} has not replayed {lsn} yet"
+                f"the standby {name} has not replayed the erasure ({lsn}) yet"
                 if rows < 0
-                else f"{name} still has {rows} rows"
+                else f"the standby {name} still has {rows} rows"
             )
     streaming = _streaming(connection, lsn, deadline)
-    problems += [f"replica {name} is at {at}" for name, at, is_there in streaming if not is_there]
+    problems += [
+        f"replica {name} has only replayed up to {at}"
+        for name, at, is_there in streaming
+        if not is_there
+    ]
     return {"asked": asked, "replayed": {name: at for name, at, _ in streaming}}, problems
 
 

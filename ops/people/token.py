@@ -1,16 +1,23 @@
 """`saferoute token`: sign an access token for development or for an operator."""
 
 import uuid
+from contextlib import suppress
 from typing import Annotated
 
+import psycopg
 import typer
 
 from common import own_tokens
 from common.settings import Settings, settings
+from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 
 LIFETIME = 12 * 3600
 """The lifetime of a token from `saferoute token`, in seconds."""
+_ROLES = ("authenticated", "integrator", "web_anon", "web_operator")
+_IS_GRANTED = """
+select from pg_roles where rolname = %s and pg_has_role('authenticator', oid, 'member')
+"""
 
 
 def token(
@@ -23,6 +30,13 @@ def token(
     ] = None,
 ) -> None:
     """Print a token for development, or for an operator. It is valid for twelve hours."""
+    if role not in _ROLES:
+        # A DBA may have granted the API further roles. Signing must also work without a database.
+        with suppress(psycopg.OperationalError), upkeep.connect() as connection:
+            if not connection.execute(_IS_GRANTED, [role]).rowcount:
+                raise OperatorError(
+                    f"the API has no role {role}: set --role to one of {', '.join(_ROLES)}"
+                )
     print(sign(settings(), role, sub, name))
 
 
@@ -32,6 +46,7 @@ def sign(known: Settings, role: str, sub: uuid.UUID | None, name: str | None = N
     signed = own_tokens.sign(known, {k: v for k, v in claims.items() if v is not None}, LIFETIME)
     if signed is None:
         raise OperatorError(
-            "there is nothing to sign with: neither SAFEROUTE_JWT_SECRET nor a signing key here"
+            "cannot sign a token without a key: run `saferoute keys rotate`, or set "
+            "SAFEROUTE_JWT_SECRET"
         )
     return signed

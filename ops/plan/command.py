@@ -156,7 +156,10 @@ def show_limits(
     if form is Format.table:  # Print the advice below the table, so that the table stays narrow.
         advice = [f"{row['quantity']}: {row.pop('meaning')} {row.pop('remedy')}" for row in rows]
     if not rows:
-        raise OperatorError("no limit of core.plan_limits is ever reached with these inputs")
+        raise OperatorError(
+            "the forecast never reaches a capacity limit with these inputs: check --set, and the "
+            "table core.plan_limits"
+        )
     notes = [
         *advice,
         "These are extrapolations. The range covers only the uncertainty of the inputs. Stretch "
@@ -340,7 +343,7 @@ def _model() -> Model:
 def _check_quantity(known: Model, quantity: str) -> None:
     if quantity not in known.quantities:
         raise OperatorError(
-            f"there is no quantity {quantity}: take one of {', '.join(sorted(known.quantities))}"
+            f"there is no quantity {quantity}: choose one of {', '.join(sorted(known.quantities))}"
         )
 
 

@@ -41,7 +41,10 @@ def _compile(formula: str) -> tuple[CodeType, frozenset[str]]:
     try:
         tree = ast.parse(formula.strip(), mode="eval")
     except SyntaxError as error:
-        raise OperatorError(f"a formula cannot be read: {formula} ({error.msg})") from None
+        raise OperatorError(
+            f"the forecast formula {formula} is invalid ({error.msg}): correct it in "
+            "core.plan_quantities"
+        ) from None
     called = set()
     for node in ast.walk(tree):
         is_known = isinstance(node, _ALLOWED)
@@ -51,7 +54,10 @@ def _compile(formula: str) -> tuple[CodeType, frozenset[str]]:
         if isinstance(node, ast.Constant):
             is_known = type(node.value) in (int, float)
         if not is_known:
-            raise OperatorError(f"a formula has more than arithmetic in it: {formula}")
+            raise OperatorError(
+                f"the forecast formula {formula} may only use arithmetic: correct it in "
+                "core.plan_quantities"
+            )
     found = {
         node.id for node in ast.walk(tree) if isinstance(node, ast.Name) and node not in called
     }

@@ -111,7 +111,7 @@ def run(
             elapsed, busy = time.monotonic() - begun, busy_s() - busy_before
             process.wait()
         if not (folder / "summary.json").exists():
-            raise OperatorError(f"k6 has failed: {_last_line(folder / 'log')}")
+            raise OperatorError(f"the load generator k6 failed: {_last_line(folder / 'log')}")
         found = json.loads((folder / "summary.json").read_text())
         complaint = _most_frequent_warning(folder / "log")
     used = usage.between(profile, before, after)
@@ -158,7 +158,7 @@ def _wait(process: "subprocess.Popen[bytes]", until: float) -> None:
 
 def _last_line(log: Path) -> str:
     lines: Sequence[str] = log.read_text(errors="replace").strip().splitlines()
-    return lines[-1] if lines else "it said nothing"
+    return lines[-1] if lines else "no output"
 
 
 def _most_frequent_warning(log: Path) -> str:

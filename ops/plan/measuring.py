@@ -55,7 +55,7 @@ def calibrate(
         ]
         minutes = rounds * len(loads) * (START_S + seconds + 3) / 60 + 1
         title = f"Loads, in calls a second; {rounds} rounds take about {minutes:.0f} minutes"
-        show(rows, title, chosen(as_json, as_csv), ["Nothing was done."])
+        show(rows, title, chosen(as_json, as_csv), ["Dry run: nothing was measured."])
         return
     found, complaints = [], []
     with (
@@ -82,7 +82,10 @@ def calibrate(
     doubts = _reliability_warnings(found, complaints)
     show(rows, "Unit costs measured", chosen(as_json, as_csv), doubts)
     if doubts and not beside_others:
-        raise OperatorError("forecasts go on as before: nothing of this was kept")
+        raise OperatorError(
+            "the measurements are unreliable and were not saved: repeat them on an idle machine, "
+            "or add --beside-others to save them anyway"
+        )
     calibration.save(costs, found)
 
 
@@ -105,7 +108,10 @@ def validate(
     compared, run, complaint = validation.validate(
         known, wish, number, seconds, beside_others=beside_others
     )
-    title = f"{number:,.0f} users, {scenario}: the likeliest forecast, and {seconds:.0f} s of it"
+    title = (
+        f"Load test of {seconds:.0f} s against the likeliest forecast for {number:,.0f} users, "
+        f"{scenario}"
+    )
     show(
         validation.rows(compared),
         title,
@@ -122,9 +128,8 @@ def _reliability_warnings(found: Sequence[runs.Run], complaints: Iterable[str]) 
     notes = []
     if busy > _TOO_BUSY:
         notes.append(
-            f"The machine was up to {busy:.0%} busy: calls waited for each other, and CPU was "
-            "dearer than it is; waiting times cannot be forecast. Measure again when nothing else "
-            "runs, or fewer users."
+            f"The machine was up to {busy:.0%} busy, so the measured CPU costs and waiting times "
+            "are too high. Measure again on an idle machine, or with fewer users."
         )
     if failures > _FAILURES * calls:
         why = next(filter(None, complaints), "the load generator was too slow")

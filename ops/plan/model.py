@@ -178,7 +178,9 @@ class Model:
         the formulas.
         """
         if provider not in self.providers:
-            raise OperatorError(f"no prices of {provider}: take {_listed(self.providers)}")
+            raise OperatorError(
+                f"there are no prices for {provider}: choose one of {_listed(self.providers)}"
+            )
         return {each.item: each for each in self.prices if each.provider in (provider, "*")}
 
     def in_shape(self, shape: Shape) -> "Model":
@@ -243,7 +245,10 @@ def read(conninfo: str) -> Model:
             scenarios = cursor.execute("select * from core.plan_scenarios").fetchall()
             factors = cursor.execute("select * from core.plan_factors").fetchall()
     if len(shares) != 168 or shares.sum() <= 0:
-        raise OperatorError("core.plan_hours has to have 168 hours, and some walks in them")
+        raise OperatorError(
+            "the table core.plan_hours must have all 168 hours of a week, and walks in at least "
+            "one: correct its rows"
+        )
     return Model(
         {each.name: each for each in inputs},
         _in_order(quantities),
@@ -295,8 +300,9 @@ def forecast(
     for name, quantity in model.quantities.items():
         if missing := formulas.names(quantity.formula) - known.keys():
             raise OperatorError(
-                f"{name} needs {_listed(sorted(missing))}, of which there is no input, no quantity "
-                f"and no price of {provider}"
+                f"the forecast formula for {name} needs {_listed(sorted(missing))}, which is not "
+                f"an input, a quantity or a price of {provider}: add it, or correct "
+                "core.plan_quantities"
             )
         known[name] = np.broadcast_to(formulas.value(quantity.formula, known), (draws,))
     return Forecast(known)
@@ -346,7 +352,10 @@ def _in_order(quantities: Iterable[Quantity]) -> dict[str, Quantity]:
         order = TopologicalSorter(graph).static_order()
         return {name: by_name[name] for name in order}
     except CycleError as error:
-        raise OperatorError(f"formulas need each other: {_listed(error.args[1])}") from None
+        raise OperatorError(
+            f"the forecast formulas {_listed(error.args[1])} depend on each other in a cycle: "
+            "correct core.plan_quantities"
+        ) from None
 
 
 def _listed(names: Iterable[str]) -> str:

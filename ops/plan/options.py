@@ -46,5 +46,5 @@ Seed = Annotated[int, Option(help="The seed of the random samples.")]
 def chosen(as_json: bool, as_csv: bool) -> Format:
     """Return the output format that the options select."""
     if as_json and as_csv:
-        raise OperatorError("--json or --csv, not both")
+        raise OperatorError("give either --json or --csv, not both")
     return Format.json if as_json else Format.csv if as_csv else Format.table

@@ -87,8 +87,9 @@ def cheapest(model: Model, wish: Wish, most_ms: float) -> dict[str, object]:
                 )
     if not found:
         raise OperatorError(
-            f"no machine answers 99 of 100 searches within {most_ms:g} ms: a search takes "
-            f"{wish.forecast(model).share('search_ms_alone', 50):.0f} ms when nobody else calls"
+            f"no machine answers 99 of 100 searches within {most_ms:g} ms: a route search takes "
+            f"{wish.forecast(model).share('search_ms_alone', 50):.0f} ms even on an idle machine. "
+            "Allow more time"
         )
     return min(found, key=lambda row: (row["USD_a_month"], row["search_p99_ms"]))
 

@@ -87,8 +87,8 @@ def platform(walks: int, *, beside_others: bool) -> Iterator[Platform]:
     programs = usage.roots(profile)
     if settings().outbox_directory is None:
         raise OperatorError(
-            "this platform sends real messages: rehearsals of alarms are only sent where "
-            "SAFEROUTE_OUTBOX_DIRECTORY keeps them on the machine"
+            "the load test raises alerts, and this platform sends real messages: run it on a test "
+            "installation that has SAFEROUTE_OUTBOX_DIRECTORY set"
         )
     if not beside_others:
         _check_that_it_is_quiet()
@@ -109,8 +109,8 @@ def _check_that_it_is_quiet() -> None:
     """Raise OperatorError if real people are walking or the machine is busy."""
     if others := walkers.others():
         raise OperatorError(
-            f"{others} people are on a walk here: the load would be theirs too, and they would be "
-            "measured; --beside-others does it all the same"
+            f"{others} people are on a walk, and a load test would slow their service: try again "
+            "later, or add --beside-others to run it anyway"
         )
     for _ in range(_LOOKS):
         before = load.busy_s()
@@ -119,8 +119,8 @@ def _check_that_it_is_quiet() -> None:
         if busy < _QUIET:
             return
     raise OperatorError(
-        f"other programs keep this machine {busy:.0%} busy: what is measured beside them is not "
-        "what things cost; --beside-others does it all the same"
+        f"other programs keep this machine {busy:.0%} busy, which would distort the measurements: "
+        "stop them, or add --beside-others to measure anyway"
     )
 
 

@@ -76,7 +76,7 @@ class Used:
 def roots(profile: Profile) -> dict[int, str]:
     """Map the process id of each measured program to its component, such as `api` or `primary`."""
     if not profile.supervisor.runs:
-        raise OperatorError("the local profile does not run: `saferoute stack up` starts it")
+        raise OperatorError("Safe Route is not running on this machine: run `saferoute stack up`")
     servers = {node.name: "standby" for node in profile.replicas}
     servers[profile.primary.name] = "primary"
     found = {}
@@ -85,7 +85,7 @@ def roots(profile: Profile) -> dict[int, str]:
         if part is None:
             continue  # Skip programs that are not measured, such as the fake language model.
         if process.pid == 0:
-            raise OperatorError(f"{process.name} does not run: see `make status`")
+            raise OperatorError(f"{process.name} is not running: see `saferoute status`")
         found[process.pid] = part
     return found
 
@@ -137,7 +137,10 @@ def redis_bytes_a_walk(profile: Profile) -> float:
             keys = islice(redis.scan_iter(match="last:*", count=1000), _KEYS)
             sizes += [redis.memory_usage(key) or 0 for key in keys]
     if not sizes:
-        raise OperatorError("Redis knows no position of any walk")
+        raise OperatorError(
+            "cannot measure Redis's memory per walk, because no position of the load test reached "
+            "Redis: see `saferoute status`"
+        )
     return sum(sizes) / len(sizes)
 
 
@@ -194,5 +197,7 @@ def wal_record_bytes(data: Path, since: str, until: str) -> float:
         return 0.0  # No WAL was written.
     total = re.search(r"^Total +[0-9]+ +([0-9]+) ", found.stdout, re.MULTILINE)
     if total is None:
-        raise OperatorError(f"pg_waldump tells nothing of the WAL: {found.stderr.strip()}")
+        raise OperatorError(
+            f"cannot measure the size of the WAL, because pg_waldump failed: {found.stderr.strip()}"
+        )
     return float(total[1])

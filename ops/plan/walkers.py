@@ -152,7 +152,7 @@ def erase() -> None:
         left = [row[0] for row in connection.execute(_SIMULATED_PEOPLE, _IDS)]
         if not left:
             return
-        with bar("People of the measurement erased", len(left)) as advance:
+        with bar("Erasing the simulated users", len(left)) as advance:
             for user_id in left:
                 erasure.erase(connection, user_id, _SECONDS_TO_REPLICAS)
                 advance(1)
@@ -253,5 +253,8 @@ def _call(client: httpx.Client, bearer: str, function: str, **arguments: Any) ->
         # Wait and retry: a fast machine starts walks faster than the gateway's rate limit allows.
         time.sleep(wait_s(answer.headers) or 1)
     if answer.is_error:
-        raise OperatorError(f"{function} answered {answer.status_code}: {answer.text}")
+        raise OperatorError(
+            f"the load test's call to {function} failed with HTTP {answer.status_code}: "
+            f"{answer.text}"
+        )
     return answer.json() if answer.content else None

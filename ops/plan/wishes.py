@@ -30,14 +30,17 @@ class Wish:
     def users(self, model: Model) -> float:
         """Return the number of users in the tier."""
         if self.tier not in model.tiers:
-            raise OperatorError(f"no tier {self.tier}: take one of {', '.join(model.tiers)}")
+            raise OperatorError(
+                f"there is no tier {self.tier}: set --tier to one of {', '.join(model.tiers)}"
+            )
         return model.tiers[self.tier]
 
     def scenario_of(self, model: Model) -> Scenario:
         """Look up the chosen scenario in the model. Raise OperatorError if it does not exist."""
         if self.scenario not in model.scenarios:
             raise OperatorError(
-                f"no scenario {self.scenario}: take one of {', '.join(sorted(model.scenarios))}"
+                f"there is no scenario {self.scenario}: choose one of "
+                f"{', '.join(sorted(model.scenarios))}"
             )
         return model.scenarios[self.scenario]
 
@@ -53,14 +56,19 @@ class Wish:
                 and each.default_from_users <= self.users(model)
             }
             if not defaults:
-                raise OperatorError(f"core.plan_shapes has no default for {self.tier}: use --shape")
+                raise OperatorError(
+                    f"no default deployment is defined for {self.tier} users: choose one with "
+                    "--shape"
+                )
             return defaults[max(defaults)]
         if self.shape not in model.shapes:
-            raise OperatorError(f"no shape {self.shape}: take one of {', '.join(model.shapes)}")
+            raise OperatorError(
+                f"there is no shape {self.shape}: set --shape to one of {', '.join(model.shapes)}"
+            )
         shape = model.shapes[self.shape]
         if not model.offers(self.provider, shape):
             raise OperatorError(
-                f"{self.provider} has no prices for the shape {self.shape}: take another "
+                f"{self.provider} has no prices for the shape {self.shape}: choose another "
                 "--provider, or add its prices to core.plan_prices"
             )
         return shape
@@ -98,13 +106,17 @@ def ranges(model: Model, settings: Iterable[str]) -> dict[str, Range]:
         if name not in model.inputs:
             near = [each for each in model.inputs if name.split("_")[0] in each]
             raise OperatorError(
-                f"there is no input {name}"
-                + (f": is it {' or '.join(near)}?" if near else "; `saferoute plan inputs` has all")
+                f"the forecast has no input {name}"
+                + (
+                    f": did you mean {' or '.join(near)}?"
+                    if near
+                    else ": see `saferoute plan inputs`"
+                )
             )
         low = float(match[2])
         high = float(match[3]) if match[3] else low
         if low > high:
-            raise OperatorError(f"{setting}: the first number is the smaller one")
+            raise OperatorError(f"the range {setting} is reversed: put the smaller number first")
         likely = min(max(model.inputs[name].likely, low), high)
         found[name] = Range(low, likely, high)
     return found

@@ -1,5 +1,7 @@
 """Passwords and connection strings for the PostgreSQL servers of a local installation."""
 
+import re
+
 import psycopg
 
 from common.settings import settings
@@ -10,7 +12,7 @@ def password(name: str) -> str:
     """Return the secret setting with this name. Raises OperatorError if it is not set."""
     secret = getattr(settings(), name)
     if secret is None:
-        raise OperatorError(f"SAFEROUTE_{name.upper()} is not set")
+        raise OperatorError(f"SAFEROUTE_{name.upper()} is not set: add it to the settings file")
     return str(secret.get_secret_value())
 
 
@@ -25,6 +27,16 @@ def server_conninfo(port: int) -> str:
         connect_timeout=5,
         **settings().libpq_tls,
     )
+
+
+def explain_failure(error: psycopg.OperationalError) -> str:
+    """Return one line for the operator, which names the setting if a password was rejected."""
+    if rejected := re.search(r'password authentication failed for user "(.+?)"', str(error)):
+        role = rejected[1]
+        name = "admin" if role == settings().admin_user else role.removeprefix("saferoute_")
+        setting = f"SAFEROUTE_{name.upper()}_PASSWORD"
+        return f"PostgreSQL rejected the password of {role}: check {setting}"
+    return f"cannot use PostgreSQL: {str(error).splitlines()[0]}. See `saferoute status`"
 
 
 def answers(conninfo: str) -> bool:

@@ -80,7 +80,10 @@ def exclusive() -> Iterator[psycopg.Connection]:
         if row != (True,):
             holder = connection.execute(_HOLDER, [_KEY]).fetchone()
             who = f" (process {holder[0]}, since {holder[1]:%F %T} UTC)" if holder else ""
-            raise OperatorError(f"another upkeep command is at work{who}; nothing was changed")
+            raise OperatorError(
+                f"another maintenance command is running{who}: try again when it has finished; "
+                "nothing was changed"
+            )
         try:
             yield connection
         finally:
@@ -124,8 +127,8 @@ def patiently(connection: psycopg.Connection, what: str, action: Callable[[], Ou
         return attempts(action)
     except (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected) as error:
         raise OperatorError(
-            f"{what}: the lock was not free within {LOCK_TIMEOUT} ms, {ATTEMPTS} times; "
-            "pg_locks and pg_stat_activity say who holds it"
+            f"{what}: timed out waiting for a database lock ({ATTEMPTS} attempts of "
+            f"{LOCK_TIMEOUT} ms). Try again, or find the blocking session in pg_stat_activity"
         ) from error
     finally:
         connection.execute("reset lock_timeout")
@@ -143,7 +146,8 @@ def refuse_lagging_replica(connection: psycopg.Connection) -> None:
     if row is not None:
         raise OperatorError(
             f"replica {row[0]} is {row[1]:.0f} s behind, more than SAFEROUTE_MAX_REPLAY_LAG_S "
-            f"({values.max_replay_lag_s:g} s); nothing was changed"
+            f"({values.max_replay_lag_s:g} s): try again when it has caught up; nothing was "
+            "changed"
         )
 
 
@@ -164,7 +168,7 @@ def find_set(connection: psycopg.Connection, name: str) -> PartitionSet:
         if name in (entry.name, entry.parent):
             return entry
     names = ", ".join(entry.name for entry in known)
-    raise OperatorError(f"{name} is not a partition set; there are {names}")
+    raise OperatorError(f"{name} is not a partitioned table: choose one of {names}")
 
 
 def period_start(entry: PartitionSet, text: str) -> datetime:

@@ -67,12 +67,12 @@ def test_gpx_has_streets_as_tracks_and_cells_as_waypoints(run, tmp_path: Path):
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (("people", "x.csv"), "there is no view people: there are alert_response_times, "),
-        (("sources", "x.xls"), "end it with .parquet, .geojson, .csv, .gpx"),
+        (("people", "x.csv"), "there is no view people: choose one of alert_response_times, "),
+        (("sources", "x.xls"), "is not supported: use one of .parquet, .geojson, .csv, .gpx"),
         (("sources", "x.csv", "--month", "2026-11"), "sources has no month"),
         (("walks_by_cell", "x.csv", "--month", "November"), "takes a month as 2026-11"),
-        (("data_as_of", "x.gpx"), "has no places"),
-        (("sources", "there.csv"), "there.csv is there already"),
+        (("data_as_of", "x.gpx"), "has no coordinates"),
+        (("sources", "there.csv"), "there.csv already exists"),
         (("sources", "nowhere/x.csv"), "No such file or directory"),
     ],
 )

@@ -189,7 +189,7 @@ def test_an_operator_can_set_and_remove_budgets(operator: Callable[..., tuple[in
     for wrong in ("-1", "2,50", "NaN", "much"):
         code, said = operator("budget", f"--day={wrong}")
         assert (code, "write US dollars" in said) == (2, True)
-    assert "No model is asked" in operator("budget", "--day", "none", "--month", "none")[1]
+    assert "Models are off" in operator("budget", "--day", "none", "--month", "none")[1]
     assert budgets("--day", "2", "--month", "30") == usual
 
 
@@ -302,18 +302,18 @@ def test_openais_exports_are_reconciled(
         (b"", [], "is not an invoice"),
         (b"Date,Station\n2026-11-01,7\n", [], "its columns are Date, Station"),
         (b"model,cost\ngpt-5-mini,3\n", [], "add --month"),
-        (b"model,cost\ngpt-5-mini,much\n", ["--month", "2026-11"], "no numbers, as much"),
+        (b"model,cost\ngpt-5-mini,much\n", ["--month", "2026-11"], "numbers, such as much"),
         (
             b'model,cost\ngpt-5-mini,"1,234"\n',
             ["--month", "2026-11"],
-            "of decimals or of thousands",
+            "decimals or thousands",
         ),
         (
             b"model,cost\ngpt-5-mini,3\n",
             ["--month", "2026-10"],
-            "no model of provider openai was asked",
+            "no calls to openai are recorded",
         ),
-        (b"day,model,cost\n2026-10-02,gpt-5-mini,3\n", ["--month", "2026-11"], "not of 2026-11"),
+        (b"day,model,cost\n2026-10-02,gpt-5-mini,3\n", ["--month", "2026-11"], "not 2026-11"),
         (b"day,model,cost\n3/4/2026,gpt-5-mini,3\n", [], "write it as 2026-11-30"),
         (b"day,model,cost\n2026-11-02,gpt-5-mini,3\n2026-11-03,gp", [], "is cut off"),
         (b"day,model,cost\n2026-11-02,gpt\n2026-11-03,gpt,3\n", [], "line 2 has too few"),

@@ -74,15 +74,15 @@ def test_a_key_can_have_its_own_rate_limits(run: Run, shared_db: psycopg.Connect
 @pytest.mark.parametrize(
     ("words", "refusal"),
     [
-        (("create", *MAPS, "--scope", "reads", "--limit", "routes"), "routes is no limit: write"),
+        (("create", *MAPS, "--scope", "reads", "--limit", "routes"), "routes is not a rate limit"),
         (("create", *MAPS, "--scope", "reads", "--limit", "sos=1/1"), "sos=1/1 is no limit"),
         (("create", *MAPS, "--scope", "reads", "--limit", "nosuch=1/1"), "nosuch=1/1 is no limit"),
         (("create", *MAPS, "--scope", "reads", "--limit", "reads=0/1"), "reads=0/1 is no limit"),
         (("create", *MAPS, "--scope", "everything"), "scope: everything (There are analyses,"),
         (("create", *MAPS, "--scope", "reads", "--expires", "2020-01-01"), "has passed"),
         (("create", *MAPS[:3], "", "--scope", "reads"), "a key has a name"),
-        (("revoke", "sr_01"), "named by its id or its beginning"),
-        (("revoke", "sr_' or true"), "named by its id or its beginning"),
+        (("revoke", "sr_01"), "not an API key's id or prefix"),
+        (("revoke", "sr_' or true"), "not an API key's id or prefix"),
         (("revoke", "sr_0123456789abcdef"), "there is no key 0123456789abcdef"),
     ],
 )

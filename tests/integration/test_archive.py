@@ -103,7 +103,7 @@ def test_an_archive_file_with_missing_rows_is_not_recorded(
         return dump(connection, snapshot, [t for t in tables if not t.endswith("_default")], name)
 
     monkeypatch.setattr(archive_files, "dump", dump_without_a_leaf)
-    with pytest.raises(OperatorError, match="_default holds 0 rows and the table 100"):
+    with pytest.raises(OperatorError, match="_default has 0 rows, but the table has 100"):
         archive.write(owner, POINTS, START, END, period)
     assert entries(db) == []
     assert list(folder.iterdir()) == []

@@ -135,7 +135,7 @@ def test_a_city_is_renamed_with_its_regions(run, own_db):
     labels = "select distinct label from core.regions order by 1"
     run("cities", "rename", "Here", "Port", "--dry-run")
     assert column(own_db, labels) == ["Here", "There"]
-    assert "there is a city 'There' already" in run("cities", "rename", "Here", "There", code=2)
+    assert "a city 'There' already exists" in run("cities", "rename", "Here", "There", code=2)
     run("cities", "rename", "Here", "Port")
     assert column(own_db, labels) == ["Port", "There"]
     assert "imported are: Port, There" in run("cities", "remove", "Here", code=2)

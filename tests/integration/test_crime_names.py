@@ -95,7 +95,7 @@ def test_the_suggested_map_command_works_for_names_with_special_characters(
 def test_an_unknown_category_is_refused(owner: dict[str, str]) -> None:
     refused = saferoute_here("crime-names", "map", "ZX 17", "armed asault", **owner)
     assert (refused.returncode, refused.stdout) == (2, "")
-    assert "there is no category 'armed asault'; there are homicide, " in refused.stderr
+    assert "there is no category 'armed asault': choose one of homicide, " in refused.stderr
 
 
 def test_apply_corrects_crimes_after_names_are_edited_by_sql(

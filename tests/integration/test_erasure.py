@@ -90,9 +90,9 @@ def test_erasure_removes_all_of_a_persons_data_and_nobody_elses(
     copy.write_text(json.dumps(dict(reversed(receipt.items()))))
     assert town.run("receipt", copy).returncode == 0, "layout is not content"
     copy.write_text(json.dumps(receipt).replace('"journeys": 5', '"journeys": 2'))
-    assert_refused(town.run("receipt", copy), "its digest differs")
+    assert_refused(town.run("receipt", copy), "differs from the stored receipt")
     town.db.execute("""update core.erasures set removed = '{"journeys": 9}'""")
-    assert_refused(town.run("receipt", receipt["erasure_id"]), "was changed in the ledger")
+    assert_refused(town.run("receipt", receipt["erasure_id"]), "was altered in the database")
 
 
 def test_an_erased_persons_rows_can_be_removed_from_a_manually_loaded_old_archive(
@@ -232,7 +232,7 @@ def test_erasure_ends_sessions_and_stays_unfinished_while_redis_is_unreachable(
         with monkeypatch.context() as patch:
             patch.setattr("ops.people.sessions._PATIENCE_S", 0)
             done = town.run("erase", ANNA, "--yes", SAFEROUTE_REDIS_HOSTS="127.0.0.1:1")
-        assert_refused(done, "sessions", "Run it again")
+        assert_refused(done, "sessions", "run the command again")
         assert town.left() == 0
         assert town.db.execute("select finished_at from core.erasures").fetchall() == [(None,)]
         assert redis.exists(sessions)
@@ -244,7 +244,7 @@ def test_an_unreachable_archive_is_rewritten_by_a_later_erasure(town: Town, tmp_
     (file,) = town.archives.glob(f"*{day(ARCHIVED[0]):%Y-%m-%d}*")
     file.rename(tmp_path / file.name)
     done = town.run("erase", ANNA, "--yes", "--json")
-    assert_refused(done, "archives out of reach", file.name)
+    assert_refused(done, "missing or damaged archives", file.name)
     receipt = json.loads(done.stdout)
     assert receipt["archives"][file.name]["result"] == "out of reach"
     assert town.left() == sum(town.archived().values()) == 0
@@ -304,7 +304,7 @@ def test_erasure_stays_unfinished_while_a_replica_is_unreachable(town: Town) -> 
     hosts = town.environment["SAFEROUTE_DATABASE_HOSTS"]
     absent = f"127.0.0.1:{free_port()}"
     done = town.run("erase", ANNA, "--yes", SAFEROUTE_DATABASE_HOSTS=f"{hosts},{absent}")
-    assert_refused(done, absent, "does not answer", "run it again")
+    assert_refused(done, absent, "does not answer", "run the command again")
     assert town.receipts() == [(False, EVERYWHERE)]
     assert town.erase()["removed"] == EVERYWHERE
     assert [finished for finished, _ in town.receipts()] == [True]
@@ -340,7 +340,7 @@ def test_a_saved_receipt_can_erase_a_person_again_after_an_old_backup_is_restore
 ) -> None:
     copy = tmp_path / "receipt.json"
     town.run("erase", ANNA, "--yes", "--save", copy)
-    assert_refused(town.run("erase", copy, "--yes"), "nothing of the person")
+    assert_refused(town.run("erase", copy, "--yes"), "no data of the person")
     walk(town.db, ANNA, 0)
     town.db.execute("delete from core.erasures")
     done = town.run("erase", copy, "--yes", "--json")
@@ -363,7 +363,7 @@ def test_invalid_requests_are_refused(town: Town, tmp_path: Path) -> None:
     with psycopg.connect(conninfo(town.db), autocommit=True) as other:
         key = "pg_advisory_lock(hashtextextended('saferoute upkeep', 0))"
         other.execute(f"select {key}")
-        assert_refused(town.run("erase", ANNA, "--yes"), "another upkeep command is at work")
+        assert_refused(town.run("erase", ANNA, "--yes"), "another maintenance command is running")
 
 
 def test_an_erasure_does_not_apply_to_later_walks(town: Town) -> None:

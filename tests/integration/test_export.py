@@ -120,7 +120,7 @@ def test_an_export_overwrites_no_file_and_leaves_none_after_a_failure(
     assert_refused(town.run("export", ANNA, folder / "taken.zip"), "exists")
     assert_refused(town.run("export", "anna", folder / "anna.zip"), "UUID")
     nobody = "00000000-0000-4000-8000-00000000dead"
-    assert_refused(town.run("export", nobody, folder / "nobody.zip"), "nothing is kept")
+    assert_refused(town.run("export", nobody, folder / "nobody.zip"), "no data of this person")
 
     def fail(*_):
         raise OSError(28, os.strerror(28))

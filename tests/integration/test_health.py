@@ -40,7 +40,7 @@ def test_an_unknown_partition_set_is_refused(
     answer = saferoute_here("partitions", "health", *arguments, **owners_environment(shared_db))
     assert answer.returncode == 2
     assert answer.stderr == (
-        "saferoute: nothing is not a partition set; there are crime_data, journey_points\n"
+        "saferoute: nothing is not a partitioned table: choose one of crime_data, journey_points\n"
     )
 
 

@@ -166,8 +166,8 @@ def test_the_group_option_refuses_a_whole_flood_of_reports_but_accepts_only_one(
 def test_invalid_requests_are_refused(city: psycopg.Connection) -> None:
     report_id = report(city, PEOPLE[0], HERE)
     for words, problem in {
-        ("accept", "x"): "is not an id",
-        ("accept", str(uuid4())): "there is no report",
+        ("accept", "x"): "is not a report's id",
+        ("accept", str(uuid4())): "no report's id begins",
         ("refuse", report_id, "--reason", " "): "needs a reason",
         ("list", "--state", "lost"): "is not a state",
     }.items():

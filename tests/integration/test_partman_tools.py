@@ -100,16 +100,16 @@ def test_vacuum_maintenance_vacuums_each_subpartition_past_the_given_age_once(
 @pytest.mark.parametrize(
     ("arguments", "reason"),
     [
-        (["dump_partition", "-n", "core"], "the definition and no row"),
+        (["dump_partition", "-n", "core"], "would dump no rows"),
         (["dump_partition.py", "--nodrop"], "`saferoute partitions retire`"),
-        (["reapply_indexes"], "PostgreSQL itself keeps on every leaf the indexes"),
-        (["partition_data"], "there are check_unique_constraint, vacuum_maintenance"),
-        (["check_unique_constraint", "--set", "people"], "people is not a partition set"),
+        (["reapply_indexes"], "PostgreSQL itself keeps the indexes of every partition"),
+        (["partition_data"], "choose one of check_unique_constraint, vacuum_maintenance"),
+        (["check_unique_constraint", "--set", "people"], "people is not a partitioned table"),
         (["check_unique_constraint", "-c", "host=elsewhere"], "-c cannot be used here"),
-        (["check_unique_constraint", "--col=source"], "the logical key"),
+        (["check_unique_constraint", "--col=source"], "the table's own key"),
         (["check_unique_constraint", "--bad"], "unrecognized arguments: --bad"),
-        (["vacuum_maintenance", "--full"], "locks each leaf"),
-        (["vacuum_maintenance", "-f"], "locks each leaf"),
+        (["vacuum_maintenance", "--full"], "locks each partition"),
+        (["vacuum_maintenance", "-f"], "locks each partition"),
         (["vacuum_maintenance", "--all"], "--set"),
     ],
 )

@@ -86,12 +86,12 @@ def test_sensitivity_names_the_most_influential_inputs(where: dict[str, str]) ->
 @pytest.mark.parametrize(
     ("words", "reason"),
     [
-        (["cost", "--tier", "5k"], "no tier 5k: take one of 1k, 10k, 100k, 1M, 10M"),
+        (["cost", "--tier", "5k"], "no tier 5k: set --tier to one of 1k, 10k, 100k, 1M, 10M"),
         (["cost", "--scenario", "flood"], "no scenario flood"),
-        (["cost", "--provider", "azure"], "no prices of azure: take aws, gcp, hetzner"),
-        (["cost", "--set", "walks=3"], "there is no input walks: is it "),
+        (["cost", "--provider", "azure"], "no prices for azure: choose one of aws, gcp, hetzner"),
+        (["cost", "--set", "walks=3"], "has no input walks: did you mean "),
         (["cost", "--set", "walks_a_day=-3"], "walks_a_day=-3 cannot be read"),
-        (["cost", "--set", "walks_a_day=3..2"], "the first number is the smaller one"),
+        (["cost", "--set", "walks_a_day=3..2"], "put the smaller number first"),
         (["cost", "--set", "walks_a_day=1,5"], "with a point for decimals"),
         (["compare", "happiness"], "there is no quantity happiness"),
         (["cost", "--json", "--csv"], "--json or --csv, not both"),
@@ -114,7 +114,7 @@ def test_a_missing_price_is_named(db: psycopg.Connection, edited: dict[str, str]
 def test_circular_formulas_are_reported(db: psycopg.Connection, edited: dict[str, str]) -> None:
     db.execute("update core.plan_quantities set formula = 'calls' where quantity = 'read_calls'")
     db.commit()
-    assert "formulas need each other: " in refusal(edited, "cost")
+    assert "depend on each other in a cycle" in refusal(edited, "cost")
 
 
 @pytest.mark.parametrize(
@@ -122,7 +122,7 @@ def test_circular_formulas_are_reported(db: psycopg.Connection, edited: dict[str
     ["users.real", "[users]", "users if users else 1", "open(users)", "users ** 9", "'a'"],
 )
 def test_a_formula_may_contain_only_arithmetic(formula: str) -> None:
-    with pytest.raises(model.OperatorError, match="more than arithmetic"):
+    with pytest.raises(model.OperatorError, match="may only use arithmetic"):
         formulas.names(formula)
 
 

@@ -51,7 +51,9 @@ def test_sql_and_python_agree_on_every_shape(shared_db, known):
 def test_a_shape_without_prices_is_refused_and_left_out_of_comparisons(where):
     words = ("--shape", "managed")
     assert "hetzner has no prices" in refusal(where, "cost", *words, "--provider", "hetzner")
-    assert "take one of one-server, managed, cluster" in refusal(where, "cost", "--shape", "big")
+    assert "--shape to one of one-server, managed, cluster" in refusal(
+        where, "cost", "--shape", "big"
+    )
     levers = [row["lever"] for row in asked(where, "optimise", *words)["rows"]]
     assert "machines of gcp" in levers
     assert not [lever for lever in levers if "hetzner" in lever or "spot" in lever]

@@ -119,12 +119,12 @@ def test_points_wait_in_quarantine_until_their_partition_is_created(db: psycopg.
     nothing = saferoute_here(
         "quarantine", "replay", "--reason", "period", "--points", **environment
     )
-    assert nothing.stdout == f"0 points replayed, {waiting} wait\n"
+    assert nothing.stdout == f"0 points replayed, {waiting} still in quarantine\n"
     db.execute("select core.ensure_partitions()")
     replayed = saferoute_here(
         "quarantine", "replay", "--reason", "period", "--points", **environment
     )
-    assert replayed.stdout == f"{waiting} points replayed, 0 wait\n"
+    assert replayed.stdout == f"{waiting} points replayed, 0 still in quarantine\n"
     # A phone that got no response sends the points again. None of them may be stored twice.
     assert record(db, journey_id, points) == {
         "accepted": 0,
@@ -190,10 +190,12 @@ def test_the_command_fixes_points_with_swapped_coordinates(db: psycopg.Connectio
     assert group.stdout == "2 points fixed\n"
 
     dry = saferoute_here("quarantine", "replay", "--dry-run", "--points", **environment)
-    assert dry.stdout == "3 points replayed, 2 wait (dry run: nothing was changed)\n"
+    assert dry.stdout == "3 points replayed, 2 still in quarantine (dry run: nothing was changed)\n"
     assert value(db, "select count(*) from core.journey_points") == 0
     some = saferoute_here("quarantine", "replay", ids[0], ids[4], **environment)
-    assert some.stdout.startswith(f"1 point replayed, 4 wait\n{ids[4]} stays: It is no object")
+    assert some.stdout.startswith(
+        f"1 point replayed, 4 still in quarantine\n{ids[4]} stays in quarantine: It is no object"
+    )
     rest = saferoute_here("quarantine", "replay", "--json", **environment)
     assert json.loads(rest.stdout) == [
         {"kind": "point", "replayed": 2, "waiting": 2},
@@ -257,11 +259,11 @@ def test_the_command_lists_fixes_and_replays_rejected_crimes(
 
     known = "select count(*) from core.crime_data"
     assert saferoute_here("quarantine", "replay", "--dry-run", "--crimes", **crimes).stdout == (
-        "2 crimes replayed, 1 wait (dry run: nothing was changed)\n"
+        "2 crimes replayed, 1 still in quarantine (dry run: nothing was changed)\n"
     )
     assert value(db, known) == 2
     replayed = saferoute_here("quarantine", "replay", "--crimes", **crimes)
-    assert (replayed.stdout, replayed.stderr) == ("2 crimes replayed, 1 wait\n", "")
+    assert (replayed.stdout, replayed.stderr) == ("2 crimes replayed, 1 still in quarantine\n", "")
     assert value(db, known) == 4
     assert value(db, "select count(*) from core.crime_changes") == 0, "the risk is refreshed"
     categories = "select array_agg(published_category order by occurred_at) from core.crime_data"
@@ -285,19 +287,29 @@ def test_the_command_lists_fixes_and_replays_rejected_crimes(
 
 
 MISTAKES = {
-    ("explain", "12"): "12 is not an id: write point:12 or crime:7, as they are listed",
-    ("explain",): "which? saferoute quarantine list names the ids",
-    ("explain", "crime:999"): "crime:999 is not in the quarantine; nothing was changed",
-    ("fix", "crime:1"): "fix either IDs with --set KEY=VALUE, or --reason with --swap",
-    ("fix", "crime:1", "--set", "lat"): "--set lat: write KEY=VALUE",
+    (
+        "explain",
+        "12",
+    ): "12 is not an id such as point:12 or crime:7: see `saferoute quarantine list`",
+    ("explain",): "give the ids of the rows to explain: see `saferoute quarantine list`",
+    ("explain", "crime:999"): "crime:999 is not in the quarantine: "
+    "see `saferoute quarantine list`; nothing was changed",
+    ("fix", "crime:1"): "say what to change: give either IDs with --set KEY=VALUE, or --reason",
+    ("fix", "crime:1", "--set", "lat"): "--set lat is not valid: write KEY=VALUE",
     ("fix", "crime:1", "crime:2", "--set", "latitude=1"): (
         "crime:1 has no latitude; its columns are: id, time, lon, lat, category;"
     ),
-    ("replay", "point:1"): "point:1 is not in the quarantine; nothing was changed",
-    ("replay", "crime:1", "--reason", "far"): "replay either IDs or --reason",
-    ("replay", "--reason", "late"): "late is not a reason; there are unreadable, time, ended, ",
-    ("fix", "--reason", "far", "--swap", "--crimes"): "far is not a reason; there are fields, ",
-    ("discard", "--yes"): "discard either IDs or --reason",
+    ("replay", "point:1"): "point:1 is not in the quarantine: "
+    "see `saferoute quarantine list`; nothing was changed",
+    (
+        "replay",
+        "crime:1",
+        "--reason",
+        "far",
+    ): "say which rows to replay: give either IDs or --reason",
+    ("replay", "--reason", "late"): "late is not a reason: choose one of unreadable, time, ended, ",
+    ("fix", "--reason", "far", "--swap", "--crimes"): "far is not a reason: choose one of fields, ",
+    ("discard", "--yes"): "say which rows to discard: give either IDs or --reason",
     ("discard", "crime:1", "crime:999", "--yes"): "crime:999 is not in the quarantine",
 }
 

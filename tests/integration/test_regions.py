@@ -178,7 +178,7 @@ def go_on(environment: dict[str, str], *arguments: str) -> None:
     """
     while True:
         ended = saferoute_here(*arguments, **environment)
-        if "another upkeep command" not in ended.stderr:
+        if "another maintenance command" not in ended.stderr:
             break
     assert ended.returncode == 0 or "already" in ended.stderr, ended.stderr
 
@@ -354,7 +354,7 @@ def test_a_split_is_refused_while_another_maintenance_command_runs(
     db.execute("select pg_advisory_lock(hashtextextended('saferoute upkeep', 0))")
     ended = saferoute_here("partitions", "split", "ez3f", **environment)
     assert ended.returncode == 2
-    assert "another upkeep command is at work" in ended.stderr
+    assert "another maintenance command is running" in ended.stderr
     assert leaves(db) == ["ez3f"]
 
 

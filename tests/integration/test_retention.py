@@ -81,10 +81,13 @@ def test_partitions_past_their_retention_are_archived_and_dropped(
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (["journeys"], "journeys is not a partition set; there are crime_data, journey_points"),
-        (["journey_points", "1999-01-01"], "journey_points has no period 1999-01-01"),
+        (
+            ["journeys"],
+            "journeys is not a partitioned table: choose one of crime_data, journey_points",
+        ),
+        (["journey_points", "1999-01-01"], "journey_points has no partition for 1999-01-01"),
         (["journey_points", "yesterday"], "yesterday is not a period of journey_points"),
-        (["journey_points", 0, "--early"], "is not over: it cannot be retired"),
+        (["journey_points", 0, "--early"], "is not over, so its partition cannot be retired"),
         (["journey_points", 3], "is not due"),
     ],
 )
@@ -106,7 +109,8 @@ def test_a_period_that_never_existed_cannot_be_restored(
     refused = saferoute_here("partitions", "restore", "journey_points", "1999-01-01")
     assert refused.returncode == 2
     assert refused.stderr == (
-        "saferoute: journey_points 1999-01-01 neither stands nor is in an archive\n"
+        "saferoute: there is no partition or archive for journey_points 1999-01-01: "
+        "see `saferoute partitions list`\n"
     )
 
 
@@ -131,7 +135,7 @@ def test_a_maintenance_command_is_refused_while_another_one_runs(
     for command in (["maintain"], ["retire"], ["restore", "journey_points", PERIOD]):
         refused = saferoute_here("partitions", *command)
         assert refused.returncode == 2
-        assert f"another upkeep command is at work (process {owner.info.backend_pid}" in (
+        assert f"another maintenance command is running (process {owner.info.backend_pid}" in (
             refused.stderr
         )
         assert refused.stderr.count("\n") == 1
@@ -148,7 +152,9 @@ def test_maintenance_finishes_an_interrupted_detach(
         with interrupted_detach(db):
             stuck = saferoute_here("partitions", "retire")
         assert stuck.returncode == 2
-        blocker = f"(process {reader.info.backend_pid}, a long report, is in a transaction since"
+        blocker = (
+            f"(process {reader.info.backend_pid}, a long report, has been in a transaction since"
+        )
         assert blocker in stuck.stderr
         assert state(db, START) == "detaching"
         stuck = saferoute_here("partitions", "maintain", "--patience", "0.3")
@@ -295,10 +301,10 @@ def test_a_restored_partition_is_not_retired_again_until_its_hold_expires(
     assert leaves == [(f"{name}_default", None)], "the regions of today, which are none"
 
     again = saferoute_here("partitions", "restore", "journey_points", PERIOD)
-    assert (again.returncode, "in its set already" in again.stdout) == (0, True)
+    assert (again.returncode, "already exists in the database" in again.stdout) == (0, True)
     assert saferoute_here("partitions", "retire").stdout == "There are none.\n"
     refused = saferoute_here("partitions", "retire", "journey_points", PERIOD)
-    assert "or it was restored and is held" in refused.stderr
+    assert "or it was restored recently" in refused.stderr
     release(db)
     assert saferoute_here("partitions", "maintain").returncode == 0
     assert state(db, START) == "archived"

@@ -141,11 +141,11 @@ def test_redrafting_keeps_manual_edits(clone: Sources) -> None:
 def test_a_draft_without_changes_is_reported_as_empty(clone: Sources) -> None:
     clone.write("sql/functions/paint/mix.sql", MIX.replace("1", "2"))
     assert "no table of sql/ has changed" in clone.draft("data").to_do[0]
-    with pytest.raises(OperatorError, match="is not a name"):
+    with pytest.raises(OperatorError, match="is not a valid migration name"):
         clone.draft("Add-Data")
 
 
 def test_a_missing_git_history_is_reported(clone: Sources) -> None:
     (clone.folder / ".git").rename(clone.folder / "git")
-    with pytest.raises(OperatorError, match="needs a clone"):
+    with pytest.raises(OperatorError, match="run this in a full clone"):
         clone.draft("paint")

@@ -72,7 +72,7 @@ def test_a_dependent_view_that_saferoute_did_not_create_is_never_dropped(
     checkout.query("create view public.mine as select core.rate('ab')")
     checkout.write("functions/rate.sql", RATE.format(type="smallint"))
     said = checkout.refused()
-    assert "function core.rate changes, and view mine uses it: drop that first" in said
+    assert "must replace function core.rate, but view mine uses it: drop that first" in said
     assert checkout.query("select * from public.mine") == [(2,)]
     checkout.query("drop view public.mine")
     assert checkout.migrate() == ["sql/functions/rate.sql"]

@@ -43,7 +43,7 @@ def test_a_dry_run_lists_the_steps_of_the_real_run(new_checkout: Checkout) -> No
 
 def test_a_core_schema_that_saferoute_did_not_create_is_refused(new_checkout: Checkout) -> None:
     new_checkout.query("drop table core.migrations")
-    assert "a schema core that saferoute did not make" in new_checkout.refused()
+    assert "a schema core that no release of Safe Route created" in new_checkout.refused()
 
 
 @pytest.mark.parametrize("state", ["new_checkout", "absent_checkout"])
@@ -118,7 +118,7 @@ def test_a_migration_edited_after_it_was_applied_is_refused_and_named_in_the_err
     path = new_checkout.add("paint", "select 1;")
     new_checkout.migrate()
     path.write_text(path.read_text() + "select 2;\n")
-    assert f"migrations/{path.name} is not what was applied" in new_checkout.refused()
+    assert f"migrations/{path.name} has changed since it was applied" in new_checkout.refused()
 
 
 def test_a_database_that_is_newer_than_the_code_is_refused(new_checkout: Checkout) -> None:
@@ -141,7 +141,7 @@ def test_the_phases_of_a_rolling_deployment_run_in_order(new_checkout: Checkout)
     new_checkout.write("functions/one.sql", ONE)
     for title, phase in [("one", "post"), ("two", "data"), ("three", "pre"), ("four", "post")]:
         new_checkout.add(title, "select 1;", phase)
-    assert "0005_three comes first (--phase pre)" in new_checkout.refused("post")
+    assert "before 0005_three is applied: run --phase pre first" in new_checkout.refused("post")
     before = ["0005_three", "sql/functions/one.sql", "0004_two"]
     assert new_checkout.migrate("pre") == before
     assert new_checkout.migrate("pre") == []
@@ -168,7 +168,7 @@ def test_the_command_fails_if_a_lock_is_never_released(
     path = new_checkout.add("paint", "alter table core.cities add colour text;")
     line = new_checkout.refused(patience=Patience(0.05, 2))
     assert f"migrations/{path.name} line 2: " in line
-    assert "lock timeout, 2 times within 0.05 s" in line
+    assert "lock timeout (2 attempts of 0.05 s)" in line
     session.rollback()
     assert new_checkout.migrate() == [path.stem]
 
@@ -244,7 +244,7 @@ def test_a_no_transaction_migration_resumes_after_a_lost_session(
         told = thread.submit(new_checkout.refused)
         wait_for_build(other)
         end_build(other)
-        assert "it runs again from its beginning" in told.result(60)
+        assert "run `saferoute migrate` to repeat it" in told.result(60)
     assert new_checkout.status()[-1] == "interrupted"
     session.rollback()
     assert new_checkout.migrate() == [name]

@@ -152,7 +152,7 @@ def test_a_switchover_loses_no_committed_write_and_clients_follow_the_new_primar
 def test_removing_a_replica_deletes_its_data_and_slot(stack: Stack) -> None:
     address = status(stack)["replica2"]["address"]
     end_workers(stack)
-    assert "replica2 is gone" in replicas(stack, "remove", "replica2", "--yes").stdout
+    assert "Removed the replica replica2" in replicas(stack, "remove", "replica2", "--yes").stdout
     assert "replica2" not in status(stack)
     assert address not in stack.setting("SAFEROUTE_DATABASE_HOSTS")
     assert address not in seen_by_the_api(stack)

@@ -239,7 +239,7 @@ def test_an_analyst_reads_and_cannot_write(stack: Stack) -> None:
         ),
         (("switchover", "--to", "analysts", "--yes"), "never becomes the primary"),
         (("switchover", "--to", "primary", "--yes"), "primary is the primary already"),
-        (("add", "third"), "a replica gets its name by itself"),
+        (("add", "third"), "replicas are named automatically"),
     ],
 )
 def test_harmful_replica_commands_are_refused(

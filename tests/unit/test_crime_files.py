@@ -162,8 +162,8 @@ REFUSED = {
         "cut off: its last line, 7, has 2 of 5 fields",
     ),
     "the only row": (f"{HEADER}\nC1,2019-03", "cut off: its last line, 2, has 2 of 5 fields"),
-    "quotes that stay open": (lines(ROBBERY.replace("Rob", '"Rob')), "cut off: line 3"),
-    "text after quotes": (lines(ROBBERY.replace("Robbery", '"Rob"bery')), "no CSV: line 3"),
+    "quotes that stay open": (lines(ROBBERY.replace("Rob", '"Rob')), "cut off at line 3"),
+    "text after quotes": (lines(ROBBERY.replace("Robbery", '"Rob"bery')), "CSV: correct line 3"),
     "half a gzip file": (gzip.compress(DATA * 99)[:-12], "cut off"),
     "a damaged gzip file": (gzip.compress(DATA)[:15] + b"?" * 20, "cut off"),
     "half a character": (PLAIN.encode("utf-16")[:-1], "cut off"),
@@ -189,7 +189,7 @@ REFUSED = {
     "half a workbook": (b"PK\x03\x04" + bytes(60), "cut off"),
     "an old Word document": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(600), "cannot be read"),
     "one line without end": (lines("x" * 1_000_001), "line 3 is longer than"),
-    "a bomb": (gzip.compress(lines(*["C1," + " " * 900_000] * 100).encode()), "too much"),
+    "a bomb": (gzip.compress(lines(*["C1," + " " * 900_000] * 100).encode()), "suspiciously large"),
 }
 
 

@@ -73,7 +73,7 @@ def test_an_invalid_map_option_is_rejected(mapping: str, message: str) -> None:
     ("name", "mapping", "source", "message"),
     [
         (FormatName.MAPPED, None, "a", "needs --map"),
-        (FormatName.DC_MPD, MAP, "a", "does not go with"),
+        (FormatName.DC_MPD, MAP, "a", "cannot be combined with"),
         (FormatName.AUTO, MAP, None, "needs --source"),
     ],
 )

@@ -96,7 +96,7 @@ def test_the_error_names_the_path_that_cannot_be_imported(tmp_path: Path) -> Non
             "holds no crime file; it has a",
         ),
         (pack(tmp_path / "empty.zip", {}), "holds no crime file; it has no files"),
-        (bomb, "zeros.csv in bomb.zip holds 0.1 GB"),
+        (bomb, "zeros.csv in bomb.zip expands to 0.1 GB"),
         (half, "half.zip is cut off"),
         (tmp_path / "nothing", "nothing holds no crime file"),
     ):

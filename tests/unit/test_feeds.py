@@ -148,7 +148,7 @@ def test_an_area_with_too_many_crimes_is_split(portal, read):
         *((kind, Answer(b"<html>Sorry</html>"), "sent a web page") for kind in PAGED),
         ("arcgis", as_json({"error": {"code": 499, "message": "Token Required"}}), "not public"),
         ("ckan", as_json({"success": False, "error": "Not found"}), "Not found"),
-        ("carto", as_json({}), "does not answer as its kind of portal should"),
+        ("carto", as_json({}), "a response in an unexpected format"),
         ("socrata", Answer(b"", 429), "429 Too Many Requests: try again later"),
         ("file", Answer(b"", 302, {"Location": "/again"}), "redirects without end"),
         ("file", Answer(b"", 200, {"Content-Length": str(10**18)}), "free some space"),

@@ -117,7 +117,7 @@ def test_a_history_file_is_refused_with_the_command_that_converts_it(tmp_path: P
         (b"<!DOCTYPE html><html>Too many requests</html>", "not an OSM file"),
         (b'{"version": 0.6, "elements": []}', "not an OSM file"),
         (b"PK\x03\x04 and more", "unpack it"),
-        (b'<osmChange version="0.6"></osmChange>', "changes"),
+        (b'<osmChange version="0.6"></osmChange>', "an OSM change file"),
         (gzip.compress(b"CCN,DATE\n1,2", mtime=0), "not an OSM file"),
         (gzip.compress(b"\0\0\0\x0e\n\tOSMHeader", mtime=0), "unpack it"),
         (gzip.compress(b"<osm>" + bytes(range(256)) * 40, mtime=0)[:60], "not a whole OSM file"),
@@ -125,7 +125,7 @@ def test_a_history_file_is_refused_with_the_command_that_converts_it(tmp_path: P
         (b'<osm version="0.6"><node id="1" lat="1" lon="2"/>', "not a whole OSM file"),
         (b"<osm><way id='1' action='delete' visible='true'/></osm>", "deleted in JOSM"),
         (b'<osm><way id="1" version="2" visible="false"/></osm>', "osmium time-filter"),
-        (b"<osm><remark> runtime error: Query timed out</remark></osm>", "query has failed"),
+        (b"<osm><remark> runtime error: Query timed out</remark></osm>", "from Overpass"),
     ],
 )
 def test_unusable_files_are_refused_with_a_one_line_reason(

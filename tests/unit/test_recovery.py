@@ -29,11 +29,11 @@ def segments(*numbers: int, timeline: int = 1) -> dict[str, datetime]:
 @pytest.mark.parametrize(
     ("text", "reason"),
     [
-        ("yesterday", "is not a moment"),
-        ("2026-11-24T11:00:00", "does not say its zone"),
+        ("yesterday", "is not a valid time"),
+        ("2026-11-24T11:00:00", "has no time zone"),
         ("2026-11-24T12:00:01Z", "is in the future"),
-        ("2026-13-24T12:00:01Z", "is not a moment"),
-        ("", "is not a moment"),
+        ("2026-13-24T12:00:01Z", "is not a valid time"),
+        ("", "is not a valid time"),
     ],
 )
 def test_an_invalid_time_is_refused_in_one_line(text: str, reason: str) -> None:
@@ -95,7 +95,7 @@ def test_a_target_time_beyond_a_gap_in_the_wal_archive_is_refused() -> None:
     (gap,) = archive.gaps(archive.backups[0])
     assert (gap.first[-2:], gap.last[-2:], gap.until) == ("03", "04", at(2))
     assert archive.way_to(at(1.5))[0].label == "a"
-    with pytest.raises(OperatorError, match="leads to moments before 2026-11-24 12:02:00 UTC"):
+    with pytest.raises(OperatorError, match="choose a time before 2026-11-24 12:02:00 UTC"):
         archive.way_to(at(5))
 
 

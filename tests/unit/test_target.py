@@ -110,8 +110,8 @@ def test_with_several_platforms_a_command_that_changes_data_must_name_one(machin
     refused = machine.run("keys", "rotate")
     assert (refused.returncode, refused.stdout) == (2, "")
     assert refused.stderr == (
-        "saferoute: the local profile and the simulated cluster are on this machine: say which one "
-        "is meant, by --on local or --on cluster right after `saferoute`; nothing was changed\n"
+        "saferoute: the local profile and the simulated cluster are on this machine: choose one "
+        "with --on local or --on cluster right after `saferoute`; nothing was changed\n"
     )
     assert [len(machine.key(kind)) for kind in ("local", "cluster")] == [1, 1]
     assert machine.run("--on", "cluster", "keys", "rotate").returncode == 0
@@ -183,7 +183,7 @@ def test_a_cluster_that_was_made_before_the_local_profile_is_still_found(machine
     machine.has("local", "cluster")
     (machine.files["cluster"].parent / "clone").write_text(str(REPOSITORY))
     assert machine.listed("--on", "cluster") == machine.key("cluster")
-    assert "say which one is meant" in machine.run("keys", "rotate").stderr
+    assert "choose one with --on" in machine.run("keys", "rotate").stderr
 
 
 @pytest.mark.parametrize(
@@ -208,8 +208,8 @@ def test_an_unusable_platform_name_gives_a_one_line_error(
 def test_missing_settings_give_a_one_line_error(machine: Machine) -> None:
     gone = machine.folder / "gone.env"
     for environment, said in {
-        (): "this clone and this machine have no platform: `saferoute stack up` makes one, ",
-        (("SAFEROUTE_ENV_FILE", str(gone)),): f"SAFEROUTE_ENV_FILE names {gone}, which is not ",
+        (): "no installation of Safe Route was found on this machine: create one with ",
+        (("SAFEROUTE_ENV_FILE", str(gone)),): f"SAFEROUTE_ENV_FILE names {gone}, which does not ",
     }.items():
         for command in (("migrate", "status"), ("keys", "list"), ("roll",)):
             refused = machine.run(*command, **dict(environment))
@@ -229,7 +229,7 @@ def test_the_roll_command_acts_on_the_chosen_platform(
     machine: Machine, command: tuple[str, ...]
 ) -> None:
     machine.has("local", "cluster")
-    assert "say which one is meant" in machine.run(*command).stderr
+    assert "choose one with --on" in machine.run(*command).stderr
     machine.has("host")
     machine.write("local", elsewhere := machine.folder / "elsewhere.env")
     elsewhere.write_text("SAFEROUTE_DATABASE_HOSTS='192.0.2.1:5432'")

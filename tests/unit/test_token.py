@@ -27,5 +27,5 @@ async def test_the_api_accepts_the_token(settings: dict[str, str], tmp_path: Pat
 
 
 def test_signing_without_a_key_fails_with_a_clear_error(tmp_path: Path) -> None:
-    with pytest.raises(OperatorError, match="nothing to sign with"):
+    with pytest.raises(OperatorError, match="cannot sign a token without a key"):
         sign(Settings(_env_file=None, signing_keys_directory=tmp_path), "web_operator", None)

@@ -32,7 +32,8 @@ def analyze() -> None:
     profile, values = find_profile(), settings()
     if values.outbox_directory is None:
         raise OperatorError(
-            "the demo reads codes from SAFEROUTE_OUTBOX_DIRECTORY: run `saferoute stack up`"
+            "the demo reads sign-in codes from SAFEROUTE_OUTBOX_DIRECTORY, which is not set: run "
+            "`saferoute stack up`"
         )
     city = first_route.newest_city(values.owner_conninfo)
     if city is None:
@@ -61,7 +62,7 @@ def _finished_analysis(robin: Person, analysis: dict[str, Any]) -> dict[str, Any
     deadline = time.monotonic() + _TIMEOUT_S
     wanted = sum(bool(stretch["figures"]) for stretch in analysis["stretches"])
     done = 0
-    with bar("Models write", wanted) as move:
+    with bar("Waiting for the language models", wanted) as move:
         while True:
             written = sum(stretch["written_by"] is not None for stretch in analysis["stretches"])
             move(written - done)
@@ -94,9 +95,9 @@ def _print_costs(conninfo: str, began: datetime) -> None:
     assert row is not None
     calls, cost, open_calls = row
     if not calls:
-        _console.print("No model was asked: what it had written before was still true.")
+        _console.print("No model was asked, because the stored descriptions are still up to date.")
         return
     rest = (
-        f"; {open_calls} still on the way, counted with the most it can cost" if open_calls else ""
+        f"; {open_calls} still running, counted at the highest possible cost" if open_calls else ""
     )
     _console.print(f"Calls to models: {calls}, {cost:.4f} US dollars at list prices{rest}.")

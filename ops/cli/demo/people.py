@@ -37,7 +37,10 @@ class Mail:
                     if text.startswith(f"To: {address}\n") and "/safety" not in text:
                         return text
             time.sleep(0.05)
-        raise OperatorError(f"no message came to {self._folder}: do the workers run? `make status`")
+        raise OperatorError(
+            f"the demo's message did not arrive in {self._folder}: check with `saferoute status` "
+            "that the workers are running"
+        )
 
 
 class Person:
@@ -78,7 +81,9 @@ class Person:
     def _checked(self, answer: httpx.Response) -> Any:
         if answer.is_error:
             path = answer.request.url.path
-            raise OperatorError(f"{path} answered {answer.status_code}: {answer.text}")
+            raise OperatorError(
+                f"the demo's call to {path} failed with HTTP {answer.status_code}: {answer.text}"
+            )
         if written := answer.headers.get(_CONSISTENCY):
             # Send the consistency token with later requests, so that they see this write even if a
             # replica serves them.

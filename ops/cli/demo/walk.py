@@ -44,7 +44,8 @@ def walk(
     profile, values = find_profile(), settings()
     if values.outbox_directory is None:
         raise OperatorError(
-            "the demo reads codes from SAFEROUTE_OUTBOX_DIRECTORY: run `saferoute stack up`"
+            "the demo reads sign-in codes from SAFEROUTE_OUTBOX_DIRECTORY, which is not set: run "
+            "`saferoute stack up`"
         )
     city = first_route.newest_city(values.owner_conninfo)
     if city is None:
@@ -81,7 +82,9 @@ def _meet(robin: Person, sam: Person, mail: Mail) -> None:
         )
         found = _TOKEN.search(mail.wait(address, since))
         if found is None:
-            raise OperatorError(f"the invitation of {name} has no link")
+            raise OperatorError(
+                f"the demo's invitation to {name} has no link: run `saferoute check`"
+            )
         sam.call("accept_contact", token=found[1])
         if name == "Sam":
             sam.call("connect_contact", token=found[1])
@@ -154,7 +157,9 @@ async def _play(
         ends = await asyncio.gather(*watchers, return_exceptions=True)
     for failure in ends:
         if isinstance(failure, Exception):
-            raise OperatorError(f"a watcher saw nothing more: {failure!r}")
+            raise OperatorError(
+                f"the demo lost its live connection ({failure!r}): see `saferoute status`"
+            )
     await asyncio.to_thread(robin.call, "end_journey", journey_id=journey_id)
     _show(status, told, called)
 
@@ -241,7 +246,7 @@ async def _wait_until(is_so: Callable[[], bool]) -> None:
 
 
 def _show(status: dict[str, Any], told: dict[tuple[str, str], float], called: float) -> None:
-    table = Table("who", "how", "what became of it", "after the call", box=None, header_style="dim")
+    table = Table("who", "how", "status", "after the SOS", box=None, header_style="dim")
     table.columns[3].justify = "right"
     for recipient in status["recipients"]:
         for delivery in recipient["deliveries"]:

@@ -36,7 +36,7 @@ def refresh_analytics() -> None:
         connection.execute("select core.refresh_city_cells()")
         (today,) = connection.execute("select date_trunc('day', now(), 'UTC')").fetchone()  # type: ignore[misc]
         leaves = connection.execute(_LEAVES).fetchall()
-        with bar("Counting walks, tables read", len(leaves)) as advance:
+        with bar("Counting walks (tables read)", len(leaves)) as advance:
             for first in range(0, len(leaves) or 1, _STEP):
                 step = leaves[first : first + _STEP]
                 with connection.transaction():

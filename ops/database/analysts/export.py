@@ -57,13 +57,14 @@ def export(
     write = export_files.WRITERS.get(file.suffix.lower())
     if write is None:
         raise OperatorError(
-            f"{file.name} says no format: end it with {', '.join(export_files.WRITERS)}"
+            f"the file type of {file.name} is not supported: use one of "
+            f"{', '.join(export_files.WRITERS)}"
         )
     conninfo = analysts_conninfo()
     wanted = _find(conninfo, view, {"city": city, "month": month and _first_day(month)})
     if file.suffix.lower() == ".gpx" and "geom" not in wanted.columns:
-        raise OperatorError(f"{view} has no places, so it cannot be a GPX file")
-    with _new_file(file) as target, bar(f"{view}, rows") as advance:
+        raise OperatorError(f"{view} has no coordinates, so it cannot be a GPX file: use .csv")
+    with _new_file(file) as target, bar(f"Exporting {view} (rows)") as advance:
         rows = write(conninfo, wanted, target, advance)
     print(f"{file}: {rows:,} rows of {view}")
 
@@ -91,16 +92,19 @@ def _find(conninfo: str, name: str, wanted: Mapping[str, str | None]) -> View:
         connection = psycopg.connect(conninfo)
     except psycopg.OperationalError as error:
         reason = str(error).strip().splitlines()[-1]
-        raise OperatorError(f"the analysts' server does not let `analyst` in: {reason}") from error
+        raise OperatorError(
+            f"cannot connect to the analysts' standby ({reason}): check SAFEROUTE_ANALYST_ADDRESS "
+            "and SAFEROUTE_ANALYST_PASSWORD"
+        ) from error
     with connection:
         views: dict[str, list[str]] = dict(connection.execute(_VIEWS).fetchall())
         if name not in views:
-            raise OperatorError(f"there is no view {name}: there are {', '.join(views)}")
+            raise OperatorError(f"there is no view {name}: choose one of {', '.join(views)}")
         row = connection.execute(_AS_OF).fetchone()
     _warn_about_lag(row[0] if row else None)
     given = {column: value for column, value in wanted.items() if value is not None}
     if lacking := [column for column in given if column not in views[name]]:
-        raise OperatorError(f"{name} has no {lacking[0]}: leave --{lacking[0]} out")
+        raise OperatorError(f"the view {name} has no {lacking[0]}: leave --{lacking[0]} out")
     conditions = [
         sql.SQL("{} = {}").format(sql.Identifier(column), sql.Literal(value))
         for column, value in given.items()
@@ -113,7 +117,8 @@ def _warn_about_lag(as_of: datetime | None) -> None:
     if as_of is None or (behind := datetime.now(UTC) - as_of) > _LATE:
         since = "an unknown time" if as_of is None else f"{behind.total_seconds() / 60:,.0f} min"
         typer.echo(
-            f"The analysts' server is {since} behind; `saferoute replicas status` tells why.",
+            f"The analysts' standby is {since} behind, so the export may lack recent data. See "
+            "`saferoute replicas status`.",
             err=True,
         )
 
@@ -129,7 +134,7 @@ def _first_day(month: str) -> str:
 def _new_file(path: Path) -> Iterator[Path]:
     """Yield a temporary path, and rename it to `path` if the block succeeds."""
     if path.exists():
-        raise OperatorError(f"{path} is there already")
+        raise OperatorError(f"{path} already exists: name a new file")
     part = path.with_name(f".{path.name}.{os.getpid()}")
     try:
         yield part

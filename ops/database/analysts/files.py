@@ -130,7 +130,10 @@ def _batches(conninfo: str, query: sql.Composed) -> Iterator[pyarrow.RecordBatch
             with cursor.fetch_record_batch() as batches:
                 yield batches
     except adbc_driver_postgresql.dbapi.Error as error:
-        raise OperatorError(f"the analysts' server ended the export: {error}") from error
+        raise OperatorError(
+            f"the export failed on the analysts' standby ({error}): check "
+            "`saferoute replicas status`, then run it again"
+        ) from error
 
 
 def _each(

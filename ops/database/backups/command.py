@@ -45,7 +45,7 @@ def backup(
         return
     repository = pgbackrest.open_repository()
     if repository.is_standby():
-        typer.echo("This machine's server is a standby: the primary's makes the backups.")
+        typer.echo("No backup was made: this server is a standby, and backups run on the primary.")
         return
     # Refuse to create the folder, because after a lost mount it would be on the wrong disk.
     if missing := backup_health.missing_folder(repository):
@@ -81,8 +81,8 @@ def list_backups(as_json: console.AsJson = False) -> None:
     if not as_json and archive.backups:
         last = archive.newest_segment_at
         typer.echo(
-            f"Any moment (UTC) from {archive.backups[0].ended:%Y-%m-%d %H:%M:%S} on can be "
-            f"restored. WAL was archived last at {last:%Y-%m-%d %H:%M:%S}."
+            f"You can restore to any time from {archive.backups[0].ended:%Y-%m-%d %H:%M:%S} UTC "
+            f"on. WAL was last archived at {last:%Y-%m-%d %H:%M:%S}."
         )
 
 
@@ -96,7 +96,9 @@ def verify() -> None:
     said = repository.run("verify", "--output=text", "--verbose")
     typer.echo(said.strip())
     if "status: error" in said or re.search(r"(missing|invalid|other): [1-9]", said):
-        raise OperatorError("some backups are damaged: make a new one, `saferoute backup --full`")
+        raise OperatorError(
+            "some backups are damaged: make a new one with `saferoute backup --full`"
+        )
 
 
 @app.command()

@@ -79,7 +79,10 @@ def read(repository: Repository) -> Health:
     if missing := missing_folder(repository):
         found.add_problem("red", missing)
     elif newest is None:
-        mount = f"If {repository.folder} should hold some, check that it is mounted. Otherwise run"
+        mount = (
+            f"If {repository.folder} should contain backups, check that it is mounted. Otherwise "
+            "run"
+        )
         advice = mount if repository.folder else "Run"
         found.add_problem("red", f"There is no backup. {advice} `saferoute backup`.")
     elif repository.owners()[-1].identifier != identifier % 2**64:
@@ -95,25 +98,38 @@ def read(repository: Repository) -> Health:
             "restore may bring back that server's data. Give each server a path of its own.",
         )
     elif now - newest.ended > _TOO_OLD:
-        found.add_problem("red", f"The newest backup is {_days(now - newest.ended)} old.")
+        found.add_problem(
+            "red", f"The newest backup is {_days(now - newest.ended)} old. Run `saferoute backup`."
+        )
     elif newest.is_damaged:
-        found.add_problem("red", "The newest backup holds damaged pages. See the server's log.")
+        found.add_problem(
+            "red",
+            "The newest backup contains damaged pages. Look for checksum errors in PostgreSQL's "
+            "log, and check the database's disk.",
+        )
     _check_room(found, repository)
     if mode != "on":
-        found.add_problem("red", "The primary archives no WAL (archive_mode): restart it.")
+        found.add_problem(
+            "red",
+            "The primary archives no WAL, so new changes are not backed up. Restart PostgreSQL to "
+            "turn archive_mode on.",
+        )
     if is_failing:
         found.add_problem(
             "red",
             f"WAL {failed_wal} could not be archived at {failed_at.astimezone(UTC):%H:%M:%S} UTC. "
-            "Is the repository full or out of reach? The server's log says why.",
+            "The backup destination may be full or unreachable. See PostgreSQL's log.",
         )
     elif waiting >= _PENDING_WAL_WARNING:
-        found.add_problem("yellow", f"{waiting} WAL files wait to be archived.")
+        found.add_problem(
+            "yellow", f"{waiting} WAL files are not backed up yet. Check the backup destination."
+        )
     if newest and (gaps := archive.gaps(newest)):
         found.add_problem(
             "red",
-            f"WAL was dropped, the first {gaps[0].first}: moments after {gaps[0].until:%H:%M:%S} "
-            "UTC cannot be restored until there is a new backup. Run `saferoute backup`.",
+            f"WAL was dropped before it was backed up, starting with {gaps[0].first}. You cannot "
+            f"restore to a time between {gaps[0].until:%H:%M:%S} UTC and the next backup. Run "
+            "`saferoute backup`.",
         )
     if (mirror := Mirror(repository.config.parent)).is_set_up:
         found.facts["copied to the other machine"] = copied = mirror.copied_at

@@ -95,7 +95,7 @@ class Repository:
         If `watch` is given, it is called with each line of output as the line arrives.
         """
         if shutil.which("pgbackrest") is None:
-            raise OperatorError("pgbackrest is not installed: deploy/local/packages.sh run adds it")
+            raise OperatorError("pgbackrest is not installed: run `deploy/local/packages.sh run`")
         as_user = cluster.postgres_user() if os.geteuid() == 0 and not self.inside else None
         switch = ("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--")
         begin = (*self.inside, *switch) if self.inside else ()
@@ -220,7 +220,7 @@ class Repository:
         if found:
             return found[1].strip()
         if default is None:
-            raise OperatorError(f"{self.config} does not say {name}")
+            raise OperatorError(f"the backup configuration {self.config} lacks {name}: add it")
         return default
 
     def _archived(self, pattern: re.Pattern[str]) -> Iterable[Stored]:
@@ -237,7 +237,10 @@ class Repository:
         try:
             found = json.loads(self.run("info", "--output=json"))
         except ValueError as error:
-            raise OperatorError("pgbackrest does not say what is in its repository") from error
+            raise OperatorError(
+                "cannot list the backups, because `pgbackrest info` returned invalid JSON: check "
+                f"{self.config}"
+            ) from error
         (stanza,) = found or [{}]
         return dict(stanza)
 
@@ -255,8 +258,8 @@ def open_repository() -> Repository:
     values = settings()
     if values.backup_config is None:
         raise OperatorError(
-            "no backups are set up here: SAFEROUTE_BACKUP_CONFIG names pgBackRest's configuration "
-            "(`saferoute stack up` sets it for the local profile)"
+            "no backups are set up here: set SAFEROUTE_BACKUP_CONFIG to pgBackRest's "
+            "configuration file. On a single machine, `saferoute stack up` does that"
         )
     variables = {"PGHOST": own_address(values)}
     if values.admin_password is not None:
@@ -275,8 +278,8 @@ def own_address(values: Settings) -> str:
             probe.bind((host, 0))
             return host
     raise OperatorError(
-        f"none of SAFEROUTE_DATABASE_HOSTS ({values.database_hosts}) is this machine: backups are "
-        "made where a server's files are"
+        f"none of SAFEROUTE_DATABASE_HOSTS ({values.database_hosts}) is this machine: run the "
+        "backup on a database host"
     )
 
 
@@ -315,4 +318,4 @@ def _reason(lines: list[str]) -> str:
                 return f"pgbackrest: {found[1].removesuffix(':')}"
             is_cut = found[1].endswith(":") and more
             return f"pgbackrest: {found[1]}{' ' + more if is_cut else ''}"
-    return f"pgbackrest failed: {lines[-1].strip() if lines else 'it said nothing'}"
+    return f"pgbackrest failed: {lines[-1].strip() if lines else 'no output'}"

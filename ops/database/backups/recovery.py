@@ -61,11 +61,13 @@ def parse(text: str, now: datetime) -> datetime | None:
     try:
         moment = datetime.fromisoformat(text)
     except ValueError as error:
-        raise OperatorError(f"{text} is not a moment: write it as {EXAMPLE}") from error
+        raise OperatorError(f"{text} is not a valid time: write it as {EXAMPLE}") from error
     if moment.tzinfo is None:
-        raise OperatorError(f"{text} does not say its zone: write it as {EXAMPLE}")
+        raise OperatorError(f"{text} has no time zone: write it as {EXAMPLE}")
     if moment > now:
-        raise OperatorError(f"{text} is in the future: it is {now:%Y-%m-%dT%H:%M:%S}+00:00")
+        raise OperatorError(
+            f"{text} is in the future: give a time before {now:%Y-%m-%dT%H:%M:%S}+00:00"
+        )
     return moment.astimezone(UTC)
 
 
@@ -89,8 +91,8 @@ def archive_everything(conninfo: str) -> None:
         wait(
             lambda: connection.execute(query, wanted).fetchone() == (True,),
             _SECONDS_TO_ARCHIVE,
-            "the newest WAL is not archived, so the moment may be out of reach: "
-            "`saferoute backup health` says more; nothing was changed",
+            "the newest WAL is not archived, so a restore might not reach that time: see "
+            "`saferoute backup health`; nothing was changed",
         )
 
 
@@ -110,7 +112,10 @@ def wait_until_recovered(conninfo: str, said: Callable[[], str]) -> None:
     """
     while not _is_recovered(conninfo):
         if found := _FATAL.search(said()):
-            raise OperatorError(f"the server could not recover: {found[1]}")
+            raise OperatorError(
+                f"PostgreSQL could not recover from the backup ({found[1]}): check the backups "
+                "with `saferoute backup verify`"
+            )
         time.sleep(0.1)
 
 

@@ -70,14 +70,17 @@ class Archive:
         sound = [each for each in self.backups if not each.is_damaged]
         if not any(each.ended <= moment for each in sound):
             first = f"the first ended at {_shown(sound[0].ended)}" if sound else "there are none"
-            raise OperatorError(f"no backup is older than {_shown(moment)}: {first}")
+            raise OperatorError(
+                f"no backup is older than {_shown(moment)}: {first}. See `saferoute backup list`"
+            )
         timeline = self._live_at(moment)
         backup = self._base(moment, timeline, sound)
         for gap in self.gaps(backup):
             if gap.until < moment:
                 raise OperatorError(
-                    f"the WAL {gap.first} to {gap.last} was not archived: backup {backup.label} "
-                    f"leads to moments before {_shown(gap.until)}, the next one to later ones"
+                    f"cannot restore to that time, because the WAL {gap.first} to {gap.last} was "
+                    f"not archived: choose a time before {_shown(gap.until)}, or after the backup "
+                    f"that follows {backup.label}"
                 )
         return backup, timeline
 
@@ -122,7 +125,10 @@ class Archive:
             )
             if backup.ended <= moment and is_on_the_way:
                 return backup
-        raise OperatorError(f"no backup of timeline {timeline} is older than {_shown(moment)}")
+        raise OperatorError(
+            f"no backup of PostgreSQL's timeline {timeline} is older than {_shown(moment)}: "
+            "choose a later time from `saferoute backup list`"
+        )
 
 
 def read(repository: Repository) -> Archive:

@@ -31,7 +31,7 @@ def adopt(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> int:
         return 0
     upkeep.patiently(
         connection,
-        f"odd periods of {entry.name} were not replaced",
+        f"partitions of {entry.name} with misaligned dates could not be replaced",
         lambda: connection.execute("select core.realign_periods(%s)", [entry.parent]),
     )
     # Rename all plain tables before converting any of them, because a table may currently have the
@@ -51,7 +51,8 @@ def _plain(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> list[i
     for _, name, owner, wanted in rows:
         if owner != wanted:
             raise OperatorError(
-                f"{name} was made by {owner}: as a superuser, alter table {name} owner to {wanted}"
+                f"the partition {name} has the wrong owner, {owner}: as a superuser, run `alter "
+                f"table {name} owner to {wanted}`"
             )
     return [oid for oid, *_ in rows]
 
@@ -61,6 +62,6 @@ def _step(
 ) -> None:
     upkeep.patiently(
         connection,
-        f"a plain period of {entry.name} was not adopted",
+        f"a partition of {entry.name} could not be divided into regions",
         lambda: connection.execute(f"select {function}(%s, %s::oid)", [entry.parent, period]),
     )

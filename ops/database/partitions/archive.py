@@ -244,7 +244,8 @@ def copy(
         except psycopg.errors.UndefinedColumn as error:
             raise OperatorError(
                 f"the archive holds a column that {table} does not have any more: "
-                f"{error.diag.message_primary}; nothing was changed"
+                f"{error.diag.message_primary}. Add the column again to load the archive; nothing "
+                "was changed"
             ) from error
     return total
 
@@ -299,8 +300,8 @@ def _compare(name: str, counts: dict[str, int], watch: Watch) -> None:
     for table in sorted({*counts, *found}):
         if found[table] != counts.get(table, 0):
             raise OperatorError(
-                f"the archive of {table} holds {found[table]:,} rows and the table "
-                f"{counts.get(table, 0):,}; nothing was changed"
+                f"the new archive of {table} has {found[table]:,} rows, but the table has "
+                f"{counts.get(table, 0):,}: run the command again; nothing was changed"
             )
 
 

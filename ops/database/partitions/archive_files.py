@@ -41,10 +41,13 @@ def folder() -> Path:
         path.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
         raise OperatorError(
-            f"the archive directory {path} cannot be made: {error.strerror}"
+            f"the archive directory {path} cannot be created ({error.strerror}): check "
+            "SAFEROUTE_ARCHIVE_DIRECTORY"
         ) from error
     if not os.access(path, os.W_OK | os.X_OK):
-        raise OperatorError(f"the archive directory {path} cannot be written to")
+        raise OperatorError(
+            f"the archive directory {path} cannot be written to: check its permissions"
+        )
     return path
 
 
@@ -56,7 +59,7 @@ def require_space(needed: int) -> None:
     if free < needed:
         raise OperatorError(
             f"the archive directory {path} has {free / 1e6:,.1f} MB free, and up to "
-            f"{needed / 1e6:,.1f} MB are needed; nothing was changed"
+            f"{needed / 1e6:,.1f} MB are needed: free some space; nothing was changed"
         )
 
 
@@ -131,7 +134,10 @@ def digest(name: str) -> str:
         with path.open("rb") as file:
             return hashlib.file_digest(file, "sha256").hexdigest()
     except OSError as error:
-        raise OperatorError(f"the archive {path} cannot be read: {error.strerror}") from error
+        raise OperatorError(
+            f"the archive {path} cannot be read: {error.strerror}. Check "
+            "SAFEROUTE_ARCHIVE_DIRECTORY, or put the file back from a backup"
+        ) from error
 
 
 def lines(name: str, *, is_finished: bool = True) -> Iterator[Line]:

@@ -28,9 +28,13 @@ def newest() -> Client:
     on_path = shutil.which("pg_dump")
     # Skip Debian's /usr/bin/pg_dump: it is only a wrapper for the versions found above.
     if on_path and Path(on_path).resolve().name != "pg_wrapper":
-        version = re.search(r"\d+", programs.run([on_path, "--version"], "pg_dump does not run"))
+        version = re.search(
+            r"\d+", programs.run([on_path, "--version"], "`pg_dump --version` failed")
+        )
         if version:
             found.append(Client(int(version[0]), Path(on_path).parent))
     if not found:
-        raise OperatorError("pg_dump is not installed: Debian has it in postgresql-client")
+        raise OperatorError(
+            "pg_dump is not installed: install the Debian package postgresql-client"
+        )
     return max(found)

@@ -58,7 +58,9 @@ def free(connection: psycopg.Connection, table: str) -> None:
     """
     statement = "select core.drop_foreign_keys(%s::regclass)"
     upkeep.patiently(
-        connection, f"foreign keys of {table}", lambda: connection.execute(statement, [table])
+        connection,
+        f"the foreign keys of {table} could not be dropped",
+        lambda: connection.execute(statement, [table]),
     )
 
 
@@ -74,8 +76,8 @@ def _alter(
         connection.execute(statement)
     except psycopg.errors.QueryCanceled as error:
         raise OperatorError(
-            f"{table} could not be detached within {patience:g} s; the next run goes on from here"
-            + _blocker(connection, entry, table)
+            f"the partition {table} could not be detached within {patience:g} s, because it is in "
+            "use: run the command again to continue" + _blocker(connection, entry, table)
         ) from error
     finally:
         connection.execute("reset statement_timeout")
@@ -85,4 +87,4 @@ def _blocker(connection: psycopg.Connection, entry: PartitionSet, table: str) ->
     who = connection.execute(_BLOCKER, {"parent": entry.parent, "period": table}).fetchone()
     if who is None:
         return ""
-    return f" (process {who[0]}, {who[1]}, is in a transaction since {who[2]:%F %T} UTC)"
+    return f" (process {who[0]}, {who[1]}, has been in a transaction since {who[2]:%F %T} UTC)"

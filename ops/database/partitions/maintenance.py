@@ -146,7 +146,9 @@ def _premake(connection: psycopg.Connection, entry: PartitionSet) -> int:
         assert row is not None
         return int(row[0])
 
-    return upkeep.patiently(connection, f"no period of {entry.name} could be made", attempt)
+    return upkeep.patiently(
+        connection, f"the next partitions of {entry.name} could not be created", attempt
+    )
 
 
 def _dry_run(connection: psycopg.Connection, entry: PartitionSet) -> Run:

@@ -21,22 +21,28 @@ from ops.shared.progress import progress
 
 _PYTHON = "/usr/bin/python3"
 _REFUSED = {
-    "dump_partition": "it dumps and drops every table of a schema; of a period, which is itself "
-    "partitioned by cell, the dump holds the definition and no row, and the drop takes the leaves "
-    "along. `saferoute partitions retire` archives every leaf before it drops",
-    "reapply_indexes": "PostgreSQL itself keeps on every leaf the indexes of its set, so there is "
-    "nothing to reapply: the script ends at once for such sets, and pg_partman 5 has none",
+    "dump_partition": (
+        "it would dump no rows of nested partitions and then drop them, which loses data. Use "
+        "`saferoute partitions retire` instead"
+    ),
+    "reapply_indexes": (
+        "it is not needed, because PostgreSQL itself keeps the indexes of every partition"
+    ),
 }
 _UNIQUE = "check_unique_constraint"
 _VACUUM = "vacuum_maintenance"
-_OURS = {"parent": "say --set", "connection": "it is the owner's", "version": "it is pg_partman's"}
-_NO_PERIODS = "pg_partman knows the periods of a set and not their leaves"
+_OURS = {
+    "parent": "use --set instead",
+    "connection": "the script always connects as saferoute_owner",
+    "version": "the script has the version of pg_partman",
+}
+_NO_PERIODS = "pg_partman does not know the nested partitions of regions"
 _REFUSED_OPTIONS = {
-    _UNIQUE: {**_OURS, "column_list": "it is the logical key of the set"},
+    _UNIQUE: {**_OURS, "column_list": "the table's own key is always checked"},
     _VACUUM: {
         **_OURS,
-        "all": "every set is done unless --set names one",
-        "full": "it locks each leaf against readers and writers until it is rewritten",
+        "all": "all partitioned tables are vacuumed unless --set names one",
+        "full": "it locks each partition against readers and writers until it is rewritten",
         "interval": _NO_PERIODS,
         "type": _NO_PERIODS,
     },
@@ -71,9 +77,11 @@ def tool(
     """
     name = name.removesuffix(".py")
     if name in _REFUSED:
-        raise OperatorError(f"{name} is not run on these sets: {_REFUSED[name]}")
+        raise OperatorError(f"{name} cannot be used on Safe Route's tables: {_REFUSED[name]}")
     if name not in _ACTIONS:
-        raise OperatorError(f"{name} is not a tool of pg_partman; there are {', '.join(_ACTIONS)}")
+        raise OperatorError(
+            f"{name} is not a tool of pg_partman: choose one of {', '.join(_ACTIONS)}"
+        )
     _refuse_options(name, context.args)
     script = _script(name)
     with upkeep.connect() as connection:
@@ -164,5 +172,12 @@ def _run(command: Iterable[str]) -> str:
     )
     if process.returncode:
         lines = (process.stdout + process.stderr).strip().splitlines()
-        raise OperatorError(lines[-1] if lines else f"the script ended with {process.returncode}")
+        raise OperatorError(
+            lines[-1]
+            if lines
+            else (
+                f"pg_partman's script failed with exit code {process.returncode} and no output: "
+                "see PostgreSQL's log"
+            )
+        )
     return process.stdout

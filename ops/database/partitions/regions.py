@@ -99,7 +99,10 @@ def fill_after_import() -> None:
             connection.execute("select core.add_default_leaf_regions('core.crime_data')")
             fill_leaves(connection)
     except OperatorError as problem:
-        typer.echo(f"Some rows stay in default leaves until `partitions maintain`: {problem}.")
+        typer.echo(
+            f"Some rows could not be moved to their region's partitions ({problem}). They remain "
+            "usable, and `saferoute partitions maintain` will move them."
+        )
 
 
 def remove_regions_of(city: str) -> None:
@@ -111,12 +114,13 @@ def remove_regions_of(city: str) -> None:
             query = "select from core.cities where name = %s"
             is_city_gone = not connection.execute(query, [city]).rowcount
     except OperatorError as problem:
-        typer.echo(f"The empty regions of {city} stay for now: {problem}.")
+        typer.echo(f"The empty partitions of {city} could not be removed yet: {problem}.")
         return
     if kept and is_city_gone:
         typer.echo(
-            f"Regions {', '.join(kept)} stay, because they hold people's positions or reports, or "
-            "another city's crimes. Run this command again once those have expired."
+            f"The partitions of the regions {', '.join(kept)} stay, because they hold people's "
+            "positions or reports, or another city's crimes. Run this command again once those "
+            "have expired."
         )
 
 

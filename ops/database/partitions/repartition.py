@@ -124,7 +124,10 @@ def repartition(connection: psycopg.Connection, step: Step) -> int:
             _abandon(connection, number)
         if isinstance(error, psycopg.Error) and not connection.closed:
             reason = str(error).splitlines()[0]
-            raise OperatorError(f"{step.period}: {reason}; its leaves are as they were") from error
+            raise OperatorError(
+                f"could not repartition {step.period} ({reason}). Its partitions are unchanged, "
+                "so you can run the command again"
+            ) from error
         raise
     return copied
 
@@ -161,7 +164,9 @@ def _guard(connection: psycopg.Connection, number: int) -> None:
     """
     query = "select core.guard_default_leaf(%s)::text"
     default = upkeep.patiently(
-        connection, "the default leaf", lambda: _value(connection, query, number)
+        connection,
+        "the default partition could not be prepared",
+        lambda: _value(connection, query, number),
     )
     if default is not None:
         connection.execute(f"alter table {default} validate constraint repartition_guard")
@@ -172,7 +177,8 @@ def _compare(connection: psycopg.Connection, number: int) -> None:
     differences = _value(connection, "select core.repartition_differences(%s)", number)
     if differences:
         raise OperatorError(
-            f"{differences:,} rows of the new leaves are not as in the old ones, which stay"
+            f"{differences:,} rows differ after copying to the new partitions, so the old "
+            "partitions were kept: run the command again"
         )
 
 
@@ -191,7 +197,10 @@ def _catch_up(connection: psycopg.Connection, number: int) -> None:
     for _ in range(ROUNDS_ALONE):
         if upkeep.patiently(connection, log, alone) < BATCH_ALONE:
             return
-    raise OperatorError("rows change faster than they are copied; try again at a quieter time")
+    raise OperatorError(
+        "could not repartition, because rows change faster than they are copied: try again at a "
+        "quieter time"
+    )
 
 
 def _swap(connection: psycopg.Connection, number: int, step: Step) -> None:
@@ -220,7 +229,7 @@ def _drop_checks(connection: psycopg.Connection) -> None:
 def _abandon(connection: psycopg.Connection, number: int) -> None:
     upkeep.patiently(
         connection,
-        f"undoing repartition {number}",
+        f"the unfinished repartitioning {number} could not be undone",
         lambda: connection.execute("select core.abandon_repartition(%s)", [number]),
     )
 

@@ -64,8 +64,8 @@ def restore(
             connection, entry, lower, timedelta(days=keep_days), beside=beside, dry_run=dry_run
         )
     if not restored:
-        where = "beside its set" if beside else "in its set"
-        typer.echo(f"{entry.name} {upkeep.label(entry, lower)} stands {where} already.")
+        where = "as a separate table" if beside else "in the database"
+        typer.echo(f"{entry.name} {upkeep.label(entry, lower)} already exists {where}.")
         return
     console.show([asdict(each) for each in restored], as_json)
 
@@ -88,7 +88,10 @@ def restore_period(
         (p for p in retention.periods(connection, entry) if p.lower_bound == lower), None
     )
     if standing is None:
-        raise OperatorError(f"{entry.name} {label} neither stands nor is in an archive")
+        raise OperatorError(
+            f"there is no partition or archive for {entry.name} {label}: see "
+            "`saferoute partitions list`"
+        )
     if standing.state in ("detaching", "detached"):
         return [_attach(connection, entry, standing, keep, beside=beside, dry_run=dry_run)]
     missing = [
@@ -170,8 +173,8 @@ def _load(connection: psycopg.Connection, kept: Archive, watch: Watch) -> str:
         loaded = archive.load(connection, kept, table, watch)
         if loaded != kept.row_count:
             raise OperatorError(
-                f"{loaded:,} of {kept.row_count:,} rows came out of {kept.file_name}; "
-                "nothing was restored"
+                f"the archive {kept.file_name} has {loaded:,} rows instead of {kept.row_count:,}: "
+                "put the file back from a backup; nothing was restored"
             )
     except (psycopg.errors.IntegrityError, psycopg.errors.DataError) as error:
         connection.execute(f"drop table {table}")
@@ -185,7 +188,10 @@ def _load(connection: psycopg.Connection, kept: Archive, watch: Watch) -> str:
 
 def _schema_mismatch(kept: Archive, error: psycopg.Error) -> OperatorError:
     reason = error.diag.message_detail or error.diag.message_primary
-    return OperatorError(f"rows of {kept.file_name} do not fit the table of today: {reason}")
+    return OperatorError(
+        f"rows of the archive {kept.file_name} do not fit the table's current definition, so they "
+        f"were not restored: {reason}"
+    )
 
 
 def _cells(kept: Archive, watch: Watch) -> set[str]:
@@ -213,7 +219,10 @@ def _attach(
     table = standing.period
     assert table is not None
     if beside:
-        raise OperatorError(f"{entry.name} {label} stands beside its set already, as {table}")
+        raise OperatorError(
+            f"{entry.name} {label} already exists as the separate table {table}: query it there, "
+            "or leave out --beside to attach it"
+        )
     if dry_run:
         counts, _ = archive.contents(connection, table)
         return Restored(entry.name, label, table, sum(counts.values()), 0, 0, 0, None)

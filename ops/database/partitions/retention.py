@@ -133,7 +133,10 @@ def retire_period(
                     entry.name, label, "archived", kept.row_count, kept.file_bytes, kept.file_name
                 )
             kept = _archive(connection, entry, period, watch)
-    raise OperatorError(f"{table} is being written to though it is detached; it was not dropped")
+    raise OperatorError(
+        f"the detached partition {table} is still being written to, so it was not dropped: stop "
+        "the writer, then run the command again"
+    )
 
 
 def expired_archives(connection: psycopg.Connection) -> list[tuple[datetime, list[str]]]:
@@ -196,15 +199,20 @@ def named(
     found = [each for each in periods(connection, entry) if each.lower_bound == lower]
     label = upkeep.label(entry, lower)
     if not found:
-        raise OperatorError(f"{entry.name} has no period {label}: see `saferoute partitions list`")
+        raise OperatorError(
+            f"{entry.name} has no partition for {label}: see `saferoute partitions list`"
+        )
     if found[0].state == "archived":
         return found[0]
     if found[0].upper_bound > datetime.now(UTC):
-        raise OperatorError(f"{entry.name} {label} is not over: it cannot be retired")
+        raise OperatorError(
+            f"the period {label} of {entry.name} is not over, so its partition cannot be retired "
+            "yet: choose an earlier one"
+        )
     if not (found[0].is_due or early or found[0].state == "beside"):
         raise OperatorError(
-            f"{entry.name} {label} is not due: its retention (partman.part_config) has not passed, "
-            "or it was restored and is held; --early retires it all the same"
+            f"the partition {entry.name} {label} is not due for removal: its retention has not "
+            "passed, or it was restored recently. Add --early to retire it anyway"
         )
     return found[0]
 

@@ -46,7 +46,7 @@ def migrate(
     if context.invoked_subcommand:
         return
     if phase is not None and phase not in PHASES:
-        raise OperatorError(f"{phase} is not a phase: there are {' and '.join(PHASES)}")
+        raise OperatorError(f"{phase} is not a phase: set --phase to {' or '.join(PHASES)}")
     if dry_run:
         wanted = _wanted(phase)
         if wanted or as_json:

@@ -35,13 +35,21 @@ def write(title: str, anew: bool = False, root: Path = REPOSITORY) -> Draft:
     If `anew` is true, update the newest migration instead, and keep the lines written by hand.
     """
     if not re.fullmatch(r"[a-z0-9]+(_[a-z0-9]+)*", title):
-        raise OperatorError(f"{title} is not a name: lower case, digits and _, as in add_a_thing")
+        raise OperatorError(
+            f"{title} is not a valid migration name: use lower case, digits and _, as in "
+            "add_a_thing"
+        )
     known = migrations.known(root / "migrations")
     newest = known[-1] if known else None
     if anew and (newest is None or newest.title != title):
-        raise OperatorError(f"the newest migration is not {title}: only that one is written again")
+        raise OperatorError(
+            f"the newest migration is not {title}, and only the newest can be regenerated: leave "
+            "out ANEW=1"
+        )
     if not anew and newest is not None and newest.title == title:
-        raise OperatorError(f"migrations/{newest.name}.sql is there: ANEW=1 writes it again")
+        raise OperatorError(
+            f"migrations/{newest.name}.sql already exists: add ANEW=1 to regenerate it"
+        )
     number = (newest.number if newest else 0) + (0 if anew else 1)
     draft = Draft(root / "migrations" / f"{number:04}_{title}.sql")
     found = list(_changes(root, draft))
@@ -129,6 +137,6 @@ def _git(root: Path, *arguments: str, fails: bool = True) -> str:
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode and fails:
         raise OperatorError(
-            "a migration is written from what git knows: this needs a clone with its history"
+            "cannot draft a migration without the git history: run this in a full clone"
         )
     return "" if done.returncode else done.stdout

@@ -17,7 +17,7 @@ def install(phase: str | None = None) -> bool:
     values = settings()
     sources.create_database(values.admin_conninfo, values.database)
     changed = bool(list(migrate.apply(values.admin_conninfo, phase)))
-    with step("Roles and periods"):
+    with step("Setting up roles and partitions"):
         roles = {
             "saferoute_owner": "owner_password",
             "authenticator": "authenticator_password",

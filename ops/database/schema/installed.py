@@ -272,8 +272,8 @@ def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[st
     for users_catalogue, description, user in found:
         if users_catalogue not in _ALWAYS_OURS and user not in ours:
             raise OperatorError(
-                f"{kind} {name} changes, and {description} uses it: drop that first, and make it "
-                "again afterwards"
+                f"the migration must replace {kind} {name}, but {description} uses it: drop that "
+                "first, and create it again afterwards"
             )
     connection.execute(f"drop {kind} {name} cascade".encode())
 

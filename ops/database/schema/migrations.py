@@ -13,8 +13,11 @@ saferoute_owner.
 
 import hashlib
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
+from itertools import pairwise
 from pathlib import Path
 
 from common.places import FILES
@@ -31,6 +34,17 @@ _TRANSACTION_CONTROL = re.compile(
     r"(begin|start\s+transaction|commit|end|rollback|abort|savepoint|prepare\s+transaction)\b",
     re.IGNORECASE,
 )
+
+
+@dataclass(frozen=True)
+class Applied:
+    """A row of core.migrations."""
+
+    number: int
+    name: str
+    checksum: str
+    began_at: datetime
+    finished_at: datetime | None
 
 
 @dataclass(frozen=True)
@@ -77,8 +91,8 @@ def known(directory: Path = DIRECTORY) -> list[Migration]:
     for number, migration in enumerate(found, start=found[0].number if found else 1):
         if migration.number != number:
             raise OperatorError(
-                f"migrations/{migration.name}.sql should have number {number:04}: "
-                "numbers follow each other, each once"
+                f"migrations/{migration.name}.sql should have number {number:04}: rename it, "
+                "because migrations are numbered consecutively"
             )
     return found
 
@@ -97,8 +111,8 @@ def read(path: Path) -> Migration:
     if not text.startswith(_HEADER) or words[:1] not in ([p] for p in PHASES) or unknown:
         wrong = f", not with {unknown[0]}" if unknown else ""
         raise OperatorError(
-            f"migrations/{path.name} line 1: a migration begins with "
-            f"`{_HEADER}pre|data|post [no-transaction] [superuser]`{wrong}"
+            f"migrations/{path.name} line 1: a migration must begin with `{_HEADER}pre|data|post "
+            f"[no-transaction] [superuser]`{wrong}"
         )
     migration = Migration(
         path.stem, text, words[0], "no-transaction" not in words, "superuser" in words
@@ -106,7 +120,46 @@ def read(path: Path) -> Migration:
     for statement in migration.statements:
         if control := _TRANSACTION_CONTROL.match(statement.text):
             raise OperatorError(
-                f"migrations/{path.name} line {statement.line}: {control[0].lower()}: "
-                "the transaction is saferoute's"
+                f"migrations/{path.name} line {statement.line}: remove "
+                f"`{control[0].lower()}`, because `saferoute migrate` manages the transaction"
             )
     return migration
+
+
+def check_applied(applied: Sequence[Applied], found: Sequence[Migration]) -> None:
+    """Raise OperatorError if the applied migrations do not match the files in `migrations/`.
+
+    An applied migration needs no file if its number is lower than that of the first file. Such
+    migrations belong to the first release, and their files are no longer shipped.
+    """
+    known = {migration.number: migration for migration in found}
+    first, newest = min(known, default=1), max(known, default=0)
+    noted = {entry.number for entry in applied}
+    if not noted or max(noted) < first - 1:
+        raise OperatorError(
+            "the database is older than the first release, or core.migrations has lost its rows: "
+            "restore that table from a backup, or install into an empty database"
+        )
+    for entry in applied:
+        if entry.number > newest:
+            raise OperatorError(
+                f"the database has migration {entry.name}, which this code does not know: the "
+                "database is newer than the code, so update the code"
+            )
+        file = known.get(entry.number)
+        if file is None:
+            continue
+        if entry.name != file.name or (entry.finished_at and entry.checksum not in file.checksums):
+            raise OperatorError(
+                f"migrations/{file.name}.sql has changed since it was applied as {entry.name} at "
+                f"{entry.began_at:%F %T} UTC: restore the file from git, and put the change into "
+                "a new migration"
+            )
+    for phase in PHASES:
+        ordered = [migration for migration in found if migration.phase == phase]
+        for earlier, later in pairwise(ordered):
+            if later.number in noted and earlier.number not in noted:
+                raise OperatorError(
+                    f"core.migrations has {later.name} but no number {earlier.number:04}: check "
+                    "whether that migration was applied, apply it if not, and insert its row"
+                )

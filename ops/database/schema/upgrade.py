@@ -10,9 +10,8 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import datetime
 from functools import partial
-from itertools import groupby, pairwise
+from itertools import groupby
 
 import psycopg
 from psycopg.rows import class_row
@@ -28,7 +27,7 @@ from tenacity import (
 
 from ops.database.schema import installed, migrations, queues, sources
 from ops.database.schema.locks import NeededLocks
-from ops.database.schema.migrations import Migration
+from ops.database.schema.migrations import Applied, Migration
 from ops.database.schema.sources import Source
 from ops.shared.errors import OperatorError
 
@@ -38,17 +37,6 @@ runs after the old code has stopped.
 """
 _KEY = "saferoute migrate"
 _LOCK_ERRORS = (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
-
-
-@dataclass(frozen=True)
-class Applied:
-    """A row of core.migrations."""
-
-    number: int
-    name: str
-    checksum: str
-    began_at: datetime
-    finished_at: datetime | None
 
 
 @dataclass(frozen=True)
@@ -152,11 +140,11 @@ def state_of(connection: psycopg.Connection, found: Sequence[Migration]) -> Stat
         if connection.execute("select to_regnamespace('core')").fetchone() == (None,):
             return State(True, [], list(found), sources.files(), [])
         raise OperatorError(
-            "the database has a schema core that saferoute did not make, or made before its first "
-            "release"
+            "the database has a schema core that no release of Safe Route created: install into "
+            "an empty database"
         )
     applied = _applied(connection)
-    _check_applied_migrations(applied, found)
+    migrations.check_applied(applied, found)
     finished = {entry.number for entry in applied if entry.finished_at}
     pending = [migration for migration in found if migration.number not in finished]
     files = sources.files()
@@ -172,7 +160,7 @@ def state_of(connection: psycopg.Connection, found: Sequence[Migration]) -> Stat
 def due(state: State, phase: str | None) -> list[Step]:
     """Return the pending steps of a phase in order, or of all phases if `phase` is None."""
     if phase is not None and phase not in PHASES:
-        raise OperatorError(f"{phase} is not a phase: there are {' and '.join(PHASES)}")
+        raise OperatorError(f"{phase} is not a phase: set --phase to {' or '.join(PHASES)}")
     steps: dict[str, list[Step]] = {each: [] for each in migrations.PHASES}
     for migration in state.pending:
         act = partial(_apply, migration=migration)
@@ -190,8 +178,8 @@ def due(state: State, phase: str | None) -> list[Step]:
     before = steps["pre"] + steps["data"]
     if phase == "post" and before:
         raise OperatorError(
-            f"{before[0].name} comes first (--phase pre), or do all without --phase while nothing "
-            "else runs"
+            f"cannot run --phase post before {before[0].name} is applied: run --phase pre first, "
+            "or stop the platform and migrate without --phase"
         )
     return {None: before + steps["post"], "pre": before, "post": steps["post"]}[phase]
 
@@ -245,7 +233,9 @@ def _run_with_retries(
     def report_retry(state: RetryCallState) -> None:
         # Remember the statement that needs the lock, because later attempts fail before it runs.
         notes.extend(getattr(state.outcome and state.outcome.exception(), "__notes__", []))
-        on_progress(f"{current.name}: a lock was not free, attempt {state.attempt_number + 1}")
+        on_progress(
+            f"{current.name}: timed out waiting for a lock, attempt {state.attempt_number + 1}"
+        )
 
     def attempt() -> list[Done]:
         if not steps[0].in_transaction:
@@ -316,7 +306,10 @@ def _begin(connection: psycopg.Connection, migration: Migration) -> None:
         [migration.number, migration.name, migration.checksum],
     )
     if noted.rowcount == 0:
-        raise OperatorError(f"{migration.name} has just been applied by another session")
+        raise OperatorError(
+            f"the migration {migration.name} has just been applied by another session: check "
+            "`saferoute migrate status`"
+        )
 
 
 def _refuse_invalid_indexes(connection: psycopg.Connection, migration: Migration) -> None:
@@ -329,7 +322,8 @@ def _refuse_invalid_indexes(connection: psycopg.Connection, migration: Migration
     if row is not None:
         raise OperatorError(
             f"migrations/{migration.name}.sql left the index {row[0]} invalid, as an interrupted "
-            "CREATE INDEX CONCURRENTLY does: let it begin with drop index concurrently if exists"
+            "CREATE INDEX CONCURRENTLY does: begin the file with "
+            "`drop index concurrently if exists`, then migrate again"
         )
 
 
@@ -338,49 +332,18 @@ def _failure_message(step: Step, patience: Patience, error: psycopg.Error) -> st
     what = error.diag.message_primary or str(error).strip().partition("\n")[0]
     if isinstance(error, _LOCK_ERRORS):
         what += (
-            f", {patience.attempts} times within {patience.lock_timeout:g} s;"
-            " pg_stat_activity says who holds it"
+            f" ({patience.attempts} attempts of {patience.lock_timeout:g} s). Find the blocking "
+            "session in pg_stat_activity"
         )
     if step.in_transaction:
-        return f"{where}: {what}; nothing of it remains, what was applied before it stays"
-    return f"{where}: {what}; it runs again from its beginning with the next saferoute migrate"
-
-
-def _check_applied_migrations(applied: Sequence[Applied], found: Sequence[Migration]) -> None:
-    """Raise OperatorError if the applied migrations do not match the files in `migrations/`.
-
-    An applied migration needs no file if its number is lower than that of the first file. Such
-    migrations belong to the first release, and their files are no longer shipped.
-    """
-    known = {migration.number: migration for migration in found}
-    first, newest = min(known, default=1), max(known, default=0)
-    noted = {entry.number for entry in applied}
-    if not noted or max(noted) < first - 1:
-        raise OperatorError(
-            "the database is older than the first release, or core.migrations has lost its rows"
+        return (
+            f"{where}: {what}. This step was rolled back, and earlier steps remain applied. Fix "
+            "the cause, then run `saferoute migrate` again"
         )
-    for entry in applied:
-        if entry.number > newest:
-            raise OperatorError(
-                f"the database has migration {entry.name}, which this code does not know: "
-                "the database is newer than the code"
-            )
-        file = known.get(entry.number)
-        if file is None:
-            continue
-        if entry.name != file.name or (entry.finished_at and entry.checksum not in file.checksums):
-            raise OperatorError(
-                f"migrations/{file.name}.sql is not what was applied as {entry.name} "
-                f"at {entry.began_at:%F %T} UTC: an applied migration is never changed"
-            )
-    for phase in migrations.PHASES:
-        ordered = [migration for migration in found if migration.phase == phase]
-        for earlier, later in pairwise(ordered):
-            if later.number in noted and earlier.number not in noted:
-                raise OperatorError(
-                    f"core.migrations has {later.name} but no number {earlier.number:04}: mend it "
-                    "by hand"
-                )
+    return (
+        f"{where}: {what}. This step may be partly applied. Fix the cause, then run "
+        "`saferoute migrate` to repeat it"
+    )
 
 
 def _applied(connection: psycopg.Connection) -> list[Applied]:

@@ -56,7 +56,7 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         if entry:
             typer.echo(f"  Size: {_size(client, entry, place)}.")
         if asks and sys.stdin.isatty() and not typer.confirm("Download?", default=True):
-            raise OperatorError("nothing was downloaded")
+            raise OperatorError("cancelled; nothing was downloaded")
         with feeds.exclusive() as connection:
             name = known_as or stored_name(
                 connection, place.name if place.name.lower() == name.lower() else name
@@ -94,8 +94,8 @@ def _other_name(name: str, place: maps.Place) -> str | None:
         covering = connection.execute(_COVERING, [*place.box, name]).fetchone()
     if clash and clash[1]:
         raise OperatorError(
-            f"{clash[0]} is the name of another place here. First give that city another name, "
-            "with `saferoute cities rename`"
+            f"{clash[0]} is the name of another place that you have imported. First rename that "
+            "city with `saferoute cities rename`"
         )
     if clash:
         typer.echo(f"{place.full_name} is already here as {clash[0]}, which gets the newest map.")

@@ -116,9 +116,13 @@ def set_facts(
         "emergency_number": emergency_number,
     }
     if all(value is None for value in changes.values()):
-        raise OperatorError("give --display-name, --country or --emergency-number")
+        raise OperatorError(
+            "nothing to change: give --display-name, --country or --emergency-number"
+        )
     if display_name and len(display_name) > 60:
-        raise OperatorError("--display-name is at most 60 characters: it goes into every alert")
+        raise OperatorError(
+            "--display-name can have at most 60 characters, because it appears in every alert"
+        )
     if emergency_number and not re.fullmatch(r"\+?[0-9]{2,15}", emergency_number):
         raise OperatorError("--emergency-number takes only digits, such as 112")
     with upkeep.connect() as connection:
@@ -126,7 +130,10 @@ def set_facts(
         city_id_of(connection, name)
         known = "select from core.countries where country = %s"
         if country and not connection.execute(known, [changes["country"]]).rowcount:
-            raise OperatorError(f"{country} is not an ISO 3166-1 code of two letters, such as GB")
+            raise OperatorError(
+                f"unknown country {country}: give an ISO 3166-1 code of two letters, such as GB "
+                "for the United Kingdom"
+            )
         connection.execute(_SET, {"name": name, **changes})
         show(upkeep.rows(connection, _LIST, {"name": name}), as_json)
 
@@ -144,14 +151,20 @@ def rename(
     with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
         city_id = city_id_of(connection, name)
         if stored_name(connection, new_name) not in (new_name, stored_name(connection, name)):
-            raise OperatorError(f"there is a city {stored_name(connection, new_name)!r} already")
+            raise OperatorError(
+                f"a city {stored_name(connection, new_name)!r} already exists: choose another name"
+            )
         try:
             connection.execute("select core.rename_city(%s, %s)", [city_id, new_name])
         except psycopg.errors.UniqueViolation:
-            raise OperatorError(f"there is a city {new_name!r} already") from None
+            raise OperatorError(
+                f"a city {new_name!r} already exists: choose another name"
+            ) from None
         [city] = upkeep.rows(connection, _LIST, {"name": new_name})
     typer.echo(f"{'Would rename' if dry_run else 'Renamed'} {name} to {new_name}.")
-    typer.echo(f"Alerts and pages call it {city['display_name']}: `cities set` changes that.")
+    typer.echo(
+        f"Alerts and pages call it {city['display_name']}. `saferoute cities set` changes that."
+    )
 
 
 @app.command()
@@ -163,7 +176,7 @@ def remove(name: Name, dry_run: DryRun = False, yes: Yes = False) -> None:
     with upkeep.connect() as connection:
         name = stored_name(connection, name)
         if _has_only_regions_left(connection, name):
-            typer.echo(f"{name} was removed before, but some of its regions are left.")
+            typer.echo(f"{name} was removed before. Only its database partitions are left.")
         else:
             _remove_city(connection, name, dry_run=dry_run, yes=yes)
     if not dry_run:
@@ -190,13 +203,15 @@ def remove_source(
         chosen = [each for each in known if each == source or each.startswith(f"{source}/")]
         if not chosen:
             has = ", ".join(known) or "none"
-            raise OperatorError(f"{name} has no source {source!r}; it has {has}")
+            raise OperatorError(f"{name} has no source {source!r}; its crime sources are: {has}")
         _confirm(f"Remove the crimes of {', '.join(chosen)}?", is_needed=not (yes or dry_run))
         with connection.transaction(force_rollback=dry_run):
             removed = _remove_crimes(connection, city_id, chosen)
         _report(name, removed, dry_run)
         if chosen == known:
-            typer.echo(f"Without a source, the risk of all streets of {name} is unknown.")
+            typer.echo(
+                f"{name} is left without crime data, so the risk of all its streets is unknown."
+            )
         if not dry_run:
             risk.refresh(connection)
     if not dry_run:
@@ -237,7 +252,7 @@ def _report(name: str, removed: list[dict[str, Any]], dry_run: bool) -> None:
 
 def _confirm(question: str, *, is_needed: bool) -> None:
     if is_needed and sys.stdin.isatty() and not typer.confirm(question):
-        raise OperatorError("nothing was changed")
+        raise OperatorError("cancelled; nothing was changed")
 
 
 def _has_only_regions_left(connection: psycopg.Connection, name: str) -> bool:

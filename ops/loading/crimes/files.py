@@ -47,7 +47,7 @@ def digest(path: Source) -> str:
                 while block := stream.read(1 << 20):
                     found.update(block)
     except _BROKEN as error:
-        raise FileError(f"{path.name} is cut off or damaged: {error}") from error
+        raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
     return found.hexdigest()
 
 
@@ -86,7 +86,7 @@ def rows(
     except FileError as error:
         raise FileError(f"{path.name} {error}") from error
     except _BROKEN as error:
-        raise FileError(f"{path.name} is cut off or damaged: {error}") from error
+        raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
 
 
 def _unpacked(stream: IO[bytes]) -> IO[bytes]:

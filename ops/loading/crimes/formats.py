@@ -168,7 +168,8 @@ def mapped(mapping: str, source: str | None) -> Format:
         raise OperatorError(f"--map srid={srid} is not an EPSG code")
     if source is None:
         raise OperatorError(
-            "--map needs --source NAME: a later file of the same source replaces its months"
+            "--map needs --source NAME, the publisher of the file, so that later files from that "
+            "publisher can replace these crimes"
         )
     columns = {role: column for role, column in columns.items() if column}
     kind = None
@@ -180,13 +181,15 @@ def mapped(mapping: str, source: str | None) -> Format:
 def wanted(name: FormatName, mapping: str | None, source: str | None) -> tuple[Format, ...]:
     """Return the formats that a file may have, given the operator's options."""
     if source == "people":
-        raise OperatorError("--source people stands for what people report: name the publisher")
+        raise OperatorError(
+            "--source people is reserved for users' own reports: name the publisher"
+        )
     if mapping is not None:
         if name not in (FormatName.AUTO, FormatName.MAPPED):
-            raise OperatorError(f"--map does not go with --format {name}")
+            raise OperatorError(f"--map cannot be combined with --format {name}: leave one out")
         return (mapped(mapping, source),)
     if name is FormatName.MAPPED:
-        raise OperatorError("--format mapped needs --map")
+        raise OperatorError("--format mapped needs --map, which names the file's columns")
     known = [one for one in _PUBLISHED if name in (FormatName.AUTO, one.name)]
     return tuple(one if source is None else replace(one, publisher=source) for one in known)
 

@@ -79,7 +79,7 @@ def list_reports(
     the last year of the crime data.
     """
     if state not in STATES:
-        raise OperatorError(f"{state} is not a state of reports; there are {', '.join(STATES)}")
+        raise OperatorError(f"{state} is not a state of reports: choose one of {', '.join(STATES)}")
     with upkeep.connect() as connection:
         rows = upkeep.rows(connection, _LIST, [state, limit])
         counted = "select count(*) as reports from ops.incident_reports where state = %s"
@@ -88,7 +88,7 @@ def list_reports(
         rows = [{**row, "note": _short(row["note"]), **_nearby(row)} for row in rows]
     console.show(rows, as_json)
     if more > 0:
-        typer.echo(f"{more:,} more; --limit shows more of them.", err=True)
+        typer.echo(f"{more:,} more reports are not shown. Raise --limit to see them.", err=True)
 
 
 @app.command()
@@ -187,11 +187,13 @@ def _resolve_ids(connection: psycopg.Connection, ids: list[str]) -> list[UUID]:
     for text in ids:
         beginning = text.lower().replace("-", "")
         if not re.fullmatch("[0-9a-f]{8,32}", beginning):
-            raise OperatorError(f"{text} is not an id: write it as `saferoute incidents list` does")
+            raise OperatorError(f"{text} is not a report's id: see `saferoute incidents list`")
         found = connection.execute(_FIND, [beginning]).fetchall()
         if len(found) != 1:
-            problem = "more than one report begins" if found else "there is no report that begins"
-            raise OperatorError(f"{problem} with {text}; nothing was changed")
+            problem = "more than one report's id begins" if found else "no report's id begins"
+            raise OperatorError(
+                f"{problem} with {text}: see `saferoute incidents list`; nothing was changed"
+            )
         chosen.append(found[0][0])
     return chosen
 

@@ -34,7 +34,7 @@ _TEXTS = (
     (re.compile(r"\s*(<\?xml[^>]*>\s*)?<osm\b"), "a map", _MAP),
     (re.compile(r"\s*<(\?xml|!--|[a-z][\w:]*[ >])", re.I), "XML", _EXPORT),
     (re.compile(r"\s*\{\\rtf"), "a text document", _EXPORT),
-    (re.compile("version https://git-lfs"), "a pointer of Git LFS", "run git lfs pull"),
+    (re.compile("version https://git-lfs"), "a Git LFS pointer", "run git lfs pull"),
 )
 
 

@@ -64,7 +64,10 @@ def rows(
     with optional.imports():
         from pyogrio import errors
     if kind == SHAPEFILE and (missing := {".shx", ".dbf"} - companions(path).keys()):
-        raise FileError(f"is a shapefile without its {' and '.join(sorted(missing))} beside it")
+        raise FileError(
+            f"is a shapefile without its {' and '.join(sorted(missing))} beside it: put all its "
+            "files into one folder"
+        )
     is_assumed = kind == SHAPEFILE and not decoding.encoding and ".cpg" not in companions(path)
     with _copied(path, stream, kind, most) as copy:
         if kind == GEOJSON and _is_one_page(copy):
@@ -87,7 +90,9 @@ def rows(
             ) from error
         except (errors.DataSourceError, errors.DataLayerError, OSError) as error:
             cause = str(error).replace(str(copy), path.name).partition(";")[0]
-            raise FileError(f"is cut off or damaged: {' '.join(cause.split())}") from error
+            raise FileError(
+                f"is cut off or damaged: {' '.join(cause.split())}. Download it again"
+            ) from error
 
 
 def _is_one_page(path: Path) -> bool:
@@ -122,7 +127,9 @@ def _copy(stream: IO[bytes], target: Path, most: int | None) -> None:
         while block := stream.read(1 << 20):
             copy.write(block)
             if most is not None and copy.tell() > most:
-                raise FileError("holds too much for the size it is packed to: unpack it first")
+                raise FileError(
+                    "expands to a suspiciously large size: if you trust it, unpack it first"
+                )
 
 
 def _features(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:

@@ -170,7 +170,7 @@ def _refresh_statistics_and_risk(
             # Let ANALYZE finish, because `saferoute refresh-risk` does not repeat it.
             wait([analyzing])
         raise OperatorError(
-            f"{name} is loaded, but the risk of streets does not follow yet "
+            f"{name} is loaded, but the risk of streets could not be updated "
             f"({str(error).splitlines()[0]}): run `saferoute refresh-risk`"
         ) from error
 
@@ -253,7 +253,7 @@ def _check_kind(connection: psycopg.Connection, kind: str | None) -> None:
     if kind is not None and _value(connection, known, [kind]) is None:
         listed = "select string_agg(category, ', ' order by category) from core.crime_categories"
         raise OperatorError(
-            f"{kind} is not a kind of crime; there are {_value(connection, listed, [])}"
+            f"{kind} is not a kind of crime: choose one of {_value(connection, listed, [])}"
         )
 
 
@@ -266,7 +266,7 @@ def _formats(
         return formats, None
     try:
         with (
-            bar("Looking at the columns"),
+            bar("Detecting the columns"),
             path.open("rb") as stream,
             closing(crime_files.rows(path, stream, formats, Decoding(request.encoding))) as rows,
         ):
@@ -293,15 +293,19 @@ def _make_months(connection: psycopg.Connection, conninfo: str) -> None:
     if not missing:
         return
     make = "select core.make_period('core.crime_data', %s, %s)"
-    with importing(conninfo) as maker, bar("Making months", len(missing)) as made:
+    with importing(conninfo) as maker, bar("Creating monthly partitions", len(missing)) as made:
         for month in missing:
             name = f"{month[0]:%Y-%m}"
             try:
-                upkeep.patiently(maker, f"the month {name}", partial(maker.execute, make, month))
+                upkeep.patiently(
+                    maker,
+                    f"the partition for the crimes of {name} could not be created",
+                    partial(maker.execute, make, month),
+                )
             except psycopg.errors.DuplicateTable as error:
                 raise OperatorError(
-                    f"the crimes of {name} were detached: `saferoute partitions restore crime_data "
-                    f"{name}` puts them back, then import again"
+                    f"the partition with the crimes of {name} is detached: run `saferoute "
+                    f"partitions restore crime_data {name}`, then import again"
                 ) from error
             made(1)
 

@@ -67,7 +67,7 @@ def list_names(
         categories = _categories(connection)
     console.show(rows, as_json)
     if rows and not everything and not as_json:
-        typer.echo(f"Say what one stands for: {map_command(rows[0]['name'])}", err=True)
+        typer.echo(f"To give a name a category, run: {map_command(rows[0]['name'])}", err=True)
         typer.echo("Or ask a model about all of them: saferoute crime-names suggest", err=True)
         typer.echo(f"Categories: {', '.join(categories)}", err=True)
 
@@ -86,11 +86,13 @@ def map_name(
         known = _categories(connection)
         chosen = category.strip().lower()
         if chosen not in known:
-            raise OperatorError(f"there is no category {category!r}; there are {', '.join(known)}")
+            raise OperatorError(
+                f"there is no category {category!r}: choose one of {', '.join(known)}"
+            )
         with connection.transaction(force_rollback=dry_run):
             connection.execute(_MAP, {"name": name, "category": chosen})
             corrected = _rows(connection, _CORRECT, name)
-        typer.echo(f"{name!r} stands for {chosen}.")
+        typer.echo(f"Crimes named {name!r} now have the category {chosen}.")
         _finish(connection, corrected, dry_run)
 
 
@@ -116,15 +118,19 @@ def suggest(
             console.show([{"name": name} for name in names], as_json)
             return
         if names and suggestions.ask(connection, names, _categories(connection)):
-            typer.echo("These come from the stand-in, which only plays a model.", err=True)
+            typer.echo(
+                "These suggestions come from the test stand-in, not from a real model.", err=True
+            )
         rows = suggestions.waiting(connection)
     console.show(rows, as_json)
     if left := len(unasked) - len(names):
-        typer.echo(f"{left:,} rarer names were not sent: run this again for them.", err=True)
+        typer.echo(
+            f"{left:,} rarer names were not sent to the model: run this again for them.", err=True
+        )
     if any(row["category"] for row in rows) and not as_json:
         typer.echo(
-            "These are model-labelled and do not count yet. Check them, correct wrong ones with "
-            "`saferoute crime-names map`, then run `saferoute crime-names accept --all`.",
+            "These categories are model-labelled and are not used yet. Check them, correct wrong "
+            "ones with `saferoute crime-names map`, then run `saferoute crime-names accept --all`.",
             err=True,
         )
 

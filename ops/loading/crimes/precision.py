@@ -90,4 +90,4 @@ def _check_category(connection: psycopg.Connection, category: str) -> None:
     query = "select category from core.crime_categories order by severity desc, category"
     known = [name for (name,) in connection.execute(query)]
     if category not in ("*", *known):
-        raise OperatorError(f"there is no category {category!r}; there are {', '.join(known)}")
+        raise OperatorError(f"there is no category {category!r}: choose one of {', '.join(known)}")

@@ -60,7 +60,7 @@ def print_import(title: str, summary: Summary) -> None:
     for note in summary.notes:
         echo(note)
     if summary.unknown_categories:
-        echo("Say what the names loaded as other stand for:")
+        echo("Some crime names are unknown and were loaded as `other`. To categorise them, run:")
     for name in sorted(summary.unknown_categories):
         echo(f"  {map_command(name)}")
 
@@ -74,5 +74,7 @@ def _covered(area: dict[str, Any]) -> str:
     elif missing:
         text += f", without {', '.join(missing)}"
     if area["reports_on"]:
-        text += f"; reports on {area['reports_on']}, so it makes no street known"
+        text += (
+            f"; reports on {area['reports_on']}, so it does not count as coverage of street crime"
+        )
     return text

@@ -64,7 +64,7 @@ def _is_archive(path: Path) -> bool:
             stream.seek(0)
             return is_packed and not crime_workbooks.is_workbook(stream, sys.maxsize)
     except zipfile.BadZipFile as error:
-        raise FileError(f"{path.name} is cut off or damaged: {error}") from error
+        raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
 
 
 def _crime_file_names(names: Iterable[str], holder: str) -> list[str]:
@@ -91,9 +91,9 @@ def _refuse_unreadable(member: zipfile.ZipInfo, archive: str) -> None:
     if member.flag_bits & _ENCRYPTED:
         raise FileError(f"{name} is protected by a password: unpack it first")
     if member.compress_type not in _METHODS:
-        raise FileError(f"{name} is packed by a method that is not known here: unpack it first")
+        raise FileError(f"{name} uses an unsupported compression method: unpack it first")
     if member.file_size > most_unpacked(member.compress_size):
         raise FileError(
-            f"{name} holds {member.file_size / 1e9:,.1f} GB, packed to a suspiciously small size: "
-            "if it is right, unpack it first"
+            f"{name} expands to {member.file_size / 1e9:,.1f} GB, which is suspiciously large: if "
+            "you trust it, unpack it first"
         )

@@ -75,7 +75,7 @@ def ask(connection: psycopg.Connection, names: Sequence[str], categories: Sequen
         )
     if done.returncode:
         reason = done.stderr.strip().rpartition("\n")[2]
-        raise OperatorError(f"the model suggested nothing: {reason}")
+        raise OperatorError(f"could not get categories from the language model: {reason}")
     answer = json.loads(done.stdout)
     rows = [(name, category, answer["model"]) for name, category in answer["categories"].items()]
     with connection.transaction(), connection.cursor() as cursor:
@@ -90,6 +90,9 @@ def accept(connection: psycopg.Connection, names: Sequence[str] | None) -> list[
     chosen = offered if names is None else [name for (name,) in connection.execute(plain, [names])]
     for name in chosen:
         if name not in offered:
-            raise OperatorError(f"no suggestion waits for {name!r}; nothing was changed")
+            raise OperatorError(
+                f"there is no pending suggestion for {name!r}: see `saferoute crime-names list`; "
+                "nothing was changed"
+            )
     connection.execute(_ACCEPT, [chosen])
     return chosen

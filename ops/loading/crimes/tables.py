@@ -81,7 +81,10 @@ def table(rows: Iterator[Row], formats: Sequence[Format]) -> Iterator[Row]:
         yield line, fields
     if short and not _is_note(short[1], sample):
         line, fields = short
-        raise FileError(f"is cut off: its last line, {line}, has {len(fields)} of {width} fields")
+        raise FileError(
+            f"is cut off: its last line, {line}, has {len(fields)} of {width} fields. Download it "
+            "again"
+        )
     if count == 0:
         raise FileError("holds a header and no rows")
 

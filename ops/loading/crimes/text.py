@@ -109,13 +109,19 @@ def _lines(
         for number, read in enumerate(iter(partial(text.readline, _LONGEST_LINE), ""), 1):
             line = read if read.isascii() else _as_windows_1252(read, number, decoding)
             if "\0" in line:
-                raise FileError(f"is not a text file, or is damaged: line {number} has NUL bytes")
+                raise FileError(
+                    f"is not a text file, or is damaged: line {number} has NUL bytes. Save it as "
+                    "CSV UTF-8"
+                )
             if len(line) == _LONGEST_LINE:
-                raise FileError(f"is no table: line {number} is longer than a million characters")
+                raise FileError(
+                    f"is not a table: line {number} is longer than a million characters. Save it "
+                    "as CSV"
+                )
             if number % 100 == 0 and stream.tell() > most:
                 raise FileError(
-                    f"holds more than {most // 1_000_000:,} MB, which is too much for the size "
-                    "it is packed to: unpack it first"
+                    f"expands to more than {most // 1_000_000:,} MB, which is suspiciously large: "
+                    "if you trust it, unpack it first"
                 )
             # Strip a byte order mark from any line, not only the first, because a file made by
             # concatenating files has a mark before each header.
@@ -123,7 +129,9 @@ def _lines(
     except UnicodeError as error:
         if decoding.encoding:
             raise FileError(f"is not in the encoding {decoding.encoding}: {error}") from error
-        raise FileError(f"is cut off or damaged after line {number}: {error}") from error
+        raise FileError(
+            f"is cut off or damaged after line {number}: {error}. Download it again"
+        ) from error
 
 
 def _as_windows_1252(line: str, number: int, decoding: Decoding) -> str:
@@ -188,6 +196,7 @@ def _rows(
     except csv.Error as error:
         if "unexpected end of data" in str(error):
             raise FileError(
-                f"is cut off: line {line + 1}, or a quotation mark there is not closed"
+                f"is cut off at line {line + 1}, or a quotation mark there is not closed: correct "
+                "that line, or download the file again"
             ) from error
-        raise FileError(f"is no CSV: line {line + 1}: {error}") from error
+        raise FileError(f"is not valid CSV: correct line {line + 1} ({error})") from error

@@ -43,7 +43,9 @@ def is_workbook(stream: IO[bytes], most: int) -> bool:
     if _PARTS.isdisjoint(parts):
         return False
     if sum(parts.values()) > most:
-        raise FileError(f"unpacks to {sum(parts.values()):,} bytes, too many for a workbook")
+        raise FileError(
+            f"unpacks to {sum(parts.values()):,} bytes, too many for a workbook: {_SAVE}"
+        )
     return True
 
 
@@ -76,8 +78,9 @@ def without_half_dates(rows: Iterator[Row], time: int) -> Iterator[Row]:
             has_dates = True
         if has_dates and short:
             raise FileError(
-                f"has dates of which a spreadsheet may have swapped day and month: {short}, other "
-                "lines have dates. Import the file as it was before, or make all of them dates"
+                f"has dates in which a spreadsheet may have swapped day and month: {short}, other "
+                "lines have dates. Import the publisher's original file, or format the whole "
+                "column as dates"
             )
         yield line, fields
 

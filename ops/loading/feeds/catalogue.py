@@ -8,7 +8,7 @@ from ops.loading.crimes.headings import words
 from ops.loading.feeds.datasets import Box
 from ops.loading.feeds.refresh import Feed
 
-UNVERIFIED = "The catalogue's entries are unverified: `saferoute feeds check` tries them."
+UNVERIFIED = "The catalogue's entries are unverified: `saferoute feeds check` tests them."
 
 
 @dataclass(frozen=True)

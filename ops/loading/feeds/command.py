@@ -126,7 +126,11 @@ def refresh(
     if problems:
         raise OperatorError("; ".join(problems))
     if not chosen:
-        typer.echo("No feed is due." if due else "There are no feeds: `saferoute feeds add`")
+        typer.echo(
+            "No feed is due for a refresh."
+            if due
+            else "There are no feeds. Add one with `saferoute feeds add`."
+        )
 
 
 @app.command()
@@ -153,7 +157,7 @@ def check(city: OneCity = None) -> None:
     chosen = [entry for entry in known if city is None or words(city) == words(entry.city)]
     if not chosen:
         names = ", ".join(sorted(entry.city for entry in known))
-        raise OperatorError(f"the catalogue has no {city}; it has {names}")
+        raise OperatorError(f"the catalogue has no feed for {city}: choose one of {names}")
     failures = 0
     with web.connect() as client:
         for entry in chosen:

@@ -85,7 +85,10 @@ def by_key(page: Callable[[int], Sequence[Row]], key: str) -> Iterator[Row]:
     after = -1
     while rows := page(after):
         if int(rows[-1][key]) <= after:
-            raise FeedError("the portal sends the same page again and again: use a file instead")
+            raise FeedError(
+                "the portal sends the same page again and again: download the data as a file, and "
+                "use `saferoute import crime`"
+            )
         yield from rows
         after = int(rows[-1][key])
 
@@ -103,7 +106,9 @@ def newest(named: Sequence[tuple[str, _T]], what: str) -> list[_T]:
     chosen = sorted(dated, key=lambda each: each[0], reverse=True)[:YEARS]
     if not chosen or len(dict(dated)) < len(dated):
         names = "; ".join(name for name, _ in named)[:400] or "none"
-        raise FeedError(f"give the address of one {what}. There are: {names}")
+        raise FeedError(
+            f"cannot tell which {what} has the crimes. Give the address of one of: {names}"
+        )
     return [table for _, table in chosen]
 
 
@@ -125,7 +130,10 @@ def write(datasets: Sequence[Dataset], target: Path) -> int:
                 if problem is None:
                     break
             else:
-                raise FeedError(f"{problem}, {_READINGS} times in a row: try again later")
+                raise FeedError(
+                    f"the download failed {_READINGS} times in a row, because {problem}: try "
+                    "again later"
+                )
             total += count
     return total
 

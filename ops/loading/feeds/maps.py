@@ -58,7 +58,10 @@ def find_place(web: Web, name: str) -> Place:
     try:
         found = sorted(map(_place, answer), key=lambda place: -place.importance)
     except (LookupError, TypeError, ValueError, AttributeError) as error:
-        raise FeedError("SAFEROUTE_GEOCODER_URL does not answer as Nominatim does") from error
+        raise FeedError(
+            "unexpected response to the place search: check that SAFEROUTE_GEOCODER_URL is a "
+            "Nominatim server"
+        ) from error
     if not found:
         raise FeedError(f"no place is called {name}: check the spelling, or add the country")
     best = found[0]
@@ -97,7 +100,10 @@ def smallest_map(web: Web, place: Place) -> str:
             if area.intersection(place.outline).area >= 0.98 * place.outline.area:
                 covering.append((area.area, str(extract["properties"]["urls"]["pbf"])))
     except (LookupError, TypeError, ValueError, AttributeError) as error:
-        raise FeedError("SAFEROUTE_MAP_INDEX_URL is not an index like Geofabrik's") from error
+        raise FeedError(
+            "cannot read the list of maps: check that SAFEROUTE_MAP_INDEX_URL is an index in "
+            "Geofabrik's format"
+        ) from error
     if not covering:
         raise FeedError(f"no map covers {place.full_name}: use `saferoute import osm FILE`")
     return min(covering)[1]

@@ -147,8 +147,8 @@ def _crimes(
         raise _as_feed_error(error, feed, dict(zip(files, addresses, strict=False))) from error
     if size < (feed.size or 0) and _has_lost_newest(summary):
         raise FeedError(
-            f"{feed.url} now ends on {summary.newest}. The newer crimes that it had were kept. "
-            "If that is right, run `saferoute feeds add` again"
+            f"{feed.url} now ends on {summary.newest}. The newer crimes that were imported "
+            "earlier were kept. If the publisher withdrew them, run `saferoute feeds add` again"
         )
     copy.keep(digest)
     # Keep a guessed mapping, so that a renamed column is an error and not another guess.
@@ -201,7 +201,10 @@ def _map(connection: psycopg.Connection, web: Web, feed: Feed, folder: Path) -> 
 def _check(connection: psycopg.Connection, feed: Feed, size: int, unit: str, command: str) -> None:
     """Raise FeedError if the download is empty, much smaller than before, or no longer wanted."""
     if feed.size is not None and feed not in stored(connection, feed.city):
-        raise FeedError(f"the city or source of {feed.url} was removed or renamed meanwhile")
+        raise FeedError(
+            f"the city or source of {feed.url} was removed or renamed during the download: see "
+            "`saferoute feeds list`"
+        )
     if not size:
         raise FeedError(f"{feed.url} has no {unit}, so nothing was changed")
     [(has_shrunk,)] = connection.execute("select core.has_feed_shrunk(%s, %s)", [feed.size, size])

@@ -143,5 +143,5 @@ def understood(url: str) -> Iterator[None]:
         yield
     except (LookupError, TypeError, ValueError, AttributeError, OverflowError, csv.Error) as error:
         raise FeedError(
-            f"{url} does not answer as its kind of portal should ({error!r}): check the address"
+            f"{url} sent a response in an unexpected format ({error!r}): check the address"
         ) from error

@@ -131,7 +131,7 @@ def import_map(
                 for what, count in loaded.replaced.items()
             },
             "ways and gates closed at some hours": loaded.closures,
-            "conditions left out, as they are not hours": loaded.conditions_left_out,
+            "access conditions ignored, as they are not opening hours": loaded.conditions_left_out,
             **loaded.places,
             "parks and other areas left out, as their outline is broken": loaded.broken_areas,
         },
@@ -226,7 +226,9 @@ def _check_time_zone(time_zone: str) -> None:
     try:
         ZoneInfo(time_zone)
     except (ZoneInfoNotFoundError, ValueError, OSError):
-        raise OperatorError(f"{time_zone} is not an IANA time zone") from None
+        raise OperatorError(
+            f"{time_zone} is not an IANA time zone: give a name such as Europe/London"
+        ) from None
 
 
 def _bounds(streets: Streets, path: Path) -> tuple[tuple[float, ...], tuple[float, float]]:

@@ -71,14 +71,14 @@ def _format(path: Path) -> str:
             except (OSError, EOFError, zlib.error) as error:
                 raise not_whole(path, error) from None
     if b"<osmChange" in head or head[3:7] == b"o5c2":
-        raise OperatorError(f"{path} holds changes of a map, not a map")
+        raise OperatorError(f"{path} is an OSM change file, not a map: download a full extract")
     if b"<osm" in head:
         return f"osm{packing}"
     if head[3:7] == b"o5m2" and not packing:
         with path.open("rb") as file:
             file.seek(-1, SEEK_END)
             if file.read() != b"\xfe":  # Check o5m's end marker here, because osmium does not.
-                raise not_whole(path, EOFError("no end mark"))
+                raise not_whole(path, EOFError("its end marker is missing"))
         return "o5m"
     if b"OSMHeader" in head[:32]:
         if packing:
@@ -100,18 +100,19 @@ def _refuse_marked(path: Path) -> None:
     with path.open("rb") as file, mmap(file.fileno(), 0, access=ACCESS_READ) as text:
         if re.search(rb"""\saction=["']delete["']""", text):
             raise OperatorError(
-                f"{path} still holds what was deleted in JOSM: upload that there and save it again"
+                f"{path} contains objects that were deleted in JOSM: upload or purge them there, "
+                "and save the file again"
             )
         if re.search(rb"""\svisible=["']false["']""", text):
             raise _history(path)
         if re.search(rb"<remark>\s*runtime error", text[-2000:]):
-            raise not_whole(path, EOFError("Overpass says at its end that the query has failed"))
+            raise not_whole(path, EOFError("it ends with an error message from Overpass"))
 
 
 def _history(path: Path) -> OperatorError:
     now = path.name.partition(".")[0] + "-now.osm.pbf"
     return OperatorError(
-        f"{path} is a history: it also holds what is gone. Take today's map out of it with "
+        f"{path} is a history file, which includes deleted objects. Extract the current map with "
         f"`osmium time-filter {path.name} -o {now}`"
     )
 
@@ -139,6 +140,7 @@ def _refuse_country(path: Path, file: osmium.io.File) -> None:
 def too_wide(path: Path) -> str:
     """Return the error message for a map that is too wide, with advice."""
     return (
-        f"{path} spans more than {MOST_DEGREES} degrees: not one city. Cut the city out of it with "
-        f"`osmium extract --bbox WEST,SOUTH,EAST,NORTH {path.name} -o city.osm.pbf`"
+        f"{path} spans more than {MOST_DEGREES} degrees, which is too large for one city. Cut the "
+        f"city out of it with `osmium extract --bbox WEST,SOUTH,EAST,NORTH {path.name} -o "
+        "city.osm.pbf`"
     )

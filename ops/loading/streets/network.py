@@ -241,7 +241,10 @@ def cut(ways: Ways) -> Streets:
     is_cut[(first[loops] + last[loops]) // 2] = True
     first, last = _pairs(np.flatnonzero(is_cut), part)
     if not len(first):
-        raise OperatorError("the file holds no walkable way whose nodes it holds too")
+        raise OperatorError(
+            "the map holds no walkable way with coordinates: export it again with the nodes of "
+            "its ways"
+        )
 
     order = np.argsort(_z_order(lonlat[first]), kind="stable")
     first, last = first[order], last[order]

@@ -42,7 +42,7 @@ def replace(
     connection.execute("analyze core.road_vertices, core.road_edges, core.road_surroundings")
     connection.execute("analyze core.road_junctions (vertex_id)")
     connection.execute("set local default_statistics_target to default")
-    rating = bars.add_task("Sidewalks, crossings and isolated ways", total=None)
+    rating = bars.add_task("Finding sidewalks, crossings and isolated ways", total=None)
     connection.execute("select core.find_sidewalks(%s)", [city_id])
     connection.execute("select core.rate_isolation(%s)", [city_id])
     connection.execute("select core.find_road_contacts(%s)", [city_id])
@@ -75,7 +75,7 @@ def replace(
         """,
         [city_id, b"" if found is None else found.astype("<u4").tobytes()],
     )
-    working = bars.add_task("Regions and risk", total=None)
+    working = bars.add_task("Creating partitions and computing risk", total=None)
     connection.execute("select core.add_city_regions(%s)", [city_id])
     connection.execute("select core.refresh_risk()")
     bars.remove_task(working)

@@ -68,7 +68,7 @@ def test_a_server_with_a_bad_certificate_is_not_used(
         told = town.command("alerts", "dead-letters")
         assert (told.returncode, told.stdout) == (2, "")
         assert len(told.stderr.splitlines()) == 1
-        assert told.stderr.startswith("saferoute: the database does not answer: ")
+        assert told.stderr.startswith("saferoute: cannot use PostgreSQL: ")
     finally:
         town.show(town.good)
     eventually(lambda: status(client, api) == 200)

@@ -73,7 +73,7 @@ def test_dead_letters_are_listed_and_replayed(
     assert json.loads(run("dead-letters", "--json").stdout) == []
     none = run("replay", "--all")
     assert (none.stdout, none.stderr) == ("There are none.\n", ""), "nothing to say --yes to"
-    assert "Every event" in run("verify").stdout
+    assert "no event has been altered" in run("verify").stdout
 
 
 def test_a_dead_letter_of_an_ended_alert_is_replayed_only_by_id(
