@@ -5,15 +5,14 @@ python -m bench.against 6ff6b81 alerts -- --chaos 0
 
 import argparse
 import json
-import shutil
 import subprocess
 import sys
-import tempfile
 from collections import defaultdict
 from dataclasses import replace
 from pathlib import Path
 from statistics import median
 
+from bench.harness.commits import checked_out
 from bench.report import REPOSITORY, Result, show, update_result
 
 PREFIX = "in turns: "
@@ -58,16 +57,8 @@ def main() -> None:
         parser.error(f"--record works only for {' and '.join(RECORDED)}")
     values: defaultdict[tuple[str, str], defaultdict[str, list[float]]]
     values = defaultdict(lambda: defaultdict(list))
-    with tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder:
-        Path(folder).chmod(0o755)
-        clones = {given.commit: Path(folder, "before"), "HEAD": Path(folder, "now")}
-        for commit, clone in clones.items():
-            found = subprocess.check_output(["git", "rev-parse", commit], cwd=REPOSITORY, text=True)
-            subprocess.run(["git", "clone", "-qn", "--shared", REPOSITORY, clone], check=True)
-            subprocess.run(["git", "checkout", "-q", found.strip()], cwd=clone, check=True)
-            # Copy the working tree's bench/cluster.py, so that both commits use the same PostgreSQL
-            # settings.
-            shutil.copy(REPOSITORY / "bench" / "cluster.py", clone / "bench")
+    with checked_out(given.commit) as earlier, checked_out("HEAD") as head:
+        clones = {given.commit: earlier, "HEAD": head}
         for number in range(given.rounds):
             for commit, clone in clones.items():
                 print(f"round {number + 1} of {given.rounds}: {commit}", file=sys.stderr)

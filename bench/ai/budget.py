@@ -21,6 +21,7 @@ from typing import Any
 import psycopg
 
 from bench.cluster import bench_server
+from bench.harness.servers import settings_for
 from bench.report import Result
 from common.settings import settings
 from ops.database.schema import sources
@@ -49,15 +50,7 @@ def run(races: int = RACES) -> dict[str, Any]:
     """Run the races, and return the worst overspend as a share of the budget."""
     with bench_server() as server:
         sources.set_passwords(server.conninfo(), {"worker": server.password})
-        return raced(
-            {
-                "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{server.port}",
-                "SAFEROUTE_WORKER_PASSWORD": server.password,
-                "SAFEROUTE_OWNER_PASSWORD": server.password,
-            },
-            races,
-            PROCESSES,
-        )
+        return raced(settings_for(server), races, PROCESSES)
 
 
 def results() -> list[Result]:

@@ -4,9 +4,6 @@ stand-in.
 
 import json
 import random
-import subprocess
-import sys
-import time
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,19 +12,19 @@ from pathlib import Path
 from typing import Any
 
 import httpx
-import jwt
 import psycopg
 from pydantic import SecretStr
 
-from bench.consistency.servers import pair
-from bench.redis import bench_redis
-from bench.report import REPOSITORY
+from bench.harness.processes import PYTHON, Process
+from bench.harness.servers import bench_redis, pair
 from bench.risk.washington import CRIMES, STREETS
 from common.settings import Settings
 from ops.database.schema import sources
 from ops.loading.crimes import loading as crime_import
 from ops.loading.streets import command as osm
-from tests.ha.stack import SECRET, Stack, stack_on
+from ops.servers.waiting import wait
+from tests.ha.people import token
+from tests.ha.stack import Stack, stack_on
 from tests.support.ports import free_port
 
 CELLS = 200
@@ -85,8 +82,7 @@ class Platform:
 
 def headers() -> dict[str, str]:
     """Return the authorization header of a new user."""
-    claims = {"role": "authenticated", "sub": str(uuid.uuid4()), "exp": time.time() + 3600}
-    return {"Authorization": f"Bearer {jwt.encode(claims, SECRET, 'HS256')}"}
+    return {"Authorization": f"Bearer {token(str(uuid.uuid4()))}"}
 
 
 @contextmanager
@@ -111,7 +107,8 @@ def platform(folder: Path) -> Iterator[Platform]:
             ports = [primary.port, servers.standby_port]
             with stack_on(ports, "saferoute", primary.password, redis, folder, **settings) as stack:
                 walks, cells, passes = _walks(db, stack.apis[0])
-                _wait_for_models(db)
+                offers = "select from core.ai_models_on_offer()"
+                wait(lambda: db.execute(offers).rowcount > 0, 90, "no worker offers a model")
                 nodes = redis.settings["SAFEROUTE_REDIS_HOSTS"]
                 password = redis.settings["SAFEROUTE_REDIS_PASSWORD"]
                 known = Settings(redis_hosts=nodes, redis_password=SecretStr(password))
@@ -144,27 +141,10 @@ def _walks(db: psycopg.Connection, api: str) -> tuple[list[str], int, list[int]]
     return walks, len(found), passes
 
 
-def _wait_for_models(db: psycopg.Connection) -> None:
-    deadline = time.monotonic() + 90
-    while db.execute("select count(*) from core.ai_models_on_offer()").fetchone() == (0,):
-        assert time.monotonic() < deadline, "no worker offers a model"
-        time.sleep(0.2)
-
-
 @contextmanager
 def _provider() -> Iterator[str]:
     """Start a stand-in that takes a second per answer, like a fast model, and yield its URL."""
     port = free_port()
-    process = subprocess.Popen(
-        [sys.executable, "-m", "ops.ai.stand_in", "--port", str(port), "--latency", "1"],
-        cwd=REPOSITORY,
-        stdout=subprocess.PIPE,
-        text=True,
-    )
-    assert process.stdout is not None
-    process.stdout.readline()
-    try:
+    with Process([*PYTHON, "ops.ai.stand_in", "--port", str(port), "--latency", "1"]) as process:
+        process.hear()
         yield f"http://127.0.0.1:{port}"
-    finally:
-        process.kill()
-        process.wait()

@@ -5,7 +5,6 @@ when each call arrives. `python -m bench.ai.quota` prints the result of `run`.
 """
 
 import json
-import os
 import subprocess
 import sys
 import threading
@@ -16,7 +15,9 @@ from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
-from bench.cluster import BenchServer, bench_server
+from bench.cluster import bench_server
+from bench.harness.processes import PYTHON
+from bench.harness.servers import settings_for
 from ops.database.schema import sources
 from worker.channels import HeldBackError
 from worker.outside.outbound import Service, turn
@@ -32,7 +33,9 @@ _WITHIN_S, _PATIENCE_S = 5.0, 2.0
 def run(minutes: float = MINUTES) -> dict[str, Any]:
     """Return the number of calls, the most in any 60 s, and the share of the quota used."""
     with bench_server() as database, _provider() as (url, came):
-        workers = [_worker(database, url, minutes * 60) for _ in range(PROCESSES)]
+        sources.set_passwords(database.conninfo(), {"worker": database.password})
+        command = [*PYTHON, "bench.ai.quota", url, str(minutes * 60)]
+        workers = [subprocess.Popen(command, env=settings_for(database)) for _ in range(PROCESSES)]
         codes = [worker.wait() for worker in workers]
     if any(codes):
         raise RuntimeError(f"processes ended with {codes}")
@@ -72,18 +75,6 @@ def _provider() -> Iterator[tuple[str, list[float]]]:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}/", came
         server.shutdown()
-
-
-def _worker(database: BenchServer, url: str, seconds: float) -> "subprocess.Popen[bytes]":
-    sources.set_passwords(database.conninfo(), {"worker": database.password})
-    environment = {
-        **os.environ,
-        "SAFEROUTE_ENV_FILE": os.devnull,
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{database.port}",
-        "SAFEROUTE_WORKER_PASSWORD": database.password,
-    }
-    command = [sys.executable, "-m", "bench.ai.quota", url, str(seconds)]
-    return subprocess.Popen(command, env=environment)
 
 
 def _call(url: str, seconds: float) -> None:

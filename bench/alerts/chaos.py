@@ -6,7 +6,8 @@ import time
 from contextlib import aclosing
 
 from bench.alerts.latency import all_shown, call_all, wait_until_sent
-from bench.alerts.platform import Helper, Platform, percentile
+from bench.alerts.platform import Platform, percentile
+from bench.harness.processes import Process
 from bench.report import Result
 from tests.ha.outcome import outcome
 from tests.ha.people import Caller
@@ -26,7 +27,7 @@ WORDS = {
 VICTIMS = ["live-1", "alarm-1", "beat-1", "api-1", "redis", "live-2", "alarm-2", "api-2"]
 
 
-async def chaos(running: Platform, watchers: Helper, calls: int, rate: float) -> list[Result]:
+async def chaos(running: Platform, watchers: Process, calls: int, rate: float) -> list[Result]:
     """Send `calls` SOS calls at `rate` per second, and count lost and duplicate messages."""
     began = time.monotonic()
     async with aclosing(Caller(running.stack.apis)) as caller:

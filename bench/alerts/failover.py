@@ -16,7 +16,7 @@ import uvloop
 from bench.alerts.latency import Measured, call_all, wait_until_sent
 from bench.alerts.platform import CONTACTS, Platform, percentile, platform, stand_ins
 from bench.alerts.results import FAILOVER, record
-from bench.report import Result, show
+from bench.report import Result
 from tests.fixtures import vonage
 from tests.ha.people import Caller
 
@@ -119,10 +119,7 @@ def main() -> None:
     given = parser.parse_args()
     rounds = [_round(given.alerts, given.rate) for _ in range(1 if given.is_try else ROUNDS)]
     results = [_summary(runs) for runs in zip(*rounds, strict=True)]
-    if given.is_try:
-        show("Alerts", results)
-    else:
-        record(results)
+    record(results, given.is_try)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,6 @@ import argparse
 import json
 import subprocess
 import sys
-import tempfile
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -18,7 +17,8 @@ import psycopg
 from bench.alerts.results import FALSE_ALARMS, record
 from bench.alerts.simulated_walks import ENDINGS, TROUBLES, Walk, recorded_noise, simulate
 from bench.cluster import BenchServer, bench_server
-from bench.report import REPOSITORY, Result, show
+from bench.harness.commits import checked_out
+from bench.report import Result
 from bench.risk.washington import SHARED, STREETS
 from ops.database.schema import sources
 from ops.loading.streets import command as streets
@@ -27,7 +27,7 @@ BEFORE = "9f1e343"
 GPX = SHARED / "data" / "gps" / "gpx" / "movingpandas_walk_2019-02-18.gpx"
 SWEEP_S = 30
 EVENING_S = 3 * 3600
-_INSTALL = "import sys; from ops.schema import sources; sources.install(sys.argv[1])"
+_INSTALL = "import sys; from bench.cluster import sources; sources.install(sys.argv[1])"
 _WATCH = """
 select core.start_journey(%(user)s, %(id)s, %(x1)s, %(y1)s, %(x2)s, %(y2)s, %(start)s),
     core.watch_journey(%(user)s, %(id)s, %(start)s, %(expected)s, null, '10 minutes', '5 minutes',
@@ -115,9 +115,7 @@ def _settings(walk: Walk, start: datetime) -> dict[str, Any]:
 def install_commit(server: BenchServer, commit: str) -> str:
     """Install an earlier commit's schema in a separate database, and return its conninfo."""
     sources.create_database(server.conninfo(dbname="postgres"), "before")
-    with tempfile.TemporaryDirectory() as folder:
-        files = subprocess.check_output(["git", "archive", commit], cwd=REPOSITORY)
-        subprocess.run(["tar", "-x"], input=files, cwd=folder, check=True)
+    with checked_out(commit) as folder:
         conninfo = server.conninfo(dbname="before")
         subprocess.run([sys.executable, "-c", _INSTALL, conninfo], cwd=folder, check=True)
     return conninfo
@@ -169,10 +167,7 @@ def main() -> None:
         if (measure, unit) in before:
             what = f"{FALSE_ALARMS}{measure}, at {given.before}"
             results.append(Result(what, before[measure, unit], unit))
-    if given.is_try:
-        show("Alerts", results)
-    else:
-        record(results)
+    record(results, given.is_try)
 
 
 if __name__ == "__main__":

@@ -1,11 +1,13 @@
 """Measure the time from an SOS call to its notifications, under a load of position updates."""
 
 import asyncio
+import json
 import time
 import uuid
 from contextlib import aclosing
 
-from bench.alerts.platform import Helper, Platform, percentile
+from bench.alerts.platform import Platform, percentile
+from bench.harness.processes import PYTHON, Process
 from bench.report import Result
 from tests.ha.outcome import inboxes, key_of, unsent
 from tests.ha.people import Caller
@@ -13,22 +15,19 @@ from tests.ha.people import Caller
 POINTS = 2000  # Positions per second.
 
 
-async def latency(running: Platform, watchers: Helper, calls: int, rate: float) -> list[Result]:
+async def latency(running: Platform, watchers: Process, calls: int, rate: float) -> list[Result]:
     """Send `calls` SOS calls at `rate` per second, and return the latencies of their notifications.
 
     The walkers take turns to call, and no call waits for an earlier response.
     """
-    walkers = Helper("bench.alerts.walkers", str(POINTS), *running.stack.apis)
-    try:
-        walkers.say(running.journeys)
-        await asyncio.to_thread(walkers.heard)
+    with Process([*PYTHON, "bench.alerts.walkers", str(POINTS), *running.stack.apis]) as walkers:
+        walkers.tell(running.journeys)
+        await asyncio.to_thread(walkers.hear)
         async with aclosing(Caller(running.stack.apis)) as caller:
             # Warm up query plans, connections and Python.
             await call_all(running, caller, 100, rate)
             measured = await call_all(running, caller, calls, rate)
         walked = await asyncio.to_thread(walkers.result)
-    finally:
-        walkers.kill()
     await asyncio.to_thread(wait_until_sent, running, 60)
     shown = await asyncio.to_thread(all_shown, running, watchers)
     return [
@@ -122,15 +121,15 @@ def of_texts(running: Platform, measured: Measured) -> list[Result]:
     ]
 
 
-def all_shown(running: Platform, watchers: Helper) -> dict[str, list[list[object]]]:
+def all_shown(running: Platform, watchers: Process) -> dict[str, list[list[object]]]:
     """Wait until each watching account has received every message in its inbox.
 
     Return the messages by account.
     """
-    watchers.say({account: len(found) for account, found in inboxes(running.db).items()})
-    assert watchers.heard() == "shown\n"
-    watchers.say(None)
-    found: dict[str, list[list[object]]] = watchers.told()
+    watchers.tell({account: len(found) for account, found in inboxes(running.db).items()})
+    watchers.expect("shown")
+    watchers.tell(None)
+    found: dict[str, list[list[object]]] = json.loads(watchers.hear())
     return found
 
 

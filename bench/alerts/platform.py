@@ -2,11 +2,6 @@
 stand-ins.
 """
 
-import json
-import os
-import subprocess
-import sys
-import uuid
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -16,9 +11,9 @@ from typing import Any
 import httpx
 import psycopg
 
-from bench.consistency.servers import pair
-from bench.redis import bench_redis
-from bench.report import REPOSITORY
+from bench.harness.load import start_walks
+from bench.harness.processes import PYTHON, Process
+from bench.harness.servers import bench_redis, pair
 from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
 from tests.ha.people import LAT, LON, People, settle
@@ -49,44 +44,6 @@ class Platform:
         return found
 
 
-class Helper:
-    """A helper process that exchanges lines of text with the benchmark over stdin and stdout."""
-
-    def __init__(self, module: str, *words: str) -> None:
-        self._process = subprocess.Popen(
-            [sys.executable, "-m", module, *words],
-            cwd=REPOSITORY,
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-            text=True,
-        )
-
-    def say(self, what: Any) -> None:
-        """Send one line of JSON to the process."""
-        assert self._process.stdin is not None
-        self._process.stdin.write(json.dumps(what) + "\n")
-        self._process.stdin.flush()
-
-    def heard(self) -> str:
-        """Wait for the next line of output and return it."""
-        assert self._process.stdout is not None
-        return self._process.stdout.readline()
-
-    def told(self) -> Any:
-        """Wait for the next line of output and parse it as JSON."""
-        return json.loads(self.heard())
-
-    def result(self) -> Any:
-        """Close the process's input and return its final output."""
-        told, _ = self._process.communicate()
-        return json.loads(told)
-
-    def kill(self) -> None:
-        """Kill the process if it is still running."""
-        self._process.kill()
-        self._process.wait()
-
-
 @contextmanager
 def platform(folder: Path, providers: Callable[[str], str] | None = None) -> Iterator[Platform]:
     """Start the platform, and kill and remove it on exit.
@@ -102,7 +59,7 @@ def platform(folder: Path, providers: Callable[[str], str] | None = None) -> Ite
         sources.set_passwords(primary.conninfo(), {"worker": primary.password})
         with psycopg.connect(primary.conninfo(), autocommit=True) as db:
             people = settle(db, WALKERS, ACCOUNTS, channels=CHANNELS, contacts=CONTACTS)
-            journeys = walks(db)
+            journeys = start_walks(db, 500, LON, LAT)
             # This benchmark measures the cost of a call, so rate limits must not interfere.
             db.execute("delete from core.rate_limits")
             db.execute("vacuum analyze")
@@ -117,34 +74,10 @@ def stand_ins() -> Iterator[StandIns]:
     loop.
     """
     described = StandIns()
-    process = subprocess.Popen(
-        [
-            *(sys.executable, "-m", "tests.fixtures"),
-            *("--port", str(described.port), "--smtp-port", str(described.smtp_port)),
-        ],
-        cwd=REPOSITORY,
-        env=os.environ,
-        stdout=subprocess.PIPE,
-        text=True,
-    )
-    assert process.stdout is not None
-    process.stdout.readline()
-    try:
+    ports = ("--port", str(described.port), "--smtp-port", str(described.smtp_port))
+    with Process([*PYTHON, "tests.fixtures", *ports]) as process:
+        process.hear()
         yield described
-    finally:
-        process.kill()
-        process.wait()
-
-
-def walks(db: psycopg.Connection) -> list[tuple[str, str]]:
-    """Create users who have one journey each."""
-    found = [(str(uuid.uuid4()), str(uuid.uuid4())) for _ in range(500)]
-    db.cursor().executemany(
-        "insert into core.journeys (journey_id, user_id, cell, started_at, origin)"
-        " select %s, %s, st_geohash(p, 5), now(), p from st_point(%s, %s, 4326) as p",
-        [(journey, person, LON, LAT) for person, journey in found],
-    )
-    return found
 
 
 def percentile(values: Sequence[float], share: float) -> float:

@@ -7,7 +7,7 @@ from typing import Any
 
 from bench.against import PREFIX
 from bench.alerts.chaos import WHAT
-from bench.report import Result, write_result
+from bench.report import Result, show, write_result
 
 FALSE_ALARMS = "simulated walks: "
 """The prefix of the measures that `false_alarms` records."""
@@ -15,11 +15,14 @@ FAILOVER = "the first SMS provider "
 """The prefix of the measures that `failover` records."""
 
 
-def record(results: Sequence[Result]) -> None:
-    """Write the results to result.json.
+def record(results: Sequence[Result], is_try: bool) -> None:
+    """Write the results to result.json, or only print them if `is_try` is true.
 
     Parts of the benchmark that were not run keep their earlier figures and commit ids.
     """
+    if is_try:
+        show("Alerts", results)
+        return
     file = Path(__file__).parent / "result.json"
     before = json.loads(file.read_text()) if file.exists() else []
     write_result(file.parent, "Alerts", results)

@@ -8,24 +8,25 @@ import uvloop
 
 from bench.alerts.chaos import chaos
 from bench.alerts.latency import call_all, latency
-from bench.alerts.platform import Helper, Platform, platform
+from bench.alerts.platform import Platform, platform
 from bench.alerts.results import record
-from bench.report import Result, show
+from bench.harness.processes import PYTHON, Process
+from bench.report import Result
 from tests.ha.people import Caller
 
 CALLS, RATE = 1050, 15
 CHAOS, CHAOS_RATE = 1000, 40
 
 
-async def measure(running: Platform, watchers: Helper, given: argparse.Namespace) -> list[Result]:
+async def measure(running: Platform, watchers: Process, given: argparse.Namespace) -> list[Result]:
     """Run the latency part and then the chaos part."""
-    watchers.say(running.people.accounts)
+    watchers.tell(running.people.accounts)
     caller = Caller(running.stack.apis)
     # One call from every walker gives each watcher a first message, which proves that it is
     # connected.
     await call_all(running, caller, len(running.people.walkers), RATE)
     await caller.aclose()
-    assert watchers.heard() == "ready\n"
+    watchers.expect("ready")
     results = []
     if given.calls:
         results += await latency(running, watchers, given.calls, RATE)
@@ -44,16 +45,10 @@ def main() -> None:
     with (
         tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder,
         platform(Path(folder)) as running,
+        Process([*PYTHON, "bench.alerts.watchers", *running.stack.gateways]) as watchers,
     ):
-        watchers = Helper("bench.alerts.watchers", *running.stack.gateways)
-        try:
-            results = uvloop.run(measure(running, watchers, given))
-        finally:
-            watchers.kill()
-    if given.is_try:
-        show("Alerts", results)
-    else:
-        record(results)
+        results = uvloop.run(measure(running, watchers, given))
+    record(results, given.is_try)
 
 
 if __name__ == "__main__":

@@ -18,6 +18,7 @@ import psycopg
 
 from bench.analytics.city import NAME, build, fill, last_month
 from bench.cluster import BenchServer, bench_server
+from bench.harness.servers import settings_for
 from bench.report import Result, write_result
 from common.settings import settings
 from ops.database.analysts import counts as analytics
@@ -89,14 +90,7 @@ def analysts(server: BenchServer) -> Iterator[None]:
     server.server.admit(f"host saferoute analyst 127.0.0.1/32 scram-sha-256\n{HBA}")
     server.server.reload()
     address = f"127.0.0.1:{server.port}"
-    os.environ |= {
-        "SAFEROUTE_ENV_FILE": os.devnull,
-        "SAFEROUTE_DATABASE_HOSTS": address,
-        "SAFEROUTE_DATABASE": "saferoute",
-        "SAFEROUTE_OWNER_PASSWORD": server.password,
-        "SAFEROUTE_ANALYST_ADDRESS": address,
-        "SAFEROUTE_ANALYST_PASSWORD": server.password,
-    }
+    os.environ |= settings_for(server, analyst_address=address, analyst_password=server.password)
     settings.cache_clear()
     yield
 

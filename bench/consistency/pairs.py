@@ -7,9 +7,7 @@ import time
 import uuid
 from dataclasses import dataclass, field
 
-import jwt
-
-from bench.consistency.servers import SECRET
+from bench.harness.servers import access_token
 
 CLIENTS = 16
 TOKEN = b"x-consistency-token"
@@ -44,10 +42,9 @@ class Client:
 
     async def write_and_read(self, outcome: Outcome, *, with_token: bool) -> None:
         """Start a new person's first journey, then list that person's journeys."""
-        claims = {"role": "authenticated", "sub": str(uuid.uuid4()), "exp": int(time.time()) + 60}
         common = (
             "Host: bench\r\nContent-Type: application/json\r\n"
-            f"Authorization: Bearer {jwt.encode(claims, SECRET, 'HS256')}\r\n"
+            f"Authorization: Bearer {access_token(str(uuid.uuid4()))}\r\n"
         )
         journey = {"journey_id": str(uuid.uuid4()), **START}
         written, _ = await self.request(

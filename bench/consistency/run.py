@@ -17,8 +17,7 @@ import uvloop
 from api.database.consistency import Position
 from api.database.servers import Servers
 from bench.consistency.pairs import Outcome, write_and_read
-from bench.consistency.servers import Pair, api, pair
-from bench.redis import bench_redis
+from bench.harness.servers import Pair, api, bench_redis, pair
 from bench.report import Result, write_result
 
 PAIRS = 10_000

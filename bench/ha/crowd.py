@@ -10,7 +10,6 @@ then be the bottleneck instead of the gateways.
 
 import json
 import os
-import resource
 import select
 import socket
 import sys
@@ -107,6 +106,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     main()

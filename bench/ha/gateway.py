@@ -4,8 +4,8 @@ import asyncio
 import os
 import time
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from collections.abc import Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -14,15 +14,14 @@ from typing import Any
 
 import uvloop
 
-from bench.cluster import BenchServer, bench_server
-from bench.redis import bench_redis
+from bench.cluster import bench_server
+from bench.harness.load import drive
+from bench.harness.processes import Cores, Service, divided_cores
+from bench.harness.servers import bench_redis, pinned_api
 from bench.report import Result
-from bench.rpc.load import drive
-from bench.rpc.run import POOL, QUERIES, SECRET, Cores, Requests, Service, command, fill, service
+from bench.rpc.run import ONE_API, QUERIES, Requests, fill
 from ops.servers.nginx import Gateway
 from tests.support.nginx import Front, running_gateway
-from tests.support.ports import free_port
-from tests.support.redis_cluster import TestCluster
 
 ROUNDS = 12
 CALLS, CONNECTIONS = 5000, 16
@@ -37,36 +36,10 @@ WELL_BEHAVED, CALLS_A_SECOND = 20, 5
 
 def gateway() -> list[Result]:
     """Run both measurements, with one API process on its own core."""
-    mine = os.sched_getaffinity(0)
-    cores = Cores.of_this_machine()
-    os.sched_setaffinity(0, cores.database)
-    try:
-        with bench_server() as bench, bench_redis() as redis:
-            fill(bench)
-            with api(bench, redis, cores) as served:
-                return [*overhead(served, cores), *floods(served, cores)]
-    finally:
-        os.sched_setaffinity(0, mine)
-
-
-@contextmanager
-def api(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[Service]:
-    """Run an API process that is pinned to its core."""
-    port = free_port()
-    settings = {
-        **redis.settings,
-        "SAFEROUTE_ENV_FILE": os.devnull,
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{bench.port}",
-        "SAFEROUTE_AUTHENTICATOR_PASSWORD": bench.password,
-        "SAFEROUTE_API_PROCESSES": "1",
-        "SAFEROUTE_DATABASE_CONNECTIONS": str(POOL + 4),
-        "SAFEROUTE_JWT_SECRET": SECRET,
-        "SAFEROUTE_API_PORT": str(port),
-        "SAFEROUTE_ADMIN_PORT": str(free_port()),
-        "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
-    }
-    with service(cores, command("api", port), settings, port) as served:
-        yield served
+    with divided_cores() as cores, bench_server() as bench, bench_redis() as redis:
+        fill(bench)
+        with pinned_api(bench, redis, cores, trusted_proxies="127.0.0.1", **ONE_API) as served:
+            return [*overhead(served, cores), *floods(served, cores)]
 
 
 # --- CPU per call
@@ -150,9 +123,9 @@ async def costs(served: Service, fronts: dict[str, Front]) -> dict[tuple[str, st
             # Build the requests in advance, because building them is slower than nginx.
             made = [requests.of("api", endpoint)(n) for n in range(CALLS)]
             for name, front in fronts.items():
-                before = cpu_us([served.process.pid]), cpu_us(front.workers)
-                await drive(front.gateway.port, made.__getitem__, CALLS, CONNECTIONS)
-                after = cpu_us([served.process.pid]), cpu_us(front.workers)
+                before = cpu_us([served.pid]), cpu_us(front.workers)
+                await drive([front.gateway.port], made.__getitem__, CALLS, CONNECTIONS)
+                after = cpu_us([served.pid]), cpu_us(front.workers)
                 if not number:  # The first round is a warm-up.
                     continue
                 found[endpoint, name].append((after[1] - before[1]) / CALLS)

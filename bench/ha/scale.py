@@ -2,8 +2,6 @@
 
 import asyncio
 import os
-import resource
-import sys
 import time
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -17,11 +15,11 @@ import uvloop
 from rich.progress import track
 
 from bench.cluster import BenchServer, bench_server
+from bench.harness.load import drive
+from bench.harness.processes import PYTHON, Process, allow_open_files, started
+from bench.harness.servers import access_token, bench_redis, settings_for
 from bench.live import peers
-from bench.live.processes import Process, started
-from bench.redis import bench_redis
 from bench.report import Result
-from bench.rpc.load import spread
 from tests.support.ports import free_port
 from tests.support.redis_cluster import TestCluster
 
@@ -45,9 +43,7 @@ PER_SECOND = 2000
 """The publishing rate, which is more than two gateways can deliver."""
 _SILENCE_S = 2.0
 """If no message arrives for this long, the outstanding messages count as dropped."""
-EVERYWHERE = os.sched_getaffinity(0)
-CORES = len(EVERYWHERE)
-_PYTHON = (sys.executable, "-m")
+CORES = len(os.sched_getaffinity(0))
 
 
 @contextmanager
@@ -117,9 +113,7 @@ def scale() -> list[Result]:
 
     There are three workloads: only calls, only watchers, and both.
     """
-    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    # Raise the limit on open files, for the child processes too.
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    allow_open_files()
     with bench_server() as bench, bench_redis() as redis, hosts() as groups:
         topics = peers.walks(bench, INSTANCES * WALKS)
         # All watchers of a walk use the same share link.
@@ -141,33 +135,23 @@ def scale() -> list[Result]:
 @contextmanager
 def services(bench: BenchServer, redis: TestCluster, groups: Sequence[Path]) -> Iterator[Services]:
     """Start the services, and kill them afterwards."""
-    environment = {
-        **redis.settings,
-        "SAFEROUTE_ENV_FILE": os.devnull,
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{bench.port}",
-        "SAFEROUTE_AUTHENTICATOR_PASSWORD": bench.password,
-        # The database connections are divided among this many processes. The number includes the
-        # live gateways.
-        "SAFEROUTE_API_PROCESSES": str(2 * INSTANCES),
-        "SAFEROUTE_DATABASE_CONNECTIONS": "80",
-        "SAFEROUTE_JWT_SECRET": peers.SECRET,
-    }
+    # The live gateways count among the processes that divide the database connections.
+    environment = settings_for(bench, redis, api_processes=2 * INSTANCES, database_connections=80)
     api_ports = tuple(free_port() for _ in range(INSTANCES))
     gateway_ports = tuple(free_port() for _ in range(INSTANCES))
 
     def instances(module: str, setting: str, ports: Sequence[int]) -> tuple[Process, ...]:
         return tuple(
             Process(
-                ["sh", "-c", 'echo $$ >"$0/cgroup.procs" && exec "$@"', group, *_PYTHON, module],
+                ["sh", "-c", 'echo $$ >"$0/cgroup.procs" && exec "$@"', group, *PYTHON, module],
                 {**environment, setting: str(port), "SAFEROUTE_ADMIN_PORT": str(free_port())},
-                EVERYWHERE,
             )
             for port, group in zip(ports, groups, strict=True)
         )
 
     apis = instances("api", "SAFEROUTE_API_PORT", api_ports)
     gateways = instances("api.live", "SAFEROUTE_LIVE_PORT", gateway_ports)
-    publisher = Process([*_PYTHON, "bench.live.publisher"], environment, EVERYWHERE)
+    publisher = Process([*PYTHON, "bench.live.publisher"], environment)
     with started(*apis, *gateways, publisher):
         for process in (*apis, *gateways):
             heard = process.hear()
@@ -187,8 +171,7 @@ def audience(
         for topic, share in walks[first : first + WALKS]
         for place in range(WATCHERS)
     ]
-    process = Process([*_PYTHON, "bench.ha.crowd"], {}, EVERYWHERE)
-    with started(process):
+    with Process([*PYTHON, "bench.ha.crowd"]) as process:
         process.tell({"source": f"127.0.0.{instances + 1}", "watchers": watchers})
         process.expect("ready")
         yield Audience(
@@ -213,7 +196,7 @@ Measured = dict[tuple[str, int], list[Round]]
 
 async def measure(running: Services, audiences: Sequence[Audience]) -> Measured:
     """Run all rounds, after one warm-up round."""
-    head = f"Host: 127.0.0.1\r\nAuthorization: Bearer {peers.access_token(0)}\r\n"
+    head = f"Host: 127.0.0.1\r\nAuthorization: Bearer {access_token(peers.person(0))}\r\n"
     asked = f"GET /rpc/{CALLED} HTTP/1.1\r\n{head}\r\n".encode()
     processes = (*running.apis, *running.gateways)
 
@@ -221,7 +204,7 @@ async def measure(running: Services, audiences: Sequence[Audience]) -> Measured:
         if not calls:
             return 0
         ports = running.api_ports[:instances]
-        elapsed, _ = await spread(ports, lambda _number: asked, calls * instances, IN_FLIGHT)
+        elapsed, _ = await drive(ports, lambda _number: asked, calls * instances, IN_FLIGHT)
         return elapsed
 
     async def watch(positions: int, instances: int) -> Watched:

@@ -23,7 +23,7 @@ import osmium
 import psycopg
 
 from bench.cluster import BenchServer, bench_server
-from bench.consistency.servers import Pair, api, pair
+from bench.harness.servers import Pair, api, pair
 from bench.report import REPOSITORY, Result, update_result
 from ops.database.schema import sources
 from ops.loading.crimes import loading as crime_import

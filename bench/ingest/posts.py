@@ -3,29 +3,24 @@
 import datetime
 import itertools
 import os
-import sys
-import time
-import uuid
 from collections import defaultdict
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from statistics import median, quantiles
 
-import jwt
 import psycopg
 import uvloop
 
 from bench.cluster import BenchServer, bench_server
-from bench.redis import bench_redis
+from bench.harness.load import drive, start_walks
+from bench.harness.processes import Service, divided_cores
+from bench.harness.servers import access_token, bench_redis, pinned_api
 from bench.report import Result
-from bench.rpc.load import timed
-from bench.rpc.run import POOL, SECRET, Cores, Service, service
-from tests.support.ports import free_port
-from tests.support.redis_cluster import TestCluster
+from bench.rpc.run import POOL
 
 PEER = "straightforward"
 MODULES = {"grouped": "api", PEER: "bench.ingest.straightforward"}
+SETTINGS = {"api_processes": len(MODULES), "database_connections": (POOL + 4) * len(MODULES)}
 REQUESTS = {"grouped": 12000, PEER: 4000}  # Requests per round.
 CLIENTS = {32: None, 256: "<= 0.3"}  # Maps the number of clients to the goal for p99.
 ROUNDS = 5
@@ -39,23 +34,18 @@ class Posts:
     """Builds requests of one position each, cycling through one journey per user."""
 
     def __init__(self, bench: BenchServer) -> None:
-        people = [(str(uuid.uuid4()), str(uuid.uuid4())) for _ in range(JOURNEYS)]
         with psycopg.connect(bench.conninfo(), autocommit=True) as connection:
-            connection.cursor().executemany(
-                "insert into core.journeys (journey_id, user_id, cell, started_at, origin)"
-                " select %s, %s, st_geohash(p, 5), now(), p from st_point(%s, %s, 4326) as p",
-                [(journey, person, LON, LAT) for journey, person in people],
-            )
+            people = start_walks(connection, JOURNEYS, LON, LAT)
             connection.execute("vacuum analyze core.journeys")
             # Remove the rate limit, which would hide the cost of storing positions. bench/limits
             # measures rate limiting separately.
             connection.execute("delete from core.rate_limits where class = 'ingest'")
             connection.execute("notify saferoute_catalogue")
-        self._heads = [request_head(person) for _, person in people]
+        self._heads = [request_head(person) for person, _ in people]
         self._bodies = [
             f'{{"journey_id":"{journey}","points":[{{"recorded_at":"%s","lon":{LON},"lat":{LAT},'
             '"speed_mps":1.3,"accuracy_m":5,"battery_pct":80}]}'
-            for journey, _ in people
+            for _, journey in people
         ]
         self._numbers = itertools.count()
         self._since = datetime.datetime.now(datetime.UTC) - datetime.timedelta(hours=8)
@@ -70,42 +60,11 @@ class Posts:
 
 def request_head(person: str) -> str:
     """Return the headers of this user's `record_points` call, up to the Content-Length value."""
-    claims = {"role": "authenticated", "sub": person, "exp": int(time.time()) + 7200}
-    token = jwt.encode(claims, SECRET, "HS256")
     return (
         "POST /rpc/record_points HTTP/1.1\r\nHost: 127.0.0.1\r\nUser-Agent: bench\r\n"
-        f"Accept: application/json\r\nAuthorization: Bearer {token}\r\n"
+        f"Accept: application/json\r\nAuthorization: Bearer {access_token(person)}\r\n"
         "Content-Type: application/json\r\nContent-Length: "
     )
-
-
-def api_environment(bench: BenchServer, redis: TestCluster, port: int) -> dict[str, str]:
-    """The settings of an API process that listens on this port."""
-    return {
-        **redis.settings,
-        "SAFEROUTE_ENV_FILE": "/nonexistent",
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{bench.port}",
-        "SAFEROUTE_AUTHENTICATOR_PASSWORD": bench.password,
-        "SAFEROUTE_JWT_SECRET": SECRET,
-        "SAFEROUTE_API_PROCESSES": str(len(MODULES)),
-        "SAFEROUTE_DATABASE_CONNECTIONS": str((POOL + 4) * len(MODULES)),
-        "SAFEROUTE_API_PORT": str(port),
-        "SAFEROUTE_ADMIN_PORT": str(free_port()),
-    }
-
-
-@contextmanager
-def _services(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[dict[str, Service]]:
-    """Start both API variants on the same core. Only one is under load at a time."""
-    with ExitStack() as stack:
-        started = {}
-        for name, module in MODULES.items():
-            port = free_port()
-            environment = api_environment(bench, redis, port)
-            started[name] = stack.enter_context(
-                service(cores, [sys.executable, "-m", module], environment, port)
-            )
-        yield started
 
 
 @dataclass(frozen=True)
@@ -123,12 +82,12 @@ class Rounds:
 async def _measure(posts: Posts, started: dict[str, Service]) -> Rounds:
     rounds = Rounds(defaultdict(list), defaultdict(list), defaultdict(list))
     for served in started.values():
-        await timed(served.port, posts, 2 * JOURNEYS, 64)
+        await drive([served.port], posts, 2 * JOURNEYS, 64)
     for _ in range(ROUNDS):
         for clients in CLIENTS:
             for name, served in started.items():
                 before, count = served.cpu(), REQUESTS[name]
-                elapsed, latencies = await timed(served.port, posts, count, clients)
+                elapsed, latencies = await drive([served.port], posts, count, clients)
                 rounds.rates[name, clients].append(count / elapsed)
                 rounds.slowest[name, clients].append(quantiles(latencies, n=100)[-1])
                 rounds.cpu[name, clients].append((served.cpu() - before) / count)
@@ -137,19 +96,12 @@ async def _measure(posts: Posts, started: dict[str, Service]) -> Rounds:
 
 def results() -> list[Result]:
     """Run both variants in turns. Return throughput, p99 and CPU for each number of clients."""
-    cores = Cores.of_this_machine()
-    everywhere = os.sched_getaffinity(0)
-    os.sched_setaffinity(0, cores.database)  # PostgreSQL inherits this affinity.
-    try:
-        with (
-            bench_server() as bench,
-            bench_redis() as redis,
-            _services(bench, redis, cores) as started,
-        ):
+    with divided_cores() as cores, bench_server() as bench, bench_redis() as redis:
+        # Both variants run on the same core. Only one is under load at a time.
+        ours, peer = (pinned_api(bench, redis, cores, m, **SETTINGS) for m in MODULES.values())
+        with ours as grouped, peer as plain:
             os.sched_setaffinity(0, cores.load)
-            rounds = uvloop.run(_measure(Posts(bench), started))
-    finally:
-        os.sched_setaffinity(0, everywhere)
+            rounds = uvloop.run(_measure(Posts(bench), {"grouped": grouped, PEER: plain}))
     return [line for clients in CLIENTS for line in _lines(clients, rounds)]
 
 

@@ -7,7 +7,6 @@ import datetime
 import itertools
 import os
 import secrets
-import sys
 import uuid
 from collections import defaultdict
 from collections.abc import Callable
@@ -18,12 +17,11 @@ import psycopg
 import uvloop
 
 from bench.cluster import BenchServer, bench_server
-from bench.ingest.posts import LAT, LON, api_environment, request_head
-from bench.redis import bench_redis
+from bench.harness.load import drive
+from bench.harness.processes import Service, divided_cores
+from bench.harness.servers import bench_redis, pinned_api
+from bench.ingest.posts import LAT, LON, SETTINGS, request_head
 from bench.report import Result, show
-from bench.rpc.load import timed
-from bench.rpc.run import Cores, Service, service
-from tests.support.ports import free_port
 
 PEER, TRACK = "record_points", "/track"
 REQUESTS = {1: 1000, 32: 3000, 256: 4000}  # maps the number of clients to requests per round
@@ -112,11 +110,11 @@ async def _measure(bench: BenchServer, api: Service) -> dict[tuple[str, int], li
         }
         link.execute("vacuum analyze")
         for request in contenders.values():
-            await timed(api.port, request, 2 * PEOPLE, 64)
+            await drive([api.port], request, 2 * PEOPLE, 64)
         for _, (clients, count) in itertools.product(range(ROUNDS), REQUESTS.items()):
             for name, request in contenders.items():
                 api_before, before = api.cpu(), _database_cpu(link)
-                await timed(api.port, request, count, clients)
+                await drive([api.port], request, count, clients)
                 used = sum(now - before.get(pid, 0) for pid, now in _database_cpu(link).items())
                 seconds[name, clients].append((used + api.cpu() - api_before) / count)
         # Check that every position was stored. Status 200 does not prove that, because /track also
@@ -128,16 +126,14 @@ async def _measure(bench: BenchServer, api: Service) -> dict[tuple[str, int], li
 
 def results() -> list[Result]:
     """Send both kinds of request to one API process, in turns."""
-    cores, everywhere, port = Cores.of_this_machine(), os.sched_getaffinity(0), free_port()
-    os.sched_setaffinity(0, cores.database)  # PostgreSQL inherits this affinity.
-    try:
-        with bench_server() as bench, bench_redis() as redis:
-            environment = api_environment(bench, redis, port)
-            with service(cores, [sys.executable, "-m", "api"], environment, port) as api:
-                os.sched_setaffinity(0, cores.load)
-                seconds = uvloop.run(_measure(bench, api))
-    finally:
-        os.sched_setaffinity(0, everywhere)
+    with (
+        divided_cores() as cores,
+        bench_server() as bench,
+        bench_redis() as redis,
+        pinned_api(bench, redis, cores, **SETTINGS) as api,
+    ):
+        os.sched_setaffinity(0, cores.load)
+        seconds = uvloop.run(_measure(bench, api))
     lines = []
     for clients in REQUESTS:
         value, peer = (median(seconds[name, clients]) for name in (TRACK, PEER))

@@ -1,45 +1,26 @@
 """Measure what a rate-limit check costs, and whether a limit holds across processes."""
 
-import json
 import os
-import shutil
-import subprocess
-import sys
-import tempfile
 import threading
 import time
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import uvloop
 
+from bench.harness.processes import PYTHON, Process
+from bench.harness.servers import bench_redis
 from bench.limits import cost
 from bench.limits.callers import AMOUNT, KINDS, WINDOW
-from bench.report import REPOSITORY, Result, write_result
+from bench.report import Result, write_result
 from common.settings import Settings
-from tests.support.redis_cluster import TestCluster, start_cluster
+from tests.support.redis_cluster import TestCluster
 
 PROCESSES = 8
 ROUNDS = 25
 SECONDS = 60
 KILL_SECONDS, KILL_AFTER = 20, 5
-
-
-@contextmanager
-def cluster() -> Iterator[TestCluster]:
-    """Run a private Redis Cluster of three masters and three replicas."""
-    folder = Path(tempfile.mkdtemp(prefix="saferoute-bench-"))
-    folder.chmod(0o755)
-    running = start_cluster(folder)
-    try:
-        yield running
-    finally:
-        for node in running.nodes:
-            if node.port in running.processes:
-                running.kill(node)
-        shutil.rmtree(folder)
 
 
 def costs(running: TestCluster) -> list[Result]:
@@ -73,31 +54,18 @@ class Callers:
 
     def __init__(self, running: TestCluster, seconds: float) -> None:
         """Start the processes, and give them a common start time."""
-        command = [sys.executable, "-m", "bench.limits.callers", str(seconds)]
-        environment = {"PATH": os.environ["PATH"], **running.settings}
-        self._processes = [
-            subprocess.Popen(
-                command,
-                cwd=REPOSITORY,
-                env=environment | {"SAFEROUTE_ENV_FILE": "/nonexistent"},
-                stdin=subprocess.PIPE,
-                stdout=subprocess.PIPE,
-                text=True,
-            )
-            for _ in range(PROCESSES)
-        ]
+        command = [*PYTHON, "bench.limits.callers", str(seconds)]
+        environment = running.settings | {"SAFEROUTE_ENV_FILE": os.devnull}
+        self._processes = [Process(command, environment) for _ in range(PROCESSES)]
         for process in self._processes:
-            assert process.stdout is not None
-            process.stdout.readline()
+            process.expect("ready")
         self.begins = time.time() + 0.5
         for process in self._processes:
-            assert process.stdin is not None
-            process.stdin.write(f"{self.begins}\n")
-            process.stdin.flush()
+            process.tell(self.begins)
 
     def results(self) -> list[dict[str, Any]]:
         """Wait for the processes, and return their reports."""
-        return [json.loads(process.communicate()[0]) for process in self._processes]
+        return [process.result() for process in self._processes]
 
 
 def bounds(running: TestCluster) -> list[Result]:
@@ -189,7 +157,7 @@ def most_in_a_window(times: Sequence[float]) -> int:
 
 def main() -> None:
     """Measure, and write the result."""
-    with cluster() as running:
+    with bench_redis() as running:
         results = [*costs(running), *bounds(running), *failure(running)]
     write_result(Path(__file__).parent, "Rate limits", results)
 

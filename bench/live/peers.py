@@ -1,24 +1,22 @@
 """Run Safe Route and socket.io on one Redis Cluster, each with two gateways and a publisher."""
 
-import sys
-import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from uuid import UUID
 
-import jwt
 import psycopg
 
 from bench.cluster import BenchServer
-from bench.live.processes import Process, started
+from bench.harness.processes import PYTHON, Process, started
+from bench.harness.servers import settings_for
 from tests.support.ports import free_port
 from tests.support.redis_cluster import TestCluster
 
 GATEWAYS = 2
 OURS, PEER = "saferoute", "socket.io"
-SECRET = "the-secret-of-the-benchmark-0123456789"
 SHARES = 10
 """The number of share links to create for a walk. Each admits 100 watchers per gateway."""
 _SOCKETIO = Path(__file__).parent / "socketio"
@@ -62,7 +60,8 @@ class Peer:
         room becomes empty.
         """
         for gateway in self.gateways:
-            gateway.end()
+            gateway.kill()
+            gateway.wait()
 
     def watcher(self, number: int, topic: str, token: str) -> dict[str, object]:
         """Return a watcher's connection details. `number` selects the gateway, round robin."""
@@ -84,25 +83,13 @@ def both(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[list[
 @contextmanager
 def ours(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[Peer]:
     """Run Safe Route's gateways and publisher."""
-    environment = {
-        **redis.settings,
-        "SAFEROUTE_ENV_FILE": "/nonexistent",
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{bench.port}",
-        "SAFEROUTE_AUTHENTICATOR_PASSWORD": bench.password,
-        "SAFEROUTE_API_PROCESSES": str(GATEWAYS),
-        "SAFEROUTE_JWT_SECRET": SECRET,
-    }
+    settings = partial(settings_for, bench, redis, api_processes=GATEWAYS)
     ports = tuple(free_port() for _ in range(GATEWAYS))
     gateways = tuple(
-        Process(
-            [sys.executable, "-m", "api.live"],
-            environment
-            | {"SAFEROUTE_LIVE_PORT": str(port), "SAFEROUTE_ADMIN_PORT": str(free_port())},
-            core,
-        )
+        Process([*PYTHON, "api.live"], settings(live_port=port), core)
         for port, core in zip(ports, cores.gateways, strict=True)
     )
-    publisher = Process([sys.executable, "-m", "bench.live.publisher"], environment, cores.rest)
+    publisher = Process([*PYTHON, "bench.live.publisher"], settings(), cores.rest)
     with started(*gateways, publisher):
         for gateway, port in zip(gateways, ports, strict=True):
             gateway.expect(f"listening on ws://127.0.0.1:{port}")
@@ -132,16 +119,6 @@ def theirs(redis: TestCluster, cores: Cores) -> Iterator[Peer]:
 def person(number: int) -> str:
     """Return the id of the person with this number."""
     return str(UUID(int=(4 << 76) + (8 << 60) + number))
-
-
-def access_token(number: int) -> str:
-    """Return an access token for the person with this number."""
-    claims: Mapping[str, object] = {
-        "role": "authenticated",
-        "sub": person(number),
-        "exp": int(time.time()) + 7200,
-    }
-    return jwt.encode(dict(claims), SECRET, "HS256")
 
 
 def walks(bench: BenchServer, count: int) -> list[str]:

@@ -2,7 +2,6 @@
 
 import json
 import os
-import resource
 import sys
 import time
 from collections import defaultdict
@@ -13,10 +12,10 @@ from pathlib import Path
 from statistics import median
 
 from bench.cluster import BenchServer, bench_server
+from bench.harness.processes import Process, allow_open_files, started
+from bench.harness.servers import access_token, bench_redis
 from bench.live import peers
 from bench.live.peers import OURS, PEER, Cores, Peer
-from bench.live.processes import Process, started
-from bench.redis import bench_redis
 from bench.report import Result, write_result
 from tests.support.redis_cluster import TestCluster
 
@@ -127,7 +126,7 @@ def fan_out(bench: BenchServer, redis: TestCluster, cores: Cores) -> list[Result
     """Measure each workload, with the contenders taking turns."""
     # Each workload needs new walks, because a new watcher is sent the last known position at once.
     walks = peers.walks(bench, sum(shape.walks for shape in SHAPES))
-    tokens = [peers.access_token(number) for number in range(len(walks))]
+    tokens = [access_token(peers.person(number)) for number in range(len(walks))]
     begin = 0
     results = []
     for shape in SHAPES:
@@ -189,7 +188,7 @@ def _compare(shape: Shape, topics: list[str], audiences: dict[str, Audience]) ->
 def idle(bench: BenchServer, redis: TestCluster, cores: Cores) -> list[Result]:
     """Measure the memory of an idle watcher, and check that two gateways hold 10,000."""
     watchers = [
-        (f"user:{peers.person(number)}", peers.access_token(number))
+        (f"user:{peers.person(number)}", access_token(peers.person(number)))
         for number in range(peers.GATEWAYS * IDLE)
     ]
     taken = {}
@@ -217,9 +216,7 @@ def idle(bench: BenchServer, redis: TestCluster, cores: Cores) -> list[Result]:
 
 def main() -> None:
     """Measure and write the result."""
-    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    # Raise the limit on open files, for the child processes too.
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    allow_open_files()
     cores = Cores.of_this_machine(sorted(os.sched_getaffinity(0)))
     os.sched_setaffinity(0, cores.rest)
     with bench_server() as bench, bench_redis() as redis:

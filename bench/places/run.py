@@ -19,10 +19,9 @@ from typing import Any
 import psycopg
 
 from bench.cluster import BenchServer, bench_server
-from bench.consistency.servers import api, pair
+from bench.harness.servers import api, bench_redis, pair, settings_for
 from bench.places import alerts, large_city
 from bench.places.queries import Case, cases
-from bench.redis import bench_redis
 from bench.report import REPOSITORY, Result, update_result
 from ops.loading.streets import command as osm
 
@@ -155,11 +154,7 @@ def million() -> Iterator[Result]:
 
 def run_import(server: BenchServer, path: Path, city: str, *flags: str) -> tuple[float, float]:
     """Run `saferoute import osm`. Return its seconds and its peak memory in MB."""
-    environment = os.environ | {
-        "SAFEROUTE_ENV_FILE": os.devnull,
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{server.port}",
-        "SAFEROUTE_OWNER_PASSWORD": server.password,
-    }
+    environment = settings_for(server)
     command = [Path(sys.executable).with_name("saferoute"), "import", "osm", path, "--city", city]
     began = time.perf_counter()
     with subprocess.Popen([*command, *flags], env=environment, stdout=subprocess.DEVNULL) as child:

@@ -2,7 +2,6 @@
 
 import datetime
 import json
-import os
 import random
 import subprocess
 import sys
@@ -17,6 +16,7 @@ import psycopg
 from psycopg import sql
 
 from bench.cluster import BenchServer, bench_server
+from bench.harness.servers import settings_for
 from bench.planning.leaves import grow
 from bench.report import Result, write_result
 from bench.routing.crimes import load_crimes
@@ -271,18 +271,13 @@ def main() -> None:
 
 def _command(server: BenchServer, name: str) -> Result:
     """Time `saferoute partitions list` or `health` on the database with the most leaves."""
-    environment = {
-        "SAFEROUTE_ENV_FILE": os.devnull,
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{server.port}",
-        "SAFEROUTE_DATABASE": f"leaves_{LEAVES[-1]}",
-        "SAFEROUTE_OWNER_PASSWORD": server.password,
-    }
+    environment = settings_for(server, database=f"leaves_{LEAVES[-1]}")
     times = []
     for _ in range(CALLS):
         began = time.perf_counter()
         process = subprocess.run(
             [sys.executable, "-c", COMMAND, "partitions", name],
-            env={**os.environ, **environment},
+            env=environment,
             stdout=subprocess.DEVNULL,
             check=False,
         )

@@ -5,9 +5,8 @@ The benchmark pauses replay, writes WAL on the primary, and then resumes replay.
 
 import argparse
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from itertools import pairwise
@@ -18,13 +17,12 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from bench.cluster import BenchServer, bench_server
+from bench.harness.servers import standby_of
 from bench.replay.walks import TICK_S, TICKS, Walks
 from bench.report import Result, show, write_result
-from ops.database.schema import sources
 from ops.deployment.ha.files import POSTGRES_OPTIONS
 from ops.plan.usage import wal_record_bytes
 from ops.servers.postgres import Server
-from tests.support.ports import free_port
 
 _TICKS_A_MINUTE = 60 // TICK_S
 _REAL_TICKS = 6
@@ -55,18 +53,6 @@ def _one(db: psycopg.Connection, query: str) -> Any:
 
 def _lsn(db: psycopg.Connection, function: str = "pg_current_wal_flush_lsn") -> int:
     return int(_one(db, f"select {function}() - '0/0'"))
-
-
-@contextmanager
-def _standby(primary: BenchServer) -> Iterator[Server]:
-    sources.set_passwords(primary.conninfo(), {"replicator": primary.password})
-    server = Server(primary.server.data.parent / "standby", free_port())
-    server.create_standby(primary.server, primary.password, "standby", POSTGRES_OPTIONS)
-    server.start()
-    try:
-        yield server
-    finally:
-        server.stop("immediate")
 
 
 def _write_in_bulk(primary: BenchServer, walks: Walks, seconds: float) -> list[Span]:
@@ -131,7 +117,7 @@ def measure(walks: Walks, writing_s: float) -> list[Result]:
     ):
         walks.prepare(db)
         with (
-            _standby(primary) as server,
+            standby_of(primary, "standby", POSTGRES_OPTIONS, "immediate") as server,
             psycopg.connect(
                 make_conninfo(primary.conninfo(), port=server.port), autocommit=True
             ) as standby,

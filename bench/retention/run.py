@@ -4,7 +4,6 @@ Two ways of dropping it are compared: `saferoute partitions maintain` and pg_par
 retention. They run alternately, in time windows of equal length.
 """
 
-import os
 import random
 import subprocess
 import sys
@@ -18,6 +17,7 @@ from statistics import median
 
 import psycopg
 
+from bench.harness.servers import settings_for
 from bench.report import Result, write_result
 from bench.retention.load import Window, load, long_transaction
 from bench.retention.servers import Trio, trio
@@ -44,7 +44,10 @@ class Bench:
 
     def __init__(self, servers: Trio, archive: str) -> None:
         self.servers = servers
-        self.environment = servers.environment() | {"SAFEROUTE_ARCHIVE_DIRECTORY": archive}
+        hosts = f"127.0.0.1:{servers.primary.port},127.0.0.1:{servers.ports['replica']}"
+        self.environment = settings_for(
+            servers.primary, database_hosts=hosts, archive_directory=archive
+        )
         with psycopg.connect(servers.primary.conninfo("saferoute_owner")) as session:
             session.execute("select core.choose_retention(365)")
         self.age = 31
@@ -98,7 +101,7 @@ class Bench:
             [sys.executable, "-c", COMMAND, "partitions", "maintain"],
             check=True,
             stdout=subprocess.DEVNULL,
-            env={**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **self.environment},
+            env=self.environment,
         )
 
     def partman(self) -> None:

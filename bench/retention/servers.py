@@ -13,13 +13,11 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from bench.cluster import BenchServer, bench_server
-from ops.database.schema import sources
+from bench.harness.servers import standby_of
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import command as demo
 from ops.loading.streets import command as osm
 from ops.servers.nodes import OPTIONS
-from ops.servers.postgres import Server
-from tests.support.ports import free_port
 
 ROWS = 200_000
 _STANDBYS = {
@@ -50,15 +48,6 @@ class Trio:
             return self.primary.conninfo()
         return make_conninfo(self.primary.conninfo(), port=self.ports[name])
 
-    def environment(self) -> dict[str, str]:
-        """Return environment variables that make `saferoute` connect here as the database owner."""
-        return {
-            "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{self.primary.port},"
-            f"127.0.0.1:{self.ports['replica']}",
-            "SAFEROUTE_DATABASE": "saferoute",
-            "SAFEROUTE_OWNER_PASSWORD": self.primary.password,
-        }
-
     def add_day(self, age: int) -> None:
         """Create the partition for the day `age` days ago, and fill it with ROWS positions."""
         conninfo = self.primary.conninfo("saferoute_owner")
@@ -75,12 +64,7 @@ def trio() -> Iterator[Trio]:
         with tempfile.TemporaryDirectory() as folder:
             streets, *_ = demo.write(Path(folder), seed=1)
             osm.load(primary.conninfo("saferoute_owner"), streets, demo_city.NAME)
-        sources.set_passwords(primary.conninfo(), {"replicator": primary.password})
         ports = {}
         for name, options in _STANDBYS.items():
-            server = Server(primary.server.data.parent / name, free_port())
-            server.create_standby(primary.server, primary.password, name, {**OPTIONS, **options})
-            server.start()
-            stack.callback(server.stop)
-            ports[name] = server.port
+            ports[name] = stack.enter_context(standby_of(primary, name, OPTIONS | options)).port
         yield Trio(primary, ports)

@@ -3,11 +3,11 @@
 A full refresh covers 100,000 synthetic crimes. An incremental refresh follows 100 new crimes.
 """
 
-import os
 from statistics import median
 
 import psycopg
 
+from bench.harness.processes import cpu_seconds
 from bench.report import Result
 from bench.risk.washington import SHARED
 from bench.routing.crimes import load_crimes
@@ -71,10 +71,3 @@ def refresh(connection: psycopg.Connection) -> float:
     before = cpu_seconds(connection.info.backend_pid)
     connection.execute("select core.refresh_risk()")
     return cpu_seconds(connection.info.backend_pid) - before
-
-
-def cpu_seconds(pid: int) -> float:
-    """Return the user and system time of a process so far, from proc(5)."""
-    with open(f"/proc/{pid}/stat") as stat:  # noqa: PTH123
-        fields = stat.read().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")

@@ -15,8 +15,9 @@ import numpy as np
 import psycopg
 import shapely
 
+from bench.harness.commits import checked_out, start_in
 from bench.report import Result
-from bench.risk import answers, checkouts
+from bench.risk import answers
 from bench.risk.answers import BALTIMORE, DAY, NIGHT, PORTO, WASHINGTON, Answer, City, Pair
 from bench.risk.detours import Network
 from bench.risk.street_map import StreetMap, projected
@@ -101,7 +102,7 @@ def random_pairs(
 
 def baseline_answers(pairs: dict[City, list[Pair]]) -> dict[str, dict[str, list[Answer]]]:
     """Return the answers of BASELINE for the same pairs, by the city's name and local time."""
-    with checkouts.unpacked(BASELINE) as old, checkouts.start("answers.py", old) as process:
+    with checked_out(BASELINE) as old, start_in(old, "risk/answers.py") as process:
         output, _ = process.communicate(json.dumps(list(pairs.items())))
     if process.returncode:
         raise RuntimeError(f"Could not get the walks of commit {BASELINE}. See the error above.")

@@ -6,8 +6,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from statistics import median, median_low
 
+from bench.harness.commits import checked_out, start_in
 from bench.report import REPOSITORY, Result
-from bench.risk import checkouts
 from bench.risk.answers import NIGHT, PORTO, WASHINGTON
 from bench.risk.night_walks import BASELINE, washington_pairs
 
@@ -20,7 +20,7 @@ Probe = Callable[..., float]
 @contextmanager
 def probe(checkout: Path) -> Iterator[Probe]:
     """Run probe.py with the code of a checkout. Yields a function that sends it a request."""
-    with checkouts.start("probe.py", checkout) as process:
+    with start_in(checkout, "risk/probe.py") as process:
 
         def ask(**request: object) -> float:
             print(json.dumps(request), file=process.stdin, flush=True)
@@ -32,9 +32,9 @@ def probe(checkout: Path) -> Iterator[Probe]:
 def run() -> list[Result]:
     """Compare this checkout with each of the earlier commits."""
     with probe(REPOSITORY) as now:
-        with checkouts.unpacked(BASELINE) as old, probe(old) as before:
+        with checked_out(BASELINE) as old, probe(old) as before:
             results = walks(before, now)
-        with checkouts.unpacked(WITHOUT_ISOLATION) as old, probe(old) as before:
+        with checked_out(WITHOUT_ISOLATION) as old, probe(old) as before:
             return [*results, *imports(before, now)]
 
 

@@ -1,13 +1,13 @@
 """Compare the calls that apps make, with turn-by-turn guidance, with Valhalla's directions."""
 
 import socket
-import subprocess
 import tempfile
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from statistics import median
 
+from bench.harness.processes import Process
 from bench.report import Result
 from bench.routing import services
 from bench.routing.peer import PEER, ask_valhalla, valhalla_peer
@@ -32,9 +32,7 @@ def measure() -> list[Result]:
         return list(compare(api, peer, list(choose_trips(connection, GOAL_DISTANCE_M))))
 
 
-def compare(
-    api: socket.socket, peer: subprocess.Popen[str], trips: Sequence[Trip]
-) -> Iterator[Result]:
+def compare(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> Iterator[Result]:
     """Yield, for each call, the round whose ratio to Valhalla is the median."""
     # A closed gate can leave a pair without a walk, and a refusal must not count as a fast answer.
     walkable = [trip for trip in trips if services.ask(api, requests(trip)[CONSOLE])[1]]
@@ -46,9 +44,7 @@ def compare(
         yield Result(f"2 km, {name}, p50", own, "ms", against, ratio, goal, ROUNDS)
 
 
-def one_round(
-    api: socket.socket, peer: subprocess.Popen[str], trips: Sequence[Trip]
-) -> dict[str, float]:
+def one_round(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> dict[str, float]:
     """Ask Valhalla and make both calls for each trip in turn. Returns the medians in ms."""
     times: dict[str, list[float]] = defaultdict(list)
     for trip in trips:

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from bench.harness.processes import Process
 from bench.routing.trips import PORTO, Trip
 
 HERE = Path(__file__).parent
@@ -27,30 +28,22 @@ def valhalla_python() -> str:
 
 
 @contextmanager
-def valhalla_peer(folder: Path) -> Iterator[subprocess.Popen[str]]:
+def valhalla_peer(folder: Path) -> Iterator[Process]:
     """Run Valhalla in its own process, with tiles of Porto."""
     command = [valhalla_python(), str(HERE / "valhalla_peer.py"), str(PORTO), str(folder)]
-    with subprocess.Popen(
-        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
-    ) as process:
-        assert process.stdin is not None
-        assert process.stdout is not None
+    with Process(command) as process:
         if not process.stdout.readline():
             sys.exit("pyvalhalla did not start: see bench/routing/README.md")
         yield process
-        process.stdin.close()
 
 
-def ask_valhalla(peer: subprocess.Popen[str], trip: Trip) -> tuple[float, float | None]:
-    assert peer.stdin is not None
-    assert peer.stdout is not None
+def ask_valhalla(peer: Process, trip: Trip) -> tuple[float, float | None]:
     ends = [{"lon": lon, "lat": lat} for lon, lat in (trip.start, trip.end)]
     request = {
         "locations": ends,
         "costing": "pedestrian",
         "costing_options": {"pedestrian": {"shortest": True}},
     }
-    peer.stdin.write(json.dumps(request) + "\n")
-    peer.stdin.flush()
-    milliseconds, metres = json.loads(peer.stdout.readline())
+    peer.tell(request)
+    milliseconds, metres = json.loads(peer.hear())
     return milliseconds, metres

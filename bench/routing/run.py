@@ -8,7 +8,6 @@ import argparse
 import json
 import math
 import random
-import subprocess
 import tempfile
 import time
 from collections.abc import Iterator, Sequence
@@ -21,6 +20,7 @@ import psycopg
 from rich.console import Console
 from rich.progress import track
 
+from bench.harness.processes import Process
 from bench.report import Result, update_result
 from bench.routing import guided, large, large_map, services
 from bench.routing.oracle import least_cost
@@ -99,7 +99,7 @@ def read_network(connection: psycopg.Connection, trips: Sequence[Trip]) -> Netwo
     return network
 
 
-def measure(engine: Engine, api: Any, peer: subprocess.Popen[str], trips: Sequence[Trip]) -> None:
+def measure(engine: Engine, api: Any, peer: Process, trips: Sequence[Trip]) -> None:
     """Time each trip with Valhalla, the route engine and the API, one after the other."""
     for round_number in range(ROUNDS + 1):
         for trip in track(trips, f"Round {round_number} of {ROUNDS}", console=PROGRESS):

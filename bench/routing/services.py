@@ -1,22 +1,24 @@
 """Run our route engine and one API process, without Redis, for the comparison with Valhalla."""
 
 import json
-import os
 import re
 import socket
 import subprocess
-import sys
 import time
 import urllib.request
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from bench.cluster import BenchServer
+from bench.harness.processes import PYTHON, Process
+from bench.harness.servers import settings_for
+from ops.servers.waiting import wait
 from tests.support.ports import free_port
 
-_START_TIMEOUT_S = 60
+_wait = partial(wait, seconds=60, why_not="the route engine or the API did not start")
 _REQUEST = (
     b"POST /rpc/safe_routes HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
     b"Content-Length: %d\r\n\r\n%s"
@@ -27,16 +29,8 @@ _HEAD = re.compile(rb"HTTP/1.1 (?P<status>\d+).*?content-length: (?P<length>\d+)
 @contextmanager
 def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
     """Start the route engine and an API process. Yield a connection once the city is loaded."""
-    port, admin_port = free_port(), free_port()
-    environment = {
-        **os.environ,
-        "SAFEROUTE_ENV_FILE": "/nonexistent",
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{server.port}",
-        "SAFEROUTE_AUTHENTICATOR_PASSWORD": server.password,
-        "SAFEROUTE_ROUTING_SOCKET": str(folder / "routing.sock"),
-        "SAFEROUTE_API_PORT": str(port),
-    }
-    ports = {"api": admin_port, "routing": free_port()}
+    port, ports = free_port(), {"api": free_port(), "routing": free_port()}
+    environment = settings_for(server, routing_socket=folder / "routing.sock", api_port=port)
     with ExitStack() as stack:
         # Give the API a port that refuses connections. By default it would try the Redis of a local
         # profile.
@@ -44,15 +38,9 @@ def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
         no_redis.bind(("127.0.0.1", 0))
         environment["SAFEROUTE_REDIS_HOSTS"] = f"127.0.0.1:{no_redis.getsockname()[1]}"
         for module, own in ports.items():
-            process = stack.enter_context(
-                subprocess.Popen(
-                    [sys.executable, "-m", module],
-                    env={**environment, "SAFEROUTE_ADMIN_PORT": str(own)},
-                    stdout=subprocess.DEVNULL,
-                    stderr=subprocess.DEVNULL,
-                )
-            )
-            stack.callback(process.terminate)
+            settings = environment | {"SAFEROUTE_ADMIN_PORT": str(own)}
+            quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
+            stack.enter_context(Process([*PYTHON, module], settings, **quiet))
         _wait(lambda: b"saferoute_routing_networks 1.0" in _read(ports["routing"], "metrics"))
         _wait(lambda: json.loads(_read(ports["api"], "ready"))["route_engine"]["up"])
         yield stack.enter_context(socket.create_connection(("127.0.0.1", port)))
@@ -100,11 +88,3 @@ def _read(port: int, path: str) -> bytes:
     except OSError:
         return b'{"route_engine": {"up": false}}'
     return found
-
-
-def _wait(condition: Any) -> None:
-    deadline = time.monotonic() + _START_TIMEOUT_S
-    while not condition():
-        if time.monotonic() > deadline:
-            raise RuntimeError("the route engine or the API did not start")
-        time.sleep(0.1)

@@ -9,28 +9,25 @@ and pgbench.
 import datetime
 import json
 import os
-import socket
 import subprocess
 import sys
 import tempfile
-import time
 import uuid
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 from urllib.parse import urlencode
 
-import jwt
 import psycopg
 import uvloop
 
 from bench.cluster import BenchServer, bench_server
-from bench.redis import bench_redis
+from bench.harness.load import drive
+from bench.harness.processes import Cores, Service, divided_cores, service
+from bench.harness.servers import SECRET, access_token, bench_redis, settings_for
 from bench.report import Result, write_result
-from bench.rpc.load import drive
 from tests.support.ports import free_port
 from tests.support.redis_cluster import TestCluster
 
@@ -38,9 +35,11 @@ from tests.support.redis_cluster import TestCluster
 REQUESTS = {"api": 2000, "FastAPI": 400, "PostGraphile": 2000, "bare": 2000}
 ROUNDS = 5
 POOL = CONNECTIONS = 16
+# Allow four connections more than POOL, so that POOL connections remain for ordinary calls. Of the
+# four, one is for monitoring, one is spare, and two are reserved for priority calls.
+ONE_API = {"api_processes": 1, "database_connections": POOL + 4}
 BATCH = 10
 SECONDS = 2  # The duration of each pgbench run.
-SECRET = "the-secret-of-the-benchmark-0123456789"
 PERSON = "00000000-0000-4000-8000-000000000001"
 JOURNEY = "00000000-0000-7000-8000-000000000001"
 CLAIMS = {"role": "authenticated", "sub": PERSON}
@@ -73,46 +72,13 @@ mutation ($journey_id: UUID, $points: JSON) {
 POSTGRAPHILE = Path(__file__).parent / "postgraphile"
 
 
-@dataclass(frozen=True)
-class Cores:
-    """The CPU cores assigned to the service, the load generator and PostgreSQL.
-
-    On a machine with only two cores, the load generator and PostgreSQL share one.
-    """
-
-    service: set[int]
-    load: set[int]
-    database: set[int]
-
-    @classmethod
-    def of_this_machine(cls) -> "Cores":
-        """Divide up the cores that this process may use."""
-        cores = sorted(os.sched_getaffinity(0))
-        assert len(cores) >= 2, "the measurement needs two cores"
-        return cls({cores[0]}, {cores[1]}, set(cores[2:] or cores[1:]))
-
-
-@dataclass(frozen=True)
-class Service:
-    """A process that serves the three endpoints."""
-
-    process: "subprocess.Popen[bytes]"
-    port: int
-
-    def cpu(self) -> float:
-        """Return the CPU seconds that the process has used."""
-        fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
 class Requests:
     """Builds the bytes of requests, for REST and for GraphQL."""
 
     def __init__(self) -> None:
-        token = jwt.encode({**CLAIMS, "exp": int(time.time()) + 7200}, SECRET, "HS256")
         self._head = (
             "Host: 127.0.0.1\r\nUser-Agent: bench\r\nAccept: application/json\r\n"
-            f"Authorization: Bearer {token}\r\n"
+            f"Authorization: Bearer {access_token(PERSON)}\r\n"
         )
         self._now = datetime.datetime.now(datetime.UTC)
         self._batches = 0
@@ -187,31 +153,6 @@ def fill(bench: BenchServer) -> None:
         connection.execute("vacuum analyze")
 
 
-@contextmanager
-def service(
-    cores: Cores, command: list[str | Path], environment: dict[str, str], port: int
-) -> Iterator[Service]:
-    """Run a service on its core until the block ends."""
-    with subprocess.Popen(
-        command,
-        env={**os.environ, **environment},
-        stdout=subprocess.DEVNULL,
-        preexec_fn=lambda: os.sched_setaffinity(0, cores.service),
-    ) as process:
-        try:
-            deadline = time.monotonic() + 30
-            while True:
-                try:
-                    socket.create_connection(("127.0.0.1", port)).close()
-                    break
-                except ConnectionRefusedError:
-                    assert time.monotonic() < deadline, f"{command} does not start"
-                    time.sleep(0.05)
-            yield Service(process, port)
-        finally:
-            process.terminate()
-
-
 def command(name: str, port: int) -> list[str | Path]:
     """Return the command line of a service."""
     if name == "PostGraphile":
@@ -230,15 +171,6 @@ def services(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[d
     where = f"127.0.0.1:{bench.port}/saferoute"
     nodes = ",".join(f"127.0.0.1:{node.port}" for node in redis.nodes)
     environment = {
-        **redis.settings,
-        "SAFEROUTE_ENV_FILE": "/nonexistent",
-        "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{bench.port}",
-        "SAFEROUTE_AUTHENTICATOR_PASSWORD": bench.password,
-        # Allow four connections more than POOL, so that POOL connections remain for ordinary calls.
-        # Of the four, one is for monitoring, one is spare, and two are reserved for priority calls.
-        "SAFEROUTE_API_PROCESSES": "1",
-        "SAFEROUTE_DATABASE_CONNECTIONS": str(POOL + 4),
-        "SAFEROUTE_JWT_SECRET": SECRET,
         "RPC_POOL_SIZE": str(POOL),
         "RPC_SECRET": SECRET,
         "RPC_REDIS": nodes,
@@ -252,12 +184,9 @@ def services(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[d
         started = {}
         for name in REQUESTS:
             port = free_port()
-            own = environment | {
-                "SAFEROUTE_API_PORT": str(port),
-                "SAFEROUTE_ADMIN_PORT": str(free_port()),
-                "PORT": str(port),
-            }
-            started[name] = stack.enter_context(service(cores, command(name, port), own, port))
+            own = settings_for(bench, redis, api_port=port, **ONE_API) | environment
+            running = service(command(name, port), own | {"PORT": str(port)}, port, cores.service)
+            started[name] = stack.enter_context(running)
         yield started
 
 
@@ -275,13 +204,13 @@ async def measure(bench: BenchServer, started: dict[str, Service]) -> tuple[Meas
     for name, served in started.items():
         for endpoint in QUERIES:
             # Warm up with a full round, so that Node's JIT compiler optimises PostGraphile's code.
-            await drive(served.port, requests.of(name, endpoint), REQUESTS[name], CONNECTIONS)
+            await drive([served.port], requests.of(name, endpoint), REQUESTS[name], CONNECTIONS)
     for _ in range(ROUNDS):
         for endpoint in QUERIES:
             for name, served in started.items():
                 request = requests.of(name, endpoint)
                 before = served.cpu()
-                elapsed = await drive(served.port, request, REQUESTS[name], CONNECTIONS)
+                elapsed, _ = await drive([served.port], request, REQUESTS[name], CONNECTIONS)
                 cpu[endpoint, name].append((served.cpu() - before) / REQUESTS[name] * 1e6)
                 throughput[endpoint, name].append(REQUESTS[name] / elapsed)
             throughput[endpoint, "pgbench"].append(pgbench(bench, endpoint))
@@ -319,24 +248,16 @@ def results(cpu: Measured, throughput: Measured) -> list[Result]:
             ratio = mine / median(cpu[endpoint, peer])
             measure = f"CPU per request, {endpoint}"
             lines.append(Result(measure, mine, "µs", peer, ratio, goal, ROUNDS))
-        for peer, goal in (
-            ("FastAPI", None),
-            ("PostGraphile", None),
-            ("bare", None),
-            ("pgbench", None),
-        ):
+        for peer in ("FastAPI", "PostGraphile", "bare", "pgbench"):
             ratio = rate / median(throughput[endpoint, peer])
             measure = f"throughput of one process, {endpoint}"
-            lines.append(Result(measure, rate, "1/s", peer, ratio, goal, ROUNDS))
+            lines.append(Result(measure, rate, "1/s", peer, ratio, None, ROUNDS))
     return lines
 
 
 def main() -> None:
     """Measure and write the result."""
-    cores = Cores.of_this_machine()
-    # PostgreSQL inherits this CPU affinity when it is started below.
-    os.sched_setaffinity(0, cores.database)
-    with bench_server() as bench, bench_redis() as redis:
+    with divided_cores() as cores, bench_server() as bench, bench_redis() as redis:
         fill(bench)
         with services(bench, redis, cores) as started:
             os.sched_setaffinity(0, cores.load)

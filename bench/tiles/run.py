@@ -7,7 +7,6 @@ server tipg.
 import http.client
 import math
 import os
-import subprocess
 import sys
 import time
 from collections import defaultdict
@@ -21,8 +20,8 @@ from rich.console import Console
 from rich.progress import track
 
 from bench.cluster import BenchServer
-from bench.consistency.servers import api, pair
-from bench.redis import bench_redis
+from bench.harness import processes
+from bench.harness.servers import api, bench_redis, pair
 from bench.report import REPOSITORY, Result, write_result
 from bench.routing.crimes import load_crimes
 from ops.loading.streets import command as osm
@@ -107,27 +106,14 @@ def tipg(server: BenchServer) -> Iterator[int]:
     """
     port = free_port()
     environment = {
-        **os.environ,
         "DATABASE_URL": f"postgresql://postgres:{server.password}@127.0.0.1:{server.port}/saferoute",
         "TIPG_DB_SCHEMAS": '["public"]',
         "TIPG_DB_TABLES": '["public.risk"]',
         "TIPG_CATALOG_TTL": "0",
     }
     command = [sys.executable, "-m", "uvicorn", "tipg.main:app", "--port", str(port)]
-    with subprocess.Popen([*command, "--log-level", "warning"], env=environment) as process:
-        try:
-            until = time.monotonic() + 60
-            while True:
-                try:
-                    http.client.HTTPConnection("127.0.0.1", port).request("GET", "/healthz")
-                    break
-                except ConnectionRefusedError:
-                    if process.poll() is not None or time.monotonic() > until:
-                        sys.exit("tipg does not start")
-                    time.sleep(0.2)
-            yield port
-        finally:
-            process.terminate()
+    with processes.service([*command, "--log-level", "warning"], environment, port, None):
+        yield port
 
 
 def measure(services: dict[str, Service]) -> tuple[dict[str, list[float]], dict[str, list[int]]]:

@@ -22,7 +22,7 @@ from playwright.async_api import Browser, Page, async_playwright, expect
 
 from api.pages import CONSOLE
 from bench.cluster import bench_server
-from bench.redis import bench_redis
+from bench.harness.servers import bench_redis
 from bench.report import Result, write_result
 from tests.support import named_town
 from tests.support.console import SCREEN, Phone

@@ -3,9 +3,12 @@
 import asyncio
 import itertools
 import time
+import uuid
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import cast
+
+import psycopg
 
 
 @dataclass
@@ -78,29 +81,13 @@ class _Connection(asyncio.Protocol):
             self._load.finished.set_exception(RuntimeError("the server closed a connection"))
 
 
-async def drive(port: int, request: Callable[[int], bytes], count: int, connections: int) -> float:
-    """Send `count` requests, one at a time on each connection, and return the seconds taken."""
-    elapsed, _ = await timed(port, request, count, connections)
-    return elapsed
-
-
-async def timed(
-    port: int, request: Callable[[int], bytes], count: int, connections: int
-) -> tuple[float, list[float]]:
-    """Like `drive`, but also return the latency of each request.
-
-    Each connection's first request is left out, because its latency includes the wait for the
-    server to accept the connection.
-    """
-    return await spread([port], request, count, connections)
-
-
-async def spread(
+async def drive(
     ports: Sequence[int], request: Callable[[int], bytes], count: int, connections: int
 ) -> tuple[float, list[float]]:
-    """Like `timed`, but open `connections` connections to each of several servers.
+    """Send `count` requests, one at a time on each of `connections` connections to each port.
 
-    The servers share the `count` requests, so a faster server gets more of them.
+    Return the seconds taken, and the latency of each request. A connection's first latency is left
+    out, because it includes the wait for the server to accept the connection.
     """
     loop = asyncio.get_running_loop()
     load = Load(request, count)
@@ -115,3 +102,16 @@ async def spread(
     for transport in transports:
         transport.close()
     return elapsed, load.latencies
+
+
+def start_walks(
+    db: psycopg.Connection, count: int, lon: float, lat: float
+) -> list[tuple[str, str]]:
+    """Create `count` users with one journey each, and return the (user, journey) pairs."""
+    found = [(str(uuid.uuid4()), str(uuid.uuid4())) for _ in range(count)]
+    db.cursor().executemany(
+        "insert into core.journeys (user_id, journey_id, cell, started_at, origin)"
+        " select %s, %s, st_geohash(p, 5), now(), p from st_point(%s, %s, 4326) as p",
+        [(*walk, lon, lat) for walk in found],
+    )
+    return found
