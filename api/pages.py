@@ -14,7 +14,6 @@ import json
 import re
 from base64 import b64encode
 from hashlib import sha256
-from typing import Any
 from urllib.parse import urlsplit
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
@@ -23,10 +22,16 @@ from starlette.responses import HTMLResponse, Response
 from starlette.routing import Route
 
 from api.web_files import FOLDER, WebFiles
+from common import languages
 
 NAMES = ("contact", "alert", "watch", "check-in")
 CONSOLE = ("walk", "contacts", "report", "settings", "safety", "operate")
 _WITH_MAP = ("alert", "watch", "walk", "report", "operate")
+_OPERATE = {
+    "title": "Operate",
+    "without_script": "This page needs JavaScript. Or run `saferoute status` on the server.",
+}
+"""The operators' page is only in English. Its other texts are in its scripts."""
 
 _CSP = (
     "default-src 'none'; script-src {script}; style-src {style}; connect-src 'self'{outside}; "
@@ -56,9 +61,9 @@ def pages(
     templates.policies["json.dumps_kwargs"] = {"ensure_ascii": False}
     templates.globals.update(file=files.address, modules=files.modules, push_key=push_key)
     templates.globals.update(policies={"terms": terms_url, "privacy": privacy_url})
+    templates.globals.update(languages=languages.read("language"))
     return [
-        *(_page(name, _render(templates, name, "shared"), outside) for name in NAMES),
-        *(_page(name, _render(templates, name, "shared", "console"), outside) for name in CONSOLE),
+        *(_page(name, _render(templates, name), outside) for name in (*NAMES, *CONSOLE)),
         _service_worker(files),
         files.route(),
     ]
@@ -79,16 +84,9 @@ def _page(name: str, page: str, outside: str) -> Route:
     return Route(f"/{name}", answer)
 
 
-def _render(templates: Environment, name: str, *shared: str) -> str:
-    """Render the page `name` with its texts in all its languages.
-
-    The texts come from the page's own JSON file and from the files named in `shared`.
-    """
-    own, others = _texts(name), [_texts(file) for file in shared]
-    words = {
-        language: {key: text for texts in (*others, own) for key, text in texts[language].items()}
-        for language in own
-    }
+def _render(templates: Environment, name: str) -> str:
+    """Render the page `name` with its texts in all its languages."""
+    words = texts(name)
     # The notice for browsers without JavaScript must be in the HTML, so take it out of the texts
     # that the script gets.
     alone = {language: page_words.pop("without_script") for language, page_words in words.items()}
@@ -96,10 +94,15 @@ def _render(templates: Environment, name: str, *shared: str) -> str:
     return page.render(name=name, texts=words, en=words["en"], alone=alone)
 
 
-def _texts(name: str) -> dict[str, dict[str, Any]]:
-    """Load the texts of `web/<name>.json`, keyed by language."""
-    found: dict[str, dict[str, Any]] = json.loads((FOLDER / f"{name}.json").read_text())
-    return found
+def texts(name: str) -> dict[str, dict[str, str]]:
+    """Return a page's texts by language, including those that it shares with other pages."""
+    found = languages.read("pages")
+    if name == "operate":
+        found = {"en": found["en"] | {name: _OPERATE}}
+    return {
+        code: each["shared"] | (each["console"] if name in CONSOLE else {}) | each[name]
+        for code, each in found.items()
+    }
 
 
 def _policy(page: str, outside: str) -> str:

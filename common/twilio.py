@@ -7,15 +7,8 @@ from collections.abc import Iterable
 from urllib.parse import urlsplit
 from xml.etree import ElementTree
 
-VOICES = {
-    "en": ("en-GB", "Polly.Amy"),
-    "es": ("es-ES", "Polly.Lucia"),
-    "fr": ("fr-FR", "Polly.Celine"),
-    "de": ("de-DE", "Polly.Marlene"),
-    "pt": ("pt-BR", "Polly.Camila"),
-    "hi": ("hi-IN", "Polly.Aditi"),
-}
-"""The Twilio language code and voice for each of our languages."""
+from common import languages
+
 REPEATED = "#rc=5&rp=all"
 """The suffix for callback URLs that makes Twilio retry a failed callback.
 
@@ -26,8 +19,9 @@ _PORTS = {"https": 443, "http": 80}
 
 def say(parent: ElementTree.Element, text: str, language: str, times: int = 1) -> None:
     """Add spoken text to a TwiML element."""
-    spoken, voice = VOICES.get(language, VOICES["en"])
-    how = {"language": spoken, "voice": voice, "loop": str(times)}
+    known = languages.read("language")
+    spoken = known.get(language, known["en"])
+    how = {"language": spoken["voice_locale"], "voice": spoken["voice"], "loop": str(times)}
     ElementTree.SubElement(parent, "Say", how).text = text
 
 

@@ -11,6 +11,7 @@ import httpx
 import psycopg
 import pytest
 
+from common import languages
 from tests.fixtures.twilio import TOKEN
 from tests.fixtures.webhooks import signature
 from tests.support.answers import assert_error
@@ -395,8 +396,8 @@ def test_the_page_has_its_texts_in_every_language(page, database) -> None:
     assert len(causes) == 8
     # The cause `sos` needs no text of its own, because the page's title already states it.
     assert {f"alert_{cause}" for cause in causes if cause != "sos"} <= set(texts["en"])
-    drills = ("DRILL", "SIMULACRO", "EXERCICE", "ÜBUNG", "SIMULADO", "अभ्यास")
-    assert all(words["drill"].startswith(drills) for words in texts.values())
+    for code, messages in languages.read("messages").items():
+        assert texts[code]["drill"].startswith(messages["drill"]["subject"].rstrip(": "))
 
 
 def test_the_link_shows_and_acknowledges_the_alert(client, alert: Alert) -> None:

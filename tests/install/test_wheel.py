@@ -25,7 +25,10 @@ from tests.support.postgres import RUN_FOLDER
 PIP = (sys.executable, "-m", "pip", "--isolated", "--disable-pip-version-check")
 PACKAGES = ("api/*", "common/*", "ops/*", "routing/*", "worker/*")
 CLIENT = "clients/python/saferoute_client/*"
-DATA = ("sql/*.sql", "migrations/*.sql", "web/*", "deploy/*", "docs/*.md", "requirements/*.lock")
+DATA = (
+    *("sql/*.sql", "migrations/*.sql", "languages/*", "web/*"),
+    *("deploy/*", "docs/*.md", "requirements/*.lock"),
+)
 LEFTOVERS = (
     "node_modules/left/over.py",
     "web/lint/node_modules/left/over.js",

@@ -5,9 +5,11 @@ import re
 import psycopg
 import pytest
 
+from common import languages
 from worker.channels.sms_parts import parts_of
 from worker.channels.texts import rendered, shown
 
+IS_GSM = {code: each["is_gsm"] for code, each in languages.read("language").items()}
 LINK = "https://walks.example.org/alert#" + 43 * "x"
 ALERT = {
     "from_name": "Zoë Müller-Lüdenscheid",
@@ -117,7 +119,7 @@ def test_an_sms_has_few_parts(rendered_messages) -> None:
         if channel != "sms":
             continue
         is_gsm = set(body.replace("ë", "e")) <= GSM
-        assert is_gsm == (language not in ("pt", "hi")), (name, language, set(body) - GSM)
+        assert is_gsm == IS_GSM[language], (name, language, set(body) - GSM)
         assert parts(body) <= (3 if is_gsm else 6), (name, language, body)
         if name == "alert_sos":
             assert parts(body) <= (2 if is_gsm else 5), (language, body)
@@ -131,7 +133,7 @@ def test_a_delayed_sos_states_the_delay_on_every_channel_and_its_sms_stays_short
         assert hours[channel] in body, (name, channel, language, body)
         assert ("22:40" in body) == (channel != "voice"), (name, channel, language, body)
         if channel == "sms":
-            most = 7 if language in ("pt", "hi") else 3
+            most = 3 if IS_GSM[language] else 7
             assert parts(body) <= most, (name, language, body)
 
 

@@ -16,7 +16,10 @@ from tests.support.tutorials import assert_shows, blocks, run, with_variables
 
 TUTORIAL = "add-an-endpoint"
 DATABASE = "tutorial"
-FOLDERS = ("api", "common", "ops", "sql", "migrations", "docs/reference", "tests/sql/accounts")
+FOLDERS = (
+    *("api", "common", "ops", "sql", "migrations", "languages"),
+    *("docs/reference", "tests/sql/accounts"),
+)
 EDITED_TESTS = ("tests/contract/story.py", "tests/integration/test_standby.py")
 SLOW_COMMANDS = {
     # The test starts the API itself, so replace `make up` with just its migration step.

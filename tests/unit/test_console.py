@@ -1,4 +1,4 @@
-"""The console's texts exist in every language, and its vendored libraries are unmodified."""
+"""The console's texts are defined, and its vendored libraries are unmodified."""
 
 import json
 import re
@@ -8,32 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from api.pages import CONSOLE
+from api.pages import CONSOLE, texts
 from api.web_files import FOLDER
 
-LANGUAGES = ["en", "es", "fr", "de", "pt", "hi"]
 VENDOR = FOLDER / "vendor"
-
-
-def texts(name: str) -> dict[str, dict[str, str]]:
-    found: dict[str, dict[str, str]] = json.loads((FOLDER / f"{name}.json").read_text())
-    return found
-
-
-@pytest.mark.parametrize("name", ["console", *(name for name in CONSOLE if name != "operate")])
-def test_every_language_has_the_same_texts_and_placeholders(name: str) -> None:
-    found = texts(name)
-    assert list(found) == LANGUAGES
-    names = {key: set(re.findall(r"\{\w+\}", text)) for key, text in found["en"].items()}
-    for language, words in found.items():
-        assert all(words.values()), language
-        same = {key: set(re.findall(r"\{\w+\}", text)) for key, text in words.items()}
-        assert same == names, language
 
 
 @pytest.mark.parametrize("name", CONSOLE)
 def test_every_text_that_a_page_uses_is_defined(name: str) -> None:
-    known = {key for file in ("shared", "console", name) for key in texts(file)["en"]}
+    known = set(texts(name)["en"])
     page = "".join((FOLDER / f"{file}.html").read_text() for file in (name, "console", "help"))
     named = set(re.findall(r'data-(?:t|placeholder|aria-label)="(\w+)"', page))
     scripts, seen = [f"{name}.js"], set()

@@ -4,7 +4,6 @@ open work on old phones.
 
 import asyncio
 import contextlib
-import json
 import logging
 import re
 from collections.abc import AsyncIterator
@@ -83,17 +82,6 @@ def test_an_exception_is_logged_without_its_message(caplog: pytest.LogCaptureFix
     ours = [vars(record) for record in caplog.records if record.name.startswith("saferoute")]
     assert "ValueError in _failing" in str(ours)
     assert not any(secret in str(ours) for secret in ("447700", "123456"))
-
-
-@pytest.mark.parametrize("name", ["shared", *NAMES])
-def test_a_page_has_the_same_texts_and_placeholders_in_every_language(name: str) -> None:
-    texts = json.loads((FOLDER / f"{name}.json").read_text())
-    assert list(texts) == ["en", "es", "fr", "de", "pt", "hi"]
-    told = {key: set(re.findall(r"\{\w+\}", text)) for key, text in texts["en"].items()}
-    for language, words in texts.items():
-        assert all(words.values()), language
-        found = {key: set(re.findall(r"\{\w+\}", text)) for key, text in words.items()}
-        assert found == told, language
 
 
 @pytest.mark.parametrize("name", ["shared", *NAMES])

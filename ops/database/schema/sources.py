@@ -3,7 +3,7 @@
 The order is: the files of `sql/schema` numbered up to 899, `sql/partitions`, `sql/functions`, and
 then the files of `sql/schema` numbered from 900 (views, triggers and policies, which refer to
 functions). Only the number orders the files of `sql/schema`, whichever topic's folder they are in.
-Every file is idempotent.
+The texts of `languages/` are stored after the functions. Every file is idempotent.
 """
 
 import hashlib
@@ -17,7 +17,7 @@ import psycopg
 from psycopg import sql
 
 from common.places import FILES
-from ops.database.schema import migrations, queues
+from ops.database.schema import language_rows, migrations, queues
 from ops.database.schema.migrations import Migration
 from ops.database.schema.statements import all_made
 from ops.shared.errors import OperatorError
@@ -85,13 +85,27 @@ class Source:
         return int(name.partition("_")[0]) if self.name.startswith("schema/") else None
 
 
+class _LanguageSource(Source):
+    """A file of `languages/`, as the SQL that stores its texts."""
+
+    @cached_property
+    def name(self) -> str:
+        return f"../{self.path.relative_to(SQL.parent).as_posix()}"
+
+    @cached_property
+    def text(self) -> str:
+        return language_rows.scripts(self.path.parents[1])[self.path]
+
+
 def files() -> list[Source]:
     """Return the files of `sql/` in install order."""
     schema = sorted(map(Source, SQL.glob("schema/**/*.sql")), key=lambda source: source.path.name)
     others = [*sorted((SQL / "partitions").glob("*.sql")), *sorted(SQL.glob("functions/**/*.sql"))]
+    languages = SQL.with_name("languages")
     return [
         *(source for source in schema if not source.is_last),
         *(Source(path) for path in others),
+        *map(_LanguageSource, language_rows.scripts(languages) if languages.exists() else ()),
         *(source for source in schema if source.is_last),
     ]
 

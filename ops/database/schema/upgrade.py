@@ -169,7 +169,7 @@ def due(state: State, phase: str | None) -> list[Step]:
         steps[migration.phase].append(step)
     if state.outdated:
         act = partial(installed.run, changed=state.outdated)
-        names = [f"sql/{source.name}" for source in state.outdated]
+        names = [f"sql/{source.name}".removeprefix("sql/../") for source in state.outdated]
         steps["pre"].append(Step(_files_label(names), act, names, joins=True))
     if state.obsolete:
         act = partial(installed.drop, obsolete=state.obsolete)

@@ -174,13 +174,14 @@ class Profile:
         return list(environment.read(self.folder / "saferoute.env"))
 
     def code_digest(self, package: str) -> str:
-        """Return a hash of a package's code, the `common` package, the lock file and the settings.
+        """Return a hash of a package's code, `common`, the languages, the lock file and settings.
 
         If the hash has changed since the package's processes started, they need a restart.
         """
         sources = sorted(
             path for name in (package, "common") for path in REPOSITORY.glob(f"{name}/**/*.py")
         )
+        sources += sorted(FILES.glob("languages/*/*.toml"))
         others = [FILES / "requirements" / "runtime.lock", self.folder / "saferoute.env"]
         return _digest(*(path.read_bytes() for path in [*sources, *others] if path.exists()))
 

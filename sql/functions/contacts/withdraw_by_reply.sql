@@ -4,8 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_word text := lower(btrim(p_text, E' \t\r\n.!"'''));
-    v_withdraws boolean := v_word ~
-        '^(stop|stopall|unsubscribe|optout|revoke|quit|stopp|abmelden|baja|alto|parar|sair|arret|arrêt|बंद|रोकें)$';
+    v_withdraws boolean := exists (select from core.opt_out_words as w where w.word = v_word);
     -- When a person sends one of these words, Twilio blocks further SMS from our number to them. It does so only if our
     -- number is an ordinary phone number, not a short code.
     v_blocks boolean := v_word ~ '^(stop|stopall|unsubscribe|cancel|end|quit|revoke|optout)$' and p_sender like '+%';

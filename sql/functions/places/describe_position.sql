@@ -6,15 +6,12 @@ set plan_cache_mode = 'force_generic_plan'
 set jit = 'off'
 as $$
 declare
-    -- The wording for "A near B" and for "near A".
-    v_wording constant text[] := case p_language
-        when 'es' then array['%s cerca de %s', 'cerca de %s']
-        when 'fr' then array['%s près de %s', 'près de %s']
-        when 'de' then array['%s nahe %s', 'nahe %s']
-        when 'pt' then array['%s perto de %s', 'perto de %s']
-        when 'hi' then array['%s, %s के पास', '%s के पास']
-        else array['%s near %s', 'near %s']
-    end;
+    -- The last value of a key wins, so English is the fallback.
+    v_wording constant jsonb := (
+        select jsonb_object_agg(p.phrase, p.words order by p.language <> 'en')
+        from core.place_phrases as p
+        where p.language in (p_language, 'en')
+    );
     v_facts constant record := core.city_facts(p_city);
     v_on_map geometry;
     v_street text;
@@ -43,13 +40,13 @@ begin
 
     v_short := core.short_street_name(v_street);
     v_words := case
-        when v_park is not null and v_street is not null then format(v_wording[1], v_park, v_short)
+        when v_park is not null and v_street is not null then format(v_wording ->> 'a near b', v_park, v_short)
         when v_park is not null then v_park
         when v_street is null then nullif(v_area, v_town)
-        when v_distance_m > 30 or p_precision = 'street' then format(v_wording[2], v_short)
+        when v_distance_m > 30 or p_precision = 'street' then format(v_wording ->> 'near a', v_short)
         when v_cross_street is null then v_short
         -- Name the quadrant only once: "Monroe Street NW near 13th Street".
-        else format(v_wording[1], v_short, regexp_replace(
+        else format(v_wording ->> 'a near b', v_short, regexp_replace(
             core.short_street_name(v_cross_street), coalesce(substring(v_short from ' [NS][EW]$'), '') || '$', ''))
     end;
     return json_build_object(

@@ -10,9 +10,20 @@ create table if not exists core.guidance_phrases (
     primary key (language, phrase)
 );
 comment on table core.guidance_phrases is 'The words of turn-by-turn instructions in each language.';
-comment on column core.guidance_phrases.phrase is 'The key of the phrase. sql/schema/guidance/200_guidance_phrases.sql lists the arguments of each phrase.';
+comment on column core.guidance_phrases.phrase is 'The key of the phrase. languages/en/guidance.toml lists the arguments of each phrase.';
 comment on column core.guidance_phrases.words is 'A template for format(), capitalised as in the middle of a sentence.';
 grant select on core.guidance_phrases to saferoute_api;
+
+create table if not exists core.place_phrases (
+    language text not null,
+    phrase text not null,
+    words text not null,
+    primary key (language, phrase)
+);
+comment on table core.place_phrases is 'The words that describe a position in each language.';
+comment on column core.place_phrases.phrase is 'The key of the phrase: "a near b" or "near a".';
+comment on column core.place_phrases.words is 'A template for format().';
+grant select on core.place_phrases to saferoute_api, saferoute_tasks;
 
 do $$
 begin

@@ -21,24 +21,3 @@ comment on table core.reply_requests is 'The phrases of core.message_templates t
 comment on column core.reply_requests.request is 'The phrase, exactly as the templates have it.';
 comment on column core.reply_requests.one_way is 'What replaces it if a reply cannot arrive.';
 grant select on core.reply_requests to saferoute_tasks;
-
-insert into core.reply_requests (request, one_way) values
-('Reply OK if you will help.', 'To help, open the link.'),
-('Responde OK si ayudas.', 'Ayuda con el enlace.'),
-('Répondez OK si vous allez aider.', 'Pour aider, ouvrez le lien.'),
-('Antworten Sie OK, wenn Sie helfen.', 'Zum Helfen öffnen Sie den Link.'),
-('Responda OK se for ajudar.', 'Para ajudar, abra o link.'),
-('मदद करेंगे तो OK लिखें।', 'मदद के लिए लिंक खोलें।'),
-('Reply OK or open {link}', 'Check in here: {link}'),
-('Responde OK o abre {link}', 'Confirma en {link}'),
-('Répondez OK ou ouvrez {link}', 'Confirmez ici : {link}'),
-('Antworten Sie OK oder öffnen Sie {link}', 'Hier melden Sie sich: {link}'),
-('Responda OK ou abra {link}', 'Confirme aqui: {link}'),
-('OK लिखें या खोलें: {link}', 'यहाँ ख़बर दें: {link}'),
-(' Reply STOP to opt out.', ''),
-(' Baja: responde STOP.', ''),
-(' Pour refuser, répondez STOP.', ''),
-(' Abmelden: Antworten Sie STOP.', ''),
-(' Para sair, envie STOP.', ''),
-(' रोकने के लिए STOP लिखें।', '')
-on conflict do nothing;

@@ -56,7 +56,8 @@ from unnest('{en,es,fr,de,pt,hi}'::text[]) as l (l);
 select is_empty(
     $$select phrase from core.analysis_phrases
       group by phrase
-      having count(*) <> 6 or count(distinct array(select m[1] from regexp_matches(words, '\{\w+\}', 'g') as m order by 1)) > 1$$,
+      having count(*) <> (select count(distinct language) from core.consent_wordings)
+        or count(distinct array(select m[1] from regexp_matches(words, '\{\w+\}', 'g') as m order by 1)) > 1$$,
     'every phrase exists in every language, with the same placeholders'
 );
 

@@ -1,0 +1,123 @@
+"""Turns the files of `languages/` into the SQL that stores their texts in the database."""
+
+import re
+from collections.abc import Iterable, Iterator
+from functools import cache
+from pathlib import Path
+
+from psycopg import sql
+
+from common.languages import LanguageError, Texts, read
+from ops.database.schema import reply_conflicts
+from ops.shared.errors import OperatorError
+
+_REPLACE = "(language, phrase) do update set words = excluded.words"
+_FINAL_LINK = re.compile(r" ?: \{link\}$")
+_Template = tuple[str, str, str | None, str]
+"""A message's name, channel, subject and body."""
+
+
+@cache
+def scripts(folder: Path) -> dict[Path, str]:
+    """Return the SQL for each file that the database needs. Raise OperatorError for a mistake."""
+    writers = {
+        "messages": _messages,
+        "replies": _replies,
+        "guidance": _guidance,
+        "analyses": _analyses,
+    }
+    try:
+        # The database needs neither file, but the API would not start with a mistake in them.
+        read("language", folder)
+        read("pages", folder)
+        reply_conflicts.check(read("replies", folder))
+        return {
+            folder / code / f"{name}.toml": "".join(write(code, texts))
+            for name, write in writers.items()
+            for code, texts in read(name, folder).items()
+        }
+    except LanguageError as error:
+        raise OperatorError(str(error)) from error
+
+
+def _insert(table: str, rows: Iterable[Iterable[object]], conflict: str = "do nothing") -> str:
+    """Return an INSERT. By default it keeps existing rows, which an operator may have edited."""
+    values = ",\n".join(f"({', '.join(map(sql.quote, row))})" for row in rows)
+    return values and f"insert into core.{table} values\n{values}\non conflict {conflict};\n"
+
+
+def _phrases(table: str, code: str, texts: Texts) -> str:
+    rows = ((code, *each) for each in texts.items())
+    return _insert(f"{table} (language, phrase, words)", rows, _REPLACE)
+
+
+def _guidance(code: str, texts: Texts) -> Iterator[str]:
+    yield _phrases("guidance_phrases", code, texts["instructions"])
+    yield _phrases("place_phrases", code, texts["places"])
+
+
+def _analyses(code: str, texts: Texts) -> Iterator[str]:
+    yield _phrases("analysis_phrases", code, texts)
+
+
+def _replies(code: str, texts: Texts) -> Iterator[str]:
+    rows = [(code, *each) for each in reply_conflicts.phrases(texts) if each[0] != "stop"]
+    yield _insert("reply_phrases (language, meaning, sender, phrase)", rows)
+    yield _insert("opt_out_words (language, word)", ((code, w.lower()) for w in texts["stop"]))
+
+
+def _messages(code: str, texts: Texts) -> Iterator[str]:
+    templates = [*_alert_templates(texts), *_other_templates(texts)]
+    for key, each in texts["one_way"].items():
+        if not any(each["request"] in body for _, via, _, body in templates if via == "sms"):
+            raise LanguageError(
+                f"languages/{code}/messages.toml: no SMS contains one_way.{key}.request. "
+                "Write it exactly as in the SMS that asks for this reply."
+            )
+    yield _insert(
+        "message_templates (language, template, channel, subject, body)",
+        ((code, *each) for each in templates),
+    )
+    yield _insert(
+        "reply_requests (request, one_way)",
+        ((each["request"], each["replacement"]) for each in texts["one_way"].values()),
+    )
+    yield _insert(
+        "consent_wordings (language, version, statement)",
+        ((code, *each) for each in texts["consent"].items()),
+    )
+
+
+def _alert_templates(texts: Texts) -> Iterator[_Template]:
+    """Yield each event's sentence in the frame of each channel, for a real alert and a drill."""
+    drill = texts["drill"]
+    for group, sentences in texts["alerts"].items():
+        for name, sentence in sentences.items():
+            for channel, frame in texts["frames"][group].items():
+                subject = frame.get("subject", "").replace("{what}", sentence) or None
+                body = frame["body"].replace("{what}", sentence)
+                for key in ("notice", "long_notice"):
+                    body = body.replace(f"{{{key}}}", texts[key])
+                yield name, channel, subject, body
+                subject = subject and drill["subject"] + subject
+                yield f"drill_{name}", channel, subject, drill["body"] + body
+
+
+def _other_templates(texts: Texts) -> Iterator[_Template]:
+    for name, each in texts["general"].items():
+        for channel, subject in (("sms", None), ("email", each["subject"])):
+            yield name, channel, subject, each["body"].replace("{terms}", texts["terms"][channel])
+    for group, sentences in texts["access"].items():
+        for name, sentence in sentences.items():
+            body = f"{sentence} {texts['advice'][group]}"
+            yield name, "sms", None, f"Safe Route: {body}"
+            yield name, "email", f"Safe Route: {sentence.partition(texts['full_stop'])[0]}", body
+            if name.startswith("code"):
+                yield name, "web_push", "Safe Route", body
+    for name, sentence in texts["walker"].items():
+        body = f"{sentence} {texts['notice']}"
+        yield name, "sms", None, f"Safe Route: {body}"
+        yield name, "email", f"Safe Route: {_FINAL_LINK.sub('', sentence)}", body
+        yield name, "web_push", "Safe Route", f"{_FINAL_LINK.sub('.', sentence)} {texts['notice']}"
+    for name, body in texts["messengers"].items():
+        yield name, "web_push", "Safe Route", body

@@ -1,0 +1,96 @@
+"""Checks that no language's reply phrases can hide a call for help in any language.
+
+`core.reply_meaning` applies the phrases of all languages at once, and tests for a yes first.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+from unicodedata import normalize
+
+from common.languages import LanguageError, Texts
+
+_IGNORED = re.compile(
+    r"[\u0300-\u036f'`\u2018\u2019\u02bc\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufe0f\ufeff"
+    r"\U0001f3fb-\U0001f3ff]"
+)
+_SYMBOL = re.compile(r"[?\u00bf\u2600-\u27bf\U0001f000-\U0001faff]")
+_SEPARATORS = re.compile(r'[\s.,!"\u00a1\u0964\u2013\u2014\u201c\u201d:;()*/_~#-]+')
+
+
+class _Phrase(NamedTuple):
+    words: str
+    meaning: str
+    sender: str
+    language: str
+    text: str
+
+    def __str__(self) -> str:
+        key = f"{self.meaning}.{self.sender}".rstrip(".")
+        return f'"{self.text}" ({key} in languages/{self.language}/replies.toml)'
+
+
+def phrases(texts: Texts) -> Iterator[tuple[str, str, str]]:
+    """Yield the meaning, sender and text of each phrase of a `replies.toml`."""
+    for meaning, senders in (texts | {"stop": {"": texts["stop"]}}).items():
+        yield from ((meaning, sender, text) for sender in senders for text in senders[sender])
+
+
+def words(text: str) -> str:
+    """Normalise a text as `core.reply_meaning` does when it looks for a call for help."""
+    text = re.sub(r"([a-z])\1+", r"\1", _IGNORED.sub("", normalize("NFKD", text).lower()))
+    return _SEPARATORS.sub(" ", _SYMBOL.sub(r" \g<0> ", text) + " ").lstrip()
+
+
+def check(languages: dict[str, Texts]) -> None:
+    """Raise LanguageError if a call for help, or a yes, could be taken for something else."""
+    every = [
+        _Phrase(words(text), meaning, sender, code, text)
+        for code, texts in languages.items()
+        for meaning, sender, text in phrases(texts)
+    ]
+    if empty := next((each for each in every if not each.words), None):
+        raise LanguageError(f"The reply {empty} has no words. Remove it.")
+    for phrase, others in _conflicts(every):
+        if others:
+            raise LanguageError(
+                f"The reply {phrase} could be mistaken for {' followed by '.join(map(str, others))}"
+                ". Remove or lengthen the phrase that you added."
+            )
+
+
+def _conflicts(every: list[_Phrase]) -> Iterator[tuple[_Phrase, list[_Phrase]]]:
+    """Yield phrases, each with the other phrases that would hide it, if there are any."""
+    harmless = [each for each in every if each.meaning == "harmless"]
+    stops = {each.words: [each] for each in every if each.meaning == "stop"}
+    others = {each.words: [each] for each in every if each.meaning != "help"}
+    calm = {}
+    for each in every:
+        if each.meaning in ("yes", "filler") and each.sender != "contact":
+            text = f" {each.words}"
+            for exception in harmless:  # For example, "I don't need help".
+                if exception.language == each.language:
+                    text = text.replace(f" {exception.words}", " . ")
+            calm[text[1:]] = each
+    endings = {text[at.start() :]: calm[text] for text in calm for at in re.finditer(r"\S+", text)}
+    for each in every:
+        if each.meaning == "yes":
+            yield each, stops.get(each.words, [])
+        elif each.meaning == "help":
+            yield each, others.get(each.words, [])
+            yield each, [other for other in harmless if f" {other.words}" in f" {each.words}"][:1]
+            yield each, [calm[text] for text in calm if f" {each.words}" in f" {text}"][:1]
+            yield each, _spelling(each.words, endings, calm)
+
+
+def _spelling(wanted: str, first: dict[str, _Phrase], then: dict[str, _Phrase]) -> list[_Phrase]:
+    """Return one phrase of `first` and any number of `then` that together spell `wanted`.
+
+    The last phrase must end with it: "ça va, pas de problème" does not say "ça va pas".
+    """
+    for text, phrase in first.items():
+        if text == wanted:
+            return [phrase]
+        if wanted.startswith(text) and (rest := _spelling(wanted[len(text) :], then, then)):
+            return [phrase, *rest]
+    return []
