@@ -29,4 +29,3 @@ $$;
 
 comment on function core.abandon_repartition(bigint) is
 'Cancels a repartition whose new leaf partitions have not been swapped in yet. No data is lost, because the old leaf partitions were never detached.';
-revoke all on function core.abandon_repartition(bigint) from public;

@@ -20,4 +20,3 @@ $$;
 
 comment on function core.absent_periods(regclass) is
 'Returns the start times of the time partitions whose rows are wholly or partly missing from a partitioned table, because those partitions are detached or exist only in an archive.';
-revoke all on function core.absent_periods(regclass) from public;

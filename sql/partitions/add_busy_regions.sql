@@ -38,4 +38,3 @@ $$;
 
 comment on function core.add_busy_regions(text[], bigint[]) is
 'Takes geohash cells with their row counts, and adds regions to core.regions until fewer than 1,000 of those rows lie outside all regions. Each new region is labelled with the nearest city. Returns the number of regions added.';
-revoke all on function core.add_busy_regions(text[], bigint[]) from public;

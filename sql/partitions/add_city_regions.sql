@@ -24,4 +24,3 @@ $$;
 
 comment on function core.add_city_regions(integer) is
 'Adds the four-character geohashes that cover a city''s walkable bounds to core.regions, and returns the number of new regions. Existing rows stay in the default partitions until `saferoute partitions regions fill` moves them.';
-revoke all on function core.add_city_regions(integer) from public;

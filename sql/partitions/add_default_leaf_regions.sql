@@ -24,4 +24,3 @@ $$;
 
 comment on function core.add_default_leaf_regions(regclass) is
 'Finds the rows in a table''s default partitions that belong to no region, and adds regions for them with core.add_busy_regions. core.fill_plan then includes those rows. Returns the number of regions added.';
-revoke all on function core.add_default_leaf_regions(regclass) from public;

@@ -51,4 +51,3 @@ $$;
 
 comment on function core.add_leaf(regclass, text) is
 'Adds a leaf partition to the time partition p_period, for the geohash cells that begin with p_prefix, and moves their rows out of the default partition. Returns the number of rows moved. Does nothing if a leaf partition already covers these cells. It blocks readers and writers of the time partition until the transaction ends, so use it only for time partitions that are not in use yet. For the others, run `saferoute partitions regions fill`.';
-revoke all on function core.add_leaf(regclass, text) from public;

@@ -54,4 +54,3 @@ $$;
 
 comment on function core.adopt_period(regclass, regclass) is
 'Replaces a time partition that has no subpartitions with a time partition that is subpartitioned by region, and returns the new time partition. The old table, with all its rows, becomes the default partition of the new table. Call core.prepare_adoption first. This function takes an ACCESS EXCLUSIVE lock on the parent table for milliseconds, so call it with a short lock_timeout.';
-revoke all on function core.adopt_period(regclass, regclass) from public;

@@ -23,4 +23,3 @@ $$;
 
 comment on function core.attach_period(regclass, timestamptz, regclass) is
 'Attaches a standalone table to its parent table as the time partition that begins at p_lower, and gives it the standard name for that time. The table comes from core.build_period or was detached earlier.';
-revoke all on function core.attach_period(regclass, timestamptz, regclass) from public;

@@ -76,4 +76,3 @@ $$;
 
 comment on function core.begin_repartition(regclass, regclass[], text[]) is
 'Starts replacing some leaf partitions of a time partition with one new leaf partition per geohash prefix. If the default partition is among the old partitions, it gets a replacement too. The function creates the new partitions empty and unattached, and starts logging changes to the old partitions. Returns the id of the repartition.';
-revoke all on function core.begin_repartition(regclass, regclass[], text[]) from public;

@@ -61,4 +61,3 @@ $$;
 
 comment on function core.bring_back(bigint, regclass, interval, boolean) is
 'Restores the rows of an archive, already loaded into p_table, into their partitioned table or, if p_is_beside is true, into a separate table. It drops the rows of users who were erased after the archive was written. When restoring into the partitioned table, it also drops crimes that the publisher has since corrected. If the target table exists, only its missing rows are added. Returns the numbers of rows that were erased, superseded, already present and restored, and the table that holds the restored rows.';
-revoke all on function core.bring_back(bigint, regclass, interval, boolean) from public;

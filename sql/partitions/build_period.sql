@@ -36,4 +36,3 @@ $$;
 
 comment on function core.build_period(regclass, timestamptz, text, text[]) is
 'Creates and returns an unattached table with the structure of a time partition. It has a default partition and one leaf partition per geohash prefix. core.attach_period then attaches it to its parent table.';
-revoke all on function core.build_period(regclass, timestamptz, text, text[]) from public;

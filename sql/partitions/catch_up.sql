@@ -46,4 +46,3 @@ $$;
 
 comment on function core.catch_up(bigint, integer, boolean) is
 'Applies up to p_limit logged changes from the old leaf partitions of a repartition to the new partitions. Returns the number of log entries processed. If p_alone is true, it blocks writers of the old partitions until the transaction ends.';
-revoke all on function core.catch_up(bigint, integer, boolean) from public;

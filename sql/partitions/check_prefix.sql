@@ -17,4 +17,3 @@ $$;
 
 comment on function core.check_prefix(text, integer) is
 'Raises an error unless p_prefix is a geohash prefix of at most p_longest characters.';
-revoke all on function core.check_prefix(text, integer) from public;

@@ -12,4 +12,3 @@ $$;
 
 comment on function core.checked_leaves() is
 'Returns the leaf partitions that still have the check constraint repartition_bounds. A repartition adds that constraint so that ATTACH need not scan the partition.';
-revoke all on function core.checked_leaves() from public;

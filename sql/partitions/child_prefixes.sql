@@ -7,4 +7,3 @@ from unnest(string_to_array('0123456789bcdefghjkmnpqrstuvwxyz', null)) as c
 $$;
 
 comment on function core.child_prefixes(text) is 'Returns the 32 geohash prefixes that extend p_prefix by one character.';
-revoke all on function core.child_prefixes(text) from public;

@@ -55,4 +55,3 @@ $$;
 
 comment on function core.copy_into_leaf(bigint, regclass) is
 'Fills a new leaf partition of a repartition with its rows from the old partitions, and then adds the keys and indexes of its time partition. Returns the number of rows copied. Changes made since the repartition began are in its log table, and core.catch_up applies them.';
-revoke all on function core.copy_into_leaf(bigint, regclass) from public;

@@ -31,4 +31,3 @@ $$;
 
 comment on function core.drop_archived(bigint, regclass) is
 'Drops a detached time partition if its rows are exactly those of the given archive. If they differ, it drops nothing and returns false.';
-revoke all on function core.drop_archived(bigint, regclass) from public;

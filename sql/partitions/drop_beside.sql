@@ -15,4 +15,3 @@ $$;
 
 comment on function core.drop_beside(regclass) is
 'Drops a standalone table into which an archive was restored, unless a row of core.partition_archives still refers to that table. Returns true if the table is gone, and false if it is still referred to or p_table is null.';
-revoke all on function core.drop_beside(regclass) from public;

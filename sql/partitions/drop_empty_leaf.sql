@@ -19,4 +19,3 @@ $$;
 
 comment on function core.drop_empty_leaf(regclass, regclass) is
 'Drops a leaf partition of a time partition if it is empty, and returns whether it was dropped. Readers and writers of the time partition wait until the transaction ends.';
-revoke all on function core.drop_empty_leaf(regclass, regclass) from public;

@@ -16,4 +16,3 @@ $$;
 
 comment on function core.drop_foreign_keys(regclass) is
 'Drops the foreign keys that DETACH has copied onto a detached time partition. This locks the referenced tables against readers, so it runs as a short step of its own. If the keys remained, dropping or reattaching the partition would take the same lock, and hold it until the end of a longer transaction.';
-revoke all on function core.drop_foreign_keys(regclass) from public;

@@ -7,4 +7,3 @@ $$;
 
 comment on function core.ensure_partitions() is
 'Runs core.premake for every partitioned table that we manage, and returns the number of time partitions created. Run it at least daily.';
-revoke all on function core.ensure_partitions() from public;

@@ -32,4 +32,3 @@ $$;
 
 comment on function core.fill_plan() is
 'Returns the time partitions whose default partition holds rows that belong to a region. Each comes with the regions that need their own leaf partition in it.';
-revoke all on function core.fill_plan() from public;

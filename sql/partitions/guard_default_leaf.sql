@@ -25,4 +25,3 @@ $$;
 
 comment on function core.guard_default_leaf(bigint) is
 'Adds a NOT VALID check constraint to the default partition, stating that it has no rows that belong in the new leaf partitions of a repartition. Once the constraint is validated, the new partitions can be attached without scanning the default partition. Returns the default partition. If the default partition is empty or is itself being replaced, adds no constraint and returns null.';
-revoke all on function core.guard_default_leaf(bigint) from public;

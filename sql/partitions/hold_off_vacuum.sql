@@ -14,4 +14,3 @@ $$;
 
 comment on function core.hold_off_vacuum(regclass[]) is
 'Takes a weak lock that keeps VACUUM and ANALYZE off these leaf partitions until the transaction ends. Call it before taking a strong lock on them. A running autovacuum cancels itself only after a lock request has waited for deadlock_timeout. If a strong lock waited that long, other queries would queue behind it. They do not queue behind the weak lock, so it can wait harmlessly.';
-revoke all on function core.hold_off_vacuum(regclass[]) from public;

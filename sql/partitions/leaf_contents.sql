@@ -26,4 +26,3 @@ $$;
 
 comment on function core.leaf_contents(regclass) is
 'Returns the row count and a checksum of every leaf partition of a table, or of the table itself if it is not partitioned. The checksum is a sum of row hashes, so it detects changed content regardless of row order.';
-revoke all on function core.leaf_contents(regclass) from public;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.leaves(regclass) is
 'Returns the leaf partitions of a time partition, each with its geohash range [lower_cell, upper_cell). The default partition comes last, and both its bounds are null.';
-revoke all on function core.leaves(regclass) from public;
 grant execute on function core.leaves(regclass) to operator;

@@ -15,4 +15,3 @@ $$;
 
 comment on function core.logical_key(regclass) is
 'Returns the columns that identify a row of a partitioned table. These are the logical_key that is configured for the table or, if none is configured, its primary key.';
-revoke all on function core.logical_key(regclass) from public;

@@ -29,4 +29,3 @@ $$;
 
 comment on function core.make_period(regclass, timestamptz, text[]) is
 'Returns the time partition of p_parent that contains p_at. If it is missing, it is created with a default partition, under the name that pg_partman would use. In both cases it gets a leaf partition for each geohash prefix.';
-revoke all on function core.make_period(regclass, timestamptz, text[]) from public;

@@ -25,4 +25,3 @@ $$;
 
 comment on function core.merge_plan(text) is
 'Returns the work needed to merge the child prefixes of this geohash prefix into one region. There is one row for each time partition that has leaf partitions for those children, with the leaf partitions that the merged partition would replace.';
-revoke all on function core.merge_plan(text) from public;

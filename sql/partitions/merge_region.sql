@@ -38,4 +38,3 @@ $$;
 
 comment on function core.merge_region(text) is
 'Replaces the children of a geohash prefix with the prefix itself in core.regions, and returns true. Returns false if an earlier call has already done so but some leaf partitions have yet to be merged.';
-revoke all on function core.merge_region(text) from public;

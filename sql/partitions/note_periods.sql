@@ -18,4 +18,3 @@ $$;
 
 comment on function core.note_periods(regclass) is
 'Updates core.known_periods. It records every attached time partition, even if another tool created it, and removes the entries of dropped tables.';
-revoke all on function core.note_periods(regclass) from public;

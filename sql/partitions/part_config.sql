@@ -11,5 +11,4 @@ $$;
 
 comment on function ops.part_config() is
 'Returns pg_partman''s premake and retention settings for our partitioned tables. Views must use this function instead of reading pg_partman''s configuration table. The upgrade from pg_partman 4.7 to 5 drops that table, and would fail if a view depended on it.';
-revoke all on function ops.part_config() from public;
 grant execute on function ops.part_config() to operator;

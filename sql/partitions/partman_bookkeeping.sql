@@ -34,4 +34,3 @@ $$;
 
 comment on function core.partman_bookkeeping(regclass) is
 'Runs pg_partman''s maintenance (4.7 or 5.x) for a partitioned table. By then core.premake has created the new time partitions and the expired partitions have been retired, so pg_partman has nothing to create or detach. Raises an error if an expired time partition is still attached.';
-revoke all on function core.partman_bookkeeping(regclass) from public;

@@ -7,4 +7,3 @@ $$;
 
 comment on function core.period_name(regclass, timestamptz) is
 'Returns the table name, without schema, that pg_partman uses for the time partition that begins at p_lower.';
-revoke all on function core.period_name(regclass, timestamptz) from public;

@@ -16,4 +16,3 @@ $$;
 
 comment on function core.period_suffix(regclass, timestamptz) is
 'Returns the suffix that pg_partman appends to a parent table''s name for the time partition that begins at p_lower. Versions 4.7 and 5.x use different patterns, and a table keeps its pattern after an upgrade. The function therefore uses the pattern that is registered for the table or, if the table is not registered, the pattern of the installed version.';
-revoke all on function core.period_suffix(regclass, timestamptz) from public;

@@ -7,5 +7,4 @@ $$;
 
 comment on function core.period_times(regclass) is
 'Returns the time ranges for which a partitioned table currently accepts rows. These are the ranges of its attached time partitions.';
-revoke all on function core.period_times(regclass) from public;
 grant execute on function core.period_times(regclass) to saferoute_api, saferoute_ingest;

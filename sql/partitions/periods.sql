@@ -16,5 +16,4 @@ $$;
 
 comment on function core.periods(regclass) is
 'Returns the attached time partitions (periods) of a table with their bounds (UTC, upper bound exclusive). The bounds come from the system catalogue, never from table names.';
-revoke all on function core.periods(regclass) from public;
 grant execute on function core.periods(regclass) to saferoute_api, saferoute_ingest;

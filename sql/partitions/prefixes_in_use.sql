@@ -19,4 +19,3 @@ $$;
 
 comment on function core.prefixes_in_use(regclass) is
 'Returns the regions that get their own leaf partition in a new time partition of a table. These are the regions with rows in the last seven time partitions. A leaf partition for every region in every time partition would create too many tables.';
-revoke all on function core.prefixes_in_use(regclass) from public;

@@ -61,4 +61,3 @@ $$;
 
 comment on function core.premake(regclass) is
 'Creates the missing time partitions of a table, and returns how many it created. It covers the current partition, as many past ones as core.partition_sets.keep_behind says, and as many future ones as pg_partman''s part_config.premake says. It skips partitions older than part_config.retention. It also updates core.known_periods.';
-revoke all on function core.premake(regclass) from public;

@@ -29,4 +29,3 @@ $$;
 
 comment on function core.prepare_adoption(regclass, regclass) is
 'Prepares a time partition that has no subpartitions for core.adopt_period. It renames the table to the name that it will have as a default partition, and adds a NOT VALID check constraint on its time bounds. Once validated, that constraint spares core.adopt_period a table scan while it holds its lock.';
-revoke all on function core.prepare_adoption(regclass, regclass) from public;

@@ -46,4 +46,3 @@ $$;
 
 comment on function core.realign_periods(regclass) is
 'Replaces time partitions that have no subpartitions and whose bounds are not whole UTC days or months, and moves their rows into correct partitions. pg_partman creates such partitions when it runs in another time zone. Returns the number of partitions replaced. The parent table is locked while the rows are moved.';
-revoke all on function core.realign_periods(regclass) from public;

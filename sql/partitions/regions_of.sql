@@ -8,4 +8,3 @@ where exists (select from unnest(p_cells) as u (cell) where starts_with(u.cell, 
 $$;
 
 comment on function core.regions_of(text[]) is 'Returns the prefixes in core.regions that contain any of these cells.';
-revoke all on function core.regions_of(text[]) from public;

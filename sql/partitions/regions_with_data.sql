@@ -25,4 +25,3 @@ $$;
 
 comment on function core.regions_with_data(regclass, timestamptz, timestamptz) is
 'Returns the geohash prefixes in core.regions for which a partitioned table has rows in [p_since, p_until).';
-revoke all on function core.regions_with_data(regclass, timestamptz, timestamptz) from public;

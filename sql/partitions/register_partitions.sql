@@ -45,4 +45,3 @@ $$;
 
 comment on function core.register_partitions(regclass) is
 'Registers a partitioned table with pg_partman 4.7 or 5.x. Call it after core.ensure_partitions has created the time partitions. Returns false if the table is already registered.';
-revoke all on function core.register_partitions(regclass) from public;

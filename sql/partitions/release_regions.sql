@@ -23,4 +23,3 @@ $$;
 
 comment on function core.release_regions(text) is
 'Relabels regions after the city named p_label was removed or its bounds changed. Each region with that label gets the name of a city that overlaps it. Returns the prefixes of the regions that no city overlaps.';
-revoke all on function core.release_regions(text) from public;

@@ -34,4 +34,3 @@ $$;
 
 comment on function core.rename_period(regclass, text) is
 'Renames a time partition, together with its leaf partitions and indexes whose names begin with the old name.';
-revoke all on function core.rename_period(regclass, text) from public;

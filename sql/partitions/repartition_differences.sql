@@ -26,4 +26,3 @@ $$;
 
 comment on function core.repartition_differences(bigint) is
 'Counts the rows that differ between the old and the new leaf partitions of a repartition, ignoring differences that a pending log entry explains. The partitions may be swapped only if the result is 0.';
-revoke all on function core.repartition_differences(bigint) from public;

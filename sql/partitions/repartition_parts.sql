@@ -34,4 +34,3 @@ $$;
 
 comment on function core.repartition_parts(bigint) is
 'Returns the SQL fragments from which a repartition''s statements are built. They are the time partition, the staging table that holds the new leaf partitions until the swap, the log table, the old leaf partitions as a subquery, the column list, the primary key, and a join condition that compares the keys of the aliases t and l.';
-revoke all on function core.repartition_parts(bigint) from public;

@@ -24,5 +24,4 @@ $$;
 
 comment on function ops.rows_in_default_leaves(regclass) is
 'Counts the rows in the default partitions of a partitioned table, up to 1,000 per partition. It returns only a count, so operators can call it without the privilege to read positions.';
-revoke all on function ops.rows_in_default_leaves(regclass) from public;
 grant execute on function ops.rows_in_default_leaves(regclass) to operator;

@@ -13,4 +13,3 @@ $$;
 
 comment on function core.sample_lightly(regclass) is
 'Makes ANALYZE sample 3,000 rows of a leaf partition instead of 30,000, which takes 16 ms instead of 180. All regions grow at the same pace, so autovacuum analyses their leaves in one burst. This blocks neither reads nor writes.';
-revoke all on function core.sample_lightly(regclass) from public;

@@ -13,4 +13,3 @@ $$;
 
 comment on function core.split_plan(text) is
 'Returns the time partitions that have a leaf partition for this geohash prefix. Each comes with that leaf partition and the 32 child prefixes that would replace it.';
-revoke all on function core.split_plan(text) from public;

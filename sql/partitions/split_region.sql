@@ -21,4 +21,3 @@ $$;
 
 comment on function core.split_region(text) is
 'Replaces a region''s geohash prefix with its 32 child prefixes in core.regions, and returns true. Returns false if an earlier call has already done so but some leaf partitions have yet to be split.';
-revoke all on function core.split_region(text) from public;

@@ -56,4 +56,3 @@ $$;
 
 comment on function core.stage_leaf(bigint, text) is
 'Creates a new leaf partition in a repartition''s staging table. It has all columns and check constraints of its time partition, plus a check on its own bounds. An empty prefix creates the default partition.';
-revoke all on function core.stage_leaf(bigint, text) from public;

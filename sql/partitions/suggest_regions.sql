@@ -41,4 +41,3 @@ $$;
 
 comment on function core.suggest_regions(bigint) is
 'Suggests regions to split and geohash prefixes to merge. A region should be split if its leaf partition has over p_rows rows in any time partition. A prefix should be merged if its 32 children together have fewer than a tenth of p_rows in every time partition. Each suggestion names the busiest time partition, the estimated rows there, and their share of that partition''s rows.';
-revoke all on function core.suggest_regions(bigint) from public;

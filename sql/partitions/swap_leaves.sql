@@ -54,4 +54,3 @@ $$;
 
 comment on function core.swap_leaves(bigint) is
 'Finishes a repartition whose rows have been copied and compared. It applies the last logged changes, drops the old leaf partitions and attaches the new partitions. Readers and writers of the time partition are blocked for a few milliseconds.';
-revoke all on function core.swap_leaves(bigint) from public;

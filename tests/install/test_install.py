@@ -19,6 +19,11 @@ from tests.support.plain_redis import connect
 from tests.support.serving import serve
 from tests.support.waiting import eventually
 
+PUBLIC_FUNCTIONS = """select proname from pg_proc
+    where proowner::regrole::text ~ '^saferoute'
+        and has_function_privilege('public', oid, 'execute')
+"""
+
 
 def grant_what_providers_grant(provider):
     provider.run("alter role dba createrole createdb")
@@ -62,6 +67,7 @@ def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
     assert set(theirs) <= set(provider.outside())
     assert provider.run("select rolname from pg_roles where rolname = 'replicator'") == []
     assert provider.file.stat().st_mode & 0o777 == 0o600
+    assert provider.run(PUBLIC_FUNCTIONS, "walks") == []
 
     loaded = saferoute_here("--on", provider.file, "demo")
     assert loaded.returncode == 0, loaded.stderr
@@ -83,7 +89,10 @@ def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
 
     # Without this, the upgrade would install packages into the environment that runs the tests.
     monkeypatch.setattr(upgrade_plan, "REPOSITORY", provider.file.parent)
+    provider.run("grant execute on function api.raise_sos to public", "walks")
+    assert provider.run(PUBLIC_FUNCTIONS, "walks") == [("raise_sos",)]
     upgrade_from_an_outdated_function(provider)
+    assert provider.run(PUBLIC_FUNCTIONS, "walks") == []
 
     # A second installation is refused: it would share the roles, and its new passwords would lock
     # the first one out.

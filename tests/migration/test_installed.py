@@ -93,6 +93,20 @@ def test_objects_removed_from_sql_are_dropped_only_in_the_post_phase(checkout: C
     assert checkout.migrate() == []
 
 
+def test_public_cannot_execute_a_function_that_default_privileges_missed(
+    checkout: Checkout,
+) -> None:
+    query = "select has_function_privilege('public', 'core.{}(text)', 'execute')"
+    assert checkout.query("select 1 from pg_default_acl where defaclobjtype = 'f'") == []
+    assert checkout.query(query.format("rate")) == [(False,)]
+    text = RATE.format(type="integer").replace("core.rate", "core.by_hand")
+    checkout.query(f"{text} alter function core.by_hand owner to saferoute_owner")
+    assert checkout.query(query.format("by_hand")) == [(True,)]
+    checkout.write("functions/by_hand.sql", text)
+    checkout.migrate()
+    assert checkout.query(query.format("by_hand")) == [(False,)]
+
+
 def test_a_moved_file_is_run_again_only_if_it_changes(checkout: Checkout) -> None:
     (checkout.folder / "sql/schema/930_rates.sql").unlink()
     checkout.write("schema/rates/940_views.sql", RATES.format(more=""))

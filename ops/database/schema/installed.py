@@ -37,6 +37,11 @@ _FUNCTIONS = """
 select format('%%s.%%s', pronamespace::regnamespace, proname), oid
 from pg_proc where pronamespace::regnamespace::text = any(%s)
 """
+_PUBLIC_FUNCTIONS = """
+select oid::regprocedure::text from pg_proc
+where format('function %%s.%%s', pronamespace::regnamespace, proname) = any(%s)
+    and has_function_privilege('public', oid, 'execute')
+"""
 _COLUMNS = """
 select attname from pg_attribute where attrelid = %s::regclass and attnum > 0 and not attisdropped
 """
@@ -131,6 +136,11 @@ def run(connection: psycopg.Connection, changed: Sequence[Source]) -> None:
         found = [
             source for source in every if source.is_last or _has_missing_function(source, there)
         ]
+    # The default privileges of saferoute_owner keep PUBLIC from executing our functions. They do
+    # not cover a function that another role created first, and a DBA may have reset them.
+    for (name,) in connection.execute(_PUBLIC_FUNCTIONS, [list(ours)]).fetchall():
+        revoke = f"revoke all on function {name} from public"
+        connection.execute(f"set local role saferoute_owner; {revoke}; reset role".encode())
     sources.note(connection, changed)
 
 

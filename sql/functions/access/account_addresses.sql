@@ -16,5 +16,4 @@ $$;
 
 comment on function core.account_addresses(uuid) is
 'Returns the addresses of an account. An address is unused if nobody has signed in with it for 180 days. The main address is the older one, unless only the other is in use. It is the only address that can undo its own removal, so an address that an intruder has added cannot come back.';
-revoke all on function core.account_addresses(uuid) from public;
 grant execute on function core.account_addresses(uuid) to saferoute_api, saferoute_auth;

@@ -32,5 +32,4 @@ $$;
 
 comment on function core.account_after_undo(core.access_notices) is
 'Returns an account with the addresses that it had before the change of p_notice, except those that another account has taken. Raises SR043 if the notice''s own address is taken.';
-revoke all on function core.account_after_undo(core.access_notices) from public;
 grant execute on function core.account_after_undo(core.access_notices) to saferoute_auth;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.address_to_remove(uuid, text) is
 'Returns the address that an account loses if it keeps only p_keep_address, or null if it has no other. Raises SR018 if it has two and none is named, and SR242 if it does not have that address.';
-revoke all on function core.address_to_remove(uuid, text) from public;
 grant execute on function core.address_to_remove(uuid, text) to saferoute_auth;

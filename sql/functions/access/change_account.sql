@@ -67,5 +67,4 @@ $$;
 
 comment on function ops.change_account(core.users, text, text) is
 'Stores the addresses and the password of p_new, and sends the undo links. Every such change goes through this function. p_event is new_address, address_removed, password_changed, password_was_reset or undone. p_reset_by is the address whose code or link allowed a change without the password. It is SECURITY DEFINER because its callers may not create notices.';
-revoke all on function ops.change_account(core.users, text, text) from public;
 grant execute on function ops.change_account(core.users, text, text) to saferoute_auth;

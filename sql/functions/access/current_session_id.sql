@@ -7,5 +7,4 @@ $$;
 
 comment on function core.current_session_id() is
 'Returns the session of the caller''s token, or null if the token names none.';
-revoke all on function core.current_session_id() from public;
 grant execute on function core.current_session_id() to saferoute_api;

@@ -44,5 +44,4 @@ $$;
 
 comment on function ops.end_all_access(uuid, text, text, text, text, uuid[]) is
 'Ends everything that the safety check lists, except p_keep_address, p_keep_contacts and the devices of p_session_id, and sets a new password if p_new_hash is given. The caller ends the sessions. Open alerts go on unchanged. The live gateway closes the revoked links within two seconds.';
-revoke all on function ops.end_all_access(uuid, text, text, text, text, uuid[]) from public;
 grant execute on function ops.end_all_access(uuid, text, text, text, text, uuid[]) to saferoute_auth;

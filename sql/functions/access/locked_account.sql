@@ -15,5 +15,4 @@ $$;
 
 comment on function core.locked_account(uuid, text) is
 'Locks and returns an account. p_password_hash is the hash that the caller''s password was checked against. Raises SR040 if that hash has been replaced since.';
-revoke all on function core.locked_account(uuid, text) from public;
 grant execute on function core.locked_account(uuid, text) to saferoute_auth;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.note_access_used(text, uuid) is
 'Records for the safety check that a link was opened, an export was downloaded, or an endpoint was sent a message. It skips a locked row, so that it can never delay an alert.';
-revoke all on function core.note_access_used(text, uuid) from public;
 grant execute on function core.note_access_used(text, uuid) to saferoute_tasks;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.note_sign_in(text, text) is
 'Records a sign-in with this address, and tells the account''s addresses. p_password_hash is the hash that the password was checked against. Returns false if that hash or the address has been replaced since.';
-revoke all on function core.note_sign_in(text, text) from public;
 grant execute on function core.note_sign_in(text, text) to saferoute_auth;

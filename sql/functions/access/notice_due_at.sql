@@ -9,4 +9,3 @@ $$;
 
 comment on function core.notice_due_at(uuid, text, text) is
 'Returns when a new notice is due: at once, or an hour after the last one of its kind to the same address. Twenty sign-ins in a row therefore cause two messages.';
-revoke all on function core.notice_due_at(uuid, text, text) from public;

@@ -11,5 +11,4 @@ $$;
 
 comment on function core.preview_undo(text) is
 'Returns what an undo link is about, and the addresses that the account would have afterwards. It changes nothing.';
-revoke all on function core.preview_undo(text) from public;
 grant execute on function core.preview_undo(text) to saferoute_auth;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.remove_address(uuid, text, text) is
 'Removes one of an account''s two addresses. Raises SR241 for the only address, and SR242 for one that the account does not have.';
-revoke all on function core.remove_address(uuid, text, text) from public;
 grant execute on function core.remove_address(uuid, text, text) to saferoute_auth;

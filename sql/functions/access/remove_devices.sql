@@ -10,5 +10,4 @@ $$;
 
 comment on function core.remove_devices(uuid, text, text) is
 'Removes the browsers and apps of sessions that have been ended: those of p_of_session, all but those of p_but_session, or all if both are null. A device without a known session counts as another session''s. People who sign in with another service have no sessions here, so their devices stay.';
-revoke all on function core.remove_devices(uuid, text, text) from public;
 grant execute on function core.remove_devices(uuid, text, text) to saferoute_auth;

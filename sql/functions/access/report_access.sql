@@ -16,5 +16,4 @@ $$;
 
 comment on function ops.report_access(uuid, text) is
 'Tells every address of an account about an event, such as new_tracker. The message has no name and no position, because an intruder may have chosen the name or may read the message. Call it last, because it locks the sending limits. It is SECURITY DEFINER because its callers may not read or write notices.';
-revoke all on function ops.report_access(uuid, text) from public;
 grant execute on function ops.report_access(uuid, text) to saferoute_api, saferoute_auth;

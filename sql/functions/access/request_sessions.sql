@@ -7,5 +7,4 @@ $$;
 
 comment on function core.request_sessions() is
 'Returns the caller''s sessions as GET /auth/sessions does, or null if the API could not read them from Redis. See core.session_rule.';
-revoke all on function core.request_sessions() from public;
 grant execute on function core.request_sessions() to saferoute_api;

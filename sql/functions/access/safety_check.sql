@@ -55,5 +55,4 @@ $$;
 
 comment on function core.safety_check(uuid) is
 'Lists everything that can see a user or act for them. The answer is the same whether or not an alert is open.';
-revoke all on function core.safety_check(uuid) from public;
 grant execute on function core.safety_check(uuid) to saferoute_api;

@@ -51,4 +51,3 @@ $$;
 
 comment on function core.send_access_notices(uuid, timestamptz) is
 'Queues the messages of the due notices of one account, or of up to 50 notices if p_user_id is null. A notice that a sending limit rejects is tried again after 15 minutes. Returns the number of due notices.';
-revoke all on function core.send_access_notices(uuid, timestamptz) from public;

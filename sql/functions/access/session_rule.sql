@@ -15,5 +15,4 @@ $$;
 
 comment on function core.session_rule(text, text) is
 'Returns how the API treats the session of a caller''s token. none: it is not looked up, so calls for help and positions never wait for Redis. check: core.require_user refuses the call if the session has ended, but runs if Redis is down. require: it is also refused if Redis is down. list: like check, and the function gets the user''s sessions in core.request_sessions.';
-revoke all on function core.session_rule(text, text) from public;
 grant execute on function core.session_rule(text, text) to authenticator;

@@ -9,5 +9,4 @@ $$;
 
 comment on function ops.sweep_access(timestamptz) is
 'Resets the codes that are due, asks contacts to confirm, and sends the notices that have waited. It is SECURITY DEFINER because workers may not change codes or read undo links.';
-revoke all on function ops.sweep_access(timestamptz) from public;
 grant execute on function ops.sweep_access(timestamptz) to saferoute_tasks;

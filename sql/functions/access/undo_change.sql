@@ -23,5 +23,4 @@ $$;
 
 comment on function core.undo_change(text, text) is
 'Uses an undo link: it restores the account''s addresses, sets a new password and removes all devices. The earlier password is never restored, because the intruder probably knows it. Returns the user id.';
-revoke all on function core.undo_change(text, text) from public;
 grant execute on function core.undo_change(text, text) to saferoute_auth;

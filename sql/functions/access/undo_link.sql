@@ -17,5 +17,4 @@ $$;
 
 comment on function core.undo_link(text) is
 'Returns the notice whose undo link has this token. Raises SR240 if the link is unknown, used or older than seven days.';
-revoke all on function core.undo_link(text) from public;
 grant execute on function core.undo_link(text) to saferoute_auth;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.change_password(uuid, text, text) is
 'Sets a new password, and tells the account''s addresses. p_old_hash is the hash that the current password was checked against. Raises SR040 if that hash has been replaced since.';
-revoke all on function core.change_password(uuid, text, text) from public;
 grant execute on function core.change_password(uuid, text, text) to saferoute_auth;

@@ -25,5 +25,4 @@ $$;
 
 comment on function core.check_code(text, text, uuid, text) is
 'Returns true if p_code is the code that was sent to the address for p_purpose in the last ten minutes, and fewer than five wrong codes have been tried. Otherwise returns false, and counts a wrong code as a failed attempt. p_user_id is the signed-in user, or null.';
-revoke all on function core.check_code(text, text, uuid, text) from public;
 grant execute on function core.check_code(text, text, uuid, text) to saferoute_auth;

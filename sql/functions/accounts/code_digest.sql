@@ -6,5 +6,4 @@ $$;
 
 comment on function core.code_digest(uuid, text) is
 'Returns the digest that is stored for a one-time code: SHA-256 of the code''s id, which serves as the salt, and its digits.';
-revoke all on function core.code_digest(uuid, text) from public;
 grant execute on function core.code_digest(uuid, text) to saferoute_api, saferoute_auth;

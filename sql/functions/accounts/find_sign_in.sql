@@ -9,5 +9,4 @@ $$;
 
 comment on function core.find_sign_in(text) is
 'Returns the user id and password hash for a phone number (E.164) or an e-mail address (lower case). Returns no row if the address has no account.';
-revoke all on function core.find_sign_in(text) from public;
 grant execute on function core.find_sign_in(text) to saferoute_auth;

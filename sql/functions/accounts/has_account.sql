@@ -7,5 +7,4 @@ $$;
 
 comment on function core.has_account(uuid) is
 'Returns whether an account with this user id exists. A session can outlive its account, for example after an erasure.';
-revoke all on function core.has_account(uuid) from public;
 grant execute on function core.has_account(uuid) to saferoute_auth;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.is_deleted(uuid) is
 'Returns true if this user''s requests must be rejected because they deleted their account. It stays true until the erasure has finished and their last access token has expired.';
-revoke all on function core.is_deleted(uuid) from public;
 grant execute on function core.is_deleted(uuid) to saferoute_api, saferoute_auth;

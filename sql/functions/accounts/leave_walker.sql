@@ -21,5 +21,4 @@ $$;
 
 comment on function core.leave_walker(uuid, uuid) is
 'Lets a signed-in user stop being a walker''s emergency contact, or decline an open invitation. The effect is the same as declining through the invitation link. Raises SR050 if the contact is not connected to this user''s account.';
-revoke all on function core.leave_walker(uuid, uuid) from public;
 grant execute on function core.leave_walker(uuid, uuid) to saferoute_api;

@@ -22,5 +22,4 @@ $$;
 
 comment on function core.my_account(uuid) is
 'Returns an account as its owner sees it. Raises SR048 if the user has no account in core.users, and SR230 if they have deleted their account.';
-revoke all on function core.my_account(uuid) from public;
 grant execute on function core.my_account(uuid) to saferoute_auth;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.my_alerts(uuid, timestamptz, integer) is
 'Returns a page of the user''s own alerts, newest first. Only alerts received before p_before are included, unless it is null.';
-revoke all on function core.my_alerts(uuid, timestamptz, integer) from public;
 grant execute on function core.my_alerts(uuid, timestamptz, integer) to saferoute_api;

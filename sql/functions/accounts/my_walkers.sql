@@ -16,5 +16,4 @@ $$;
 
 comment on function core.my_walkers(uuid) is
 'Returns the walkers who have this account as an emergency contact, or have invited it. The result omits the name under which each walker has saved this contact.';
-revoke all on function core.my_walkers(uuid) from public;
 grant execute on function core.my_walkers(uuid) to saferoute_api;

@@ -7,5 +7,4 @@ $$;
 
 comment on function core.password_of(uuid) is
 'Returns the password hash of an account, or null if the user has no account in core.users.';
-revoke all on function core.password_of(uuid) from public;
 grant execute on function core.password_of(uuid) to saferoute_auth;

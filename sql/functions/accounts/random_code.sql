@@ -7,5 +7,4 @@ $$;
 
 comment on function core.random_code() is
 'Returns a code of six random digits.';
-revoke all on function core.random_code() from public;
 grant execute on function core.random_code() to saferoute_api, saferoute_auth;

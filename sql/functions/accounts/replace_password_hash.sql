@@ -7,5 +7,4 @@ $$;
 
 comment on function core.replace_password_hash(uuid, text, text) is
 'Replaces a password hash with a hash of the same password that uses newer parameters. Does nothing if the password has changed in the meantime.';
-revoke all on function core.replace_password_hash(uuid, text, text) from public;
 grant execute on function core.replace_password_hash(uuid, text, text) to saferoute_auth;

@@ -42,5 +42,4 @@ $$;
 
 comment on function core.request_code(text, text, text, text, uuid) is
 'Sends a one-time code to an address, replacing the previous code. p_purpose is sign_up, reset_password or verify. Raises SR046 if a sending limit rejects the message. A password reset for an address without an account sends a message that says so, without a code. p_user_id is the signed-in user, or null.';
-revoke all on function core.request_code(text, text, text, text, uuid) from public;
 grant execute on function core.request_code(text, text, text, text, uuid) to saferoute_auth;

@@ -24,5 +24,4 @@ $$;
 
 comment on function core.reset_password(text, text, text) is
 'Sets a new password for the account whose address received the one-time code, removes its devices, and tells its addresses. Returns the user_id. If the code is wrong, it counts a failed attempt and returns the error code SR042 in the column "refusal".';
-revoke all on function core.reset_password(text, text, text) from public;
 grant execute on function core.reset_password(text, text, text) to saferoute_auth;

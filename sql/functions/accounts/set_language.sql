@@ -12,5 +12,4 @@ $$;
 
 comment on function core.set_language(uuid, text) is
 'Sets the language of a user''s messages and returns the result of core.my_account.';
-revoke all on function core.set_language(uuid, text) from public;
 grant execute on function core.set_language(uuid, text) to saferoute_auth;

@@ -30,5 +30,4 @@ $$;
 
 comment on function core.sign_up(text, text, text, text, text) is
 'Creates an account for the address that received the one-time code. Returns the user_id, or an error code in the column "refusal". SR042 means that the code is wrong, which counts as a failed attempt. SR043 means that the address already has an account. Only a caller with the right code can get SR043.';
-revoke all on function core.sign_up(text, text, text, text, text) from public;
 grant execute on function core.sign_up(text, text, text, text, text) to saferoute_auth;

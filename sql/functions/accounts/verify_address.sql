@@ -40,5 +40,4 @@ $$;
 
 comment on function core.verify_address(uuid, text, text, text) is
 'Sets an account''s phone number or e-mail address to the one that received the code, and tells the addresses that it had before. Returns null on success. Otherwise returns SR042 for a wrong code (which counts as a failed attempt), SR043 if another account has the address, or SR048 if the user has no account.';
-revoke all on function core.verify_address(uuid, text, text, text) from public;
 grant execute on function core.verify_address(uuid, text, text, text) to saferoute_auth;

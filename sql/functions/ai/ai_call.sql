@@ -10,5 +10,4 @@ $$;
 
 comment on function core.ai_call(uuid) is
 'Returns the data that a worker needs to record the final cost of a model call (see core.settle_ai_call): provider, model, state, asked_at, and the reserved cost in US dollars.';
-revoke all on function core.ai_call(uuid) from public;
 grant execute on function core.ai_call(uuid) to saferoute_tasks;

@@ -23,5 +23,4 @@ $$;
 
 comment on function core.ai_cost(text, text, text, integer, integer, integer, numeric, timestamptz) is
 'Returns the cost of a model call in US dollars, from the prices in core.ai_prices. If the model has no price there, it uses p_listed, the list price of the call in the provider''s standard service tier. The service tiers flex and batch cost half. Returns null if no price is known.';
-revoke all on function core.ai_cost(text, text, text, integer, integer, integer, numeric, timestamptz) from public;
 grant execute on function core.ai_cost(text, text, text, integer, integer, integer, numeric, timestamptz) to saferoute_tasks;

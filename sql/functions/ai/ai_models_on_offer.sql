@@ -8,5 +8,4 @@ $$;
 
 comment on function core.ai_models_on_offer() is
 'Returns the AI models that workers can call now: those that a worker has registered in the last two minutes (core.offer_ai_model) and that are not paused. The result is empty if no provider is configured or no worker is running. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.ai_models_on_offer() from public;
 grant execute on function core.ai_models_on_offer() to saferoute_api, saferoute_tasks;

@@ -22,5 +22,4 @@ $$;
 
 comment on function core.analysis_language(text) is
 'Chooses the language of an analysis: p_language, or else the best supported one in the Accept-Language header, or else English.';
-revoke all on function core.analysis_language(text) from public;
 grant execute on function core.analysis_language(text) to saferoute_api;

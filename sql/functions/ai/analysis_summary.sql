@@ -95,5 +95,4 @@ $$;
 
 comment on function core.analysis_summary(core.route_analyses) is
 'Returns a route analysis as the user who requested it sees it. Its state is "writing" while a model is writing texts, "ready" when all texts exist, or "figures" if texts are missing and no model is writing them. Each stretch of the route has a text about its crimes and isolation, its findings, and the crime figures behind them. written_by names the model that wrote the text, or is null if the text was built from the figures alone.';
-revoke all on function core.analysis_summary(core.route_analyses) from public;
 grant execute on function core.analysis_summary(core.route_analyses) to saferoute_api;

@@ -9,5 +9,4 @@ end
 $$;
 
 comment on function core.analysis_words(text) is 'Returns all phrases of core.analysis_phrases in one language, as a JSON object that maps each phrase''s key to its text.';
-revoke all on function core.analysis_words(text) from public;
 grant execute on function core.analysis_words(text) to saferoute_api, saferoute_tasks;

@@ -49,5 +49,4 @@ $$;
 
 comment on function core.analyze_route(uuid, uuid, text, timestamptz, text) is
 'Implements api.analyze_route for one user, and queues the missing texts for a model to write. A null p_at means now or, on a retry, the time of the first request. Raises SR121 if the analysis id was already used for a different route.';
-revoke all on function core.analyze_route(uuid, uuid, text, timestamptz, text) from public;
 grant execute on function core.analyze_route(uuid, uuid, text, timestamptz, text) to saferoute_api;

@@ -44,5 +44,4 @@ $$;
 
 comment on function core.cell_figures(text[], integer, text, tstzrange) is
 'Counts the crimes of a period in each cell (a geohash of seven characters), by offence class. Each class has three counts: "crimes" is the total, "timed" counts the crimes whose hour is known, and "then" counts the timed crimes that happened in the part of the week p_week_part. A cell without crimes has no row. Positions and times are coarsened by core.shown_crime.';
-revoke all on function core.cell_figures(text[], integer, text, tstzrange) from public;
 grant execute on function core.cell_figures(text[], integer, text, tstzrange) to saferoute_api, saferoute_tasks;

@@ -47,5 +47,4 @@ $$;
 
 comment on function core.checked_findings(jsonb, jsonb, jsonb) is
 'Validates the findings that a model has chosen, [{"kind", "about"}], and turns them into sentences. A finding is either a crime count or a piece of advice, and "about" names its offence class. The function keeps at most two counts, for classes that occur in p_figures, and one piece of advice that fits one of those classes. Every word comes from p_words (core.analysis_words) and every number from p_figures, so the model cannot invent anything. Returns [] if robbery or violence was reported but the model chose neither.';
-revoke all on function core.checked_findings(jsonb, jsonb, jsonb) from public;
 grant execute on function core.checked_findings(jsonb, jsonb, jsonb) to saferoute_tasks;

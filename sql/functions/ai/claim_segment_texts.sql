@@ -94,5 +94,4 @@ $$;
 
 comment on function core.claim_segment_texts(text, interval, integer) is
 'Claims up to p_most queued texts for a worker, which asks a model to write them all in one call. Texts are claimed as soon as p_most of them are waiting, or no new text has been queued for two seconds, or the oldest text has reached its due_at. Returns claim_id, provider, model, language, is_review, is_stand_in and segments. Each segment holds only its number, its hours of the week and its crime counts, because no other data may be sent to a provider. If no texts are ready, it returns wait_s instead: the seconds until the worker should try again, or null if that is 30 s or more.';
-revoke all on function core.claim_segment_texts(text, interval, integer) from public;
 grant execute on function core.claim_segment_texts(text, interval, integer) to saferoute_tasks;

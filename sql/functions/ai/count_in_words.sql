@@ -16,5 +16,4 @@ $$;
 
 comment on function core.count_in_words(text, jsonb, jsonb) is
 'Returns one sentence with the name of an offence class and its counts from core.cell_figures. p_words is the result of core.analysis_words.';
-revoke all on function core.count_in_words(text, jsonb, jsonb) from public;
 grant execute on function core.count_in_words(text, jsonb, jsonb) to saferoute_tasks;

@@ -38,5 +38,4 @@ $$;
 
 comment on function core.figures_in_words(jsonb, integer, tstzrange, jsonb) is
 'Describes the crime counts of core.cell_figures in sentences, for a stretch of a route for which no model has written a text. p_figures is {} if there were no crimes, and null if no crime data source covers the stretch. p_words is the result of core.analysis_words.';
-revoke all on function core.figures_in_words(jsonb, integer, tstzrange, jsonb) from public;
 grant execute on function core.figures_in_words(jsonb, integer, tstzrange, jsonb) to saferoute_api;

@@ -24,5 +24,4 @@ $$;
 
 comment on function core.figures_period(integer) is
 'Returns the time range in which route analyses count crimes: the last year of a city''s crime data. The range is shorter if the city has less than a year of data. If the partitions of some months in that year have been removed, it is the latest unbroken range that remains. Returns null if the city has no crime data.';
-revoke all on function core.figures_period(integer) from public;
 grant execute on function core.figures_period(integer) to saferoute_api, saferoute_tasks;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.figures_version(jsonb) is
 'Returns a digest of a cell''s figures (core.cell_figures), which serves as their version. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.figures_version(jsonb) from public;
 grant execute on function core.figures_version(jsonb) to saferoute_api, saferoute_tasks;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.is_ai_budget_spent(text) is
 'Returns true if the feature p_feature may make no more model calls. This is the case if its own budget or the overall budget is used up, or has too little left for the model call that was last rejected. It is also the case if no overall budget is set.';
-revoke all on function core.is_ai_budget_spent(text) from public;
 grant execute on function core.is_ai_budget_spent(text) to saferoute_api, saferoute_tasks;

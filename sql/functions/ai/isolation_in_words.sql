@@ -12,5 +12,4 @@ $$;
 
 comment on function core.isolation_in_words(float8, text, boolean, jsonb) is
 'Returns sentences that say how many metres of a route''s stretch are isolated, and whether it is dark there. Returns null if less than 20 m are isolated. It also returns null in daylight if the stretch counts as isolated only because it has no street lighting. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.isolation_in_words(float8, text, boolean, jsonb) from public;
 grant execute on function core.isolation_in_words(float8, text, boolean, jsonb) to saferoute_api;

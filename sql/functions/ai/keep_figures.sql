@@ -17,5 +17,4 @@ $$;
 
 comment on function core.keep_figures(core.cities, text[], integer, tstzrange, timestamptz) is
 'Computes core.cell_figures for these cells and caches the result, with {} for a cell without crimes. p_as_of is the city''s core.city_risk.refreshed_at, which is stored to detect when the cached figures are outdated.';
-revoke all on function core.keep_figures(core.cities, text[], integer, tstzrange, timestamptz) from public;
 grant execute on function core.keep_figures(core.cities, text[], integer, tstzrange, timestamptz) to saferoute_api, saferoute_tasks;

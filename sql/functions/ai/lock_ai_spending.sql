@@ -19,5 +19,4 @@ $$;
 
 comment on function core.lock_ai_spending(text, timestamptz) is
 'Locks and returns the core.ai_spending rows for the day and the month of p_at, both for the feature p_feature and for all features together. No other transaction can record the cost of a model call until this one ends.';
-revoke all on function core.lock_ai_spending(text, timestamptz) from public;
 grant execute on function core.lock_ai_spending(text, timestamptz) to saferoute_tasks;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.note_ai_trouble(text, text, interval) is
 'Records why a model fails, and pauses it for p_closed_for. Returns true if the error has changed, so that the worker logs it only once.';
-revoke all on function core.note_ai_trouble(text, text, interval) from public;
 grant execute on function core.note_ai_trouble(text, text, interval) to saferoute_tasks;

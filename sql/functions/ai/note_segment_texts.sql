@@ -76,5 +76,4 @@ $$;
 
 comment on function core.note_segment_texts(uuid, jsonb, text) is
 'Stores a model''s response for the texts of one claim (see core.claim_segment_texts). The response has the form {"segments": [{"segment": 1, "judgement": "low|medium|high", "findings": [{"kind", "about"}]}]}. Findings that core.checked_findings rejects are dropped and counted. Texts that match core.review_rules are queued for review by the strong model (at most one text in eight). Texts missing from the response are requeued.';
-revoke all on function core.note_segment_texts(uuid, jsonb, text) from public;
 grant execute on function core.note_segment_texts(uuid, jsonb, text) to saferoute_tasks;

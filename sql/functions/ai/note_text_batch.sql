@@ -18,5 +18,4 @@ $$;
 
 comment on function core.note_text_batch(text, text, jsonb) is
 'Records a batch job that is running at a model provider. p_calls lists the claim and the cost reservation of each model call in the job. The job''s texts stay claimed for at least two more hours. A null p_calls means that the job has ended, and deletes its record.';
-revoke all on function core.note_text_batch(text, text, jsonb) from public;
 grant execute on function core.note_text_batch(text, text, jsonb) to saferoute_tasks;

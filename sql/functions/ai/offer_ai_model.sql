@@ -17,5 +17,4 @@ $$;
 
 comment on function core.offer_ai_model(boolean, text, text, integer, boolean) is
 'Records that a worker can call this model. The model counts as available for the next two minutes (see core.ai_models_on_offer).';
-revoke all on function core.offer_ai_model(boolean, text, text, integer, boolean) from public;
 grant execute on function core.offer_ai_model(boolean, text, text, integer, boolean) to saferoute_tasks;

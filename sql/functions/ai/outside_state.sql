@@ -33,5 +33,4 @@ $$;
 
 comment on function core.outside_state() is
 'Returns the values of the monitoring metrics about external services. They are the AI budgets and spending, today''s model calls by state, and the number of this month''s model calls whose outcome is unknown. The key "closed" maps each service to true if its circuit breaker is blocking calls to it.';
-revoke all on function core.outside_state() from public;
 grant execute on function core.outside_state() to saferoute_tasks;

@@ -55,5 +55,4 @@ $$;
 
 comment on function core.prepare_segment_texts(core.cities, integer) is
 'Queues up to p_limit route analysis texts for a model to write in the overnight batch, and returns how many it queued. It picks the cells that occur most often in the routes analysed during the last 24 hours. Each cell gets texts for all parts of the week, in the languages that users requested.';
-revoke all on function core.prepare_segment_texts(core.cities, integer) from public;
 grant execute on function core.prepare_segment_texts(core.cities, integer) to saferoute_tasks;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.put_back_segment_texts(uuid, text, interval, boolean) is
 'Requeues the texts of a claim whose model call failed, with the error and a retry delay, and returns how many it requeued. Pass true for p_counts if the texts themselves may have caused the failure. The attempt then counts against them, and they are marked as failed after five such attempts.';
-revoke all on function core.put_back_segment_texts(uuid, text, interval, boolean) from public;
 grant execute on function core.put_back_segment_texts(uuid, text, interval, boolean) to saferoute_tasks;

@@ -52,5 +52,4 @@ $$;
 
 comment on function core.queue_segment_texts(core.route_analyses) is
 'Queues a text, for a model to write, about each stretch of an analysed route that has no text about its current crime figures. Concurrent requests that need the same text queue it only once.';
-revoke all on function core.queue_segment_texts(core.route_analyses) from public;
 grant execute on function core.queue_segment_texts(core.route_analyses) to saferoute_api;

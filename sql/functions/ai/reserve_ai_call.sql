@@ -70,5 +70,4 @@ $$;
 
 comment on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) is
 'Reserves the highest possible cost of a model call in the budgets, before the call is sent. On success, returns call_id and the reserved amount. Otherwise the field "refused" is "price" (the model has no known price) or "budget" (with retry_after_s). nearly_spent lists the budgets that are at least 80 % used with this call. Each budget is listed only once per period, unless its amount is changed.';
-revoke all on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) from public;
 grant execute on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) to saferoute_tasks;

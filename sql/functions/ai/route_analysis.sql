@@ -15,5 +15,4 @@ $$;
 
 comment on function core.route_analysis(uuid, uuid) is
 'Returns the state and the texts of a user''s route analysis. Raises SR120 if the user has no analysis with this id.';
-revoke all on function core.route_analysis(uuid, uuid) from public;
 grant execute on function core.route_analysis(uuid, uuid) to saferoute_api;

@@ -63,5 +63,4 @@ $$;
 
 comment on function core.route_stretches(core.cities, json, boolean, integer, tstzrange) is
 'Merges the segments that core.route_safety returns into stretches. A stretch is a run of consecutive segments in the same geohash cell. It has from_m, to_m, cell, risk, covered_share, isolated_m, isolation_reason, is_dark and figures. figures holds the crime counts of core.cell_figures: {} if there were no crimes, and null if no crime data covers the stretch. Raises SR018 for a walk of more than 30 km.';
-revoke all on function core.route_stretches(core.cities, json, boolean, integer, tstzrange) from public;
 grant execute on function core.route_stretches(core.cities, json, boolean, integer, tstzrange) to saferoute_api;

@@ -36,5 +36,4 @@ $$;
 
 comment on function core.settle_ai_call(uuid, integer, integer, integer, numeric) is
 'Replaces the amount reserved for a model call with its actual cost, computed from the provider''s token counts, and returns that cost in US dollars. A null p_input_tokens means that the provider rejected the call, which is then free. A call with an unknown outcome is never settled, so its reserved amount keeps counting against the budgets. Returns null if the call was already settled.';
-revoke all on function core.settle_ai_call(uuid, integer, integer, integer, numeric) from public;
 grant execute on function core.settle_ai_call(uuid, integer, integer, integer, numeric) to saferoute_tasks;

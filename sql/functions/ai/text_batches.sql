@@ -10,5 +10,4 @@ $$;
 
 comment on function core.text_batches(text) is
 'Returns the unfinished batch jobs at a model provider, each with job, age_s and calls. The field "calls" lists the claim and the cost reservation of each model call, in the order of the job''s responses.';
-revoke all on function core.text_batches(text) from public;
 grant execute on function core.text_batches(text) to saferoute_tasks;

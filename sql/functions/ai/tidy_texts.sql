@@ -22,5 +22,4 @@ $$;
 
 comment on function core.tidy_texts(integer) is
 'Deletes up to p_limit texts of models that are older than 60 days or still unwritten after a day. Returns the number of deleted rows.';
-revoke all on function core.tidy_texts(integer) from public;
 grant execute on function core.tidy_texts(integer) to saferoute_tasks;

@@ -8,5 +8,4 @@ $$;
 
 comment on function core.walk_of(core.route_analyses) is
 'Returns the cells of an analysed route with their distances from the start. Comparing this value shows whether a repeated request is about the same route.';
-revoke all on function core.walk_of(core.route_analyses) from public;
 grant execute on function core.walk_of(core.route_analyses) to saferoute_api;

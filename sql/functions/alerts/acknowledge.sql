@@ -22,5 +22,4 @@ $$;
 
 comment on function core.acknowledge(uuid, uuid, text) is
 'Records that a contact is responding to an alert. p_means is app, link or a channel. Returns false, and writes nothing, if the alert has ended. A repeat by the same contact changes nothing, unless it answers a reminder.';
-revoke all on function core.acknowledge(uuid, uuid, text) from public;
 grant execute on function core.acknowledge(uuid, uuid, text) to saferoute_api, saferoute_tasks;

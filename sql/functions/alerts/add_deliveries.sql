@@ -29,5 +29,4 @@ $$;
 
 comment on function core.add_deliveries(core.alerts, smallint) is
 'Inserts the deliveries (one message to one contact on one channel) for escalation tier p_tier of an alert. If p_tier is null, it inserts a delivery for every contact and channel, each in the first tier that includes that contact and channel.';
-revoke all on function core.add_deliveries(core.alerts, smallint) from public;
 grant execute on function core.add_deliveries(core.alerts, smallint) to saferoute_api, saferoute_tasks;

@@ -45,5 +45,4 @@ $$;
 
 comment on function core.add_inbox_entries(core.inbox_entries[]) is
 'Gives the entries their sequence numbers, stores them in the users'' inboxes and publishes them. The inboxes stay locked until the transaction ends, so that entries become visible in the order of their numbers. Because of these locks, call the function only once per transaction, and late in it.';
-revoke all on function core.add_inbox_entries(core.inbox_entries[]) from public;
 grant execute on function core.add_inbox_entries(core.inbox_entries[]) to saferoute_api, saferoute_tasks;

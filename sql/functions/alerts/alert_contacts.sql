@@ -20,5 +20,4 @@ where p_held_for is not null and h.alert_id = p_held_for and h.state = 'accepted
 $$;
 comment on function core.alert_contacts(uuid, uuid) is
 'Returns a user''s accepted contacts. If p_held_for is an alert id, it returns that alert''s snapshot of the contacts (core.held_contacts) instead. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.alert_contacts(uuid, uuid) from public;
 grant execute on function core.alert_contacts(uuid, uuid) to saferoute_api, saferoute_tasks;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.alert_facts(uuid, uuid) is
 'Returns the value of core.alerts.kept_facts for an alert of this walker on this walk, which may be null.';
-revoke all on function core.alert_facts(uuid, uuid) from public;
 grant execute on function core.alert_facts(uuid, uuid) to saferoute_api, saferoute_tasks;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.alert_kind(core.alerts) is
 'Returns the kind of message to send about an open alert: duress if the walker was forced to cancel it, otherwise alert. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.alert_kind(core.alerts) from public;
 grant execute on function core.alert_kind(core.alerts) to saferoute_api, saferoute_tasks;

@@ -24,5 +24,4 @@ $$;
 
 comment on function core.alert_of_link(text) is
 'Returns the alert link with this token. It also stores the token''s digest in a transaction-local setting, so that the row-level security policies let the caller read the link''s alert. Raises SR054 if the token is unknown, the link is older than 30 days, or its recipient is no longer an accepted contact (core.has_consent).';
-revoke all on function core.alert_of_link(text) from public;
 grant execute on function core.alert_of_link(text) to saferoute_api;

@@ -22,5 +22,4 @@ $$;
 
 comment on function core.alert_path(uuid) is
 'Returns where the walker has been during an alert, as {lon, lat, at}, oldest first. It has the first position of each minute and those of the first 100 calls, so that positions sent later cannot displace earlier ones.';
-revoke all on function core.alert_path(uuid) from public;
 grant execute on function core.alert_path(uuid) to saferoute_api;

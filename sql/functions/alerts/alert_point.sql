@@ -48,5 +48,4 @@ $$;
 
 comment on function core.alert_point(core.alerts, boolean) is
 'Returns where the walker of an alert is now, and their battery level. It is the newest plausible position of the alert''s walk and of core.alert_positions, or else the position of the call. An alert that has ended has only the latter. Reading the walk takes milliseconds, and p_reads_walk can turn that off.';
-revoke all on function core.alert_point(core.alerts, boolean) from public;
 grant execute on function core.alert_point(core.alerts, boolean) to saferoute_api, saferoute_tasks;

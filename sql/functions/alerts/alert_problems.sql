@@ -49,4 +49,3 @@ $$;
 
 comment on function core.alert_problems(uuid) is
 'Returns the integrity problems in the hash chain of an alert''s events, or of all alerts if p_alert_id is null. No rows means that the chain is intact. Content removed by an erasure is not reported as missing.';
-revoke all on function core.alert_problems(uuid) from public;

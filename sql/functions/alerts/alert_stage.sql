@@ -11,5 +11,4 @@ $$;
 
 comment on function core.alert_stage(core.alerts) is
 'Returns an alert''s state in the terms of core.alert_transitions, where an open duress alert has two states of its own. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.alert_stage(core.alerts) from public;
 grant execute on function core.alert_stage(core.alerts) to saferoute_api, saferoute_tasks;

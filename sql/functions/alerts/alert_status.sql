@@ -27,5 +27,4 @@ $$;
 
 comment on function core.alert_status(uuid, uuid) is
 'Returns an alert as this user may see it. The walker sees the messages to the contacts, and a contact gets the result of core.told_summary. Raises SR090 for anyone else.';
-revoke all on function core.alert_status(uuid, uuid) from public;
 grant execute on function core.alert_status(uuid, uuid) to saferoute_api;

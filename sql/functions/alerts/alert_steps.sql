@@ -20,5 +20,4 @@ $$;
 
 comment on function core.alert_steps(core.alerts) is
 'Returns the escalation steps that apply to an alert, in tier order. If the escalation has been restarted, the tier numbers continue from the earlier ones instead of starting again. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.alert_steps(core.alerts) from public;
 grant execute on function core.alert_steps(core.alerts) to saferoute_api, saferoute_tasks;

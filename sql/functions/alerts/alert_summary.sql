@@ -38,5 +38,4 @@ $$;
 
 comment on function core.alert_summary(uuid, uuid) is
 'Returns an alert as the walker sees it. The fields "told" (the number of contacts alerted) and "left_out" (the arguments that were ignored) describe its newest SOS call. p_asked_id may be the id of a later SOS call that was merged into this alert. In that case alert_id is p_asked_id, and joined_alert_id is the alert''s own id.';
-revoke all on function core.alert_summary(uuid, uuid) from public;
 grant execute on function core.alert_summary(uuid, uuid) to saferoute_api, saferoute_tasks;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.alerts_since(uuid, bigint) is
 'Returns up to 500 inbox entries of a user after sequence number p_seq, oldest first. Also returns the inbox''s latest sequence number.';
-revoke all on function core.alerts_since(uuid, bigint) from public;
 grant execute on function core.alerts_since(uuid, bigint) to saferoute_api;

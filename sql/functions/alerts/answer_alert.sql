@@ -40,5 +40,4 @@ $$;
 
 comment on function core.answer_alert(uuid, uuid, text, text) is
 'Applies a contact''s answer, acknowledged or resolved, and returns the alert as that contact sees it. A duress alert is resolved only if two different people say so, or the only contact does. Raises SR090 if p_contact_id is null, and SR092 if the alert has ended in another way.';
-revoke all on function core.answer_alert(uuid, uuid, text, text) from public;
 grant execute on function core.answer_alert(uuid, uuid, text, text) to saferoute_api;

@@ -30,5 +30,4 @@ $$;
 
 comment on function core.append_alert_event(uuid, text, uuid, jsonb) is
 'Appends an event to an alert''s ledger. The caller must hold the walker''s lock, in any mode (core.lock_walker). p_content must refer to contacts and deliveries by id, never by address or account, because it remains after a contact is erased.';
-revoke all on function core.append_alert_event(uuid, text, uuid, jsonb) from public;
 grant execute on function core.append_alert_event(uuid, text, uuid, jsonb) to saferoute_api, saferoute_tasks;

@@ -127,5 +127,4 @@ $$;
 
 comment on function core.apply_alert_event(core.alerts, text, text, jsonb) is
 'Applies an event to an alert, as core.alert_transitions says, and returns the alert. This is the only function that changes an alert''s state. It takes the lock, writes the state, records the messages owed and appends p_content to the ledger. core.send_owed sends those messages. p_alert is either a stored alert, or a call without a state, which is then stored; the result is null if its id is in use. p_content names the acting contact in contact_id, and the tier that was sent in tier. For the duress code, its key "shown" is the state that the walker is shown.';
-revoke all on function core.apply_alert_event(core.alerts, text, text, jsonb) from public;
 grant execute on function core.apply_alert_event(core.alerts, text, text, jsonb) to saferoute_api, saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.call_content(core.alerts, text[]) is
 'Returns what the ledger records of a call for help.';
-revoke all on function core.call_content(core.alerts, text[]) from public;
 grant execute on function core.call_content(core.alerts, text[]) to saferoute_api, saferoute_tasks;

@@ -40,5 +40,4 @@ $$;
 
 comment on function ops.call_held_alerts(core.alerts, core.alerts, text, text[]) is
 'Makes a further SOS reach everybody if the open alert p_joined keeps earlier contacts (core.hold_contacts). Contacts who were added since get a new alert, and the call joins all other visible alerts that keep contacts. Returns the new alert or else p_joined, which the caller must still join, and the inbox entries to add. It is SECURITY DEFINER because a tracker''s SOS runs as a role that may not read codes.';
-revoke all on function ops.call_held_alerts(core.alerts, core.alerts, text, text[]) from public;
 grant execute on function ops.call_held_alerts(core.alerts, core.alerts, text, text[]) to saferoute_api, saferoute_tasks;

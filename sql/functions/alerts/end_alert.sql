@@ -19,5 +19,4 @@ $$;
 
 comment on function core.end_alert(uuid, uuid, text, text) is
 'Ends a walker''s own alert through core.end_alerts, and returns its summary. Raises SR090 if it is not theirs. Returns the error SR093 for a wrong code, and SR092 if somebody has already ended the alert in another way. These errors are not raised, so that the code is counted or takes effect.';
-revoke all on function core.end_alert(uuid, uuid, text, text) from public;
 grant execute on function core.end_alert(uuid, uuid, text, text) to saferoute_api;

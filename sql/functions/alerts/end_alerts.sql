@@ -42,5 +42,4 @@ $$;
 
 comment on function core.end_alerts(uuid, uuid, text, text) is
 'Ends a walker''s alerts in p_state, cancelled or resolved. A code ends all of them, and so does a null p_alert_id. The duress code only makes them look ended. Returns how many the walker saw as open, or null if the code was not accepted.';
-revoke all on function core.end_alerts(uuid, uuid, text, text) from public;
 grant execute on function core.end_alerts(uuid, uuid, text, text) to saferoute_api;

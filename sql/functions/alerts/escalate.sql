@@ -43,5 +43,4 @@ $$;
 
 comment on function core.escalate(integer) is
 'Sends what up to p_limit alerts owe by now (core.send_owed), and returns their number. If more may be due, it queues another task. Repeated or concurrent runs never notify anyone twice. An alert that raises an error is logged and stays due, and the others go on.';
-revoke all on function core.escalate(integer) from public;
 grant execute on function core.escalate(integer) to saferoute_tasks;

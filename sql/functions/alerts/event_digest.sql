@@ -11,5 +11,4 @@ $$;
 
 comment on function core.event_digest(bytea, integer, text, timestamptz, uuid, bytea) is
 'Returns the digest that chains an alert event to all earlier ones. It is the SHA-256 of the previous digest, the number (4 bytes), the event name, the time (microseconds since 2000, 8 bytes), the delivery id (16 bytes or none) and the content digest. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.event_digest(bytea, integer, text, timestamptz, uuid, bytea) from public;
 grant execute on function core.event_digest(bytea, integer, text, timestamptz, uuid, bytea) to saferoute_api, saferoute_tasks;

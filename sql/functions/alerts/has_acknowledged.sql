@@ -16,5 +16,4 @@ $$;
 
 comment on function core.has_acknowledged(core.alerts, uuid) is
 'Returns whether a contact has acknowledged the alert since its escalation last began, and has no reminder to answer.';
-revoke all on function core.has_acknowledged(core.alerts, uuid) from public;
 grant execute on function core.has_acknowledged(core.alerts, uuid) to saferoute_api, saferoute_tasks;

@@ -35,5 +35,4 @@ end
 $$;
 comment on function core.has_consent(uuid, uuid, uuid, text, boolean) is
 'Returns whether the person with this account or address is currently an accepted contact of the alert''s walker. This function alone decides which contacts may see or change an alert. A null p_contact_id matches any contact. A contact who was removed but is still in the alert''s snapshot of contacts (core.held_contacts) counts as accepted until the alert ends. If p_is_sending is true, such a contact counts as accepted even after that, so that they get the all-clear message.';
-revoke all on function core.has_consent(uuid, uuid, uuid, text, boolean) from public;
 grant execute on function core.has_consent(uuid, uuid, uuid, text, boolean) to saferoute_api, saferoute_tasks, saferoute_live;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.hide_from_expired_token(json) is
 'Removes the position, the walk and the message from an alert''s summary if the caller''s token has expired, or is older than the account''s password or addresses, so that its session may have ended. Such a token may call for help, but must not read what is stored.';
-revoke all on function core.hide_from_expired_token(json) from public;
 grant execute on function core.hide_from_expired_token(json) to saferoute_api;

@@ -35,5 +35,4 @@ $$;
 
 comment on function core.inbox_entry(core.alerts, uuid, text, jsonb) is
 'Builds an inbox entry about an alert, with its position, its cause and the fields of p_content. Pass the entry to core.add_inbox_entries, which numbers and stores it.';
-revoke all on function core.inbox_entry(core.alerts, uuid, text, jsonb) from public;
 grant execute on function core.inbox_entry(core.alerts, uuid, text, jsonb) to saferoute_api, saferoute_tasks;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.inboxes_since(uuid[], bigint[]) is
 'Returns, for each user, the oldest 100 inbox entries after the given sequence number. The messages are in the form in which clients receive them.';
-revoke all on function core.inboxes_since(uuid[], bigint[]) from public;
 grant execute on function core.inboxes_since(uuid[], bigint[]) to saferoute_live;

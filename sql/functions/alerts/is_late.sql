@@ -6,5 +6,4 @@ $$;
 
 comment on function core.is_late(timestamptz, timestamptz) is
 'Returns whether an event that happened at p_at reached the server, at p_heard_at, more than two minutes later. Messages about such an event must say that it was received late. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.is_late(timestamptz, timestamptz) from public;
 grant execute on function core.is_late(timestamptz, timestamptz) to saferoute_api, saferoute_tasks;

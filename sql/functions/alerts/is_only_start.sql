@@ -20,5 +20,4 @@ $$;
 
 comment on function core.is_only_start(core.alerts, core.journey_points) is
 'Returns whether a position of an open alert shows only where the walk began, so that nobody must be sent there. An alert without a position falls back on the start, and a phone that was locked after setting out has sent only positions from there.';
-revoke all on function core.is_only_start(core.alerts, core.journey_points) from public;
 grant execute on function core.is_only_start(core.alerts, core.journey_points) to saferoute_api, saferoute_tasks;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.is_still_contact(core.alerts, uuid) is
 'Returns whether one of an alert''s contacts is still in the walker''s own list, and not only in the alert''s snapshot.';
-revoke all on function core.is_still_contact(core.alerts, uuid) from public;
 grant execute on function core.is_still_contact(core.alerts, uuid) to saferoute_api, saferoute_tasks;

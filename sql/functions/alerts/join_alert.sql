@@ -38,5 +38,4 @@ $$;
 
 comment on function core.join_alert(core.alerts, core.alerts, text, text[]) is
 'Merges a further SOS call into an open alert, and returns the alert. The alert takes the call''s position and message if they are newer, and keeps its walk. The escalation restarts, unless the tiers of an SOS are still running.';
-revoke all on function core.join_alert(core.alerts, core.alerts, text, text[]) from public;
 grant execute on function core.join_alert(core.alerts, core.alerts, text, text[]) to saferoute_api, saferoute_tasks;

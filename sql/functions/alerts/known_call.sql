@@ -19,5 +19,4 @@ $$;
 
 comment on function core.known_call(core.alerts) is
 'Returns the id of the existing alert if this SOS call is a retry, or null if the call is new. A call with a known id counts as new if its button was pressed after that alert had ended. Otherwise an app that always sends the same id could never call for help a second time.';
-revoke all on function core.known_call(core.alerts) from public;
 grant execute on function core.known_call(core.alerts) to saferoute_api, saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.knows_of_duress(core.alerts, uuid) is
 'Returns false if the alert was cancelled under duress and this contact has not been sent the warning yet. What such a contact says is an answer to an earlier message, and must not pause or end the alert.';
-revoke all on function core.knows_of_duress(core.alerts, uuid) from public;
 grant execute on function core.knows_of_duress(core.alerts, uuid) to saferoute_api, saferoute_tasks;

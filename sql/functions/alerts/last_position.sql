@@ -30,5 +30,4 @@ $$;
 
 comment on function core.last_position(uuid, uuid) is
 'Returns a user''s last position on a journey, or on their current journey if p_journey_id is null. Implausible positions are skipped, and an accurate position may be preferred to a newer inaccurate one (see core.newest_point). If the journey has no positions yet, returns its starting point. Returns null if there is no such journey.';
-revoke all on function core.last_position(uuid, uuid) from public;
 grant execute on function core.last_position(uuid, uuid) to saferoute_api, saferoute_tasks;

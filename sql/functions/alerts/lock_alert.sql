@@ -10,5 +10,4 @@ $$;
 
 comment on function core.lock_alert(uuid) is
 'Locks the walker of an alert, and returns the alert as it is then. Returns null if there is no such alert.';
-revoke all on function core.lock_alert(uuid) from public;
 grant execute on function core.lock_alert(uuid) to saferoute_api, saferoute_tasks;

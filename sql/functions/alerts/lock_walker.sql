@@ -16,5 +16,4 @@ $$;
 
 comment on function core.lock_walker(uuid, text) is
 'Takes a walker''s advisory lock until the transaction ends. This is the first lock of every transaction that writes the walker''s alerts, watches, contacts or codes. The walker''s rows and ledgers come next, and inboxes last. Several walkers are locked in id order. The mode "shared" is for recording what became of a message, which workers do in parallel. The mode "try" is for sweeps: it never waits, and returns false if the lock is taken.';
-revoke all on function core.lock_walker(uuid, text) from public;
 grant execute on function core.lock_walker(uuid, text) to saferoute_api, saferoute_tasks;

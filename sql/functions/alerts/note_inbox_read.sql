@@ -35,5 +35,4 @@ $$;
 
 comment on function core.note_inbox_read(uuid, bigint) is
 'Marks a user''s in-app deliveries as read, up to this inbox sequence number. Returns the number of deliveries marked, which is 0 on a repeated call.';
-revoke all on function core.note_inbox_read(uuid, bigint) from public;
 grant execute on function core.note_inbox_read(uuid, bigint) to saferoute_tasks;

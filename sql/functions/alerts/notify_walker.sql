@@ -20,5 +20,4 @@ $$;
 
 comment on function core.notify_walker(core.alerts, text) is
 'Returns the inbox entry that tells a walker what somebody else, or time, has done to their alert. There is none for the walker''s own actions, or after the duress code. If the alert has lapsed or somebody else has closed it, and it was not silent, the walker also gets a message.';
-revoke all on function core.notify_walker(core.alerts, text) from public;
 grant execute on function core.notify_walker(core.alerts, text) to saferoute_api, saferoute_tasks;

@@ -27,5 +27,4 @@ $$;
 
 comment on function core.open_alert(core.alerts, text, text, text[]) is
 'Creates and returns an alert. p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, the alert gets a generated id.';
-revoke all on function core.open_alert(core.alerts, text, text, text[]) from public;
 grant execute on function core.open_alert(core.alerts, text, text, text[]) to saferoute_api, saferoute_tasks;

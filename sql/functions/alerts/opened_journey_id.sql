@@ -14,5 +14,4 @@ $$;
 
 comment on function core.opened_journey_id() is
 'Returns the id of the walk that belongs to the alert of core.opened_alert_id. Returns null if there is no such alert or it has ended.';
-revoke all on function core.opened_journey_id() from public;
 grant execute on function core.opened_journey_id() to saferoute_api;

@@ -11,5 +11,4 @@ end
 $$;
 comment on function core.opened_walker_id() is
 'Returns the id of the walker who raised the alert of core.opened_alert_id, or null if there is no such alert. The result is also null except during a call of core.has_consent, core.who_ended or core.answer_alert, so that only those functions can read that walker''s contacts.';
-revoke all on function core.opened_walker_id() from public;
 grant execute on function core.opened_walker_id() to saferoute_api;

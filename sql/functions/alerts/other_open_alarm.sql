@@ -16,5 +16,4 @@ $$;
 
 comment on function ops.other_open_alarm(uuid, uuid, text) is
 'Finds the gravest other open alert of the same walker that this contact is told of, at p_address if given. Returns one of its deliveries and its kind: duress, sos or watch. Both are null if there is none, and only then may the contact be given an all-clear. It is a security definer because a contact''s link opens only one alert.';
-revoke all on function ops.other_open_alarm(uuid, uuid, text) from public;
 grant execute on function ops.other_open_alarm(uuid, uuid, text) to saferoute_api, saferoute_tasks;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.owed_at(core.alerts, text) is
 'Returns when a row of core.owed_messages that the alert begins to owe now is due, or null if the alert does not owe it.';
-revoke all on function core.owed_at(core.alerts, text) from public;
 grant execute on function core.owed_at(core.alerts, text) to saferoute_api, saferoute_tasks;

@@ -42,5 +42,4 @@ $$;
 
 comment on function core.queue_deliveries(core.alerts, text, smallint) is
 'Queues a task for each waiting delivery of one kind and tier, and records them in the ledger. Returns the messages for apps, as entries to pass to core.add_inbox_entries.';
-revoke all on function core.queue_deliveries(core.alerts, text, smallint) from public;
 grant execute on function core.queue_deliveries(core.alerts, text, smallint) to saferoute_api, saferoute_tasks;

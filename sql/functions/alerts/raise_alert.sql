@@ -115,5 +115,4 @@ end
 $$;
 comment on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) is
 'Raises an alert for a user and returns its summary. The transaction reaches a standby before the response is sent. An SOS call is never rate-limited or rejected, and unusable arguments are ignored (see core.read_call). If the user has a recent open alert, the SOS call joins it. A retry with the same p_alert_id returns the current state of the alert. If the id belongs to a different alert, the new alert gets a generated id. p_pressed_at is when the walker pressed the button, by the phone''s clock. p_position_at is when the position was measured, if that was before the press. p_countdown_s is the minimum countdown of a new alert.';
-revoke all on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) from public;
 grant execute on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) to saferoute_api, saferoute_tasks;

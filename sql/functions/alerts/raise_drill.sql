@@ -28,5 +28,4 @@ $$;
 
 comment on function core.raise_drill(uuid, uuid, uuid, float8, float8, text, timestamptz, text[]) is
 'Raises an alert as a drill, through core.raise_alert. Raises SR046 after three drills in a day, because their messages cost as much as real ones.';
-revoke all on function core.raise_drill(uuid, uuid, uuid, float8, float8, text, timestamptz, text[]) from public;
 grant execute on function core.raise_drill(uuid, uuid, uuid, float8, float8, text, timestamptz, text[]) to saferoute_api;

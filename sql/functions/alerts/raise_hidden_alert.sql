@@ -23,5 +23,4 @@ $$;
 
 comment on function core.raise_hidden_alert(uuid, uuid) is
 'Opens a duress alert for a walker who has entered the duress code. If she already has one, its contacts are warned again. A worker sends its messages, so that the call takes about as long as with the cancel code.';
-revoke all on function core.raise_hidden_alert(uuid, uuid) from public;
 grant execute on function core.raise_hidden_alert(uuid, uuid) to saferoute_api;

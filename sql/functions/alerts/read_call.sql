@@ -65,5 +65,4 @@ end
 $$;
 comment on function core.read_call(core.alerts, float8, float8, text[]) is
 'Validates an SOS call, and returns it without its unusable arguments, whose names are appended to p_left_out. It drops another user''s journey, an invalid position, a time more than 29 days ago or 10 minutes ahead, and message text beyond 1,000 characters. A call without a journey gets the user''s current journey, and a call without a position gets the last position of its journey.';
-revoke all on function core.read_call(core.alerts, float8, float8, text[]) from public;
 grant execute on function core.read_call(core.alerts, float8, float8, text[]) to saferoute_api, saferoute_tasks;

@@ -38,5 +38,4 @@ $$;
 
 comment on function core.send_news(core.alerts, text) is
 'Sends a message of the kind updated, acknowledged, reminder, cancelled, resolved or lapsed to the contacts who were alerted. It uses the channels on which they were alerted, except voice calls. Returns the entries to pass to core.add_inbox_entries.';
-revoke all on function core.send_news(core.alerts, text) from public;
 grant execute on function core.send_news(core.alerts, text) to saferoute_api, saferoute_tasks;

@@ -47,5 +47,4 @@ $$;
 
 comment on function core.send_owed(core.alerts, boolean) is
 'Acts on the rows of core.owed_messages that are due for an alert, oldest first, and removes them. The caller must have locked the walker. p_is_new says that the alert''s deliveries were written in this transaction. Returns the entries to pass to core.add_inbox_entries.';
-revoke all on function core.send_owed(core.alerts, boolean) from public;
 grant execute on function core.send_owed(core.alerts, boolean) to saferoute_api, saferoute_tasks;

@@ -29,5 +29,4 @@ $$;
 
 comment on function core.share_newest_position(uuid) is
 'Gives a walker''s four newest open alerts the newest position that any of them has. The copy has no received_at, and core.shown_alert_positions leaves it out, because it may come from a hidden alert.';
-revoke all on function core.share_newest_position(uuid) from public;
 grant execute on function core.share_newest_position(uuid) to saferoute_api, saferoute_tasks;

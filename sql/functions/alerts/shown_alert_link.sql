@@ -6,5 +6,4 @@ $$;
 
 comment on function core.shown_alert_link() is
 'Returns the digest of the alert link that the caller presented, as set by core.alert_of_link, or null if there is none. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.shown_alert_link() from public;
 grant execute on function core.shown_alert_link() to saferoute_api;

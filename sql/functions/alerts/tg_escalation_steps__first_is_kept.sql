@@ -16,4 +16,3 @@ $$;
 
 comment on function core.tg_escalation_steps__first_is_kept() is
 'Rejects a change to core.escalation_steps that removes the default immediate first tier, because an alert could then notify nobody.';
-revoke all on function core.tg_escalation_steps__first_is_kept() from public;

@@ -34,5 +34,4 @@ $$;
 
 comment on function core.told_alert(uuid, uuid) is
 'Returns the id of this alert, or of the alert into which the SOS call with this id was merged. The user must have raised it, or have been notified of it in the app and still be an accepted contact. contact_id is null for the walker. The row-level security policies then let the user read the alert until the transaction ends. Raises SR090 for any other user, whether or not the alert exists.';
-revoke all on function core.told_alert(uuid, uuid) from public;
 grant execute on function core.told_alert(uuid, uuid) to saferoute_api;

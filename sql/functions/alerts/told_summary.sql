@@ -47,5 +47,4 @@ $$;
 
 comment on function core.told_summary(uuid, uuid) is
 'Returns an alert as a contact sees it. It shows who needs help and why, where they are, all their messages, and whether somebody is responding. While the alert is open, it includes the walker''s phone number, battery level, walk and path. It contains no other address, and names no other contact except the one who ended the alert.';
-revoke all on function core.told_summary(uuid, uuid) from public;
 grant execute on function core.told_summary(uuid, uuid) to saferoute_api;

@@ -9,5 +9,4 @@ $$;
 
 comment on function ops.verify_alert_chain(uuid) is
 'Returns the alert events that were changed, inserted or removed after they were written, for one alert or for all. No rows means that the ledger is intact. It reads every event.';
-revoke all on function ops.verify_alert_chain(uuid) from public;
 grant execute on function ops.verify_alert_chain(uuid) to operator;

@@ -35,5 +35,4 @@ $$;
 
 comment on function core.ways_to_tell(uuid, uuid) is
 'Returns a row for each channel on which each accepted contact of a user can be reached. If p_held_for is an alert id, it uses that alert''s snapshot of the contacts. is_first marks the contacts with the highest priority. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.ways_to_tell(uuid, uuid) from public;
 grant execute on function core.ways_to_tell(uuid, uuid) to saferoute_api, saferoute_tasks;

@@ -29,5 +29,4 @@ select json_build_object(
 $$;
 comment on function core.who_can_see_me(uuid) is
 'Lists the share links, other sessions and open alerts through which others can see a user''s position, with the contacts who get links to those alerts. An attacker may be holding the phone, so it omits silent alerts, and lists only contacts that my_contacts also shows.';
-revoke all on function core.who_can_see_me(uuid) from public;
 grant execute on function core.who_can_see_me(uuid) to saferoute_api;

@@ -22,5 +22,4 @@ end
 $$;
 comment on function core.who_ended(core.alerts, uuid) is
 'Describes who ended an alert, for display to the contact p_reader_id. ended_by is walker, contact or operator, or null if the alert has lapsed. If a contact ended it, ended_by_name is the name under which the walker saved that contact. The name is null if the reader is that same contact, because contacts must never see what the walker calls them. Returns an empty object while the alert is open.';
-revoke all on function core.who_ended(core.alerts, uuid) from public;
 grant execute on function core.who_ended(core.alerts, uuid) to saferoute_api, saferoute_tasks;

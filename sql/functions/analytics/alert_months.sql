@@ -8,5 +8,4 @@ $$;
 
 comment on function analytics.alert_months() is
 'Returns the months for which alert statistics are available: every completed month since the first alert.';
-revoke all on function analytics.alert_months() from public;
 grant execute on function analytics.alert_months() to analyst;

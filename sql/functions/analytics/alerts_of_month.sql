@@ -25,5 +25,4 @@ $$;
 
 comment on function analytics.alerts_of_month(date) is
 'Returns the rows of alert_response_times for the month that begins on p_month, one per city. The figures are null if nobody or too few people had an alert there.';
-revoke all on function analytics.alerts_of_month(date) from public;
 grant execute on function analytics.alerts_of_month(date) to analyst;

@@ -6,4 +6,3 @@ $$;
 
 comment on function core.at_least(bigint, integer, text) is
 'Rounds a number of people down for publication. All published numbers of people go through this function. The result is a multiple of p_k, the smallest group size that may be shown. It is up to 2 * p_k - 2 below the true number, depending on the random seed p_draw. Returns null instead of 0. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.at_least(bigint, integer, text) from public;

@@ -17,4 +17,3 @@ $$;
 
 comment on function core.count_alerts() is
 'Computes core.alert_groups for each month that has ended since the last run.';
-revoke all on function core.count_alerts() from public;

@@ -41,4 +41,3 @@ $$;
 
 comment on function core.count_people(regclass, bigint) is
 'Adds the people who have positions in one leaf partition of core.journey_points to core.counted_people, and returns the number of new rows. It is idempotent. p_rows_written is the insert count that core.uncounted_leaves returned for the partition. An account erasure that ran at the same time could miss the rows added here. So only `saferoute refresh-analytics` may call this function, because that command never overlaps with an erasure.';
-revoke all on function core.count_people(regclass, bigint) from public;

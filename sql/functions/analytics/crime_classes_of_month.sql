@@ -44,5 +44,4 @@ $$;
 
 comment on function analytics.crime_classes_of_month(date) is
 'Returns the rows of crimes_by_class_month for the month that contains the given day. There is a row for every offence class in each city whose range of data overlaps that month. crimes is null if no police force has published that month for the city.';
-revoke all on function analytics.crime_classes_of_month(date) from public;
 grant execute on function analytics.crime_classes_of_month(date) to analyst;

@@ -69,4 +69,3 @@ $$;
 
 comment on function core.crime_groups(date, text, integer) is
 'Counts the police-reported crimes of the month or year (p_unit) that contains p_day, by category and by the geohash of their displayed position. The column hidden_crimes counts the crimes that must not be shown individually (see core.shown_crime). It includes groups that are too small to publish, so it must never reach analysts unfiltered. The function reads the partitions of that month or year, and also the adjacent partitions if a city''s time zone is not UTC.';
-revoke all on function core.crime_groups(date, text, integer) from public;

@@ -12,5 +12,4 @@ $$;
 
 comment on function analytics.crime_months() is
 'Returns the first day of every month that may have crime data. It reads only the partition catalogue, not the crimes.';
-revoke all on function analytics.crime_months() from public;
 grant execute on function analytics.crime_months() to analyst;

@@ -16,5 +16,4 @@ $$;
 
 comment on function analytics.crimes_of_month(date) is
 'Returns the rows of crimes_by_cell_month for the month that contains the given day.';
-revoke all on function analytics.crimes_of_month(date) from public;
 grant execute on function analytics.crimes_of_month(date) to analyst;

@@ -11,5 +11,4 @@ $$;
 
 comment on function analytics.crimes_of_year(integer) is
 'Returns the rows of crimes_by_cell_year for one year.';
-revoke all on function analytics.crimes_of_year(integer) from public;
 grant execute on function analytics.crimes_of_year(integer) to analyst;

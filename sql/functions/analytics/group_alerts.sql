@@ -51,4 +51,3 @@ $$;
 
 comment on function core.group_alerts(date) is
 'Computes core.alert_groups for one month. It writes a row for every city, even if nobody called for help there.';
-revoke all on function core.group_alerts(date) from public;

@@ -30,4 +30,3 @@ $$;
 
 comment on function core.publish_counts(timestamptz) is
 'Finishes a run of `saferoute refresh-analytics`. Call it after core.count_people, in the same transaction. It computes the alert statistics and adds the empty groups to core.people_groups. It then draws new seeds for the random rounding of published figures, for the month that contains p_counted_since and all later months.';
-revoke all on function core.publish_counts(timestamptz) from public;

@@ -9,4 +9,3 @@ $$;
 
 comment on function core.redraw_groups(date) is
 'Draws new random seeds for rounding the published figures about people (see core.at_least), for all periods from p_since on. Pass -infinity for every period. Any transaction that changes those figures must call it. Unchanged figures get new seeds too, because analysts could otherwise see which figures changed, and so on which days somebody walked.';
-revoke all on function core.redraw_groups(date) from public;

@@ -75,4 +75,3 @@ $$;
 
 comment on function core.refresh_city_cells() is
 'Rebuilds core.street_risks and core.city_cells for each city whose map or risk has changed. Returns the number of cities refreshed.';
-revoke all on function core.refresh_city_cells() from public;

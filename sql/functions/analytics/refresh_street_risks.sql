@@ -56,4 +56,3 @@ $$;
 
 comment on function core.refresh_street_risks(integer) is
 'Refreshes core.street_risks for a city. It writes only the rows that have changed.';
-revoke all on function core.refresh_street_risks(integer) from public;

@@ -7,4 +7,3 @@ $$;
 
 comment on function core.shown_seconds(float8) is
 'Rounds a duration up to the next of a few fixed values, because an exact duration could identify one person. Returns null above one day. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.shown_seconds(float8) from public;

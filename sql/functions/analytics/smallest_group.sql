@@ -7,5 +7,4 @@ $$;
 
 comment on function analytics.smallest_group() is
 'Returns the k of k-anonymity for all views in this schema. Smaller groups are never shown.';
-revoke all on function analytics.smallest_group() from public;
 grant execute on function analytics.smallest_group() to analyst;

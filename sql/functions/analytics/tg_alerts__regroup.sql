@@ -19,4 +19,3 @@ $$;
 
 comment on function core.tg_alerts__regroup() is
 'Recomputes the month in core.alert_groups when an alert''s owner is erased, so that the statistics no longer include them.';
-revoke all on function core.tg_alerts__regroup() from public;

@@ -28,4 +28,3 @@ $$;
 
 comment on function core.tg_counted_people__count() is
 'Keeps the counts in core.people_groups in step with core.counted_people. A deletion, which happens when an account is erased, also redraws the random rounding of all figures. An insert does not, because `saferoute refresh-analytics` redraws the rounding once, after all its inserts.';
-revoke all on function core.tg_counted_people__count() from public;

@@ -14,4 +14,3 @@ $$;
 
 comment on function core.uncounted_leaves() is
 'Returns the leaf partitions of core.journey_points, for completed days, that have received rows since core.count_people counted them. Each row has the partition, its insert count and the start of its day.';
-revoke all on function core.uncounted_leaves() from public;

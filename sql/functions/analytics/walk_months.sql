@@ -12,5 +12,4 @@ $$;
 
 comment on function analytics.walk_months() is
 'Returns the months for which walk statistics are available: those that have ended and have been counted completely.';
-revoke all on function analytics.walk_months() from public;
 grant execute on function analytics.walk_months() to analyst;

@@ -19,5 +19,4 @@ $$;
 
 comment on function analytics.walking_hours() is
 'Returns the rows of load_by_hour, one for every hour of the days that have been counted. people is null if nobody or too few people walked.';
-revoke all on function analytics.walking_hours() from public;
 grant execute on function analytics.walking_hours() to analyst;

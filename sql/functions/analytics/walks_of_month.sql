@@ -29,5 +29,4 @@ $$;
 
 comment on function analytics.walks_of_month(integer, date) is
 'Returns the rows of walks_by_cell for a city and the month that begins on p_month. There is a row for every cell with streets and every part of the week. people is null if nobody or too few people walked there, or if the month is not available yet.';
-revoke all on function analytics.walks_of_month(integer, date) from public;
 grant execute on function analytics.walks_of_month(integer, date) to analyst;

@@ -9,5 +9,4 @@ $$;
 
 comment on function analytics.week_parts() is
 'Returns the six parts of the week: day (06:00 to 18:00), evening (18:00 to 23:00) and night, each for weekdays and for weekends. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function analytics.week_parts() from public;
 grant execute on function analytics.week_parts() to analyst;

@@ -8,5 +8,4 @@ $$;
 comment on function api.accept_contact(text) is
 'Agree to be an emergency contact. No account is needed, and it also works after you have declined.';
 alter function api.accept_contact(text) owner to saferoute_api;
-revoke all on function api.accept_contact(text) from public;
 grant execute on function api.accept_contact(text) to web_anon, authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.acknowledge_alert(uuid) is
 'Confirm that you are responding to an alert that you received in the app. The escalation pauses, and the walker and the contacts who were already alerted are notified. If nobody closes the alert, you are asked again after 30 minutes.';
 alter function api.acknowledge_alert(uuid) owner to saferoute_api;
-revoke all on function api.acknowledge_alert(uuid) from public;
 grant execute on function api.acknowledge_alert(uuid) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.acknowledge_by_link(text) is
 'Confirm that you are responding to an alert, using the link in its message. No account is needed. The escalation pauses, and the walker and the contacts who were already alerted are notified. If nobody closes the alert, you are asked again after 30 minutes.';
 alter function api.acknowledge_by_link(text) owner to saferoute_api;
-revoke all on function api.acknowledge_by_link(text) from public;
 grant execute on function api.acknowledge_by_link(text) to web_anon, authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.add_browser(uuid, text, text, text) is
 'Register this browser for push notifications about your walkers'' alerts. url, p256dh and auth come from its PushSubscription. The app generates endpoint_id.';
 alter function api.add_browser(uuid, text, text, text) owner to saferoute_api;
-revoke all on function api.add_browser(uuid, text, text, text) from public;
 grant execute on function api.add_browser(uuid, text, text, text) to authenticated;

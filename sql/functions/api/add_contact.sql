@@ -17,5 +17,4 @@ $$;
 comment on function api.add_contact(uuid, text, text, text, text, integer, text, text) is
 'Add an emergency contact and ask them for consent. The app generates contact_id (UUIDv7). The contact gets a message with a link and a code, by the given channel (sms or email). from_name is your name as the contact sees it. Priority 1 is alerted first, and a contact without a priority comes last. Repeating the call sends nothing. If you have a cancel code and an alert is open, pass the cancel code in the argument `code`. Otherwise the change does not apply to that alert, which keeps its previous contacts until it ends.';
 alter function api.add_contact(uuid, text, text, text, text, integer, text, text) owner to saferoute_api;
-revoke all on function api.add_contact(uuid, text, text, text, text, integer, text, text) from public;
 grant execute on function api.add_contact(uuid, text, text, text, text, integer, text, text) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.add_device(uuid, text) is
 'Register a native app for push notifications about your walkers'' alerts and your own walks. token is its FCM registration token. The app generates endpoint_id, and calls again with the same id when the token changes.';
 alter function api.add_device(uuid, text) owner to saferoute_api;
-revoke all on function api.add_device(uuid, text) from public;
 grant execute on function api.add_device(uuid, text) to authenticated;

@@ -24,9 +24,6 @@ comment on function api.add_geofence(
 alter function api.add_geofence(
     uuid, uuid, text, text, text, float8, float8, float8, real
 ) owner to saferoute_api;
-revoke all on function api.add_geofence(
-    uuid, uuid, text, text, text, float8, float8, float8, real
-) from public;
 grant execute on function api.add_geofence(
     uuid, uuid, text, text, text, float8, float8, float8, real
 ) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.add_tracker(uuid, text) is
 'Let a tracker app, such as Traccar Client, OwnTracks or Overland, send positions to your open walk and raise an SOS. The app generates tracker_id. Only the first response contains the key, the url and the set-up links. You can have ten trackers.';
 alter function api.add_tracker(uuid, text) owner to saferoute_api;
-revoke all on function api.add_tracker(uuid, text) from public;
 grant execute on function api.add_tracker(uuid, text) to authenticated;

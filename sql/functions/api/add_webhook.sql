@@ -8,5 +8,4 @@ $$;
 comment on function api.add_webhook(uuid, text) is
 'Register an https URL to which your walkers'' alerts are posted. The response contains the secret that signs each post. It is shown only once.';
 alter function api.add_webhook(uuid, text) owner to saferoute_api;
-revoke all on function api.add_webhook(uuid, text) from public;
 grant execute on function api.add_webhook(uuid, text) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.alert_by_link(text) is
 'Show the alert behind the link in a message, without an account. The response says who needs help, when and where, and whether somebody is responding. While the alert is open, it also has the walker''s battery level, path and planned walk.';
 alter function api.alert_by_link(text) owner to saferoute_api;
-revoke all on function api.alert_by_link(text) from public;
 grant execute on function api.alert_by_link(text) to web_anon, authenticated;

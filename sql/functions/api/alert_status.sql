@@ -8,5 +8,4 @@ $$;
 comment on function api.alert_status(uuid) is
 'Show the current state of an alert. The walker sees every contact, with the state of each message: queued, sent, delivered, read, acknowledged, failed or cancelled. A contact sees who needs help, where they are, and whether somebody is responding.';
 alter function api.alert_status(uuid) owner to saferoute_api;
-revoke all on function api.alert_status(uuid) from public;
 grant execute on function api.alert_status(uuid) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.alerts_since(bigint) is
 'List your alert notifications after sequence number seq. The response has up to 500 entries, oldest first, about your own alerts and those of your walkers. last_seq is the latest sequence number in your inbox. To get more, call again with the last seq that you received.';
 alter function api.alerts_since(bigint) owner to saferoute_api;
-revoke all on function api.alerts_since(bigint) from public;
 grant execute on function api.alerts_since(bigint) to authenticated;

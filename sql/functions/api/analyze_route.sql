@@ -11,5 +11,4 @@ $$;
 comment on function api.analyze_route(uuid, text, timestamptz, text) is
 'Explain the risk of a walk, stretch by stretch. `analysis_id` is a new UUID, `route` is as in route_safety, `at` is when the walk begins (default: now), and `language` is en, es, fr, de, pt or hi (default: from Accept-Language). The response has `safety`, as from route_safety, and a text with figures for each stretch. While `state` is `writing`, poll route_analysis for improved texts.';
 alter function api.analyze_route(uuid, text, timestamptz, text) owner to saferoute_api;
-revoke all on function api.analyze_route(uuid, text, timestamptz, text) from public;
 grant execute on function api.analyze_route(uuid, text, timestamptz, text) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.cancel_sos(uuid, text) is
 'Cancel your call for help as a false alarm. During the countdown nobody is notified. After it, everybody who was alerted is notified of the cancellation. Send code if you have set a cancel code; it ends all your open alerts.';
 alter function api.cancel_sos(uuid, text) owner to saferoute_api;
-revoke all on function api.cancel_sos(uuid, text) from public;
 grant execute on function api.cancel_sos(uuid, text) to authenticated;

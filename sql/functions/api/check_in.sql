@@ -8,5 +8,4 @@ $$;
 comment on function api.check_in(uuid) is
 'Confirm that you are fine during a watched walk. This clears every warning and restarts the watch''s timers, but it does not end an alert.';
 alter function api.check_in(uuid) owner to saferoute_api;
-revoke all on function api.check_in(uuid) from public;
 grant execute on function api.check_in(uuid) to authenticated;

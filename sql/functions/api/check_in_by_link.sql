@@ -15,5 +15,4 @@ $$;
 comment on function api.check_in_by_link(text, text, text, float8, float8, real) is
 'Answer a warning with its link, without signing in. token is the part of the link after #. The answer ok checks you in, more_time also gives you 15 minutes, help raises an SOS, and home ends the walk and its alarm. Send code with home if `needs_code` is true. Send your position with help and with a code. result is checked_in, walk_ended, or alarm_raised if your contacts have been alerted. The other fields are those of warning_by_link.';
 alter function api.check_in_by_link(text, text, text, float8, float8, real) owner to saferoute_api;
-revoke all on function api.check_in_by_link(text, text, text, float8, float8, real) from public;
 grant execute on function api.check_in_by_link(text, text, text, float8, float8, real) to web_anon, authenticated;

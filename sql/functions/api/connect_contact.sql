@@ -8,5 +8,4 @@ $$;
 comment on function api.connect_contact(text) is
 'Connect a contact invitation to your account, using the link that you were sent. That walker''s alerts then also reach your account, and the browsers and webhooks that you have added.';
 alter function api.connect_contact(text) owner to saferoute_api;
-revoke all on function api.connect_contact(text) from public;
 grant execute on function api.connect_contact(text) to authenticated;

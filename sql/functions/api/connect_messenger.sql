@@ -8,5 +8,4 @@ $$;
 comment on function api.connect_messenger(text, text) is
 'Also get alerts in a messenger, after you have accepted an invitation. No account is needed. channel is one of the invitation''s `messengers`. Open its url in the response, to subscribe to your ntfy topic or to start the Telegram chat.';
 alter function api.connect_messenger(text, text) owner to saferoute_api;
-revoke all on function api.connect_messenger(text, text) from public;
 grant execute on function api.connect_messenger(text, text) to web_anon, authenticated;

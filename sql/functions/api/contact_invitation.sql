@@ -8,5 +8,4 @@ $$;
 comment on function api.contact_invitation(text) is
 'Show an invitation to be an emergency contact. The response has the sender''s name, the consent statement and your answer so far. token is the part of the link after #.';
 alter function api.contact_invitation(text) owner to saferoute_api;
-revoke all on function api.contact_invitation(text) from public;
 grant execute on function api.contact_invitation(text) to web_anon, authenticated;

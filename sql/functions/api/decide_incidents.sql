@@ -12,5 +12,4 @@ $$;
 comment on function api.decide_incidents(uuid[], text, text) is
 'Accept or refuse reported incidents, or undo a decision with the state `waiting`. Either all reports are changed or none. A refusal needs a `reason`, which the reporter can read. The response lists the reports that changed.';
 alter function api.decide_incidents(uuid[], text, text) owner to saferoute_api;
-revoke all on function api.decide_incidents(uuid[], text, text) from public;
 grant execute on function api.decide_incidents(uuid[], text, text) to web_operator;

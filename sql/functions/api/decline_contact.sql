@@ -8,5 +8,4 @@ $$;
 comment on function api.decline_contact(text) is
 'Decline to be an emergency contact. This also withdraws consent that was given before.';
 alter function api.decline_contact(text) owner to saferoute_api;
-revoke all on function api.decline_contact(text) from public;
 grant execute on function api.decline_contact(text) to web_anon, authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.disconnect_messenger(text, text) is
 'Stop getting alerts in a messenger. You stay an emergency contact, and still get them by SMS or e-mail.';
 alter function api.disconnect_messenger(text, text) owner to saferoute_api;
-revoke all on function api.disconnect_messenger(text, text) from public;
 grant execute on function api.disconnect_messenger(text, text) to web_anon, authenticated;

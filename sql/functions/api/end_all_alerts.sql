@@ -9,5 +9,4 @@ $$;
 comment on function api.end_all_alerts(text) is
 'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open.';
 alter function api.end_all_alerts(text) owner to saferoute_api;
-revoke all on function api.end_all_alerts(text) from public;
 grant execute on function api.end_all_alerts(text) to authenticated;

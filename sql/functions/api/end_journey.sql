@@ -10,5 +10,4 @@ $$;
 comment on function api.end_journey(uuid, timestamptz, boolean, text) is
 'End a journey. The end time defaults to now, and ending the journey again does not change it. arrived controls whether the people who follow your walk are notified that you have arrived. By default they are notified if your last position is at the destination. If your positions contradict the arrival, they read that you ended the walk. If you have a cancel code, send it as `code` when a watched walk is late or far from its destination. Otherwise your contacts are told that it was ended without the code.';
 alter function api.end_journey(uuid, timestamptz, boolean, text) owner to saferoute_api;
-revoke all on function api.end_journey(uuid, timestamptz, boolean, text) from public;
 grant execute on function api.end_journey(uuid, timestamptz, boolean, text) to authenticated;

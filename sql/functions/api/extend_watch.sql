@@ -8,5 +8,4 @@ $$;
 comment on function api.extend_watch(uuid, timestamptz) is
 'Change the expected time of arrival of a watched walk. null removes it.';
 alter function api.extend_watch(uuid, timestamptz) owner to saferoute_api;
-revoke all on function api.extend_watch(uuid, timestamptz) from public;
 grant execute on function api.extend_watch(uuid, timestamptz) to authenticated;

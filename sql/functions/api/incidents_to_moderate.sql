@@ -8,5 +8,4 @@ $$;
 comment on function api.incidents_to_moderate(text, integer) is
 'List the incidents that users have reported. `state` selects `waiting`, `accepted` or `refused` reports. Reports that lie close together share the same number in the field `place`. The reporters are not identified.';
 alter function api.incidents_to_moderate(text, integer) owner to saferoute_api;
-revoke all on function api.incidents_to_moderate(text, integer) from public;
 grant execute on function api.incidents_to_moderate(text, integer) to web_operator;

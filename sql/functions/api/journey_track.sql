@@ -8,5 +8,4 @@ $$;
 comment on function api.journey_track(uuid) is
 'Return the track of a journey as GeoJSON. It is a line with its length and times.';
 alter function api.journey_track(uuid) owner to saferoute_api;
-revoke all on function api.journey_track(uuid) from public;
 grant execute on function api.journey_track(uuid) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.leave_walker(uuid) is
 'Stop being a walker''s emergency contact. contact_id is from my_walkers. You get no further message, and the walker sees that you have withdrawn.';
 alter function api.leave_walker(uuid) owner to saferoute_api;
-revoke all on function api.leave_walker(uuid) from public;
 grant execute on function api.leave_walker(uuid) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_alert_settings() is
 'Show your SOS settings. countdown_s is how long you can cancel before anybody is alerted. has_code says whether a code is needed to cancel.';
 alter function api.my_alert_settings() owner to saferoute_api;
-revoke all on function api.my_alert_settings() from public;
 grant execute on function api.my_alert_settings() to authenticated;

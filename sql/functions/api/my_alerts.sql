@@ -8,5 +8,4 @@ $$;
 comment on function api.my_alerts(timestamptz, integer) is
 'List your own alerts and drills, newest first. A page has at most 100. For the next page, pass the last received_at in the argument `before`.';
 alter function api.my_alerts(timestamptz, integer) owner to saferoute_api;
-revoke all on function api.my_alerts(timestamptz, integer) from public;
 grant execute on function api.my_alerts(timestamptz, integer) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_contacts() is
 'List your emergency contacts in the order in which they are alerted. Only contacts in the state accepted are alerted. The other states are invited, declined and withdrawn.';
 alter function api.my_contacts() owner to saferoute_api;
-revoke all on function api.my_contacts() from public;
 grant execute on function api.my_contacts() to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_endpoints() is
 'List the browsers, native apps and webhooks that receive your alert notifications.';
 alter function api.my_endpoints() owner to saferoute_api;
-revoke all on function api.my_endpoints() from public;
 grant execute on function api.my_endpoints() to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_incident_reports() is
 'List the incidents that you have reported, newest first. `state` is waiting, accepted, refused or withdrawn; `reason` is what the moderator wrote.';
 alter function api.my_incident_reports() owner to saferoute_api;
-revoke all on function api.my_incident_reports() from public;
 grant execute on function api.my_incident_reports() to authenticated;

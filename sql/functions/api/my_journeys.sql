@@ -8,5 +8,4 @@ $$;
 comment on function api.my_journeys(timestamptz, integer) is
 'List your journeys, newest first. A page has at most 100. For the next page, pass the last started_at in the argument `before`. Journeys with the same start time stay on one page.';
 alter function api.my_journeys(timestamptz, integer) owner to saferoute_api;
-revoke all on function api.my_journeys(timestamptz, integer) from public;
 grant execute on function api.my_journeys(timestamptz, integer) to authenticated;

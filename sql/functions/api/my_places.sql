@@ -8,5 +8,4 @@ $$;
 comment on function api.my_places() is
 'List your saved places, oldest first.';
 alter function api.my_places() owner to saferoute_api;
-revoke all on function api.my_places() from public;
 grant execute on function api.my_places() to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_reports() is
 'List the reports that you have requested in the last 7 days, newest first.';
 alter function api.my_reports() owner to saferoute_api;
-revoke all on function api.my_reports() from public;
 grant execute on function api.my_reports() to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_shares(uuid) is
 'List the links to a walk, newest first. Each says how precise it is, when it ends, and whether it still works.';
 alter function api.my_shares(uuid) owner to saferoute_api;
-revoke all on function api.my_shares(uuid) from public;
 grant execute on function api.my_shares(uuid) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_trackers() is
 'List your tracker apps, with the time and outcome of each one''s last message.';
 alter function api.my_trackers() owner to saferoute_api;
-revoke all on function api.my_trackers() from public;
 grant execute on function api.my_trackers() to authenticated;

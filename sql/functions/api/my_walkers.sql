@@ -8,5 +8,4 @@ $$;
 comment on function api.my_walkers() is
 'List the walkers whose emergency contact you are. A walker appears once you have called connect_contact with the link of their invitation.';
 alter function api.my_walkers() owner to saferoute_api;
-revoke all on function api.my_walkers() from public;
 grant execute on function api.my_walkers() to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.my_watch(uuid) is
 'Show the current state of a walk''s watch. The response has the state and its reason, the next check-in, the areas and recent events.';
 alter function api.my_watch(uuid) owner to saferoute_api;
-revoke all on function api.my_watch(uuid) from public;
 grant execute on function api.my_watch(uuid) to authenticated;

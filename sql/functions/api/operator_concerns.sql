@@ -19,5 +19,4 @@ $$;
 comment on function api.operator_concerns() is
 'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts. `self_test` is the result of the platform''s test of its own alarm.';
 alter function api.operator_concerns() owner to saferoute_api;
-revoke all on function api.operator_concerns() from public;
 grant execute on function api.operator_concerns() to web_operator;

@@ -8,5 +8,4 @@ $$;
 comment on function api.operator_limits() is
 'Show the rate limits, and how many database connections each component may use and is using.';
 alter function api.operator_limits() owner to saferoute_api;
-revoke all on function api.operator_limits() from public;
 grant execute on function api.operator_limits() to web_operator;

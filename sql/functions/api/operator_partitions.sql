@@ -8,5 +8,4 @@ $$;
 comment on function api.operator_partitions(text) is
 'List the partitions of `journey_points` or `crime_data` by time and place. Each period has an estimated row count for every region.';
 alter function api.operator_partitions(text) owner to saferoute_api;
-revoke all on function api.operator_partitions(text) from public;
 grant execute on function api.operator_partitions(text) to web_operator;

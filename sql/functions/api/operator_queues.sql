@@ -8,5 +8,4 @@ $$;
 comment on function api.operator_queues() is
 'Show the pending work and recent failures. The response covers queued tasks, queued messages, abandoned messages and external services that have failed.';
 alter function api.operator_queues() owner to saferoute_api;
-revoke all on function api.operator_queues() from public;
 grant execute on function api.operator_queues() to web_operator;

@@ -8,5 +8,4 @@ $$;
 comment on function api.operator_spending() is
 'Show the cost of AI models and text messages in the last 30 days, and how much of each budget is left.';
 alter function api.operator_spending() owner to saferoute_api;
-revoke all on function api.operator_spending() from public;
 grant execute on function api.operator_spending() to web_operator;

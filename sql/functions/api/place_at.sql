@@ -9,5 +9,4 @@ $$;
 comment on function api.place_at(float8, float8, text, text) is
 'Describe a position in words, such as "Monroe Street NW near 13th Street, Washington", with the country and the local emergency number. `language` is en, es, fr, de, pt or hi, and any other value gets English. For a position from a coarse share link, pass its `precision` (street or area), so that the description is no more precise than the position.';
 alter function api.place_at(float8, float8, text, text) owner to saferoute_api;
-revoke all on function api.place_at(float8, float8, text, text) from public;
 grant execute on function api.place_at(float8, float8, text, text) to web_anon, authenticated, integrator, web_operator;

@@ -16,5 +16,4 @@ $$;
 comment on function api.raise_drill(uuid, uuid, float8, float8, text, timestamptz, text[]) is
 'Rehearse a call for help. It works like raise_sos, and every message says that it is a drill. You can do this three times a day (SR046).';
 alter function api.raise_drill(uuid, uuid, float8, float8, text, timestamptz, text[]) owner to saferoute_api;
-revoke all on function api.raise_drill(uuid, uuid, float8, float8, text, timestamptz, text[]) from public;
 grant execute on function api.raise_drill(uuid, uuid, float8, float8, text, timestamptz, text[]) to authenticated;

@@ -12,5 +12,4 @@ $$;
 alter function api.reachable_safely(float8, float8, float8, timestamptz) owner to saferoute_api;
 comment on function api.reachable_safely(float8, float8, float8, timestamptz) is
 'Return the area that can be reached on foot without passing a high-risk stretch. The walk takes at most `minutes` (1 to 60), and high risk means 0.5 or more at that hour. The GeoJSON response has the area first, then a feature for each street in it, with its length in metres, its risk and how much of it is lit. Streets that no source covers have an unknown risk and count as passable. covered_share says how much of the area has a known risk.';
-revoke all on function api.reachable_safely(float8, float8, float8, timestamptz) from public;
 grant execute on function api.reachable_safely(float8, float8, float8, timestamptz) to web_anon, authenticated, integrator;

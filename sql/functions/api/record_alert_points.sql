@@ -9,5 +9,4 @@ $$;
 comment on function api.record_alert_points(json) is
 'Send your positions to the contacts of your open alerts, without a journey. The points are those of record_points. They are discarded if no alert is open, and the response is the same either way. Keep sending for a while after a cancellation with a code, because your app cannot know which code it was.';
 alter function api.record_alert_points(json) owner to saferoute_api;
-revoke all on function api.record_alert_points(json) from public;
 grant execute on function api.record_alert_points(json) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.record_points(uuid, json) is
 'Store up to 5,000 positions of a journey. Each has recorded_at, lon, lat and, if known, speed_mps, accuracy_m and battery_pct. The response has the fields accepted, duplicates and quarantined. `quarantined` gives the index and the reason for each position that could not be stored.';
 alter function api.record_points(uuid, json) owner to saferoute_api;
-revoke all on function api.record_points(uuid, json) from public;
 grant execute on function api.record_points(uuid, json) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.remove_contact(uuid, text) is
 'Remove an emergency contact. Their name, address and links are deleted. If you have a cancel code and an alert is open, pass the cancel code in the argument `code`. Otherwise the change does not apply to that alert, which keeps its previous contacts until it ends.';
 alter function api.remove_contact(uuid, text) owner to saferoute_api;
-revoke all on function api.remove_contact(uuid, text) from public;
 grant execute on function api.remove_contact(uuid, text) to authenticated;

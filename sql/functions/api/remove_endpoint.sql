@@ -8,5 +8,4 @@ $$;
 comment on function api.remove_endpoint(uuid) is
 'Remove a browser, native app or webhook.';
 alter function api.remove_endpoint(uuid) owner to saferoute_api;
-revoke all on function api.remove_endpoint(uuid) from public;
 grant execute on function api.remove_endpoint(uuid) to authenticated;

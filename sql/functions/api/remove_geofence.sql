@@ -8,5 +8,4 @@ $$;
 comment on function api.remove_geofence(uuid, uuid) is
 'Remove an area from a watched walk. The response has the areas that are left.';
 alter function api.remove_geofence(uuid, uuid) owner to saferoute_api;
-revoke all on function api.remove_geofence(uuid, uuid) from public;
 grant execute on function api.remove_geofence(uuid, uuid) to authenticated;

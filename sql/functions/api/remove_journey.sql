@@ -8,5 +8,4 @@ $$;
 comment on function api.remove_journey(uuid) is
 'Delete a walk with its positions, its watch, its links, and the reports and exports that contain it. This cannot be undone. Your alerts stay in my_alerts, with the position at which they were raised. If the walk has an open alert, cancel or resolve it first.';
 alter function api.remove_journey(uuid) owner to saferoute_api;
-revoke all on function api.remove_journey(uuid) from public;
 grant execute on function api.remove_journey(uuid) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.remove_place(uuid) is
 'Delete a saved place. Repeating the call changes nothing.';
 alter function api.remove_place(uuid) owner to saferoute_api;
-revoke all on function api.remove_place(uuid) from public;
 grant execute on function api.remove_place(uuid) to authenticated;

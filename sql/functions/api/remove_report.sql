@@ -8,5 +8,4 @@ $$;
 comment on function api.remove_report(uuid) is
 'Delete a report, finished or not.';
 alter function api.remove_report(uuid) owner to saferoute_api;
-revoke all on function api.remove_report(uuid) from public;
 grant execute on function api.remove_report(uuid) to authenticated;

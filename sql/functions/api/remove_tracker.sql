@@ -8,5 +8,4 @@ $$;
 comment on function api.remove_tracker(uuid) is
 'Remove a tracker app. Its key stops working at once. If you have a cancel code, an alert that is already open still gets its positions.';
 alter function api.remove_tracker(uuid) owner to saferoute_api;
-revoke all on function api.remove_tracker(uuid) from public;
 grant execute on function api.remove_tracker(uuid) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.reorder_contacts(uuid[]) is
 'Set the order in which your contacts are alerted. contact_ids must list each contact exactly once.';
 alter function api.reorder_contacts(uuid[]) owner to saferoute_api;
-revoke all on function api.reorder_contacts(uuid[]) from public;
 grant execute on function api.reorder_contacts(uuid[]) to authenticated;

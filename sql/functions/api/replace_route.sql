@@ -8,5 +8,4 @@ $$;
 comment on function api.replace_route(uuid, text, timestamptz) is
 'Replace the route of a watched walk, and its time of arrival if you give one. The other settings stay unchanged, and any warning about leaving the old route is cleared. route is GeoJSON or an encoded polyline.';
 alter function api.replace_route(uuid, text, timestamptz) owner to saferoute_api;
-revoke all on function api.replace_route(uuid, text, timestamptz) from public;
 grant execute on function api.replace_route(uuid, text, timestamptz) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.report_content(uuid) is
 'Return a finished report in base64. It comes with its `media_type` and `file_name`. GET /reports/<report_id> returns the file itself.';
 alter function api.report_content(uuid) owner to saferoute_api;
-revoke all on function api.report_content(uuid) from public;
 grant execute on function api.report_content(uuid) to authenticated;

@@ -11,5 +11,4 @@ $$;
 comment on function api.report_incident(uuid, text, float8, float8, timestamptz, text) is
 'Report an incident that happened to you while walking. `kind` is `harassment`, `followed`, `threatened`, `attacked`, `robbed`, `lights_out`, `way_blocked`, `way_unsafe` or `loose_dog`. The report has no effect until a moderator accepts it. Only you and moderators see the exact place and the note. Repeating the call returns the report''s state.';
 alter function api.report_incident(uuid, text, float8, float8, timestamptz, text) owner to saferoute_api;
-revoke all on function api.report_incident(uuid, text, float8, float8, timestamptz, text) from public;
 grant execute on function api.report_incident(uuid, text, float8, float8, timestamptz, text) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.report_status(uuid) is
 'Show the progress of a report. `state` is queued, running, ready or failed (with `error`).';
 alter function api.report_status(uuid) owner to saferoute_api;
-revoke all on function api.report_status(uuid) from public;
 grant execute on function api.report_status(uuid) to authenticated;

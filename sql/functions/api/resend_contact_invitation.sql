@@ -8,5 +8,4 @@ $$;
 comment on function api.resend_contact_invitation(uuid) is
 'Resend the invitation to a contact who has not accepted. You can do this three times in 30 days. A contact who declined can be asked once more, after 30 days.';
 alter function api.resend_contact_invitation(uuid) owner to saferoute_api;
-revoke all on function api.resend_contact_invitation(uuid) from public;
 grant execute on function api.resend_contact_invitation(uuid) to authenticated;

@@ -12,5 +12,4 @@ $$;
 comment on function api.resolve_alert(uuid, text) is
 'End an alert because the walker is safe. The walker can do this, and so can contacts who were alerted. A walker who has set a cancel code must pass it in the argument `code`, which ends all their open alerts. Everybody who was alerted is notified. If the walker may have been forced to cancel, two contacts must say so.';
 alter function api.resolve_alert(uuid, text) owner to saferoute_api;
-revoke all on function api.resolve_alert(uuid, text) from public;
 grant execute on function api.resolve_alert(uuid, text) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.resolve_by_link(text) is
 'End an alert because you know that the walker is safe, using the link in its message. No account is needed. Everybody who was alerted is notified. If the walker may have been forced to cancel, the alert goes on for the others until a second contact says the same; closed_by_you is true meanwhile.';
 alter function api.resolve_by_link(text) owner to saferoute_api;
-revoke all on function api.resolve_by_link(text) from public;
 grant execute on function api.resolve_by_link(text) to web_anon, authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.revoke_share(uuid) is
 'Revoke a link to a walk. It stops working at once.';
 alter function api.revoke_share(uuid) owner to saferoute_api;
-revoke all on function api.revoke_share(uuid) from public;
 grant execute on function api.revoke_share(uuid) to authenticated;

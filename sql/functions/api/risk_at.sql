@@ -8,5 +8,4 @@ $$;
 comment on function api.risk_at(float8, float8, timestamptz) is
 'Return the risk (0 to 1) of the street nearest to a position. If no crime source covers that place, the risk is null and is_known is false.';
 alter function api.risk_at(float8, float8, timestamptz) owner to saferoute_api;
-revoke all on function api.risk_at(float8, float8, timestamptz) from public;
 grant execute on function api.risk_at(float8, float8, timestamptz) to web_anon, authenticated, integrator;

@@ -8,5 +8,4 @@ $$;
 comment on function api.route_analysis(uuid) is
 'Return an analysis that you requested with analyze_route in the last day. `state` is `writing` (a model is still writing texts), `ready`, or `figures` (some texts are built from the crime figures alone, and no model will rewrite them soon). Each stretch has `text`, `findings`, `figures` and `written_by`.';
 alter function api.route_analysis(uuid) owner to saferoute_api;
-revoke all on function api.route_analysis(uuid) from public;
 grant execute on function api.route_analysis(uuid) to authenticated;

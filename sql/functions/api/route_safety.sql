@@ -8,5 +8,4 @@ $$;
 alter function api.route_safety(text, timestamptz) owner to saferoute_api;
 comment on function api.route_safety(text, timestamptz) is
 'Rate the safety of a route. `route` is a GeoJSON LineString, a Feature that contains one, or an encoded polyline of precision 5 or 6. score is 100 * (1 - risk), so higher is safer, and it is null if no crime source covers the route. After dark, isolated stretches lower the score. The response also has isolated_m, isolated_stretches, covered_share and segments of 100 m.';
-revoke all on function api.route_safety(text, timestamptz) from public;
 grant execute on function api.route_safety(text, timestamptz) to web_anon, authenticated, integrator;

@@ -8,5 +8,4 @@ $$;
 comment on function api.save_place(uuid, text, float8, float8) is
 'Save a place, such as Home. The app generates place_id, and calling again with the same id renames or moves the place. name has at most 60 characters. You can save 50 places, and only you can see them.';
 alter function api.save_place(uuid, text, float8, float8) owner to saferoute_api;
-revoke all on function api.save_place(uuid, text, float8, float8) from public;
 grant execute on function api.save_place(uuid, text, float8, float8) to authenticated;

@@ -10,5 +10,4 @@ $$;
 comment on function api.search_places(text, float8, float8) is
 'Find an address, crossing, station, named place, kind of place or typed coordinates. It returns at most 10 results with `name`, `kind`, `lon` and `lat`, the best first, and prefers those near `lon` and `lat`. The query may be unfinished, abbreviated, without accents, and have a typing error. If the map lacks a house number, the result is the street with a `notice`.';
 alter function api.search_places(text, float8, float8) owner to saferoute_api;
-revoke all on function api.search_places(text, float8, float8) from public;
 grant execute on function api.search_places(text, float8, float8) to web_anon, authenticated, integrator, web_operator;

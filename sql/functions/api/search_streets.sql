@@ -11,5 +11,4 @@ $$;
 comment on function api.search_streets(text, text, float8, float8) is
 'Find streets by name. It returns at most 20, nearest to `lon` and `lat` first or, without a position, longest first. Like `search_places`, it accepts unfinished words, abbreviations, accents, other scripts, house numbers and one typing error.';
 alter function api.search_streets(text, text, float8, float8) owner to saferoute_api;
-revoke all on function api.search_streets(text, text, float8, float8) from public;
 grant execute on function api.search_streets(text, text, float8, float8) to web_anon, authenticated, integrator, web_operator;

@@ -13,5 +13,4 @@ $$;
 comment on function api.set_alert_settings(integer, text, text, text) is
 'Change your SOS countdown and codes. Settings that you leave out stay as they are. countdown_s (0 to 60) is how long you can cancel before anybody is alerted. Once cancel_code (4 to 8 digits) is set, it is needed to cancel an alert. duress_code appears to cancel the alert, but warns your contacts that you may have been forced. An empty duress_code removes that code, and an empty cancel_code removes both. Once a code is set, send it as current_code to change these settings.';
 alter function api.set_alert_settings(integer, text, text, text) owner to saferoute_api;
-revoke all on function api.set_alert_settings(integer, text, text, text) from public;
 grant execute on function api.set_alert_settings(integer, text, text, text) to authenticated;

@@ -10,5 +10,4 @@ $$;
 comment on function api.share_journey(uuid, interval, text, boolean) is
 'Create a link that lets others follow this walk without an account. It works until it expires, is revoked, or the walk has been over for ten minutes. The link is shown only once. precision is exact, street (a 100 m grid) or area (1 km). With show_route, the link also shows the destination at that precision, and an exact link shows the whole route of the watch.';
 alter function api.share_journey(uuid, interval, text, boolean) owner to saferoute_api;
-revoke all on function api.share_journey(uuid, interval, text, boolean) from public;
 grant execute on function api.share_journey(uuid, interval, text, boolean) to authenticated;

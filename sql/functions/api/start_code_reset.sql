@@ -8,5 +8,4 @@ $$;
 comment on function api.start_code_reset() is
 'Remove a cancel code that you have forgotten, or that somebody else has set. The codes and the countdown are removed after 24 hours, at `reset_due_at`. Your addresses get a notice when the reset starts and when the codes are removed. The call is refused while you have an open alert.';
 alter function api.start_code_reset() owner to saferoute_api;
-revoke all on function api.start_code_reset() from public;
 grant execute on function api.start_code_reset() to authenticated;

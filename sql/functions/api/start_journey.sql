@@ -15,5 +15,4 @@ $$;
 comment on function api.start_journey(uuid, float8, float8, float8, float8, timestamptz) is
 'Start a journey. The app generates journey_id (UUIDv7). started_at defaults to now. Repeating the call returns the first result.';
 alter function api.start_journey(uuid, float8, float8, float8, float8, timestamptz) owner to saferoute_api;
-revoke all on function api.start_journey(uuid, float8, float8, float8, float8, timestamptz) from public;
 grant execute on function api.start_journey(uuid, float8, float8, float8, float8, timestamptz) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.stop_code_reset() is
 'Keep your codes: cancel the reset that start_code_reset has scheduled. It needs no code.';
 alter function api.stop_code_reset() owner to saferoute_api;
-revoke all on function api.stop_code_reset() from public;
 grant execute on function api.stop_code_reset() to authenticated;

@@ -16,5 +16,4 @@ $$;
 comment on function api.update_contact(uuid, text, text, text, text, text, text) is
 'Change an emergency contact. Omitted fields stay unchanged. A new address gets no alerts until its owner has agreed. If you have a cancel code and an alert is open, pass the cancel code in the argument `code`. Otherwise the change does not apply to that alert, which keeps its previous contacts until it ends.';
 alter function api.update_contact(uuid, text, text, text, text, text, text) owner to saferoute_api;
-revoke all on function api.update_contact(uuid, text, text, text, text, text, text) from public;
 grant execute on function api.update_contact(uuid, text, text, text, text, text, text) to authenticated;

@@ -8,5 +8,4 @@ $$;
 comment on function api.verify_contact(uuid, text) is
 'Confirm a contact''s consent with the code from their invitation, which they read out to you. Five wrong attempts invalidate the code, and resend_contact_invitation sends a new one.';
 alter function api.verify_contact(uuid, text) owner to saferoute_api;
-revoke all on function api.verify_contact(uuid, text) from public;
 grant execute on function api.verify_contact(uuid, text) to authenticated;

@@ -27,9 +27,6 @@ comment on function api.watch_journey(
 alter function api.watch_journey(
     uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean, interval
 ) owner to saferoute_api;
-revoke all on function api.watch_journey(
-    uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean, interval
-) from public;
 grant execute on function api.watch_journey(
     uuid, timestamptz, interval, interval, text, real, real, interval, timestamptz, boolean, interval
 ) to authenticated;

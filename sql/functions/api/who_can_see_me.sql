@@ -7,5 +7,4 @@ $$;
 comment on function api.who_can_see_me() is
 'List who can see where you are now. shares has the active links to your walks. sessions has your other sessions, or is null if they cannot be read. alerts has your open alerts, including those that the watch raised, with the contacts who get links to them. Silent alerts are omitted.';
 alter function api.who_can_see_me() owner to saferoute_api;
-revoke all on function api.who_can_see_me() from public;
 grant execute on function api.who_can_see_me() to authenticated;

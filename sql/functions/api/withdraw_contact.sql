@@ -8,5 +8,4 @@ $$;
 comment on function api.withdraw_contact(text) is
 'Withdraw your consent to be an emergency contact, at any time. If you have not agreed yet, this declines the invitation.';
 alter function api.withdraw_contact(text) owner to saferoute_api;
-revoke all on function api.withdraw_contact(text) from public;
 grant execute on function api.withdraw_contact(text) to web_anon, authenticated;

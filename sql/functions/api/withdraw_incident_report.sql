@@ -8,5 +8,4 @@ $$;
 comment on function api.withdraw_incident_report(uuid) is
 'Withdraw an incident that you have reported. Its place and note are deleted at once, and it stops affecting the risk within an hour.';
 alter function api.withdraw_incident_report(uuid) owner to saferoute_api;
-revoke all on function api.withdraw_incident_report(uuid) from public;
 grant execute on function api.withdraw_incident_report(uuid) to authenticated;

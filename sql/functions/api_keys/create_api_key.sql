@@ -41,5 +41,4 @@ $$;
 
 comment on function ops.create_api_key(text, text, text[], timestamptz) is
 'Creates an API key for an integrator. p_name identifies their program, p_contact is how to reach them, and p_scopes lists the endpoint classes (core.endpoint_classes) that the key may call. The key is returned only here, and is not stored.';
-revoke all on function ops.create_api_key(text, text, text[], timestamptz) from public;
 grant execute on function ops.create_api_key(text, text, text[], timestamptz) to operator;

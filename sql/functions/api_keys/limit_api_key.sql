@@ -20,5 +20,4 @@ $$;
 
 comment on function ops.limit_api_key(uuid, text, integer, integer) is
 'Sets a rate limit for one API key: p_amount calls of class p_class per p_window_s seconds. It overrides the default for all keys in core.rate_limits.';
-revoke all on function ops.limit_api_key(uuid, text, integer, integer) from public;
 grant execute on function ops.limit_api_key(uuid, text, integer, integer) to operator;

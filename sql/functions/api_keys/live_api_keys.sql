@@ -10,5 +10,4 @@ $$;
 
 comment on function core.live_api_keys() is
 'Returns all API keys that are currently valid. The API caches the whole list, so it can reject unknown keys without a query, however many are tried.';
-revoke all on function core.live_api_keys() from public;
 grant execute on function core.live_api_keys() to authenticator;

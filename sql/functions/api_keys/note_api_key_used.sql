@@ -8,5 +8,4 @@ $$;
 
 comment on function core.note_api_key_used(uuid) is
 'Records when an API key was last used. It updates the time at most once an hour, so that most requests cause no write.';
-revoke all on function core.note_api_key_used(uuid) from public;
 grant execute on function core.note_api_key_used(uuid) to authenticator;

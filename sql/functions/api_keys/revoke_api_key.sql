@@ -17,5 +17,4 @@ $$;
 
 comment on function ops.revoke_api_key(uuid) is
 'Revokes an API key and returns the time of revocation. API processes reject the key at once, or within 30 s if they miss the notification. Revoking a key again keeps the original time.';
-revoke all on function ops.revoke_api_key(uuid) from public;
 grant execute on function ops.revoke_api_key(uuid) to operator;

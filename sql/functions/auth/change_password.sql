@@ -8,5 +8,4 @@ $$;
 comment on function auth.change_password(uuid, text, text) is
 'Changes a password, for POST /auth/password. See core.change_password.';
 alter function auth.change_password(uuid, text, text) owner to saferoute_auth;
-revoke all on function auth.change_password(uuid, text, text) from public;
 grant execute on function auth.change_password(uuid, text, text) to authenticator;

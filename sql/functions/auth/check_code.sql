@@ -10,5 +10,4 @@ $$;
 comment on function auth.check_code(text, text, uuid, text) is
 'Returns whether a one-time code is right. The API calls it before the expensive step of hashing a password. See core.check_code.';
 alter function auth.check_code(text, text, uuid, text) owner to saferoute_auth;
-revoke all on function auth.check_code(text, text, uuid, text) from public;
 grant execute on function auth.check_code(text, text, uuid, text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.check_kept_address(uuid, text) is
 'Raises the error that DELETE /auth/access would get for this address, so that the API can refuse the call before it ends any session.';
 alter function auth.check_kept_address(uuid, text) owner to saferoute_auth;
-revoke all on function auth.check_kept_address(uuid, text) from public;
 grant execute on function auth.check_kept_address(uuid, text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.delete_account(uuid) is
 'Closes an account, for DELETE /auth/account, after the user has proved their identity. See ops.close_account.';
 alter function auth.delete_account(uuid) owner to saferoute_auth;
-revoke all on function auth.delete_account(uuid) from public;
 grant execute on function auth.delete_account(uuid) to authenticator;

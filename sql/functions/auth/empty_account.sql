@@ -8,5 +8,4 @@ $$;
 comment on function auth.empty_account(uuid) is
 'Deletes the data of a closed account, as the second step of DELETE /auth/account. See ops.continue_deletions.';
 alter function auth.empty_account(uuid) owner to saferoute_auth;
-revoke all on function auth.empty_account(uuid) from public;
 grant execute on function auth.empty_account(uuid) to authenticator;

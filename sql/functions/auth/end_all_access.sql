@@ -10,5 +10,4 @@ $$;
 comment on function auth.end_all_access(uuid, text, text, text, text, uuid[]) is
 'Ends all access, for DELETE /auth/access. See ops.end_all_access.';
 alter function auth.end_all_access(uuid, text, text, text, text, uuid[]) owner to saferoute_auth;
-revoke all on function auth.end_all_access(uuid, text, text, text, text, uuid[]) from public;
 grant execute on function auth.end_all_access(uuid, text, text, text, text, uuid[]) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.find_sign_in(text) is
 'Returns the user id and password hash of an address, or no row, for POST /auth/sign-in. See core.find_sign_in.';
 alter function auth.find_sign_in(text) owner to saferoute_auth;
-revoke all on function auth.find_sign_in(text) from public;
 grant execute on function auth.find_sign_in(text) to authenticator;

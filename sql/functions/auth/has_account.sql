@@ -8,5 +8,4 @@ $$;
 comment on function auth.has_account(uuid) is
 'Returns whether a user still has an account, for POST /auth/refresh. See core.has_account.';
 alter function auth.has_account(uuid) owner to saferoute_auth;
-revoke all on function auth.has_account(uuid) from public;
 grant execute on function auth.has_account(uuid) to authenticator;

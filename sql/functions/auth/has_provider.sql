@@ -8,5 +8,4 @@ $$;
 comment on function auth.has_provider(text, text) is
 'Returns whether a code can be sent to this address, for POST /auth/codes. See core.has_provider.';
 alter function auth.has_provider(text, text) owner to saferoute_auth;
-revoke all on function auth.has_provider(text, text) from public;
 grant execute on function auth.has_provider(text, text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 
 comment on function auth.keep_issuer_keys(text, text) is 'Stores the public keys that an API process has just fetched from a token issuer.';
 alter function auth.keep_issuer_keys(text, text) owner to saferoute_auth;
-revoke all on function auth.keep_issuer_keys(text, text) from public;
 grant execute on function auth.keep_issuer_keys(text, text) to authenticator;

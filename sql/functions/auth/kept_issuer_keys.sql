@@ -9,5 +9,4 @@ $$;
 
 comment on function auth.kept_issuer_keys(text) is 'Returns the public keys that were last fetched from a token issuer, with their age in seconds. Returns no row if none are stored.';
 alter function auth.kept_issuer_keys(text) owner to saferoute_auth;
-revoke all on function auth.kept_issuer_keys(text) from public;
 grant execute on function auth.kept_issuer_keys(text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.my_account(uuid) is
 'Returns the user''s account, for GET /auth/me. See core.my_account.';
 alter function auth.my_account(uuid) owner to saferoute_auth;
-revoke all on function auth.my_account(uuid) from public;
 grant execute on function auth.my_account(uuid) to authenticator;

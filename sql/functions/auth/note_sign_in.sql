@@ -8,5 +8,4 @@ $$;
 comment on function auth.note_sign_in(text, text) is
 'Records and reports a sign-in, for POST /auth/sign-in. See core.note_sign_in.';
 alter function auth.note_sign_in(text, text) owner to saferoute_auth;
-revoke all on function auth.note_sign_in(text, text) from public;
 grant execute on function auth.note_sign_in(text, text) to authenticator;

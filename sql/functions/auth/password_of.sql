@@ -8,5 +8,4 @@ $$;
 comment on function auth.password_of(uuid) is
 'Returns a user''s password hash, or null without an account, for POST /auth/verify. See core.password_of.';
 alter function auth.password_of(uuid) owner to saferoute_auth;
-revoke all on function auth.password_of(uuid) from public;
 grant execute on function auth.password_of(uuid) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.preview_undo(text) is
 'Checks an undo link, and returns its account and what it would do. See core.preview_undo.';
 alter function auth.preview_undo(text) owner to saferoute_auth;
-revoke all on function auth.preview_undo(text) from public;
 grant execute on function auth.preview_undo(text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.remove_address(uuid, text, text) is
 'Removes an address, for DELETE /auth/address. See core.remove_address.';
 alter function auth.remove_address(uuid, text, text) owner to saferoute_auth;
-revoke all on function auth.remove_address(uuid, text, text) from public;
 grant execute on function auth.remove_address(uuid, text, text) to authenticator;

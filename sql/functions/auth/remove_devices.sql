@@ -8,5 +8,4 @@ $$;
 comment on function auth.remove_devices(uuid, text, text) is
 'Removes the browsers and apps of ended sessions. See core.remove_devices.';
 alter function auth.remove_devices(uuid, text, text) owner to saferoute_auth;
-revoke all on function auth.remove_devices(uuid, text, text) from public;
 grant execute on function auth.remove_devices(uuid, text, text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.replace_password_hash(uuid, text, text) is
 'Upgrades a password hash to newer parameters, for POST /auth/sign-in. See core.replace_password_hash.';
 alter function auth.replace_password_hash(uuid, text, text) owner to saferoute_auth;
-revoke all on function auth.replace_password_hash(uuid, text, text) from public;
 grant execute on function auth.replace_password_hash(uuid, text, text) to authenticator;

@@ -10,5 +10,4 @@ $$;
 comment on function auth.request_code(text, text, text, text, uuid) is
 'Sends a one-time code, for POST /auth/codes. See core.request_code.';
 alter function auth.request_code(text, text, text, text, uuid) owner to saferoute_auth;
-revoke all on function auth.request_code(text, text, text, text, uuid) from public;
 grant execute on function auth.request_code(text, text, text, text, uuid) to authenticator;

@@ -10,5 +10,4 @@ $$;
 comment on function auth.reset_password(text, text, text) is
 'Resets a password with a one-time code, for POST /auth/reset-password. See core.reset_password.';
 alter function auth.reset_password(text, text, text) owner to saferoute_auth;
-revoke all on function auth.reset_password(text, text, text) from public;
 grant execute on function auth.reset_password(text, text, text) to authenticator;

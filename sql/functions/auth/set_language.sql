@@ -8,5 +8,4 @@ $$;
 comment on function auth.set_language(uuid, text) is
 'Sets the user''s language, for PATCH /auth/me. See core.set_language.';
 alter function auth.set_language(uuid, text) owner to saferoute_auth;
-revoke all on function auth.set_language(uuid, text) from public;
 grant execute on function auth.set_language(uuid, text) to authenticator;

@@ -10,5 +10,4 @@ $$;
 comment on function auth.sign_up(text, text, text, text, text) is
 'Creates an account, for POST /auth/sign-up. See core.sign_up.';
 alter function auth.sign_up(text, text, text, text, text) owner to saferoute_auth;
-revoke all on function auth.sign_up(text, text, text, text, text) from public;
 grant execute on function auth.sign_up(text, text, text, text, text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function auth.undo_change(text, text) is
 'Uses an undo link, for POST /auth/undo. See core.undo_change.';
 alter function auth.undo_change(text, text) owner to saferoute_auth;
-revoke all on function auth.undo_change(text, text) from public;
 grant execute on function auth.undo_change(text, text) to authenticator;

@@ -10,5 +10,4 @@ $$;
 comment on function auth.verify_address(uuid, text, text, text) is
 'Sets a verified phone number or e-mail address, for POST /auth/verify. Returns null on success, or else an error code. See core.verify_address.';
 alter function auth.verify_address(uuid, text, text, text) owner to saferoute_auth;
-revoke all on function auth.verify_address(uuid, text, text, text) from public;
 grant execute on function auth.verify_address(uuid, text, text, text) to authenticator;

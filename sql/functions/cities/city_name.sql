@@ -10,4 +10,3 @@ $$;
 
 comment on function core.city_name(text) is
 'Returns the stored name of the city that has this name in any letter case, or the argument if there is none. An exact match wins, because earlier releases allowed names that differ only in case.';
-revoke all on function core.city_name(text) from public;

@@ -10,4 +10,3 @@ $$;
 
 comment on function core.crime_sources(integer) is
 'Returns the sources whose crime files were imported for a city, including sources whose rows were all rejected.';
-revoke all on function core.crime_sources(integer) from public;

@@ -16,4 +16,3 @@ $$;
 
 comment on function core.remove_city(integer) is
 'Deletes a city with its map, crimes, risk and statistics. Walks, alerts and reports in the city are kept, because they belong to their users. Afterwards the caller must refresh the risk and remove the city''s partition regions (see core.release_regions).';
-revoke all on function core.remove_city(integer) from public;

@@ -44,4 +44,3 @@ $$;
 
 comment on function core.remove_crime_source(integer, text) is
 'Removes a crime source from a city, with its crimes, coverage, feeds, import records and rejected rows. Returns the number of crimes deleted. Refresh the risk afterwards.';
-revoke all on function core.remove_crime_source(integer, text) from public;

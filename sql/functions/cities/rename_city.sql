@@ -11,4 +11,3 @@ $$;
 
 comment on function core.rename_city(integer, text) is
 'Renames a city and the partition regions that were created for it.';
-revoke all on function core.rename_city(integer, text) from public;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.alert_code_digest(bytea, text) is
 'Returns the digest that is stored for a cancel or duress code: salted SHA-256, iterated 10,000 times.';
-revoke all on function core.alert_code_digest(bytea, text) from public;
 grant execute on function core.alert_code_digest(bytea, text) to saferoute_api;

@@ -9,5 +9,4 @@ $$;
 
 comment on function core.code_locked_until(core.alert_settings) is
 'Returns until when an account accepts no cancel or duress code, or null if it is not locked. The fifth wrong code locks it for 15 minutes, and each further one for twice as long, up to a day.';
-revoke all on function core.code_locked_until(core.alert_settings) from public;
 grant execute on function core.code_locked_until(core.alert_settings) to saferoute_api;

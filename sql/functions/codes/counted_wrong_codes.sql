@@ -7,5 +7,4 @@ $$;
 
 comment on function core.counted_wrong_codes(core.alert_settings) is
 'Returns how many wrong codes count against an account. They are forgotten after a day without one.';
-revoke all on function core.counted_wrong_codes(core.alert_settings) from public;
 grant execute on function core.counted_wrong_codes(core.alert_settings) to saferoute_api;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.my_alert_settings(uuid) is
 'Returns a user''s SOS settings. It does not reveal whether there is a duress code, because an attacker could force the user to show the settings.';
-revoke all on function core.my_alert_settings(uuid) from public;
 grant execute on function core.my_alert_settings(uuid) to saferoute_api;

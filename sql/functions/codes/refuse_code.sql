@@ -11,5 +11,4 @@ $$;
 
 comment on function core.refuse_code(uuid) is
 'Returns the error SR093 without raising it, so that the wrong code stays counted. Its details say how long the account''s codes are locked.';
-revoke all on function core.refuse_code(uuid) from public;
 grant execute on function core.refuse_code(uuid) to saferoute_api;

@@ -7,5 +7,4 @@ $$;
 
 comment on function core.refuse_dry_run() is
 'Raises SR103 if the call will be rolled back (core.call_undone). Call it before a code is compared, because the rollback would undo the count of wrong codes.';
-revoke all on function core.refuse_dry_run() from public;
 grant execute on function core.refuse_dry_run() to saferoute_api;

@@ -37,4 +37,3 @@ $$;
 
 comment on function core.reset_due_codes(timestamptz) is
 'Removes the codes and the countdown of the users whose reset is due. A reset waits while the user can see an open alert. During a hidden alert it seems to happen on time, and is completed when that alert has ended.';
-revoke all on function core.reset_due_codes(timestamptz) from public;

@@ -69,5 +69,4 @@ $$;
 
 comment on function core.set_alert_settings(uuid, integer, text, text, text) is
 'Changes a user''s SOS settings and returns them. A null argument leaves its setting unchanged. An empty p_duress_code removes that code, and an empty p_cancel_code removes both. Any p_cancel_code cancels a scheduled reset. If a cancel code is set, p_current_code must be accepted (core.try_code). The duress code changes the settings in the same way, but keeps the real ones until the real code is entered anywhere.';
-revoke all on function core.set_alert_settings(uuid, integer, text, text, text) from public;
 grant execute on function core.set_alert_settings(uuid, integer, text, text, text) to saferoute_api;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.start_code_reset(uuid) is
 'Schedules the removal of a user''s codes and countdown in 24 hours, and tells the account''s addresses. It does nothing if no code is set or a reset is already scheduled. Raises SR243 while the user can see an open alert.';
-revoke all on function core.start_code_reset(uuid) from public;
 grant execute on function core.start_code_reset(uuid) to saferoute_api;

@@ -9,5 +9,4 @@ $$;
 
 comment on function core.stop_code_reset(uuid) is
 'Cancels a scheduled reset of a user''s codes.';
-revoke all on function core.stop_code_reset(uuid) from public;
 grant execute on function core.stop_code_reset(uuid) to saferoute_api;

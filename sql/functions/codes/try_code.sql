@@ -39,5 +39,4 @@ $$;
 
 comment on function core.try_code(uuid, text) is
 'Checks a walker''s code, and returns right, duress or wrong. Every function that takes the cancel code uses this one, and must not raise an error after a wrong code. It locks the walker. If no code is set, any p_code is accepted. A missing code is wrong but is not counted, and a locked account counts nothing. A right code does not reset the count, or the duress code would buy further guesses.';
-revoke all on function core.try_code(uuid, text) from public;
 grant execute on function core.try_code(uuid, text) to saferoute_api;

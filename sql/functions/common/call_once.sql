@@ -85,5 +85,4 @@ $$;
 
 comment on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) is
 'Runs core.call for a request with an Idempotency-Key. The first successful request is stored with its response in the same transaction. A repeat gets the stored response, with the header Idempotency-Replayed. Raises SR080 if the key was used for another request, SR083 if its walk or place has been deleted, and SR081 if the key is malformed or the caller is anonymous. Nothing is stored if the call fails or is refused, or if the function sets response.is_secret.';
-revoke all on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) from public;
 grant execute on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) to authenticator;

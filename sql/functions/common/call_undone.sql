@@ -33,5 +33,4 @@ $$;
 
 comment on function core.call_undone(text, boolean, text, text, text, text, text, text, json) is
 'Runs core.call for a request with Prefer: tx=rollback. It returns the response, but rolls back the call''s writes and publishes nothing to watchers. Functions that check a code refuse such a call (core.refuse_dry_run).';
-revoke all on function core.call_undone(text, boolean, text, text, text, text, text, text, json) from public;
 grant execute on function core.call_undone(text, boolean, text, text, text, text, text, text, json) to authenticator;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.can_be_cast(json, json, text[]) is
 'Returns whether all the arguments named in p_names can be cast to their types, as the call itself would cast them. p_types maps argument names to types.';
-revoke all on function core.can_be_cast(json, json, text[]) from public;
 grant execute on function core.can_be_cast(json, json, text[]) to authenticator;

@@ -10,5 +10,4 @@ end
 $$;
 
 comment on function core.check_time(timestamptz) is 'Raises SR015 unless the time lies in the years 2000 to 2099 (UTC).';
-revoke all on function core.check_time(timestamptz) from public;
 grant execute on function core.check_time(timestamptz) to saferoute_api, saferoute_tasks;

@@ -44,5 +44,4 @@ $$;
 
 comment on function core.cities_at(geometry) is
 'Returns the imported cities that contain a point or line (EPSG:4326), best match first. A city''s extent is the bounding box of its streets, widened by 300 m. Cities are ranked by how near their streets are to the point or to the ends of the line, and then by whether they have crime data. Ties go to the smallest city that also contains a margin around the point or line, or to the largest city if none contains that margin.';
-revoke all on function core.cities_at(geometry) from public;
 grant execute on function core.cities_at(geometry) to saferoute_api, saferoute_live, saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.city_at(geometry) is
 'Returns the imported city that contains a position (EPSG:4326), as chosen by core.cities_at. Raises SR014 if there is none.';
-revoke all on function core.city_at(geometry) from public;
 grant execute on function core.city_at(geometry) to saferoute_api, saferoute_tasks;

@@ -8,5 +8,4 @@ $$;
 
 comment on function core.current_caller_id() is
 'Returns the id of the calling user or API key, or null for an anonymous caller. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.current_caller_id() from public;
 grant execute on function core.current_caller_id() to authenticator;

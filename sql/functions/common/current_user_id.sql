@@ -6,5 +6,4 @@ $$;
 
 comment on function core.current_user_id() is
 'Returns the id of the calling user, from the `sub` claim of the verified token, or null for an anonymous caller. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.current_user_id() from public;
 grant execute on function core.current_user_id() to saferoute_api, saferoute_tasks, authenticator;

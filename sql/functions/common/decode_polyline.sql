@@ -43,5 +43,4 @@ $$;
 
 comment on function core.decode_polyline(text, integer) is
 'Decodes a polyline of precision 5 or 6 into a line (EPSG:4326), keeping repeated points. Raises SR016 if the text is not a valid polyline, and SR010 if a coordinate is out of range.';
-revoke all on function core.decode_polyline(text, integer) from public;
 grant execute on function core.decode_polyline(text, integer) to saferoute_api, saferoute_tasks;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.encode_polyline(geometry, integer) is
 'Encodes a line (EPSG:4326) as a polyline of precision 5 or 6.';
-revoke all on function core.encode_polyline(geometry, integer) from public;
 grant execute on function core.encode_polyline(geometry, integer) to saferoute_api;

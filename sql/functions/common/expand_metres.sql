@@ -10,5 +10,4 @@ $$;
 
 comment on function core.expand_metres(geometry, float8) is
 'Returns the bounding box of p_geom (EPSG:4326), expanded by p_metres on each side. Except near the poles, it contains the geodesic buffer. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.expand_metres(geometry, float8) from public;
 grant execute on function core.expand_metres(geometry, float8) to saferoute_api, saferoute_live, saferoute_tasks;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.fail(text, text) is
 'Raises one of the platform''s own errors. p_code is the SQLSTATE, the message and hint come from core.error_codes, and p_detail is the detail.';
-revoke all on function core.fail(text, text) from public;
 grant execute on function core.fail(text, text) to saferoute_api, saferoute_auth, saferoute_live, saferoute_tasks, authenticator;

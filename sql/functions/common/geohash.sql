@@ -12,5 +12,4 @@ $$;
 
 comment on function core.geohash(float8, float8, integer) is
 'Returns the geohash of p_length characters for a position in degrees. Raises SR010 if the coordinates are out of range. Set-based code with validated positions calls ST_GeoHash directly.';
-revoke all on function core.geohash(float8, float8, integer) from public;
 grant execute on function core.geohash(float8, float8, integer) to saferoute_api;

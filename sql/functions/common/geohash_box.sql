@@ -12,5 +12,4 @@ $$;
 
 comment on function core.geohash_box(text) is
 'Returns the cell of a geohash as a rectangle (polygon, EPSG:4326). The cell includes its southern and western edges.';
-revoke all on function core.geohash_box(text) from public;
 grant execute on function core.geohash_box(text) to saferoute_api;

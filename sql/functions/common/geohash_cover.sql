@@ -34,5 +34,4 @@ $$;
 
 comment on function core.geohash_cover(geometry, integer, integer) is
 'Returns the sorted geohash cells of p_precision characters that intersect p_geom (EPSG:4326). Returns null if its bounding box spans more than p_max_cells. The caller must then search without pruning by cell.';
-revoke all on function core.geohash_cover(geometry, integer, integer) from public;
 grant execute on function core.geohash_cover(geometry, integer, integer) to saferoute_api, saferoute_tasks;

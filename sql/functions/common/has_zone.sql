@@ -11,5 +11,4 @@ $$;
 
 comment on function core.has_zone(text) is
 'Returns whether a text can be cast to timestamptz without depending on the server''s time zone. It accepts an ISO 8601 date and time with an offset, Z, UTC, GMT or a zone name such as Europe/London. It also accepts e-mail and HTTP dates (Wed, 16 Dec 2026 15:30:00 GMT), now and infinity. It rejects abbreviations such as IST, which are ambiguous, and GMT+2, which PostgreSQL reads as two hours behind GMT. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.has_zone(text) from public;
 grant execute on function core.has_zone(text) to saferoute_api, saferoute_ingest, saferoute_tasks, authenticator;

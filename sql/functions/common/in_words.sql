@@ -12,4 +12,3 @@ $$;
 
 comment on function core.in_words(interval) is
 'Formats a duration as text, such as "20,781 days" or "3 minutes". It uses the largest unit (days, hours, minutes or seconds) that gives a number of at least 2. The sign is dropped.';
-revoke all on function core.in_words(interval) from public;

@@ -8,5 +8,4 @@ $$;
 
 comment on function core.line_in_metres(geometry, integer) is
 'Projects a line (EPSG:4326) into a UTM zone, whose unit is the metre. A position that is given as a fraction of a street or route is always measured along this projected line. Measuring in degrees would distort the fraction, because a degree of longitude and a degree of latitude differ in length. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.line_in_metres(geometry, integer) from public;
 grant execute on function core.line_in_metres(geometry, integer) to saferoute_api, saferoute_live, saferoute_tasks;

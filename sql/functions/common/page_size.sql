@@ -14,5 +14,4 @@ $$;
 
 comment on function core.page_size(integer) is
 'Returns the page size for a list function that has the arguments "before" and "limit". Normally this is p_limit, and SR018 is raised unless it is 1 to 100. If the setting request.whole_list is on, the page holds all items instead. The API turns that setting on when it filters, orders or counts the list, and then applies the limit itself.';
-revoke all on function core.page_size(integer) from public;
 grant execute on function core.page_size(integer) to saferoute_api;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.place_at(geometry) is
 'Returns the imported city that contains a position or line (EPSG:4326), as chosen by core.cities_at, or null if there is none. Use core.city_at to get an error instead of null.';
-revoke all on function core.place_at(geometry) from public;
 grant execute on function core.place_at(geometry) to saferoute_api, saferoute_live, saferoute_tasks;

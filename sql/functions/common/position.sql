@@ -13,5 +13,4 @@ $$;
 
 comment on function core.position(float8, float8) is
 'Returns the point (EPSG:4326) at a longitude and latitude in degrees. Raises SR010 if either is null, NaN or out of range.';
-revoke all on function core.position(float8, float8) from public;
 grant execute on function core.position(float8, float8) to saferoute_api, saferoute_tasks;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.publish(text, json) is
 'Queues p_message for the subscribers of p_topic (user:<id> or journey:<id>). The process that runs the transaction reads the messages from response.publications (comma-separated JSON objects) and publishes them after the commit. Delivery is best effort, so anything that must arrive is also stored in a table that is polled.';
-revoke all on function core.publish(text, json) from public;
 grant execute on function core.publish(text, json) to saferoute_api, saferoute_tasks;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.quarantine_reasons() is
 'Returns every reason for which a position or a row of a crime file can be quarantined.';
-revoke all on function core.quarantine_reasons() from public;
 grant execute on function core.quarantine_reasons() to operator;

@@ -10,5 +10,4 @@ $$;
 
 comment on function core.random_token() is
 'Returns a random 256-bit secret as 43 URL-safe characters. It hashes three UUIDs, which hold 366 bits from the server''s cryptographic random source.';
-revoke all on function core.random_token() from public;
 grant execute on function core.random_token() to saferoute_api, saferoute_tasks;

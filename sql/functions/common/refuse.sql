@@ -20,5 +20,4 @@ $$;
 
 comment on function core.refuse(text, text) is
 'Returns one of the platform''s own errors as a response body, and sets its HTTP status and the usual error header. Unlike core.fail it raises no exception, so earlier writes, such as the count of wrong codes, are committed.';
-revoke all on function core.refuse(text, text) from public;
 grant execute on function core.refuse(text, text) to saferoute_api, saferoute_auth;

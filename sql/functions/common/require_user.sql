@@ -17,5 +17,4 @@ end
 $$;
 
 comment on function core.require_user() is 'Returns the caller''s user id. Raises SR001 if nobody is signed in, SR230 if they have deleted their account, and SR041 if the API found that their session has ended (see core.session_rule).';
-revoke all on function core.require_user() from public;
 grant execute on function core.require_user() to saferoute_api;

@@ -10,4 +10,3 @@ $$;
 
 comment on function core.tg_catalogue__notify() is
 'Notifies every API process that it must reload its cache of endpoint classes, rate limits and API keys.';
-revoke all on function core.tg_catalogue__notify() from public;

@@ -23,5 +23,4 @@ $$;
 
 comment on function core.usable_arguments(json, json) is
 'Filters the arguments of a call that must never fail because of a bad argument, such as an SOS. Returns those that are listed in p_types (a map of names to types) and can be cast, with the names of the others in left_out.';
-revoke all on function core.usable_arguments(json, json) from public;
 grant execute on function core.usable_arguments(json, json) to authenticator;

@@ -7,5 +7,4 @@ $$;
 
 comment on function core.utm_srid(geometry) is
 'Returns the EPSG code of the UTM zone of a position (EPSG:4326). Distances are measured in this zone if no city supplies one. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.utm_srid(geometry) from public;
 grant execute on function core.utm_srid(geometry) to saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.uuid_v7() is
 'Returns a new UUIDv7: a timestamp in milliseconds, then 74 random bits. It is for ids that the server assigns. Apps generate their own.';
-revoke all on function core.uuid_v7() from public;
 grant execute on function core.uuid_v7() to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -23,5 +23,4 @@ $$;
 
 comment on function core.zoned_arguments(json, text[]) is
 'Checks that each argument named in p_times has a time zone, and returns the arguments unchanged. Raises SR101 with the argument''s name otherwise, because the time would be ambiguous.';
-revoke all on function core.zoned_arguments(json, text[]) from public;
 grant execute on function core.zoned_arguments(json, text[]) to saferoute_tasks, authenticator;

@@ -38,5 +38,4 @@ $$;
 
 comment on function ops.activity() is
 'Count the watched walks under way, the unwatched walks that began within a day and have not ended, and the open alerts except drills. The result names no person and no place.';
-revoke all on function ops.activity() from public;
 grant execute on function ops.activity() to operator, saferoute_api;

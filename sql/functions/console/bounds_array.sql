@@ -9,5 +9,4 @@ $$;
 
 comment on function core.bounds_array(geometry) is
 'Return the bounds of a geometry (EPSG:4326) as [west, south, east, north]. The function sets no search_path, so that it can be inlined.';
-revoke all on function core.bounds_array(geometry) from public;
 grant execute on function core.bounds_array(geometry) to saferoute_api;

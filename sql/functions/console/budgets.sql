@@ -18,4 +18,3 @@ $$;
 
 comment on function core.budgets() is
 'List each budget and the amount spent. Budgets for AI models are in US dollars, per feature (* is the total) and per UTC day or month. Budgets for messages cover sign-up codes and invitations. They are per channel, in the currency of core.message_costs, and apply to a sliding window whose length is in the column "period".';
-revoke all on function core.budgets() from public;

@@ -28,5 +28,4 @@ $$;
 
 comment on function core.city_centre(core.cities) is
 'Return the median position of a city''s street corners (EPSG:4326). The centre of its bounding box often lies outside the city.';
-revoke all on function core.city_centre(core.cities) from public;
 grant execute on function core.city_centre(core.cities) to saferoute_api;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.city_list() is
 'List the imported cities, newest import first, with their names, bounds, centres, time zones, emergency numbers and the period that their crime data cover.';
-revoke all on function core.city_list() from public;
 grant execute on function core.city_list() to saferoute_api;

@@ -121,5 +121,4 @@ $$;
 
 comment on function ops.concerns() is
 'List the operator''s health checks, worst first. The field "state" is red (people are in danger, or will be within days), yellow (needs attention) or green. The field "says" describes the problems, and "manual" names the page that explains what to do. Call this function on the primary.';
-revoke all on function ops.concerns() from public;
 grant execute on function ops.concerns() to operator, saferoute_api, saferoute_tasks;

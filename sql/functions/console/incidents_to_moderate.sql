@@ -35,5 +35,4 @@ $$;
 
 comment on function ops.incidents_to_moderate(text, integer) is
 'Return up to p_most incident reports in the state p_state, and the total number that wait for moderation. Reports that are close together have the same value of place.';
-revoke all on function ops.incidents_to_moderate(text, integer) from public;
 grant execute on function ops.incidents_to_moderate(text, integer) to operator, saferoute_api;

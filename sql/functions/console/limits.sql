@@ -28,5 +28,4 @@ $$;
 
 comment on function ops.limits() is
 'Return the rate limits, and how many connections to this database server each component may use and is using.';
-revoke all on function ops.limits() from public;
 grant execute on function ops.limits() to operator, saferoute_api;

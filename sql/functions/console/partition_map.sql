@@ -65,5 +65,4 @@ $$;
 
 comment on function ops.partition_map(text) is
 'Describe the partitions of journey_points or crime_data. The result lists the regions with their bounds, and each time partition with its estimated number of rows per region.';
-revoke all on function ops.partition_map(text) from public;
 grant execute on function ops.partition_map(text) to operator, saferoute_api;

@@ -14,4 +14,3 @@ $$;
 
 comment on function core.require_operator() is
 'Raise 42501 unless the caller is an operator: web_operator, or a role that may use schema ops. Workers pass too, because they e-mail the concerns. Functions of ops call this if they can be reached through schema api.';
-revoke all on function core.require_operator() from public;

@@ -70,5 +70,4 @@ $$;
 
 comment on function ops.spending() is
 'Return the cost of AI models and of messages on each of the last 30 UTC days, and how much of every budget is left. Messages are all SMS, voice calls and e-mails, priced per SMS part and country by core.message_costs. Messages about alerts and warnings are counted, but no budget stops them.';
-revoke all on function ops.spending() from public;
 grant execute on function ops.spending() to operator, saferoute_api;

@@ -44,5 +44,4 @@ $$;
 
 comment on function ops.work() is
 'Return the backlog: tasks per queue, messages that are due, the last 100 dead letters, and the external services that have failed.';
-revoke all on function ops.work() from public;
 grant execute on function ops.work() to operator, saferoute_api;

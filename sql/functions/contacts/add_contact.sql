@@ -72,5 +72,4 @@ $$;
 
 comment on function core.add_contact(uuid, uuid, text, text, text, text, integer, text, text) is
 'Adds an emergency contact and asks them for consent. Repeating the call sends nothing and returns the contact''s current state. Raises SR051 if the id belongs to another contact, SR052 if the address is already a contact, SR053 beyond ten contacts, and SR045 or SR046 if nothing can be sent to the address. Nothing is written after an error. p_code is the walker''s cancel code, which is needed for the change to apply to open alerts (see core.hold_contacts).';
-revoke all on function core.add_contact(uuid, uuid, text, text, text, text, integer, text, text) from public;
 grant execute on function core.add_contact(uuid, uuid, text, text, text, text, integer, text, text) to saferoute_api;

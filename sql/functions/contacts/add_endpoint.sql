@@ -54,5 +54,4 @@ $$;
 
 comment on function core.add_endpoint(uuid, uuid, text, text, text, text) is
 'Registers an endpoint at which a user receives alerts. It is a browser (p_channel web_push), a native app (fcm, with its token as p_url) or a webhook. A webhook''s secret is only returned by the first call. Raises SR097 beyond ten endpoints, and SR098 if the URL is not on the public internet.';
-revoke all on function core.add_endpoint(uuid, uuid, text, text, text, text) from public;
 grant execute on function core.add_endpoint(uuid, uuid, text, text, text, text) to saferoute_api;

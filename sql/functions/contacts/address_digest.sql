@@ -7,5 +7,4 @@ $$;
 
 comment on function core.address_digest(uuid, text, text) is
 'Returns the digest that identifies an address in core.contact_consents. It differs for every walker, so that two walkers'' records cannot be linked.';
-revoke all on function core.address_digest(uuid, text, text) from public;
 grant execute on function core.address_digest(uuid, text, text) to saferoute_api, saferoute_tasks;

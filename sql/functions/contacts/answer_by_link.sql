@@ -30,5 +30,4 @@ $$;
 
 comment on function core.answer_by_link(text, boolean) is
 'Records a contact''s yes or no, given through their link without an account. A no always applies, whatever they answered before, and a later yes restores consent. Repeating an answer changes nothing, unless the contact has been asked to confirm since.';
-revoke all on function core.answer_by_link(text, boolean) from public;
 grant execute on function core.answer_by_link(text, boolean) to saferoute_api;

@@ -27,5 +27,4 @@ $$;
 
 comment on function core.answer_invitation(core.contacts, text, text) is
 'Records a contact''s answer and invalidates the invitation code. p_state is accepted, declined or withdrawn, and p_means is link, code, reply or account. The walker is told of a withdrawal.';
-revoke all on function core.answer_invitation(core.contacts, text, text) from public;
 grant execute on function core.answer_invitation(core.contacts, text, text) to saferoute_api, saferoute_tasks;

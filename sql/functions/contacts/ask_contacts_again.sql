@@ -48,4 +48,3 @@ $$;
 
 comment on function core.ask_contacts_again(timestamptz) is
 'Asks up to 50 contacts to confirm, a year after their last yes. A contact who does not answer is reminded after 14 days, and the walker is told after 28. The contact stays in force, because a lost alarm is worse than one sent to an old number.';
-revoke all on function core.ask_contacts_again(timestamptz) from public;

@@ -39,5 +39,4 @@ $$;
 
 comment on function core.check_invitations(core.contacts) is
 'Raises SR046 if this walker may not invite this address again. The limit is three invitations in 30 days. After a refusal, only one more invitation is allowed, at least 30 days later. Removing the contact and adding it again does not reset these limits, but an acceptance does.';
-revoke all on function core.check_invitations(core.contacts) from public;
 grant execute on function core.check_invitations(core.contacts) to saferoute_api;

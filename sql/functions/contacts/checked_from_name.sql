@@ -48,5 +48,4 @@ $$;
 
 comment on function core.checked_from_name(text) is
 'Validates and returns the name by which a walker introduces themselves to contacts. Strangers read it, so SR018 is raised if it could be taken for a link or a phone number, reads like a message, or is otherwise invalid.';
-revoke all on function core.checked_from_name(text) from public;
 grant execute on function core.checked_from_name(text) to saferoute_api;

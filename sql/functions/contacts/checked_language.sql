@@ -14,5 +14,4 @@ $$;
 
 comment on function core.checked_language(text) is
 'Returns p_language if core.consent_wordings has a consent statement in it, and raises SR018 otherwise.';
-revoke all on function core.checked_language(text) from public;
 grant execute on function core.checked_language(text) to saferoute_api;

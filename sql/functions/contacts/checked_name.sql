@@ -14,5 +14,4 @@ $$;
 
 comment on function core.checked_name(text, text, integer) is
 'Returns a name trimmed and without Unicode direction controls. Raises SR018 if it is empty, longer than p_longest or has line breaks. p_key is the name of the argument, for the error message.';
-revoke all on function core.checked_name(text, text, integer) from public;
 grant execute on function core.checked_name(text, text, integer) to saferoute_api;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.checked_url(text, boolean) is
 'Returns p_url if it is an address on the public internet to which messages can be sent. Raises SR098 if it is not https, contains credentials, uses an IP address or names a local host.';
-revoke all on function core.checked_url(text, boolean) from public;
 grant execute on function core.checked_url(text, boolean) to saferoute_api;

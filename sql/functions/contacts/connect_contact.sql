@@ -23,5 +23,4 @@ $$;
 
 comment on function core.connect_contact(uuid, text) is
 'Connects the contact who received this link to the signed-in user''s account. Once they have accepted, they also get alerts in the app. Raises SR054 if the link is not valid or is already connected to another account.';
-revoke all on function core.connect_contact(uuid, text) from public;
 grant execute on function core.connect_contact(uuid, text) to saferoute_api;

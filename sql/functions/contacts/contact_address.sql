@@ -24,5 +24,4 @@ $$;
 
 comment on function core.contact_address(text, text) is
 'Returns a phone number or e-mail address in its stored form, as normalised by core.phone_number or core.mailbox. Raises SR045 if it is malformed. Only the format is checked: whether the address reaches anybody is not known until the invitation is sent.';
-revoke all on function core.contact_address(text, text) from public;
 grant execute on function core.contact_address(text, text) to saferoute_api;

@@ -6,5 +6,4 @@ select core.invitation_summary(core.contact_of_link(p_token))
 $$;
 
 comment on function core.contact_invitation(text) is 'Returns the invitation behind a link. Raises SR054 if the link is not valid.';
-revoke all on function core.contact_invitation(text) from public;
 grant execute on function core.contact_invitation(text) to saferoute_api;

@@ -27,5 +27,4 @@ $$;
 
 comment on function core.contact_of_link(text) is
 'Returns the contact who received the link with this token. It also stores the token''s digest in a transaction-local setting, so that the row-level security policies let the caller read that contact. Raises SR054 if the token is unknown, or if the walker has removed the contact and no alert''s snapshot of contacts still includes them.';
-revoke all on function core.contact_of_link(text) from public;
 grant execute on function core.contact_of_link(text) to saferoute_api;

@@ -23,5 +23,4 @@ end
 $$;
 
 comment on function core.contact_summary(core.contacts) is 'Returns a contact as the walker sees it. has_provider is false if the platform cannot send to the address, and null if that is unknown. texts_blocked means that the contact has blocked our SMS. To lift the block, they must send START to the number text_start_to, which is null if it is unknown.';
-revoke all on function core.contact_summary(core.contacts) from public;
 grant execute on function core.contact_summary(core.contacts) to saferoute_api;

@@ -15,5 +15,4 @@ inner join core.contacts as c on c.user_id = p_user_id and c.contact_id = coales
 $$;
 comment on function core.copy_contacts(uuid[], uuid, uuid) is
 'Copies one contact into these alerts'' snapshots (core.held_contacts), replacing any earlier copy. If p_contact_id is null, it copies all of the user''s contacts.';
-revoke all on function core.copy_contacts(uuid[], uuid, uuid) from public;
 grant execute on function core.copy_contacts(uuid[], uuid, uuid) to saferoute_api;

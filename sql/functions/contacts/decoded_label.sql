@@ -61,5 +61,4 @@ $$;
 
 comment on function core.decoded_label(text) is
 'Decodes a Punycode label of a domain name, such as xn--mnchen-3ya to münchen. Returns null if the label is not valid Punycode.';
-revoke all on function core.decoded_label(text) from public;
 grant execute on function core.decoded_label(text) to saferoute_api;

@@ -11,5 +11,4 @@ $$;
 
 comment on function core.endpoint_summary(uuid) is
 'Returns a browser, native app or webhook endpoint as its owner sees it. url is null for a native app.';
-revoke all on function core.endpoint_summary(uuid) from public;
 grant execute on function core.endpoint_summary(uuid) to saferoute_api;

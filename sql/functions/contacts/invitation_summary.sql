@@ -20,5 +20,4 @@ $$;
 
 comment on function core.invitation_summary(core.contacts) is
 'Returns an invitation as the contact sees it, with the sender, the consent statement and the answer so far. If the contact has blocked our SMS, text_start_to is the number to which they must send START, and otherwise null. The contact''s address and the name under which the walker saved the contact are omitted, because the invitation link may be forwarded to other people.';
-revoke all on function core.invitation_summary(core.contacts) from public;
 grant execute on function core.invitation_summary(core.contacts) to saferoute_api;

@@ -40,5 +40,4 @@ $$;
 
 comment on function core.invite_contact(core.contacts) is
 'Asks a contact for consent, in a message with a new link and a new code. Earlier links stay valid, but earlier codes do not. Raises SR046, and writes nothing, if too many invitations have been sent.';
-revoke all on function core.invite_contact(core.contacts) from public;
 grant execute on function core.invite_contact(core.contacts) to saferoute_api;

@@ -6,5 +6,4 @@ select l.contact_id from core.contact_links as l where l.digest = (select core.s
 $$;
 
 comment on function core.linked_contact_id() is 'Returns the id of the contact whose link the caller presented, or null if there is none.';
-revoke all on function core.linked_contact_id() from public;
 grant execute on function core.linked_contact_id() to saferoute_api;

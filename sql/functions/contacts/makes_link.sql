@@ -21,5 +21,4 @@ $$;
 
 comment on function core.makes_link(text, text) is
 'Returns whether phones would display the text "<p_before>.<p_ending>" as a link. That is the case if p_ending is a top-level domain (or "example"), unless the text looks like an initial or a title followed by a family name.';
-revoke all on function core.makes_link(text, text) from public;
 grant execute on function core.makes_link(text, text) to saferoute_api;

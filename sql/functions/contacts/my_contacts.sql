@@ -12,5 +12,4 @@ end
 $$;
 
 comment on function core.my_contacts(uuid) is 'Returns a user''s emergency contacts, in any state, in the order in which they are alerted.';
-revoke all on function core.my_contacts(uuid) from public;
 grant execute on function core.my_contacts(uuid) to saferoute_api;

@@ -9,5 +9,4 @@ $$;
 
 comment on function core.my_endpoints(uuid) is
 'Returns a user''s notification endpoints: browsers, native apps and webhooks.';
-revoke all on function core.my_endpoints(uuid) from public;
 grant execute on function core.my_endpoints(uuid) to saferoute_api;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.note_blocked_number(text, text) is
 'Records that the holder of the phone number p_number has blocked SMS from our sender p_sender. Every contact with that number is marked, and its walker is told. The sender is a phone number, a short code or the id of a messaging service.';
-revoke all on function core.note_blocked_number(text, text) from public;
 grant execute on function core.note_blocked_number(text, text) to saferoute_tasks;

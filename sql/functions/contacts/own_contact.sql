@@ -19,5 +19,4 @@ $$;
 
 comment on function core.own_contact(uuid, uuid) is
 'Locks and returns one of the user''s own contacts. Raises SR050 if the id is unknown or belongs to another user, without revealing which.';
-revoke all on function core.own_contact(uuid, uuid) from public;
 grant execute on function core.own_contact(uuid, uuid) to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.plain_digits(text) is
 'Replaces the digits of other scripts, in which phones may write numbers, with the ASCII digits 0 to 9.';
-revoke all on function core.plain_digits(text) from public;
 grant execute on function core.plain_digits(text) to saferoute_api;

@@ -5,5 +5,4 @@ select regexp_replace(p_name, '[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]', 
 $$;
 comment on function core.plain_name(text) is
 'Removes Unicode direction controls from a name, because they could reverse the text that follows it. It is also applied on display, for names that were stored with them. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.plain_name(text) from public;
 grant execute on function core.plain_name(text) to saferoute_api, saferoute_tasks;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.record_consent(core.contacts, text, text) is
 'Appends an event to the consent ledger, with the current version of the consent statement. p_event and p_means are as described in core.contact_consents.';
-revoke all on function core.record_consent(core.contacts, text, text) from public;
 grant execute on function core.record_consent(core.contacts, text, text) to saferoute_api, saferoute_tasks;

@@ -24,5 +24,4 @@ $$;
 
 comment on function core.release_contact(uuid, uuid, text) is
 'Applies the change of a contact, or of all contacts if p_contact_id is null, to the snapshots of open alerts, if p_code is the real cancel code or none is needed. Call it after everything that can fail, so that a wrong code stays counted.';
-revoke all on function core.release_contact(uuid, uuid, text) from public;
 grant execute on function core.release_contact(uuid, uuid, text) to saferoute_api;

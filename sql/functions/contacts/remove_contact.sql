@@ -20,5 +20,4 @@ $$;
 
 comment on function core.remove_contact(uuid, uuid, text) is
 'Deletes a contact with its name, address, links and invitation code. Its rows in core.contact_consents remain for three years. p_code is the walker''s cancel code, which is needed for the change to apply to open alerts (see core.hold_contacts).';
-revoke all on function core.remove_contact(uuid, uuid, text) from public;
 grant execute on function core.remove_contact(uuid, uuid, text) to saferoute_api;

@@ -7,5 +7,4 @@ $$;
 
 comment on function core.remove_endpoint(uuid, uuid) is
 'Deletes one of a user''s notification endpoints. Does nothing if it does not exist.';
-revoke all on function core.remove_endpoint(uuid, uuid) from public;
 grant execute on function core.remove_endpoint(uuid, uuid) to saferoute_api;

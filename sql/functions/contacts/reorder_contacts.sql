@@ -31,5 +31,4 @@ $$;
 
 comment on function core.reorder_contacts(uuid, uuid[]) is
 'Gives a user''s contacts the priorities 1, 2, 3 and so on, in the order of p_contact_ids. Raises SR050 for an id that is not one of their contacts, and SR018 if a contact is missing or listed twice.';
-revoke all on function core.reorder_contacts(uuid, uuid[]) from public;
 grant execute on function core.reorder_contacts(uuid, uuid[]) to saferoute_api;

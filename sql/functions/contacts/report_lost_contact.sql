@@ -33,5 +33,4 @@ $$;
 
 comment on function ops.report_lost_contact(uuid) is
 'Tells a walker that a contact has withdrawn or has blocked our SMS, and does nothing for any other contact. The walker gets an inbox entry and a message. There is at most one such message a day, so that the contact cannot use up the walker''s limit for warnings. The function is SECURITY DEFINER because the caller is the contact, who may not read the walker''s addresses.';
-revoke all on function ops.report_lost_contact(uuid) from public;
 grant execute on function ops.report_lost_contact(uuid) to saferoute_api, saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.resend_contact_invitation(uuid, uuid) is
 'Invites a contact again, with a new link and a new code, unless they have already accepted. Raises SR046 if a limit in core.check_invitations or core.enqueue_message is reached.';
-revoke all on function core.resend_contact_invitation(uuid, uuid) from public;
 grant execute on function core.resend_contact_invitation(uuid, uuid) to saferoute_api;

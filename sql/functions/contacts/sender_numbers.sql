@@ -14,5 +14,4 @@ end
 $$;
 comment on function core.sender_numbers(text) is
 'Returns the forms in which the number of an SMS sender may be stored. Networks report some numbers differently from how people write them.';
-revoke all on function core.sender_numbers(text) from public;
 grant execute on function core.sender_numbers(text) to saferoute_tasks;

@@ -53,5 +53,4 @@ $$;
 
 comment on function core.update_contact(uuid, uuid, text, text, text, text, text, text) is
 'Updates a contact. A null argument leaves its field unchanged. If the address changes, a new invitation asks for consent again, and the links sent to the old address stop working. Raises the same errors as core.add_contact. p_code is the walker''s cancel code, which is needed for the change to apply to open alerts (see core.hold_contacts).';
-revoke all on function core.update_contact(uuid, uuid, text, text, text, text, text, text) from public;
 grant execute on function core.update_contact(uuid, uuid, text, text, text, text, text, text) to saferoute_api;

@@ -24,5 +24,4 @@ $$;
 
 comment on function core.verify_contact(uuid, uuid, text) is
 'Records a contact''s consent when the walker enters the code that the contact has read out to them. Returns the refusal SR042 if the code is wrong or older than a week, or if the contact has declined. Wrong codes are counted, and five of them invalidate the code.';
-revoke all on function core.verify_contact(uuid, uuid, text) from public;
 grant execute on function core.verify_contact(uuid, uuid, text) to saferoute_api;

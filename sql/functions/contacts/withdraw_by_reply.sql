@@ -49,5 +49,4 @@ $$;
 
 comment on function core.withdraw_by_reply(text, text, text) is
 'Handles STOP and START in an SMS from p_number to our number p_sender (null if unknown). STOP and its equivalents, also in our other languages, withdraw all consents of p_number. The standard English words also make Twilio block our SMS to it, and the block is recorded. CANCEL and END cause that block too, but withdraw no consent, because they may refer to an alert. START, UNSTOP and usually YES lift the block. Returns true if we must not reply, because the provider replies itself or would reject our SMS. Returns false if the SMS should be processed further.';
-revoke all on function core.withdraw_by_reply(text, text, text) from public;
 grant execute on function core.withdraw_by_reply(text, text, text) to saferoute_tasks;

@@ -26,4 +26,3 @@ $$;
 
 comment on function core.at_time_of_day(text, text, boolean, text) is
 'Combines a date from core.usual_time with a time of day from a separate column of the file. The time may be written as 2230, 930, 0, 22:30 or 10:30 PM. If p_has_hours is true, a plain number such as 22 is an hour. Returns only the date if the column marks the hour as unknown, and null if the column cannot be read.';
-revoke all on function core.at_time_of_day(text, text, boolean, text) from public;

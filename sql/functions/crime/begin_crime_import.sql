@@ -21,4 +21,3 @@ $$;
 
 comment on function core.begin_crime_import(text) is
 'Waits for other imports to finish, blocks new ones until this transaction ends, and returns the id of the named city.';
-revoke all on function core.begin_crime_import(text) from public;

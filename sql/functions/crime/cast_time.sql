@@ -19,4 +19,3 @@ $$;
 
 comment on function core.cast_time(text, text) is
 'Parses a time that core.usual_time has normalised. It uses the time zone given in the text, or else p_time_zone. For a date or a month without a time of day, it returns the start of that day or month. Raises an error for an invalid time. DateStyle decides whether 3/2/2019 has the day first. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.cast_time(text, text) from public;

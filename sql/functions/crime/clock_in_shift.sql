@@ -7,4 +7,3 @@ $$;
 
 comment on function core.clock_in_shift(int4range, text) is
 'Returns a pseudo-random time of day within a police shift, for a crime of which only the shift is known. The same seed always gives the same time. Crimes are spread over the hours of their shift, because putting them all in the middle would make one hour look dangerous and the others safe. The seconds are always 30, which is how core.has_hour recognises such a time.';
-revoke all on function core.clock_in_shift(int4range, text) from public;

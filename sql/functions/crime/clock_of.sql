@@ -11,4 +11,3 @@ $$;
 
 comment on function core.clock_of(text) is
 'Returns the time-of-day part of a timestamp as the file writes it, including its zone, or null if there is none. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.clock_of(text) from public;

@@ -39,4 +39,3 @@ $$;
 
 comment on function core.compare_crime_file(integer, text, text[], jsonb, integer, text, text, text, boolean, boolean) is
 'Parses the crime file in core.crime_staging and compares it with the stored crimes. Records in core.crime_candidates what is to be done with each row, such as loading or rejecting it. Returns the settings used to read the file, which the caller passes to core.store_crime_file. See core.import_crimes for the arguments, and core.judge_crimes for p_keeps_piles.';
-revoke all on function core.compare_crime_file(integer, text, text[], jsonb, integer, text, text, text, boolean, boolean) from public;

@@ -12,4 +12,3 @@ $$;
 
 comment on function core.coordinate(text, boolean) is
 'Parses a coordinate from a file. Returns null if the text is not a number or is ambiguous. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.coordinate(text, boolean) from public;

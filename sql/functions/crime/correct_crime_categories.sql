@@ -28,4 +28,3 @@ $$;
 
 comment on function core.correct_crime_categories(text) is
 'Updates the category of stored crimes to the one that the publisher''s name for the crime currently maps to, and returns the changes. If p_name is given, only crimes with that name, in any spelling, are updated. Imports are blocked until the transaction ends. The caller must refresh the risk afterwards.';
-revoke all on function core.correct_crime_categories(text) from public;

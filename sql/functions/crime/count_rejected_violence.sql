@@ -21,4 +21,3 @@ $$;
 
 comment on function core.count_rejected_violence(core.crime_loads) is
 'Records in core.source_violence how many violent crimes of each month were rejected from the imported file. The counts replace those that an earlier file gave for the same months.';
-revoke all on function core.count_rejected_violence(core.crime_loads) from public;

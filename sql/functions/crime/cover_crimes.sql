@@ -52,4 +52,3 @@ $$;
 
 comment on function core.cover_crimes(core.cities, geometry, text) is
 'Adds the area and the months of the imported file to the recorded coverage of its crime sources. The area is p_given, which the operator supplied, or else the hull of the file''s crimes (see core.reporting_area). An area that the operator supplied is kept until they supply a different area.';
-revoke all on function core.cover_crimes(core.cities, geometry, text) from public;

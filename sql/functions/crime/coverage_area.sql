@@ -23,4 +23,3 @@ $$;
 
 comment on function core.coverage_area(json, core.cities) is
 'Returns the polygons (EPSG:4326) of a GeoJSON geometry, Feature or FeatureCollection as one valid multipolygon. Raises an error if there are none or they do not touch the city.';
-revoke all on function core.coverage_area(json, core.cities) from public;

@@ -25,5 +25,4 @@ $$;
 
 comment on function core.covered_year(core.cities, timestamptz) is
 'Returns the start of the period that ends at p_until and contains 12 months of the city''s crime data. Months that no source published do not count, so gaps in the data move the start further back.';
-revoke all on function core.covered_year(core.cities, timestamptz) from public;
 grant execute on function core.covered_year(core.cities, timestamptz) to saferoute_api;

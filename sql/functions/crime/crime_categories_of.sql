@@ -42,4 +42,3 @@ $$;
 
 comment on function core.crime_categories_of(text[]) is
 'Maps the crime names that publishers use to our categories. It first looks for the exact name in core.crime_category_names, and then for a name in that table with the same words. Failing that, it takes the most severe category that core.crime_category_words gives for the name''s words. The category is null if nothing matches.';
-revoke all on function core.crime_categories_of(text[]) from public;

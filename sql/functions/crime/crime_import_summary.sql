@@ -62,4 +62,3 @@ $$;
 
 comment on function core.crime_import_summary(core.cities) is
 'Returns the summary of an import as JSON. It counts the rows by action and the rejected rows by reason, with the first example of each reason ({"time": {"line": 12, "value": "Date is ''2019-W10''"}}). It also counts the crimes in each local hour, those without an hour, and those outside the city''s walkable bounds. Finally it lists notes on how the file was read, the crime names that map to no category, and each source''s coverage.';
-revoke all on function core.crime_import_summary(core.cities) from public;

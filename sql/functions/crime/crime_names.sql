@@ -16,4 +16,3 @@ $$;
 
 comment on function core.crime_names() is
 'Lists the names that publishers gave to the stored crimes. Each name comes with its stored category and with the category that core.crime_categories_of currently maps it to (null if the name is unknown).';
-revoke all on function core.crime_names() from public;

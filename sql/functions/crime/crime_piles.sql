@@ -70,4 +70,3 @@ $$;
 
 comment on function core.crime_piles() is
 'Returns the points at which core.crime_candidates has suspiciously many crimes ("piles"). A pile consists either of one category or of all categories, in which case category is null. is_placeholder is true if the publisher seems to use the point for crimes whose real location is secret or unknown. Otherwise the point may be a real hot spot.';
-revoke all on function core.crime_piles() from public;

@@ -48,4 +48,3 @@ $$;
 
 comment on function core.crime_words(text) is
 'Returns the sorted, distinct words of a crime name, without letter case, accents, punctuation or plurals. Abbreviations, synonyms and foreign words are replaced by one English word.';
-revoke all on function core.crime_words(text) from public;

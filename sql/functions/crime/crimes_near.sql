@@ -87,5 +87,4 @@ $$;
 
 comment on function core.crimes_near(geometry, float8, timestamptz, timestamptz) is
 'Returns at most 1,000 reported crimes within p_radius_m of a position (EPSG:4326) in [p_since, p_until) as GeoJSON, nearest first. The default period is the last 12 months that the city''s data covers, whatever today''s date is, skipping months that no source published. Users'' incident reports are included even if they are newer than the police data. Positions and times are coarsened by core.shown_crime.';
-revoke all on function core.crimes_near(geometry, float8, timestamptz, timestamptz) from public;
 grant execute on function core.crimes_near(geometry, float8, timestamptz, timestamptz) to saferoute_api;

@@ -13,4 +13,3 @@ $$;
 
 comment on function core.discard_rejects(bigint[]) is
 'Takes rejected crime rows out of the quarantine without loading them, and returns how many. The rows stay in core.crime_rejects, marked as settled, so that a later file with the same rows does not add them to the quarantine again.';
-revoke all on function core.discard_rejects(bigint[]) from public;

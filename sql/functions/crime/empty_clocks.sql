@@ -70,4 +70,3 @@ $$;
 
 comment on function core.empty_clocks(core.crime_loads, boolean) is
 'Finds the placeholder times of day in the staged crime file. A publisher writes such a time, for example 00:00, when only the date is known. Three cases count as placeholders. The first is midnight or noon, if more than half of the rows have those times. The second is one time, or two times an hour apart, on 90 % of the rows. The third is a time that is on 5 % of the rows and is four times as frequent as the fourth most frequent time. Also returns how many rows have a placeholder, and how many have any time of day.';
-revoke all on function core.empty_clocks(core.crime_loads, boolean) from public;

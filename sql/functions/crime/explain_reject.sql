@@ -43,4 +43,3 @@ $$;
 
 comment on function core.explain_reject(bigint) is
 'Explains why a rejected crime row still cannot be loaded. Returns the reason (null if the row can be loaded by now), a sentence that gives the row''s values and the limits they break, and a suggested fix if one is known.';
-revoke all on function core.explain_reject(bigint) from public;

@@ -17,4 +17,3 @@ $$;
 
 comment on function core.fields_in_words(core.crime_loads, text[], text[]) is
 'Formats some fields of a crime file''s row for an error message, using the file''s own column names. p_roles selects the columns by their meaning, such as time, lon or lat.';
-revoke all on function core.fields_in_words(core.crime_loads, text[], text[]) from public;

@@ -51,4 +51,3 @@ $$;
 
 comment on function core.find_missing_crimes(core.cities, core.crime_loads) is
 'Finds the stored crimes that the imported file should contain but does not: those near this city that lie within the file''s months and time span. Adds them to core.crime_candidates with the action "removed".';
-revoke all on function core.find_missing_crimes(core.cities, core.crime_loads) from public;

@@ -34,4 +34,3 @@ $$;
 
 comment on function core.fix_reject(bigint, jsonb) is
 'Changes fields of a quarantined crime row, on top of earlier fixes. p_changes maps column names to their new text. The original row is kept in core.crime_rejects.content. A row with fewer fields than the header is padded, and one with more is truncated.';
-revoke all on function core.fix_reject(bigint, jsonb) from public;

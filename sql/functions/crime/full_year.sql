@@ -6,4 +6,3 @@ $$;
 
 comment on function core.full_year(text) is
 'Converts a year of two digits (1970 to 2069) or four digits to a number. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.full_year(text) from public;

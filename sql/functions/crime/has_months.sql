@@ -7,4 +7,3 @@ $$;
 
 comment on function core.has_months(core.crime_loads) is
 'Returns whether a crime file gives only months, as data.police.uk does. This is the case if its time column is called Month.';
-revoke all on function core.has_months(core.crime_loads) from public;

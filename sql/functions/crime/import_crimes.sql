@@ -16,4 +16,3 @@ $$;
 
 comment on function core.import_crimes(integer, text, text[], jsonb, integer, text, text, text, json, boolean) is
 'Imports the crime file in core.crime_staging from SQL, without the command-line tool, and returns the summary. p_columns maps id, time, reported, lon, lat, category, area and force to their column numbers (from 1) in the header. Times without a zone are in p_time_zone, by default the city''s. Missing monthly partitions are created in the same transaction, which blocks other maintenance of core.crime_data until it ends. `saferoute import crime` avoids that by creating them beforehand.';
-revoke all on function core.import_crimes(integer, text, text[], jsonb, integer, text, text, text, json, boolean) from public;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.is_covered(integer, geometry, tstzrange) is
 'Returns whether any source reports street crime for the position (EPSG:4326) in that period. If none does, an absence of crimes means unknown, not safe.';
-revoke all on function core.is_covered(integer, geometry, tstzrange) from public;
 grant execute on function core.is_covered(integer, geometry, tstzrange) to saferoute_api;

@@ -53,4 +53,3 @@ $$;
 
 comment on function core.is_day_first(integer, date) is
 'Returns whether dates such as 3/2/2017 in column p_column of the staged file have the day first. It judges by the dates that can be read in only one way, such as 25/2/2017. Returns null if there are no such dates, and raises an error if they contradict each other.';
-revoke all on function core.is_day_first(integer, date) from public;

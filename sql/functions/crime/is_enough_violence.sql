@@ -7,4 +7,3 @@ $$;
 
 comment on function core.is_enough_violence(bigint, bigint) is
 'Returns whether more than a fifth of the violent crimes that a source published were loaded rather than rejected. Only then do we claim that the risk includes violence.';
-revoke all on function core.is_enough_violence(bigint, bigint) from public;

@@ -11,4 +11,3 @@ $$;
 
 comment on function core.join_periods(tstzmultirange, text) is
 'Merges periods that have no whole month between them, because a few days without a crime do not mean that the source stopped reporting.';
-revoke all on function core.join_periods(tstzmultirange, text) from public;

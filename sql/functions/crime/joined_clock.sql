@@ -11,4 +11,3 @@ $$;
 
 comment on function core.joined_clock(text, text) is
 'Combines an hour with the minute from a separate column. Returns p_time_of_day unchanged if either cannot be read. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.joined_clock(text, text) from public;

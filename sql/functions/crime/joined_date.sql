@@ -9,4 +9,3 @@ $$;
 
 comment on function core.joined_date(text, text, text) is
 'Builds a date (2019-03-05) from separate columns, or a month (2019-03) if there is no day. The month may be a name. Returns null if a part cannot be read.';
-revoke all on function core.joined_date(text, text, text) from public;

@@ -63,4 +63,3 @@ $$;
 
 comment on function core.judge_crimes(core.crime_loads, boolean) is
 'Rejects the rows of core.crime_candidates that lie on a placeholder point, unless p_keeps_piles is true. A publisher uses such a point for crimes whose real location is secret or unknown (see core.crime_piles). The function also adds notes to the import summary about such points, about crime names whose rows are almost all rejected, and about a lack of violent crime in the file.';
-revoke all on function core.judge_crimes(core.crime_loads, boolean) from public;

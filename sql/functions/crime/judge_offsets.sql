@@ -65,4 +65,3 @@ $$;
 
 comment on function core.judge_offsets(integer, text[], jsonb, text) is
 'Checks the UTC offsets in the first 2,000 times of core.crime_staging, because some publishers label local times as UTC. Returns a note if another column or the daily pattern contradicts them. If nearly all times have an offset and the operator gave p_time_zone, the returned columns have the role local_time, which makes core.parse_crimes ignore the offsets.';
-revoke all on function core.judge_offsets(integer, text[], jsonb, text) from public;

@@ -21,4 +21,3 @@ $$;
 
 comment on function core.judge_sources() is
 'Recomputes whether each source has enough stored violent crimes to be usable (see core.is_enough_violence), and stores the result in core.source_violence.is_usable.';
-revoke all on function core.judge_sources() from public;

@@ -100,4 +100,3 @@ $$;
 
 comment on function core.keep_missing_crimes(core.crime_loads) is
 'Stops the import of a partial extract from deleting stored crimes. A stored crime that is missing from the file is deleted only if three conditions hold. (1) The file still has stored crimes from both before and after it. (2) The file still has two thirds of the 20 stored crimes nearest to it in time. (3) At most two, or 10 %, of the stored crimes with the same published name are missing, and the same is true of those in the same geohash cell. The function adds a note to the import summary that says how many crimes were kept.';
-revoke all on function core.keep_missing_crimes(core.crime_loads) from public;

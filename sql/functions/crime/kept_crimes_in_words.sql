@@ -19,4 +19,3 @@ $$;
 
 comment on function core.kept_crimes_in_words(text) is
 'Returns a note for the import summary that says how many stored crimes were kept although they are missing from the file, and from which months. Returns null if there are none.';
-revoke all on function core.kept_crimes_in_words(text) from public;

@@ -37,4 +37,3 @@ $$;
 
 comment on function core.known_rejects(integer, text[]) is
 'Returns the rejected lines of the imported file that are already in core.crime_rejects, whether they are still in the quarantine or have been replayed or discarded. If several lines are identical, each is matched to a different stored reject.';
-revoke all on function core.known_rejects(integer, text[]) from public;

@@ -12,4 +12,3 @@ $$;
 
 comment on function core.local_time(text, text) is
 'Parses a time like core.cast_time, but returns null for an invalid time instead of raising an error.';
-revoke all on function core.local_time(text, text) from public;

@@ -21,4 +21,3 @@ $$;
 
 comment on function core.lon_lat(float8, float8, integer) is
 'Converts coordinates in EPSG p_srid to a point in EPSG:4326. Returns null if the result is not on Earth.';
-revoke all on function core.lon_lat(float8, float8, integer) from public;

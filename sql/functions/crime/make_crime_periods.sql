@@ -7,4 +7,3 @@ $$;
 
 comment on function core.make_crime_periods() is
 'Creates the monthly partitions that the imported rows need, each with leaf partitions for the regions of its rows, and returns how many months it created. Readers are not blocked.';
-revoke all on function core.make_crime_periods() from public;

@@ -42,4 +42,3 @@ $$;
 
 comment on function core.match_crimes(core.cities, core.crime_loads) is
 'Compares core.crime_candidates with core.crime_data. Marks each row as new, replaced or unchanged, and adds the crimes that the publisher has withdrawn.';
-revoke all on function core.match_crimes(core.cities, core.crime_loads) from public;

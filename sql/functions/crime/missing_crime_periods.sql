@@ -19,4 +19,3 @@ $$;
 
 comment on function core.missing_crime_periods() is
 'Lists the monthly partitions that the imported rows need and core.crime_data lacks, however old, each with the regions of its rows.';
-revoke all on function core.missing_crime_periods() from public;

@@ -15,4 +15,3 @@ $$;
 
 comment on function core.missing_months(tstzmultirange, text) is
 'Returns the whole months (YYYY-MM) that lie in the gaps between the periods.';
-revoke all on function core.missing_months(tstzmultirange, text) from public;

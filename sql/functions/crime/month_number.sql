@@ -19,4 +19,3 @@ $$;
 
 comment on function core.month_number(text) is
 'Returns 1 to 12 for a lower-case month name or its abbreviation in English, German, Dutch, French, Spanish, Italian or Portuguese, and null for other words. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.month_number(text) from public;

@@ -7,5 +7,4 @@ $$;
 
 comment on function core.names_source(text, text) is
 'Returns whether a name from core.partial_sources refers to the source p_source. The name may be the full source name, or only the part after the slash: british-transport matches data.police.uk/british-transport.';
-revoke all on function core.names_source(text, text) from public;
 grant execute on function core.names_source(text, text) to saferoute_api, saferoute_live, saferoute_tasks;

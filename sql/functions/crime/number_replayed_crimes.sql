@@ -61,4 +61,3 @@ $$;
 
 comment on function core.number_replayed_crimes() is
 'Assigns crime ids to the previously rejected rows in core.crime_candidates that can now be loaded. A row that equals a stored crime takes that crime''s id and is marked unchanged. The ids of the other rows get the suffix #fixed and the number of the rejected row.';
-revoke all on function core.number_replayed_crimes() from public;

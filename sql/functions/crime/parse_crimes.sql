@@ -165,4 +165,3 @@ $$;
 
 comment on function core.parse_crimes(core.cities, core.crime_loads, core.crime_files, boolean) is
 'Parses every row of core.crime_staging into core.crime_candidates, for core.read_crimes. An impossible time such as 30 February raises an error, unless p_tolerates_bad_times is true: the time then counts as missing. DateStyle must match the file''s order of day and month.';
-revoke all on function core.parse_crimes(core.cities, core.crime_loads, core.crime_files, boolean) from public;

@@ -43,4 +43,3 @@ $$;
 
 comment on function core.place_in(text, integer, boolean, geometry) is
 'Parses a text that holds both coordinates: (51.5, -0.1), POINT (-0.1 51.5) or 51.5;-0.1, optionally after an address. If the format does not fix the order, the order nearer to p_near is used. Returns null if there are not two numbers.';
-revoke all on function core.place_in(text, integer, boolean, geometry) from public;

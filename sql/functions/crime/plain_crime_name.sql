@@ -30,4 +30,3 @@ $$;
 
 comment on function core.plain_crime_name(text) is
 'Returns a crime name in lower case and without accents, with German compounds split and negations joined to the word that they negate.';
-revoke all on function core.plain_crime_name(text) from public;

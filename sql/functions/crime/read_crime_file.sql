@@ -72,4 +72,3 @@ $$;
 
 comment on function core.read_crime_file(core.cities, core.crime_loads) is
 'Makes the decisions that need the whole staged file, and stores them in core.crime_files: the order of day and month, and which times of day are placeholders. For rejected rows of an earlier load, it returns the decisions made then. Raises an error if the order of day and month is needed but cannot be determined.';
-revoke all on function core.read_crime_file(core.cities, core.crime_loads) from public;

@@ -33,4 +33,3 @@ $$;
 
 comment on function core.read_crimes(core.cities, core.crime_loads) is
 'Parses every row of core.crime_staging into core.crime_candidates, as loadable or as rejected with a reason. p_load gives the publisher, header, columns, EPSG code, time zone, order of dates and load date. core.read_crime_file decides the rest from the whole file.';
-revoke all on function core.read_crimes(core.cities, core.crime_loads) from public;

@@ -28,4 +28,3 @@ $$;
 
 comment on function core.read_rejects(core.crime_loads, bigint[], boolean) is
 'Parses quarantined rows of an earlier import again, with that import''s original settings. core.crime_candidates then shows whether each row can be loaded, with the row''s reject_id in line_number. If p_is_swapped is true, the two coordinates are exchanged. The caller must empty core.crime_candidates and core.crime_staging.';
-revoke all on function core.read_rejects(core.crime_loads, bigint[], boolean) from public;

@@ -28,4 +28,3 @@ $$;
 
 comment on function core.read_sample(text[]) is
 'Tries to parse each of the sample values as a coordinate, a date, a time of day, a police shift and the name of a crime. The import uses the results to guess what each column of a file contains.';
-revoke all on function core.read_sample(text[]) from public;

@@ -69,4 +69,3 @@ $$;
 
 comment on function core.record_crime_loads(core.cities, core.crime_loads) is
 'Writes core.crime_loads and core.crime_rejects for the imported file. A repeated import that changed nothing is not recorded, and neither are rejects already known from an earlier file.';
-revoke all on function core.record_crime_loads(core.cities, core.crime_loads) from public;

@@ -12,4 +12,3 @@ $$;
 
 comment on function core.reject_content(text[], text[]) is
 'Converts a row of a crime file to the JSON stored in core.crime_rejects: an object from column name to field, or {"fields": [...]} if the number of fields is wrong or two columns have the same name.';
-revoke all on function core.reject_content(text[], text[]) from public;

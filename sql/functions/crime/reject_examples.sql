@@ -17,4 +17,3 @@ $$;
 
 comment on function core.reject_examples(core.crime_loads) is
 'Returns an object that maps each rejection reason to the line number and value of the first staged row rejected for it.';
-revoke all on function core.reject_examples(core.crime_loads) from public;

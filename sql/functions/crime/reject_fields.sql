@@ -14,4 +14,3 @@ $$;
 
 comment on function core.reject_fields(core.crime_rejects, text[]) is
 'Returns the fields of a rejected row in the file''s order: the fixed ones if an operator has fixed it, otherwise the original ones.';
-revoke all on function core.reject_fields(core.crime_rejects, text[]) from public;

@@ -28,4 +28,3 @@ $$;
 
 comment on function core.reject_sentence(core.crime_candidates, core.crime_loads, text[], core.cities) is
 'Returns a sentence that says why a parsed row of a crime file was rejected, with the row''s values and the limits they break.';
-revoke all on function core.reject_sentence(core.crime_candidates, core.crime_loads, text[], core.cities) from public;

@@ -13,4 +13,3 @@ $$;
 
 comment on function core.reject_value(core.crime_loads, text[], text) is
 'Returns the values of a row that are relevant to this rejection reason, as text for the operator.';
-revoke all on function core.reject_value(core.crime_loads, text[], text) from public;

@@ -18,4 +18,3 @@ $$;
 
 comment on function core.remove_superseded_crimes(regclass) is
 'Deletes outdated crimes from a partition that was restored from the archive, namely those that the publisher has since corrected or withdrawn. Returns the number of deleted rows.';
-revoke all on function core.remove_superseded_crimes(regclass) from public;

@@ -35,4 +35,3 @@ $$;
 
 comment on function core.replay_crimes(bigint[]) is
 'Loads the given rejected rows if they are now valid, using the operator''s fixes, and returns how many rows left the quarantine. Other rows and the sources'' coverage stay unchanged. Imports wait meanwhile. The caller must refresh the risk afterwards.';
-revoke all on function core.replay_crimes(bigint[]) from public;

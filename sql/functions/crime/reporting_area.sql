@@ -48,4 +48,3 @@ $$;
 
 comment on function core.reporting_area(text, integer) is
 'Returns the area for which a source reports crimes (EPSG:4326 multipolygon). It takes the concave hull of the crimes in each area of core.reporting_places, without the stray ones, widens the hulls by 50 m and joins them across gaps of up to 500 m. A crime is left out as an outlier if its distance from the area''s centre is more than four times the 75th percentile of those distances.';
-revoke all on function core.reporting_area(text, integer) from public;

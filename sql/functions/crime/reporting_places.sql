@@ -111,4 +111,3 @@ $$;
 
 comment on function core.reporting_places(text, integer) is
 'Returns the positions (in the UTM zone) of a source''s crimes in the file that is being imported, each with its reporting area and its number of crimes. A position is stray if its district or its surroundings have far fewer crimes than is usual in the file. Such crimes are typically those that a force records beyond its border.';
-revoke all on function core.reporting_places(text, integer) from public;

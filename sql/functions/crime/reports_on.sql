@@ -9,4 +9,3 @@ $$;
 
 comment on function core.reports_on(text) is
 'Returns the reason why a source does not count as a source of street crime, from core.partial_sources. Returns null if the source does report street crime.';
-revoke all on function core.reports_on(text) from public;

@@ -31,4 +31,3 @@ $$;
 
 comment on function core.rewritten_number(text, boolean) is
 'Parses a coordinate that is not a plain decimal number: one with a decimal comma, an exponent, thousands separators, a degree sign, or N, S, E or W. Returns null if it is not a number or is ambiguous.';
-revoke all on function core.rewritten_number(text, boolean) from public;

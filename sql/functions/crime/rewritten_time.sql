@@ -55,4 +55,3 @@ $$;
 
 comment on function core.rewritten_time(text) is
 'Rewrites a time in a rare format into one that core.local_time parses. It handles serial numbers (core.time_of_number), month names, weekdays and times of day without a colon. Returns null if the text is not recognised as a time.';
-revoke all on function core.rewritten_time(text) from public;

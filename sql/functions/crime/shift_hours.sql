@@ -23,4 +23,3 @@ $$;
 
 comment on function core.shift_hours(text) is
 'Returns the hours that a named police shift or part of the day covers, or null for other texts. Hours of 24 and above are on the next day, so 25 means 01:00. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.shift_hours(text) from public;

@@ -23,4 +23,3 @@ $$;
 
 comment on function core.short_dates(integer) is
 'Lists the distinct dates with the year last (3/2/2017) in this column of the staged file, each with the first line on which it appears.';
-revoke all on function core.short_dates(integer) from public;

@@ -24,5 +24,4 @@ $$;
 
 comment on function core.shown_crime(text, text, geometry, timestamptz, text, text) is
 'Returns the position and time at which a crime may be shown, coarsened as core.crime_precision requires. Callers must filter, sort and measure by these values, because a user could work out the exact values from the results of a filter on the stored ones. Callers must omit the crime if is_hidden is true.';
-revoke all on function core.shown_crime(text, text, geometry, timestamptz, text, text) from public;
 grant execute on function core.shown_crime(text, text, geometry, timestamptz, text, text) to saferoute_api, saferoute_tasks;

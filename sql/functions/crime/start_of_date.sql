@@ -19,4 +19,3 @@ $$;
 
 comment on function core.start_of_date(text, text) is
 'Returns local midnight of the date in p_time, a text from core.usual_time. It is for times whose time of day is only a placeholder (see core.empty_clocks). The date is taken as written, unless the time is the city''s midnight expressed in UTC, in which case the local date is used.';
-revoke all on function core.start_of_date(text, text) from public;

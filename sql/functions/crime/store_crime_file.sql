@@ -28,4 +28,3 @@ $$;
 
 comment on function core.store_crime_file(core.crime_loads, json, boolean) is
 'Applies the changes that core.compare_crime_file found, and returns the summary. A dry run writes no crimes and creates no partitions, but it makes other changes, which the caller must roll back.';
-revoke all on function core.store_crime_file(core.crime_loads, json, boolean) from public;

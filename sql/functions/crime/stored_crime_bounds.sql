@@ -22,5 +22,4 @@ $$;
 
 comment on function core.stored_crime_bounds(geometry, timestamptz, text) is
 'Widens the box (EPSG:4326) and the end time of a search for crimes, to allow for the coarsening by core.shown_crime. A search of core.crime_data with the wider bounds finds every crime whose coarsened position and time lie within the original bounds.';
-revoke all on function core.stored_crime_bounds(geometry, timestamptz, text) from public;
 grant execute on function core.stored_crime_bounds(geometry, timestamptz, text) to saferoute_api, saferoute_tasks;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.stored_crimes(geometry, text[], timestamptz, timestamptz, timestamptz[]) is
 'Returns the crimes in a box (EPSG:4326) and its geohash cells that occurred in [p_since, p_until), and users'' reports at the times p_reported. They are not coarsened. This query is planned on every call in order to prune partitions, so it is kept apart from the rest of core.crimes_near.';
-revoke all on function core.stored_crimes(geometry, text[], timestamptz, timestamptz, timestamptz[]) from public;
 grant execute on function core.stored_crimes(geometry, text[], timestamptz, timestamptz, timestamptz[]) to saferoute_api;

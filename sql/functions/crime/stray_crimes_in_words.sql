@@ -24,4 +24,3 @@ $$;
 
 comment on function core.stray_crimes_in_words(core.cities) is
 'Returns a note for the import summary about each source whose stray crimes (see core.reporting_places) were left out of its covered area.';
-revoke all on function core.stray_crimes_in_words(core.cities) from public;

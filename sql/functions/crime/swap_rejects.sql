@@ -38,4 +38,3 @@ $$;
 
 comment on function core.swap_rejects(text) is
 'Swaps the two coordinates of each crime row that was quarantined for this reason, if the swap is what makes the row loadable. Returns how many rows were fixed.';
-revoke all on function core.swap_rejects(text) from public;

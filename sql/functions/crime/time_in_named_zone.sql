@@ -17,4 +17,3 @@ $$;
 
 comment on function core.time_in_named_zone(text, text) is
 'Parses a time that ends with the name or abbreviation of a time zone. Abbreviations are ambiguous (CST is both Chicago and Shanghai), so the function returns null if the abbreviated zone is more than an hour from p_time_zone. Raises an error for an invalid time or an unknown zone.';
-revoke all on function core.time_in_named_zone(text, text) from public;

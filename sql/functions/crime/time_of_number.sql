@@ -26,4 +26,3 @@ $$;
 
 comment on function core.time_of_number(text) is
 'Converts a number to a time such as 2019-03-05 22:40:00, with a Z if it is in UTC. It accepts Excel serial days (43529.94), seconds or milliseconds since 1970, and the digits of a date (20190305) with or without a time of day. Returns null for other numbers.';
-revoke all on function core.time_of_number(text) from public;

@@ -7,4 +7,3 @@ $$;
 
 comment on function core.time_precision(text) is
 'Returns the precision of a text from core.usual_time: month (2017-10), day (no time of day) or exact. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.time_precision(text) from public;

@@ -100,4 +100,3 @@ $$;
 
 comment on function core.translated_crime_word(text) is
 'Returns the English word for a Spanish, Portuguese, French, German or Hindi word from core.plain_crime_name, or null if it is unknown.';
-revoke all on function core.translated_crime_word(text) from public;

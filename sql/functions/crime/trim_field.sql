@@ -6,4 +6,3 @@ $$;
 
 comment on function core.trim_field(text) is
 'Trims whitespace and invisible characters from a field, including those that web pages and spreadsheets add (no-break, narrow and wide spaces, direction marks). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.trim_field(text) from public;

@@ -26,4 +26,3 @@ $$;
 
 comment on function core.unread_starts(core.crime_loads) is
 'Returns a note for the operator if the start time of some staged crimes could not be read, so that the date of the report was used instead. Otherwise returns an empty array.';
-revoke all on function core.unread_starts(core.crime_loads) from public;

@@ -14,4 +14,3 @@ $$;
 
 comment on function core.usual_publisher(integer, text[]) is
 'Returns the default source name for a crime file. This is the source of the city''s last file with the same header, or else a name derived from the city. A newer download of the same data then replaces the older download instead of being counted twice.';
-revoke all on function core.usual_publisher(integer, text[]) from public;

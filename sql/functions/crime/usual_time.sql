@@ -15,4 +15,3 @@ $$;
 
 comment on function core.usual_time(text) is
 'Returns a time from a file in a format that core.local_time parses: unchanged if the format is common, otherwise through core.rewritten_time. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.usual_time(text) from public;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.violence_notice(integer, geometry) is
 'Returns a notice that a walk''s risk leaves out violent crime, if the walk (EPSG:4326) is covered by a source with too little data on violent crime. Returns null if there is no such source, or if a source that has such data covers about as much of the walk.';
-revoke all on function core.violence_notice(integer, geometry) from public;
 grant execute on function core.violence_notice(integer, geometry) to saferoute_api, saferoute_tasks;

@@ -6,4 +6,3 @@ $$;
 
 comment on function core.without_offset(text) is
 'Removes the UTC offset from the end of a written time. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.without_offset(text) from public;

@@ -56,4 +56,3 @@ $$;
 
 comment on function core.write_crimes() is
 'Applies the actions in core.crime_candidates to core.crime_data and core.crime_key, with one statement for each kind of change. Unchanged rows are not rewritten.';
-revoke all on function core.write_crimes() from public;

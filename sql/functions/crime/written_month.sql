@@ -25,4 +25,3 @@ $$;
 
 comment on function core.written_month(text) is
 'Parses a month and returns it as YYYY-MM. It accepts 2018-07, Jul-18, and the date of a month''s first day (with the day or the month first), which is how spreadsheets save a month. Returns null for other days and other texts.';
-revoke all on function core.written_month(text) from public;

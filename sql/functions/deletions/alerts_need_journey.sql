@@ -7,4 +7,3 @@ $$;
 
 comment on function core.alerts_need_journey(uuid) is
 'Returns whether an open alert needs the positions of this walk. An alert that was cancelled with the duress code counts too, because it stays open although the walker sees it as ended.';
-revoke all on function core.alerts_need_journey(uuid) from public;

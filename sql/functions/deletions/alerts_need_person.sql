@@ -16,4 +16,3 @@ $$;
 
 comment on function core.alerts_need_person(uuid) is
 'Returns whether this user''s erasure must wait. It waits while an alert of theirs is open, even one cancelled under duress, or while its all-clear is still being sent to their contacts.';
-revoke all on function core.alerts_need_person(uuid) from public;

@@ -57,5 +57,4 @@ $$;
 
 comment on function ops.close_account(uuid) is
 'Starts the erasure that a user has requested. It creates the erasure receipt, deletes the account, and makes the user''s requests fail from now on. Raises SR231 while the user has an open alert that they can see. An alert that was cancelled with the duress code is still open but causes no error, so that an attacker cannot detect it.';
-revoke all on function ops.close_account(uuid) from public;
 grant execute on function ops.close_account(uuid) to saferoute_auth;

@@ -31,5 +31,4 @@ $$;
 
 comment on function ops.continue_deletions(uuid) is
 'Deletes up to 50,000 rows of a deleted account, unless an alert still needs them. If p_user_id is null, it does that for all deleted accounts, and also erases the walks that users have deleted and that no alert needs any longer. The daily maintenance erases the data from the archives and verifies the erasure.';
-revoke all on function ops.continue_deletions(uuid) from public;
 grant execute on function ops.continue_deletions(uuid) to saferoute_auth, saferoute_tasks;

@@ -38,5 +38,4 @@ $$;
 
 comment on function ops.erase_removed_journey(uuid) is
 'Erases the rows of a walk that its walker has deleted (core.removed_journeys). While an open alert needs the walk, the walk and its positions are kept but hidden from the walker. Does nothing for a walk that is not listed in core.removed_journeys.';
-revoke all on function ops.erase_removed_journey(uuid) from public;
 grant execute on function ops.erase_removed_journey(uuid) to saferoute_api;

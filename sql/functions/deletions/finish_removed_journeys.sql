@@ -23,4 +23,3 @@ $$;
 
 comment on function core.finish_removed_journeys(uuid[]) is
 'Finishes the erasure of removed walks after their archives have been rewritten, by deleting their remaining rows from every table.';
-revoke all on function core.finish_removed_journeys(uuid[]) from public;

@@ -31,5 +31,4 @@ $$;
 
 comment on function core.remove_journey(uuid, uuid) is
 'Deletes one of the user''s walks. Raises SR002 if it is not theirs, and SR231 while they can see an open alert for it. Repeating the call changes nothing.';
-revoke all on function core.remove_journey(uuid, uuid) from public;
 grant execute on function core.remove_journey(uuid, uuid) to saferoute_api;

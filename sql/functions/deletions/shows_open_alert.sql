@@ -14,5 +14,4 @@ $$;
 
 comment on function core.shows_open_alert(uuid, uuid) is
 'Returns whether the walker can see an open alert for this walk, or for any walk if p_journey_id is null. Drills do not count.';
-revoke all on function core.shows_open_alert(uuid, uuid) from public;
 grant execute on function core.shows_open_alert(uuid, uuid) to saferoute_api, saferoute_tasks;

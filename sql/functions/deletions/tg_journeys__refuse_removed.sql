@@ -12,4 +12,3 @@ $$;
 
 comment on function core.tg_journeys__refuse_removed() is
 'Rejects starting a walk with the id of a removed one. The error is the same whether the old row is gone or is kept for an alert that was cancelled under duress, so that it does not reveal the alert.';
-revoke all on function core.tg_journeys__refuse_removed() from public;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.attempt_delay(core.delivery_policies, integer, float8) is
 'Returns the delay before the next attempt, after p_attempts attempts. The delay is random, with an upper bound that starts at first_wait and doubles with each attempt until it reaches longest_wait. It is at least the provider''s p_retry_after_s, which is capped at longest_retry_after.';
-revoke all on function core.attempt_delay(core.delivery_policies, integer, float8) from public;
 grant execute on function core.attempt_delay(core.delivery_policies, integer, float8) to saferoute_tasks;

@@ -25,5 +25,4 @@ end
 $$;
 comment on function core.charge_delivery(core.alert_deliveries, integer) is
 'Records the cost and the provider of a message about an alert, once for each claim of the delivery by a worker. p_parts is the number of SMS parts that the worker counted. It is null if the provider''s status callback arrives before the worker''s report, and the number is then estimated.';
-revoke all on function core.charge_delivery(core.alert_deliveries, integer) from public;
 grant execute on function core.charge_delivery(core.alert_deliveries, integer) to saferoute_tasks;

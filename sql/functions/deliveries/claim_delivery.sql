@@ -47,5 +47,4 @@ $$;
 
 comment on function core.claim_delivery(uuid, interval) is
 'Claims a due delivery for the duration p_lease. Returns the message to send, and the claim_id with which the worker reports the result. Returns null if there is nothing to send: the delivery is not due, another worker has claimed it, it has been sent, given up, cancelled or postponed, or the contact''s consent has ended. The returned attempt count includes this attempt. From the second attempt on, the worker first asks the provider whether it already has the message.';
-revoke all on function core.claim_delivery(uuid, interval) from public;
 grant execute on function core.claim_delivery(uuid, interval) to saferoute_tasks;

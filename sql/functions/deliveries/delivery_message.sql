@@ -129,5 +129,4 @@ $$;
 
 comment on function core.delivery_message(core.alert_deliveries) is
 'Returns everything that a worker needs to send a claimed delivery: the address, the template, its parameters and the event payload. It also creates the link for the message.';
-revoke all on function core.delivery_message(core.alert_deliveries) from public;
 grant execute on function core.delivery_message(core.alert_deliveries) to saferoute_tasks;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.due_deliveries(integer, timestamptz) is
 'Returns the ids of up to p_limit due and unclaimed deliveries, longest waiting first. p_before leaves out those that became due later.';
-revoke all on function core.due_deliveries(integer, timestamptz) from public;
 grant execute on function core.due_deliveries(integer, timestamptz) to saferoute_tasks;

@@ -34,5 +34,4 @@ $$;
 
 comment on function core.heed_clock() is
 'Corrects due times after a failover from a primary whose clock was fast. Alerts and deliveries whose creation time is more than 5 s in the future are shifted as if they had been created now. In a test with a clock that was 300 s fast, alerts were sent 300 s late without this function, and at once with it.';
-revoke all on function core.heed_clock() from public;
 grant execute on function core.heed_clock() to saferoute_tasks;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.keep_claims(uuid[], interval) is
 'Renews the leases of running attempts for p_lease from now. An expired lease is renewed too, unless the attempt has ended or another worker has claimed the row.';
-revoke all on function core.keep_claims(uuid[], interval) from public;
 grant execute on function core.keep_claims(uuid[], interval) to saferoute_tasks;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.make_alert_link(core.alert_deliveries) is
 'Creates a link with which a delivery''s recipient can see and acknowledge the alert without an account. Returns null if the recipient is not a contact. Only the token''s digest is stored, so every attempt creates a new link.';
-revoke all on function core.make_alert_link(core.alert_deliveries) from public;
 grant execute on function core.make_alert_link(core.alert_deliveries) to saferoute_tasks;

@@ -39,5 +39,4 @@ $$;
 
 comment on function core.note_failed(uuid, text, float8, boolean, boolean) is
 'Records a failed attempt of a delivery, and schedules the retry with core.put_off_delivery. A delivery that is given up appears in ops.dead_letters. A browser, app or chat that no longer exists is unregistered. p_error must not contain an address. Returns false if another worker now holds the lease.';
-revoke all on function core.note_failed(uuid, text, float8, boolean, boolean) from public;
 grant execute on function core.note_failed(uuid, text, float8, boolean, boolean) to saferoute_tasks;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.note_provider_accepted(core.alert_deliveries, text) is
 'Records that one of several providers has accepted a delivery. For a call for help, the provider then has one minute to report its delivery, if it has receipts. Returns false if this is known already, or if the delivery has only one provider.';
-revoke all on function core.note_provider_accepted(core.alert_deliveries, text) from public;
 grant execute on function core.note_provider_accepted(core.alert_deliveries, text) to saferoute_tasks;

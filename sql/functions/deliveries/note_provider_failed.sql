@@ -29,5 +29,4 @@ $$;
 
 comment on function core.note_provider_failed(uuid, text, text, boolean) is
 'Records that one of several providers did not take a claimed message, and renews the lease so that the worker can try the next. After a final refusal, that provider is not asked again. p_error must not contain an address.';
-revoke all on function core.note_provider_failed(uuid, text, text, boolean) from public;
 grant execute on function core.note_provider_failed(uuid, text, text, boolean) to saferoute_tasks;

@@ -114,5 +114,4 @@ $$;
 
 comment on function core.note_provider_status(text, text, text, uuid, text, float8, boolean) is
 'Records a provider''s status report: sent, delivered, read, machine (voicemail answered the voice call), failed, or blocked (failed, because the recipient has blocked us). The state only moves forward (sent, delivered, read, acknowledged), so late or duplicate reports change nothing, and failed is ignored once a message is delivered. p_error is the provider''s error code. If p_retry_after_s is given, a failed message is retried. It also goes to the next provider, if there is one and it was not blocked. p_is_account_problem means that our account at the provider is at fault, so no attempt is used up. p_delivery_id finds a message whose provider id is not recorded yet. Returns false if no message matches.';
-revoke all on function core.note_provider_status(text, text, text, uuid, text, float8, boolean) from public;
 grant execute on function core.note_provider_status(text, text, text, uuid, text, float8, boolean) to saferoute_tasks;

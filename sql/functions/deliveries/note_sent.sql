@@ -37,5 +37,4 @@ $$;
 
 comment on function core.note_sent(uuid, text, text, integer) is
 'Records that the provider has accepted the message of a claimed delivery, with the provider''s message id and the number of SMS parts. Returns false if the lease expired and another worker has claimed the delivery. Idempotent.';
-revoke all on function core.note_sent(uuid, text, text, integer) from public;
 grant execute on function core.note_sent(uuid, text, text, integer) to saferoute_tasks;

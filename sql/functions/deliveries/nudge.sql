@@ -34,5 +34,4 @@ $$;
 
 comment on function core.nudge(integer) is
 'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds.';
-revoke all on function core.nudge(integer) from public;
 grant execute on function core.nudge(integer) to saferoute_tasks;

@@ -46,5 +46,4 @@ $$;
 
 comment on function core.plan_providers(uuid, text[], text[]) is
 'Records the providers that could send a claimed message, and which of them have receipts. Returns "providers", those that may still get it, in order, and "blocked_sender", our sender that the recipient has blocked, if any. Returns null if the claim has ended.';
-revoke all on function core.plan_providers(uuid, text[], text[]) from public;
 grant execute on function core.plan_providers(uuid, text[], text[]) to saferoute_tasks;

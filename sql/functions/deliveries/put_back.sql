@@ -30,5 +30,4 @@ $$;
 
 comment on function core.put_back(uuid, text, float8) is
 'Requeues a claimed delivery or message without counting an attempt, because a circuit breaker or rate limit kept the worker from calling the provider. Returns false if another worker now holds the lease.';
-revoke all on function core.put_back(uuid, text, float8) from public;
 grant execute on function core.put_back(uuid, text, float8) to saferoute_tasks;

@@ -35,5 +35,4 @@ $$;
 
 comment on function core.put_off_delivery(core.alert_deliveries, text, float8, boolean, boolean) is
 'Schedules the retry of a failed delivery, with the backoff of core.attempt_delay. Returns true if the delivery is given up instead, because the failure is final or the attempts of core.delivery_policies are used up. A problem with our account at the provider (p_is_account_problem) uses up no attempt: the delivery is retried after core.account_retry_delay, for up to a day.';
-revoke all on function core.put_off_delivery(core.alert_deliveries, text, float8, boolean, boolean) from public;
 grant execute on function core.put_off_delivery(core.alert_deliveries, text, float8, boolean, boolean) to saferoute_tasks;

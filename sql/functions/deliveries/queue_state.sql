@@ -58,5 +58,4 @@ $$;
 
 comment on function core.queue_state() is
 'Returns the workers'' backlog. For the tasks in each queue, and for due deliveries and messages (including claimed ones), it gives the count and the longest wait in seconds. It also counts the deliveries that were given up (dead letters). For each failing external service, for_s is how long it has been failing, and "down" is the number of its accounts or hosts whose circuit breaker is open.';
-revoke all on function core.queue_state() from public;
 grant execute on function core.queue_state() to saferoute_tasks;

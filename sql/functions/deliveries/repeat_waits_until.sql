@@ -29,5 +29,4 @@ end
 $$;
 comment on function core.repeat_waits_until(core.alert_deliveries) is
 'Returns the time until which a repeated SMS or call is delayed, or null if it is not delayed. Repeats are delayed if the walker has raised unusually many alerts in the last day, so that the first messages of other walkers'' alerts reach the provider sooner. A delayed repeat is not sent at all if the alert ends meanwhile.';
-revoke all on function core.repeat_waits_until(core.alert_deliveries) from public;
 grant execute on function core.repeat_waits_until(core.alert_deliveries) to saferoute_tasks;

@@ -44,5 +44,4 @@ $$;
 
 comment on function core.resend_unconfirmed(timestamptz) is
 'Takes one call for help whose receipt is overdue at p_now, and queues it for the next provider. Nothing is sent again if the message was delivered or acknowledged, the alert has ended, or no provider is left. Returns false if no receipt is overdue. Each call handles one walker, so that it holds only one lock.';
-revoke all on function core.resend_unconfirmed(timestamptz) from public;
 grant execute on function core.resend_unconfirmed(timestamptz) to saferoute_tasks;

@@ -11,5 +11,4 @@ $$;
 
 comment on function core.waiting_tasks(text, integer) is
 'Counts the tasks that wait in a queue, up to p_limit, and says since when the oldest of those has waited.';
-revoke all on function core.waiting_tasks(text, integer) from public;
 grant execute on function core.waiting_tasks(text, integer) to saferoute_tasks;

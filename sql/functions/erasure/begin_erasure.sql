@@ -28,4 +28,3 @@ $$;
 
 comment on function core.begin_erasure(uuid) is
 'Starts a user''s erasure and returns the id of its receipt (core.erasures). If an erasure is already under way, it returns the id of that receipt. It hides the user''s journeys, so that uploads fail with SR002, and lists in the receipt the archives that may contain the user''s data.';
-revoke all on function core.begin_erasure(uuid) from public;

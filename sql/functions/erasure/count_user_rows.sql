@@ -12,4 +12,3 @@ $$;
 
 comment on function core.count_user_rows(regclass, text, uuid) is
 'Counts a user''s rows in a table by scanning all of it. This is how an erasure is verified, on the primary and on replicas.';
-revoke all on function core.count_user_rows(regclass, text, uuid) from public;

@@ -20,4 +20,3 @@ $$;
 
 comment on function core.describe_user_data() is
 'Returns the tables of a data export, each with a description of its fields, taken from the column comments.';
-revoke all on function core.describe_user_data() from public;

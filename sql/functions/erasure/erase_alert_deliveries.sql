@@ -33,4 +33,3 @@ $$;
 
 comment on function core.erase_alert_deliveries(uuid, bigint) is
 'Anonymises up to p_limit deliveries, both of a user''s own alerts and of alerts that they received as a contact. The address and the provider''s message id are erased, and the delivery status is kept.';
-revoke all on function core.erase_alert_deliveries(uuid, bigint) from public;

@@ -15,4 +15,3 @@ $$;
 
 comment on function core.erase_alert_events(uuid, bigint) is
 'Anonymises up to p_limit events of a user''s alerts. The events'' digests are kept, so that the hash chain can still be verified. The digests reveal nothing without their salt.';
-revoke all on function core.erase_alert_events(uuid, bigint) from public;

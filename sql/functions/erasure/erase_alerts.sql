@@ -28,4 +28,3 @@ $$;
 
 comment on function core.erase_alerts(uuid, bigint) is
 'Anonymises up to p_limit of a user''s alerts by erasing the owner, the position and the message. An open alert is ended. The rows are kept, so that the hash chain of their events can still be verified.';
-revoke all on function core.erase_alerts(uuid, bigint) from public;

@@ -18,4 +18,3 @@ $$;
 
 comment on function core.erase_codes(uuid, bigint) is
 'Deletes up to p_limit one-time codes that a user requested, or that were sent to their account''s phone number or e-mail address.';
-revoke all on function core.erase_codes(uuid, bigint) from public;

@@ -17,4 +17,3 @@ $$;
 
 comment on function core.erase_contacts(uuid, bigint) is
 'Deletes up to p_limit of a user''s emergency contacts, and unlinks the user''s account from other walkers'' contacts.';
-revoke all on function core.erase_contacts(uuid, bigint) from public;

@@ -17,4 +17,3 @@ $$;
 
 comment on function core.erase_inbox_entries(uuid, bigint) is
 'Deletes up to p_limit inbox entries: the user''s own, and other users'' entries about this user''s alerts.';
-revoke all on function core.erase_inbox_entries(uuid, bigint) from public;

@@ -15,4 +15,3 @@ $$;
 
 comment on function core.erase_leftovers(uuid, regclass, bigint) is
 'Deletes up to p_limit of a user''s rows from one table of core.user_tables(). It scans the whole table, so it also finds rows that cannot be reached through the user''s journeys. Returns the number of deleted rows, and adds it to the open erasure receipt.';
-revoke all on function core.erase_leftovers(uuid, regclass, bigint) from public;

@@ -20,4 +20,3 @@ $$;
 
 comment on function core.erase_messages(uuid, bigint) is
 'Deletes up to p_limit messages that a user triggered, or that were sent to their account''s phone number or e-mail address.';
-revoke all on function core.erase_messages(uuid, bigint) from public;

@@ -42,4 +42,3 @@ $$;
 
 comment on function core.erase_points(uuid, bigint) is
 'Deletes up to p_limit positions of a user''s journeys, oldest days first, and returns the number deleted from each leaf partition. It locks only those partitions, in the same mode as an insert, and not the parent table.';
-revoke all on function core.erase_points(uuid, bigint) from public;

@@ -18,4 +18,3 @@ $$;
 
 comment on function core.erase_rows(regclass, text, uuid, bigint) is
 'Deletes up to p_limit rows from one table whose p_user_column matches the user. Returns the number deleted.';
-revoke all on function core.erase_rows(regclass, text, uuid, bigint) from public;

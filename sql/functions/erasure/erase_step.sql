@@ -27,4 +27,3 @@ $$;
 
 comment on function core.erase_step(uuid, uuid, bigint) is
 'Deletes up to p_limit of a user''s rows, table by table in the order of core.user_data, and counts them in the receipt. Returns the number deleted from each table.';
-revoke all on function core.erase_step(uuid, uuid, bigint) from public;

@@ -28,4 +28,3 @@ $$;
 
 comment on function core.erase_user(uuid, bigint) is
 'Runs one step of an erasure. It deletes up to p_limit of a user''s rows, table by table in the order of core.user_data, and counts them in the open receipt. Returns the number deleted from each table, and no rows once nothing is left. An interrupted step is rolled back.';
-revoke all on function core.erase_user(uuid, bigint) from public;

@@ -7,4 +7,3 @@ select to_jsonb(e) from core.erasures as e where e.erasure_id = p_erasure_id
 $$;
 
 comment on function core.erasure_receipt(uuid) is 'Returns an erasure receipt in its exported form: the row of core.erasures as JSON, with times in UTC.';
-revoke all on function core.erasure_receipt(uuid) from public;

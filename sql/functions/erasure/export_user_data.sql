@@ -48,4 +48,3 @@ $$;
 
 comment on function core.export_user_data(regclass, text, uuid, text) is
 'Returns a user''s rows in one table, each as JSON. A row is a GeoJSON Feature (WGS 84, longitude first) if the table has a geometry, and otherwise a plain object. Secret columns are omitted. If core.user_data names a view for the table, the rows come from that view. Each row has the key `archive`, which is the name of its archive file, or null if it is in the database.';
-revoke all on function core.export_user_data(regclass, text, uuid, text) from public;

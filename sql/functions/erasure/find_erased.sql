@@ -18,4 +18,3 @@ $$;
 
 comment on function core.find_erased(text) is
 'Returns the id of the user with the digest p_user_digest, taken from an erasure receipt, or null if the database has no rows of that user. Use it after restoring a backup that is older than the erasure, to find the user who must be erased again. It scans every table with user data.';
-revoke all on function core.find_erased(text) from public;

@@ -13,4 +13,3 @@ $$;
 
 comment on function core.find_people(text) is
 'Returns the accounts with a normalised phone number or e-mail address, including deleted ones whose rows are not erased yet.';
-revoke all on function core.find_people(text) from public;

@@ -21,4 +21,3 @@ $$;
 
 comment on function core.finish_erasure(uuid, pg_lsn, jsonb) is
 'Closes an erasure receipt and returns it. It stores p_proof, the result of checking that none of the user''s rows are left, and computes the receipt''s digest. A receipt that is already closed is not changed.';
-revoke all on function core.finish_erasure(uuid, pg_lsn, jsonb) from public;

@@ -10,4 +10,3 @@ limit 1
 $$;
 
 comment on function core.geometry_column(regclass) is 'Returns the name of a table''s first geometry column, or null if it has none.';
-revoke all on function core.geometry_column(regclass) from public;

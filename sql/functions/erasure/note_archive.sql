@@ -19,4 +19,3 @@ $$;
 
 comment on function core.note_archive(uuid, text, text, bigint) is
 'Records the state of an archive in an open erasure receipt. p_result is "pending", "not in it", "rewriting", "rewritten", "superseded" or "out of reach".';
-revoke all on function core.note_archive(uuid, text, text, bigint) from public;

@@ -10,4 +10,3 @@ where e.erasure_id = p_erasure_id and e.finished_at is null
 $$;
 
 comment on function core.note_removed(uuid, regclass, bigint) is 'Adds the number of rows deleted from a table to an open erasure receipt.';
-revoke all on function core.note_removed(uuid, regclass, bigint) from public;

@@ -6,4 +6,3 @@ $$;
 
 comment on function core.receipt_digest(jsonb) is
 'Returns the SHA-256 of a receipt without its digest field. It hashes the jsonb text form, so the whitespace and key order of a copy do not matter.';
-revoke all on function core.receipt_digest(jsonb) from public;

@@ -49,4 +49,3 @@ $$;
 
 comment on function core.remove_erased(regclass) is
 'Deletes, from a table that was loaded from an archive, the rows of users and walks that have been erased since. Returns the number of deleted rows, which is 0 for a table without personal data.';
-revoke all on function core.remove_erased(regclass) from public;

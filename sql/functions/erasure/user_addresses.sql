@@ -14,4 +14,3 @@ $$;
 
 comment on function core.user_addresses(uuid) is
 'Returns the phone number and e-mail address of a user''s account, if it has them. For a deleted account, it returns its former addresses, unless another account now uses them.';
-revoke all on function core.user_addresses(uuid) from public;

@@ -32,4 +32,3 @@ $$;
 
 comment on function core.user_archives(uuid) is
 'Returns the archives that may contain a user''s rows. These are the archives of days on which one of their journeys has points, and those that an earlier erasure could not read.';
-revoke all on function core.user_archives(uuid) from public;

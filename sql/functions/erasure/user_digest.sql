@@ -6,4 +6,3 @@ $$;
 
 comment on function core.user_digest(uuid) is
 'Returns the digest that identifies a user in erasure receipts. It is the SHA-256 of the id as text, as printed by `printf %s UUID | sha256sum`.';
-revoke all on function core.user_digest(uuid) from public;

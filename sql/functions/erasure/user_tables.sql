@@ -63,4 +63,3 @@ $$;
 
 comment on function core.user_tables() is
 'Returns every table that holds user data. A partitioned table is listed as its leaf partitions, including those that were detached, restored as separate tables or copied by hand. Each table comes with the range of times and geohash cells that it holds, which is null if unknown.';
-revoke all on function core.user_tables() from public;

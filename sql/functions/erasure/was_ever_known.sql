@@ -27,4 +27,3 @@ $$;
 
 comment on function core.was_ever_known(uuid) is
 'Returns whether any table has a row of this user, or a receipt says that they were erased. A person who signs in with an OpenID Connect provider has no account, so every table is asked.';
-revoke all on function core.was_ever_known(uuid) from public;

@@ -12,4 +12,3 @@ $$;
 
 comment on function core.count_doubtful_changes(jsonb) is
 'Returns how many stored crimes an import rewrites or removes, if they are over a fifth of its rows, and otherwise null. An emptied column or another publisher''s ids do that, and corrections do not. p_summary is from core.crime_import_summary.';
-revoke all on function core.count_doubtful_changes(jsonb) from public;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.crime_credits() is
 'Returns the credits of all crime feeds as HTML, to be appended to the attribution of a map. The text is empty if there is no feed.';
-revoke all on function core.crime_credits() from public;
 grant execute on function core.crime_credits() to saferoute_api;

@@ -7,4 +7,3 @@ $$;
 
 comment on function core.has_feed_shrunk(bigint, bigint) is
 'Returns whether a download is so much smaller than the last good one that it must not be imported. A feed of three calendar years may lose a third on New Year''s Day, so the limit is 60 %.';
-revoke all on function core.has_feed_shrunk(bigint, bigint) from public;

@@ -14,4 +14,3 @@ $$;
 
 comment on function core.is_feed_due(core.feeds, timestamptz) is
 'Returns whether the workers should refresh a feed now. They do so from 3:00 to 6:00 in the city, when few people walk: crimes every night, and maps every 30 days. A failed refresh is repeated the next night.';
-revoke all on function core.is_feed_due(core.feeds, timestamptz) from public;

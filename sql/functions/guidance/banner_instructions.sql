@@ -8,5 +8,4 @@ $$;
 
 comment on function core.banner_instructions(core.maneuver, json, numeric) is
 'Builds OSRM''s bannerInstructions, as JSON text, for a step that is p_length_m metres long and ends with p_maneuver. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.banner_instructions(core.maneuver, json, numeric) from public;
 grant execute on function core.banner_instructions(core.maneuver, json, numeric) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.bearing(point, point) is
 'Returns the direction from one longitude and latitude to a nearby one, in degrees clockwise from north: -180 to 180. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.bearing(point, point) from public;
 grant execute on function core.bearing(point, point) to saferoute_api;

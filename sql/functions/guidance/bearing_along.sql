@@ -15,5 +15,4 @@ $$;
 
 comment on function core.bearing_along(point[], float8[], integer, float8) is
 'Returns the bearing of a line over the p_span_m metres after its point number p_index, or before that point if p_span_m is negative. p_metres holds the distance of each point along the line. The span stops at the line''s ends.';
-revoke all on function core.bearing_along(point[], float8[], integer, float8) from public;
 grant execute on function core.bearing_along(point[], float8[], integer, float8) to saferoute_api;

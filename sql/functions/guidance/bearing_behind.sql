@@ -11,5 +11,4 @@ $$;
 
 comment on function core.bearing_behind(core.walk_segment[], point[], float8[], integer, float8) is
 'Returns core.bearing_along for the p_span_m metres before a point, to within a hundredth of a degree. It saves the call if one segment covers the span. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.bearing_behind(core.walk_segment[], point[], float8[], integer, float8) from public;
 grant execute on function core.bearing_behind(core.walk_segment[], point[], float8[], integer, float8) to saferoute_api;

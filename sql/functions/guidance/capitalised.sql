@@ -6,5 +6,4 @@ $$;
 
 comment on function core.capitalised(text) is
 'Returns the text with its first letter in upper case. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.capitalised(text) from public;
 grant execute on function core.capitalised(text) to saferoute_api;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.distance_words(jsonb, text, float8) is
 'Rounds a distance and returns it in words for a spoken instruction, such as "250 metres" or, with imperial units, "300 feet" or "0.4 miles". p_words holds the phrases of one language.';
-revoke all on function core.distance_words(jsonb, text, float8) from public;
 grant execute on function core.distance_words(jsonb, text, float8) to saferoute_api;

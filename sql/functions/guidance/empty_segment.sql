@@ -6,5 +6,4 @@ $$;
 
 comment on function core.empty_segment(point, float8, text, text, boolean) is
 'Returns a segment of zero length, for an arrival or for a leg between two equal stops. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.empty_segment(point, float8, text, text, boolean) from public;
 grant execute on function core.empty_segment(point, float8, text, text, boolean) to saferoute_api;

@@ -45,5 +45,4 @@ $$;
 
 comment on function core.fork_side(core.walk_segment, core.walk_segment, float8, float8, geometry) is
 'Returns left or right if the junction between two segments is a fork at which the walker must keep to that side, and otherwise null. It is a fork if another street or path continues about as straight as the route does, or straighter. The bearings are those of the route before and after the junction, and p_walk_line is the whole route. p_after must have fork_bearings.';
-revoke all on function core.fork_side(core.walk_segment, core.walk_segment, float8, float8, geometry) from public;
 grant execute on function core.fork_side(core.walk_segment, core.walk_segment, float8, float8, geometry) to saferoute_api;

@@ -76,5 +76,4 @@ $$;
 
 comment on function core.guidance_options(json, geometry[]) is
 'Validate the guidance argument of api.safe_routes, fill in its defaults and add the requested stops (EPSG:4326). Returns null if no guidance is wanted. Values may be text, as in a query string. Raises SR179 for an unknown option or value.';
-revoke all on function core.guidance_options(json, geometry[]) from public;
 grant execute on function core.guidance_options(json, geometry[]) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.is_same_way(core.walk_segment, core.walk_segment) is
 'Returns whether two segments have the same name, or have no name and are of the same kind. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.is_same_way(core.walk_segment, core.walk_segment) from public;
 grant execute on function core.is_same_way(core.walk_segment, core.walk_segment) to saferoute_api;

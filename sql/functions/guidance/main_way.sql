@@ -33,5 +33,4 @@ $$;
 
 comment on function core.main_way(core.walk_segment[], float8[], integer, float8) is
 'Returns the street or path that makes up most of the route between segment p_first and the distance p_until_m, and the metres walked on it. The length of a named street counts double in this choice. p_metres holds each segment''s distance from the start of the route (starts_m).';
-revoke all on function core.main_way(core.walk_segment[], float8[], integer, float8) from public;
 grant execute on function core.main_way(core.walk_segment[], float8[], integer, float8) to saferoute_api;

@@ -35,5 +35,4 @@ $$;
 
 comment on function core.maneuver_words(jsonb, core.maneuver, text) is
 'Returns a maneuver with its notes as a clause without a capital or a full stop. p_arrival is the key of the phrase for an arrival, such as "near stop". p_words holds the phrases of one language.';
-revoke all on function core.maneuver_words(jsonb, core.maneuver, text) from public;
 grant execute on function core.maneuver_words(jsonb, core.maneuver, text) to saferoute_api;

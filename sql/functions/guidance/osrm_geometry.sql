@@ -9,5 +9,4 @@ $$;
 
 comment on function core.osrm_geometry(geometry, text) is
 'Returns a line (EPSG:4326) as JSON text in one of OSRM''s forms: polyline, polyline6 or geojson. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.osrm_geometry(geometry, text) from public;
 grant execute on function core.osrm_geometry(geometry, text) to saferoute_api;

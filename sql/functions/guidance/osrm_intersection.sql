@@ -9,5 +9,4 @@ $$;
 
 comment on function core.osrm_intersection(point, integer[], integer, integer) is
 'Builds OSRM''s Intersection as JSON text. p_bearings are those of all ways that meet there. The walker comes from p_in, which is null at the start of a leg, and leaves by p_out, which is null at its end. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.osrm_intersection(point, integer[], integer, integer) from public;
 grant execute on function core.osrm_intersection(point, integer[], integer, integer) to saferoute_api;

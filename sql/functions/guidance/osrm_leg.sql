@@ -56,5 +56,4 @@ $$;
 
 comment on function core.osrm_leg(core.walk_segment[], text, jsonb) is
 'Builds OSRM''s RouteLeg for the segments from one stop to the next, as JSON text. p_steps comes from core.osrm_steps, and p_annotations lists the annotations to include.';
-revoke all on function core.osrm_leg(core.walk_segment[], text, jsonb) from public;
 grant execute on function core.osrm_leg(core.walk_segment[], text, jsonb) to saferoute_api;

@@ -9,5 +9,4 @@ $$;
 
 comment on function core.osrm_maneuver(core.maneuver, point, text) is
 'Builds OSRM''s StepManeuver as JSON text. p_clause comes from core.maneuver_words. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.osrm_maneuver(core.maneuver, point, text) from public;
 grant execute on function core.osrm_maneuver(core.maneuver, point, text) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.osrm_position(point) is
 'Returns a point as the JSON text [lon,lat], rounded to 6 decimals. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.osrm_position(point) from public;
 grant execute on function core.osrm_position(point) to saferoute_api;

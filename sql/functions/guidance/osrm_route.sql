@@ -77,5 +77,4 @@ $$;
 
 comment on function core.osrm_route(core.trip, core.offered_walk, point[], jsonb, jsonb) is
 'Build OSRM''s Route object for a walk, as JSON text. p_stops are the trip''s start, stops and destination, snapped to the streets. See core.osrm_steps for p_options and p_words.';
-revoke all on function core.osrm_route(core.trip, core.offered_walk, point[], jsonb, jsonb) from public;
 grant execute on function core.osrm_route(core.trip, core.offered_walk, point[], jsonb, jsonb) to saferoute_api;

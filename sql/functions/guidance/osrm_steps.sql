@@ -119,5 +119,4 @@ $$;
 
 comment on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) is
 'Build OSRM''s steps for the segments of one leg, as JSON text. A step''s banners and announcements describe the maneuver at its end. p_ends holds the end of each segment, and p_goal is "stop" or "destination". p_options is the result of core.guidance_options plus "warnings", the isolated stretches to announce. p_words holds the phrases of the chosen language.';
-revoke all on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) from public;
 grant execute on function core.osrm_steps(core.walk_segment[], geometry[], core.maneuver[], text, jsonb, jsonb) to saferoute_api;

@@ -24,5 +24,4 @@ $$;
 
 comment on function core.osrm_waypoints(core.trip, integer, jsonb) is
 'Returns a trip''s start, stops and destination, snapped to the streets, and OSRM''s waypoints as JSON text. p_options comes from core.guidance_options.';
-revoke all on function core.osrm_waypoints(core.trip, integer, jsonb) from public;
 grant execute on function core.osrm_waypoints(core.trip, integer, jsonb) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.profile_aversion(jsonb) is
 'Returns the risk aversion of the profile that the options (core.guidance_options) name, or null if they name none. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.profile_aversion(jsonb) from public;
 grant execute on function core.profile_aversion(jsonb) to saferoute_api;

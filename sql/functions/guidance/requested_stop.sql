@@ -6,5 +6,4 @@ $$;
 
 comment on function core.requested_stop(jsonb, integer) is
 'Returns a position of the trip as it was requested, before snapping. p_options comes from core.guidance_options, and p_number is 1 for the start. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.requested_stop(jsonb, integer) from public;
 grant execute on function core.requested_stop(jsonb, integer) to saferoute_api;

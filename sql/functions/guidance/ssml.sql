@@ -6,5 +6,4 @@ $$;
 
 comment on function core.ssml(text) is
 'Returns plain text as an SSML document. xmlelement gives the same, but sets up an XML writer for each call. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.ssml(text) from public;
 grant execute on function core.ssml(text) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.turn_angle(float8, float8) is
 'Returns the angle from one bearing to another: -180 to 180 degrees, right positive. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.turn_angle(float8, float8) from public;
 grant execute on function core.turn_angle(float8, float8) to saferoute_api;

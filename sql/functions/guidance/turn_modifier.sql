@@ -11,5 +11,4 @@ $$;
 
 comment on function core.turn_modifier(float8) is
 'Returns OSRM''s name for a turn by this angle (degrees, right positive). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.turn_modifier(float8) from public;
 grant execute on function core.turn_modifier(float8) to saferoute_api;

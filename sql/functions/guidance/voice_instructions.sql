@@ -85,5 +85,4 @@ $$;
 
 comment on function core.voice_instructions(jsonb, text, numeric, numeric, jsonb, text, text, text, text) is
 'Builds OSRM''s voiceInstructions, as JSON text, for a step that is p_length_m metres long and ends p_ends_m metres along the route. p_warnings are the isolated stretches of the whole route. The four text arguments are clauses from core.maneuver_words. p_departure is given for the first step only. p_ahead announces the maneuver at the end of the step in advance, and p_now announces it on arrival. p_then describes the following maneuver, if that comes immediately afterwards.';
-revoke all on function core.voice_instructions(jsonb, text, numeric, numeric, jsonb, text, text, text, text) from public;
 grant execute on function core.voice_instructions(jsonb, text, numeric, numeric, jsonb, text, text, text, text) to saferoute_api;

@@ -130,5 +130,4 @@ $$;
 
 comment on function core.walk_bends(core.walk_segment[], point[], float8[]) is
 'Returns the places where a route changes direction. Corners that follow each other closely are merged into one bend, so that a short sidestep or a street crossing does not count as a turn. p_points are the points of the route''s line, and p_metres are their distances along it.';
-revoke all on function core.walk_bends(core.walk_segment[], point[], float8[]) from public;
 grant execute on function core.walk_bends(core.walk_segment[], point[], float8[]) to saferoute_api;

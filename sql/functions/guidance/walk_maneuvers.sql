@@ -103,5 +103,4 @@ $$;
 
 comment on function core.walk_maneuvers(core.walk_segment[], point[], float8[], point, geometry) is
 'Returns the maneuvers along the segments from one stop to the next, from depart to arrive. p_points are the points of their line, and p_metres are the distances of those points along the walk. p_destination is the requested position, before snapping, and p_walk_line is the whole walk. docs/reference/navigation.md lists what counts as a maneuver.';
-revoke all on function core.walk_maneuvers(core.walk_segment[], point[], float8[], point, geometry) from public;
 grant execute on function core.walk_maneuvers(core.walk_segment[], point[], float8[], point, geometry) to saferoute_api;

@@ -101,5 +101,4 @@ $$;
 
 comment on function core.walk_segments(core.walk_piece[], core.road_crossing[]) is
 'Returns the segments of a walk in walking order, with the ways that branch off at each junction. Their lengths add up to the walk''s, and a walk of no length has none. points are the points of the walk''s line, metres are their distances along it, and ends holds the end of each segment (EPSG:4326).';
-revoke all on function core.walk_segments(core.walk_piece[], core.road_crossing[]) from public;
 grant execute on function core.walk_segments(core.walk_piece[], core.road_crossing[]) to saferoute_api;

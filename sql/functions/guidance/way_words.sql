@@ -9,5 +9,4 @@ $$;
 
 comment on function core.way_words(jsonb, core.maneuver) is
 'Returns how an instruction refers to the street or path of a maneuver: by its name, or by its kind if it has no name. p_words holds the phrases of one language. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.way_words(jsonb, core.maneuver) from public;
 grant execute on function core.way_words(jsonb, core.maneuver) to saferoute_api;

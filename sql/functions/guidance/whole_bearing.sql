@@ -6,5 +6,4 @@ $$;
 
 comment on function core.whole_bearing(float8) is
 'Returns a bearing as OSRM gives it: whole degrees from 0 to 359. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.whole_bearing(float8) from public;
 grant execute on function core.whole_bearing(float8) to saferoute_api;

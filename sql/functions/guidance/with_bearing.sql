@@ -6,5 +6,4 @@ $$;
 
 comment on function core.with_bearing(integer[], integer) is
 'Adds a whole bearing to an ascending array of distinct bearings. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.with_bearing(integer[], integer) from public;
 grant execute on function core.with_bearing(integer[], integer) to saferoute_api;

@@ -75,5 +75,4 @@ $$;
 
 comment on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) is
 'Adds every crossing of a main road, flight of steps and underpass to the maneuvers of a leg. Each becomes a note of a nearby maneuver, or else a maneuver of the type notification. p_points are the points of the leg''s line, and p_metres are their distances along it.';
-revoke all on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) from public;
 grant execute on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) to saferoute_api;

@@ -11,5 +11,4 @@ $$;
 
 comment on function ops.crimes_around_incident(uuid) is
 'Counts the crimes within 75 m of a reported incident in the last year of the city''s data, by offence class, in the same way as for routes. Returns null if no police source covers those streets.';
-revoke all on function ops.crimes_around_incident(uuid) from public;
 grant execute on function ops.crimes_around_incident(uuid) to operator;

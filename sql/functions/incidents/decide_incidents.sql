@@ -50,5 +50,4 @@ $$;
 
 comment on function ops.decide_incidents(uuid[], text, text, text) is
 'Accepts or refuses users'' incident reports, or resets them to waiting. Either all are changed or none. A refusal needs p_reason, which the reporter can read. Each decision is logged with its reason, its time and p_by (default: the session user). Returns the reports that changed, and queues a risk refresh.';
-revoke all on function ops.decide_incidents(uuid[], text, text, text) from public;
 grant execute on function ops.decide_incidents(uuid[], text, text, text) to operator, saferoute_api;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.incident_note(text) is
 'Returns a note in its stored form, which is the text as written, including any markup, without control characters. Returns null if nothing is left. Raises SR018 if it has more than 500 characters.';
-revoke all on function core.incident_note(text) from public;
 grant execute on function core.incident_note(text) to saferoute_api;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.incident_summary(core.incident_reports) is
 'Returns an incident report as its author sees it.';
-revoke all on function core.incident_summary(core.incident_reports) from public;
 grant execute on function core.incident_summary(core.incident_reports) to saferoute_api;

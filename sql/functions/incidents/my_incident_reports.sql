@@ -8,5 +8,4 @@ where r.user_id = p_user_id and r.expires_at > now()
 $$;
 
 comment on function core.my_incident_reports(uuid) is 'Returns the incidents that a user has reported, newest first.';
-revoke all on function core.my_incident_reports(uuid) from public;
 grant execute on function core.my_incident_reports(uuid) to saferoute_api;

@@ -46,4 +46,3 @@ $$;
 
 comment on function core.publish_incidents() is
 'Synchronises the crimes of the source `people` with the accepted reports in core.incident_reports. Each position is snapped to a 100 m grid and each time is truncated to the hour. Crimes whose report has been withdrawn, refused, erased or deleted are removed. It is the first step of core.refresh_risk().';
-revoke all on function core.publish_incidents() from public;

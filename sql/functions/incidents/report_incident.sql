@@ -48,5 +48,4 @@ $$;
 
 comment on function core.report_incident(uuid, uuid, text, geometry, timestamptz, text) is
 'Stores a user''s incident report for moderation. Repeating the call returns the report''s current state. Raises SR151 if the id belongs to a different report, and SR153 after 10 reports in 24 hours.';
-revoke all on function core.report_incident(uuid, uuid, text, geometry, timestamptz, text) from public;
 grant execute on function core.report_incident(uuid, uuid, text, geometry, timestamptz, text) to saferoute_api;

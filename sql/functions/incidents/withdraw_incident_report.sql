@@ -23,5 +23,4 @@ $$;
 
 comment on function core.withdraw_incident_report(uuid, uuid) is
 'Withdraws a user''s incident report. The place and the note are deleted at once, and the report stops affecting the risk at the next core.refresh_risk(). The row is kept for 30 days, so that a delayed retry does not report it again. Raises SR154 if the report is not theirs.';
-revoke all on function core.withdraw_incident_report(uuid, uuid) from public;
 grant execute on function core.withdraw_incident_report(uuid, uuid) to saferoute_api;

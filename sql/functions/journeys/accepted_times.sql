@@ -6,5 +6,4 @@ $$;
 
 comment on function core.accepted_times(timestamptz) is
 'Returns the range of timestamps that are accepted from a phone at p_received_at. Phones upload late, and their clocks may be fast. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.accepted_times(timestamptz) from public;
 grant execute on function core.accepted_times(timestamptz) to saferoute_api, saferoute_ingest, saferoute_tasks;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.adopt_origin(core.journeys, json) is
 'Replaces the origin of a journey that was started at 0,0 (no GPS fix yet) with the first valid position of this batch, and returns the journey. Without this, every real position would be quarantined as too far from the start.';
-revoke all on function core.adopt_origin(core.journeys, json) from public;
 grant execute on function core.adopt_origin(core.journeys, json) to saferoute_api;

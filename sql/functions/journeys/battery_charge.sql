@@ -12,5 +12,4 @@ $$;
 
 comment on function core.battery_charge(real, real) is
 'Returns a phone''s battery charge in per cent, or null if it is unknown. core.read_points has already converted fractions to per cent, except the value 1, which can mean 1 % or a full battery. This function decides between the two from the previous charge, p_before. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.battery_charge(real, real) from public;
 grant execute on function core.battery_charge(real, real) to saferoute_api, saferoute_live, saferoute_tasks;

@@ -19,4 +19,3 @@ $$;
 
 comment on function core.changed_point(core.point_quarantine, json) is
 'Returns a quarantined point, including earlier fixes, with the values of p_changes applied. A null value removes the key.';
-revoke all on function core.changed_point(core.point_quarantine, json) from public;

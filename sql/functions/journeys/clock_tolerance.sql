@@ -6,5 +6,4 @@ $$;
 
 comment on function core.clock_tolerance() is
 'Returns how far in the future a position''s time may be before it is corrected. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.clock_tolerance() from public;
 grant execute on function core.clock_tolerance() to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

@@ -41,5 +41,4 @@ $$;
 
 comment on function core.correct_clock(core.journeys, json, timestamptz) is
 'Corrects a batch of points from a phone whose clock is fast, by moving future timestamps back to the batch''s arrival time. The batch must be parseable. Returns the corrected batch, the size of the correction, and the newest timestamp as it was sent. Without the correction, a position from the future would count as the newest and hide all later positions until that time arrived.';
-revoke all on function core.correct_clock(core.journeys, json, timestamptz) from public;
 grant execute on function core.correct_clock(core.journeys, json, timestamptz) to saferoute_api;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.count_points(json) is
 'Returns the number of points in a batch. Raises SR019 if it is not an array, SR020 if it is empty, and SR017 if it has more than 5,000.';
-revoke all on function core.count_points(json) from public;
 grant execute on function core.count_points(json) to saferoute_api;

@@ -15,4 +15,3 @@ $$;
 
 comment on function core.counted_time(json, timestamptz) is
 'Interprets a point''s recorded_at as a Unix timestamp in seconds, milliseconds or microseconds. Returns the result that is plausible for a point that arrived at p_received_at, or null if none of the three is.';
-revoke all on function core.counted_time(json, timestamptz) from public;

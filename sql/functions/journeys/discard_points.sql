@@ -13,4 +13,3 @@ $$;
 
 comment on function core.discard_points(bigint[]) is
 'Permanently deletes quarantined points, and returns how many.';
-revoke all on function core.discard_points(bigint[]) from public;

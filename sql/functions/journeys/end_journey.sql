@@ -43,5 +43,4 @@ $$;
 
 comment on function core.end_journey(uuid, uuid, timestamptz, boolean, text) is
 'Ends a journey and its watch (core.end_watch) at p_ended_at, by default now. Ending it again keeps the first end time. Points recorded before the end are still accepted. A wrong p_code returns the error SR093, and the walk goes on. The duress code ends the walk like the cancel code, and opens an alert that the walker never sees.';
-revoke all on function core.end_journey(uuid, uuid, timestamptz, boolean, text) from public;
 grant execute on function core.end_journey(uuid, uuid, timestamptz, boolean, text) to saferoute_api;

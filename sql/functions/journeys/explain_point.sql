@@ -63,4 +63,3 @@ $$;
 
 comment on function core.explain_point(bigint) is
 'Explains why a quarantined point still cannot be stored. Returns the reason, a sentence that gives the point''s values and the limits they break, and a suggested fix if one is known. The reason is null if the point can be stored by now, and "journey" if its journey was deleted.';
-revoke all on function core.explain_point(bigint) from public;

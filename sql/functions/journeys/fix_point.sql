@@ -32,4 +32,3 @@ $$;
 
 comment on function core.fix_point(bigint, json) is
 'Changes values of a quarantined point, on top of earlier fixes. The original is kept in core.point_quarantine.point. Raises an error if the changed point cannot be parsed.';
-revoke all on function core.fix_point(bigint, json) from public;

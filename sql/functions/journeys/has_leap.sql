@@ -20,5 +20,4 @@ $$;
 
 comment on function core.has_leap(geometry, timestamptz, core.journey_points[]) is
 'Returns whether any of these positions is farther from the position before it than a walker could have moved. The positions are in time order, and p_place (null if unknown) is the position before the first. If the result is false, the caller need not read the stored positions, because core.plausible_points would then reject only invalid GPS fixes.';
-revoke all on function core.has_leap(geometry, timestamptz, core.journey_points[]) from public;
 grant execute on function core.has_leap(geometry, timestamptz, core.journey_points[]) to saferoute_api, saferoute_tasks;

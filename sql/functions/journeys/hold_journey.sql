@@ -12,5 +12,4 @@ $$;
 
 comment on function core.hold_journey(uuid, uuid) is
 'Returns the user''s journey like core.own_journey, for callers that add points to it. It also blocks an erasure of the user until the transaction ends.';
-revoke all on function core.hold_journey(uuid, uuid) from public;
 grant execute on function core.hold_journey(uuid, uuid) to saferoute_api;

@@ -11,5 +11,4 @@ $$;
 
 comment on function core.ingest(uuid, uuid, json, timestamptz, timestamptz, box) is
 'Stores points like core.store_points, without notifying watchers, and returns how many were new.';
-revoke all on function core.ingest(uuid, uuid, json, timestamptz, timestamptz, box) from public;
 grant execute on function core.ingest(uuid, uuid, json, timestamptz, timestamptz, box) to saferoute_api;

@@ -9,6 +9,5 @@ $$;
 
 comment on function core.is_leap(geometry, timestamptz, geometry, timestamptz, float8) is
 'Returns whether moving between two positions (EPSG:4326) in the given time needs more than p_mps metres per second. The default is faster than anybody runs. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.is_leap(geometry, timestamptz, geometry, timestamptz, float8) from public;
 grant execute on function core.is_leap(geometry, timestamptz, geometry, timestamptz, float8)
 to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

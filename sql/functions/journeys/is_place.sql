@@ -7,5 +7,4 @@ $$;
 
 comment on function core.is_place(float8, float8) is
 'Returns whether a longitude and latitude name a place on Earth. 0,0 does not: phones send it when they have no fix. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.is_place(float8, float8) from public;
 grant execute on function core.is_place(float8, float8) to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

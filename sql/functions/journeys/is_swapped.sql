@@ -15,4 +15,3 @@ $$;
 
 comment on function core.is_swapped(core.point_quarantine) is
 'Returns whether a quarantined point would be plausible with its longitude and latitude swapped. The point must be one that core.read_points can parse.';
-revoke all on function core.is_swapped(core.point_quarantine) from public;

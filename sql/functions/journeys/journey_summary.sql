@@ -14,5 +14,4 @@ $$;
 
 comment on function core.journey_summary(core.journeys) is
 'Returns a journey as JSON for its walker: the arguments it was started with, and its end time (null while it is under way). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.journey_summary(core.journeys) from public;
 grant execute on function core.journey_summary(core.journeys) to saferoute_api, saferoute_tasks;

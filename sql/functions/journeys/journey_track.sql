@@ -41,5 +41,4 @@ $$;
 
 comment on function core.journey_track(uuid, uuid) is
 'Returns the track of the user''s own journey as a GeoJSON Feature, with its length (metres on the spheroid) and the time of each position. left_out lists the times of positions that are too inaccurate or impossible. Raises SR021 if there is no valid position.';
-revoke all on function core.journey_track(uuid, uuid) from public;
 grant execute on function core.journey_track(uuid, uuid) to saferoute_api;

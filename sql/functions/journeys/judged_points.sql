@@ -26,5 +26,4 @@ $$;
 
 comment on function core.judged_points(core.journeys) is
 'Returns the positions of a journey (EPSG:4326) in order, each with a flag that says whether it is drawn in the journey''s track. core.line_points makes that decision.';
-revoke all on function core.judged_points(core.journeys) from public;
 grant execute on function core.judged_points(core.journeys) to saferoute_api, saferoute_live, saferoute_tasks;

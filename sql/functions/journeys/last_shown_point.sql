@@ -19,5 +19,4 @@ $$;
 
 comment on function core.last_shown_point(core.journey_points[]) is
 'Returns the last of these positions, which are in time order, that core.shown_points accepts, or null if there is none.';
-revoke all on function core.last_shown_point(core.journey_points[]) from public;
 grant execute on function core.last_shown_point(core.journey_points[]) to saferoute_api, saferoute_live, saferoute_tasks;

@@ -73,5 +73,4 @@ $$;
 
 comment on function core.likely_points(geometry[], timestamptz[]) is
 'Returns, for each position (EPSG:4326) in time order, whether it is plausible or an outlier. GPS receivers occasionally report a position that is kilometres off.';
-revoke all on function core.likely_points(geometry[], timestamptz[]) from public;
 grant execute on function core.likely_points(geometry[], timestamptz[]) to saferoute_api, saferoute_live, saferoute_tasks;

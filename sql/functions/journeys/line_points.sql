@@ -21,6 +21,5 @@ $$;
 
 comment on function core.line_points(geometry[], timestamptz[], real[]) is
 'Returns the positions (EPSG:4326) in order, each with a flag that says whether it is drawn in the line of a track. A line cannot show accuracy, so positions that core.position_quality rates as "useless" are drawn only if there are no others.';
-revoke all on function core.line_points(geometry[], timestamptz[], real[]) from public;
 grant execute on function core.line_points(geometry[], timestamptz[], real[])
 to saferoute_api, saferoute_live, saferoute_tasks;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.live_point(core.journey_points[]) is
 'Returns the position to show to watchers after p_points have been stored. p_points must be in time order. See core.newest_point for how the position is chosen.';
-revoke all on function core.live_point(core.journey_points[]) from public;
 grant execute on function core.live_point(core.journey_points[]) to saferoute_api;

@@ -9,6 +9,5 @@ $$;
 
 comment on function core.metres_apart(geometry, geometry) is
 'Returns the distance in metres between two nearby points (EPSG:4326). It uses a flat-Earth approximation, because it runs for every incoming position and st_distancesphere takes several times as long. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.metres_apart(geometry, geometry) from public;
 grant execute on function core.metres_apart(geometry, geometry)
 to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

@@ -14,4 +14,3 @@ $$;
 
 comment on function core.missing_period(timestamptz) is
 'Returns a sentence that explains why there is no partition for points of this time.';
-revoke all on function core.missing_period(timestamptz) from public;

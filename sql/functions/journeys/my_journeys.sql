@@ -21,5 +21,4 @@ $$;
 
 comment on function core.my_journeys(uuid, timestamptz, integer) is
 'Returns the user''s journeys that started before p_before (all if it is null), newest first. The page has p_limit journeys, plus any that started at the same time as the last one.';
-revoke all on function core.my_journeys(uuid, timestamptz, integer) from public;
 grant execute on function core.my_journeys(uuid, timestamptz, integer) to saferoute_api;

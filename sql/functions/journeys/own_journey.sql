@@ -17,5 +17,4 @@ $$;
 
 comment on function core.own_journey(uuid, uuid) is
 'Returns the journey if it belongs to the user. Otherwise raises SR002, without revealing whether another user has this id.';
-revoke all on function core.own_journey(uuid, uuid) from public;
 grant execute on function core.own_journey(uuid, uuid) to saferoute_api, saferoute_tasks;

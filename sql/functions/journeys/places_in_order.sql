@@ -40,5 +40,4 @@ $$;
 
 comment on function core.places_in_order(geometry[], timestamptz[]) is
 'Takes a walk''s positions (EPSG:4326) in time order, and returns them in walking order. Many phones report only whole seconds, so several positions can have the same time. Those are sorted by their distance from the preceding position.';
-revoke all on function core.places_in_order(geometry[], timestamptz[]) from public;
 grant execute on function core.places_in_order(geometry[], timestamptz[]) to saferoute_api, saferoute_live, saferoute_tasks;

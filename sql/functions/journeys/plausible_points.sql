@@ -44,6 +44,5 @@ $$;
 
 comment on function core.plausible_points(geometry[], timestamptz[], real[]) is
 'Returns, for each position (EPSG:4326) in time order, whether it is plausible given its accuracy. Invalid GPS fixes and impossible jumps (see core.likely_points) are not plausible. The watch, alerts, tracks and the live stream all use this rule.';
-revoke all on function core.plausible_points(geometry[], timestamptz[], real[]) from public;
 grant execute on function core.plausible_points(geometry[], timestamptz[], real[])
 to saferoute_api, saferoute_live, saferoute_tasks;

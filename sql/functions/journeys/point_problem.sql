@@ -20,5 +20,4 @@ $$;
 
 comment on function core.point_problem(timestamptz, float8, float8, timestamptz, timestamptz, box, tstzmultirange) is
 'Returns the reason for quarantining a parsed point that arrived at p_received_at, or null if it can be stored. p_times are the time ranges of the existing partitions. If it is null, the function does not check that the point has a partition. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.point_problem(timestamptz, float8, float8, timestamptz, timestamptz, box, tstzmultirange) from public;
 grant execute on function core.point_problem(timestamptz, float8, float8, timestamptz, timestamptz, box, tstzmultirange) to saferoute_api;

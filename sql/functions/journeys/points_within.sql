@@ -9,5 +9,4 @@ $$;
 
 comment on function core.points_within(json, tstzmultirange) is
 'Returns the array with every point outside p_times replaced by an empty object, so that the other points keep their indexes.';
-revoke all on function core.points_within(json, tstzmultirange) from public;
 grant execute on function core.points_within(json, tstzmultirange) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.poor_accuracy(real) is
 'Returns the accuracy in metres if it is poor enough to be shown beside the position, and null if the position is good. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.poor_accuracy(real) from public;
 grant execute on function core.poor_accuracy(real) to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.position_quality(real) is
 'Returns the quality of a position by its accuracy in metres: good (up to 70, or not stated), poor (up to 200), useless (more; it can only show that the phone is far from somewhere) or invalid (negative). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.position_quality(real) from public;
 grant execute on function core.position_quality(real) to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

@@ -39,5 +39,4 @@ $$;
 
 comment on function core.publish_positions(core.journey_points[]) is
 'Stores these points as the live positions of their walks and publishes them. A point is skipped unless it is newer than the walk''s current live position. Pass at most one point for each walk, ordered by journey_id so that two callers cannot deadlock.';
-revoke all on function core.publish_positions(core.journey_points[]) from public;
 grant execute on function core.publish_positions(core.journey_points[]) to saferoute_api, saferoute_ingest;

@@ -70,5 +70,4 @@ $$;
 
 comment on function core.quarantine_points(uuid, core.journeys, json, json, bigint[], box, tstzmultirange) is
 'Writes the points of a batch that core.ingest did not store to core.point_quarantine. Returns the index (from 0) and reason of each. p_times are the time ranges of the existing partitions, or null if every point had a partition. It is idempotent. A point of more than 1 kB is shortened. Once a user has 20,000 invalid points in the quarantine, further ones are returned but not stored.';
-revoke all on function core.quarantine_points(uuid, core.journeys, json, json, bigint[], box, tstzmultirange) from public;
 grant execute on function core.quarantine_points(uuid, core.journeys, json, json, bigint[], box, tstzmultirange) to saferoute_api;

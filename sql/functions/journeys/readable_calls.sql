@@ -23,5 +23,4 @@ $$;
 
 comment on function core.readable_calls(json) is
 'Takes a JSON array with the bodies of several api.record_points calls, and returns it with every body that cannot be parsed replaced by an empty object. It needs one subtransaction per call, so use it only after storing all the calls together has failed.';
-revoke all on function core.readable_calls(json) from public;
 grant execute on function core.readable_calls(json) to saferoute_ingest;

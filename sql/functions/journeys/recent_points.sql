@@ -33,6 +33,5 @@ $$;
 
 comment on function core.recent_points(core.journeys, timestamptz, boolean) is
 'Returns the last ten positions of a journey up to p_until, oldest first. If p_only_usable is true, it considers only positions that core.position_quality rates as "good" or "poor".';
-revoke all on function core.recent_points(core.journeys, timestamptz, boolean) from public;
 grant execute on function core.recent_points(core.journeys, timestamptz, boolean)
 to saferoute_api, saferoute_live, saferoute_tasks;

@@ -27,4 +27,3 @@ $$;
 
 comment on function core.recheck_point(core.point_quarantine, tstzmultirange) is
 'Checks a quarantined point again, including any fixes. Returns null if the point can be stored by now, "journey" if its journey was deleted, and otherwise one of the reasons of core.point_quarantine. The point''s timestamp is judged against the time when it first arrived, not against the current time. p_times are the time ranges of the existing partitions.';
-revoke all on function core.recheck_point(core.point_quarantine, tstzmultirange) from public;

@@ -82,5 +82,4 @@ $$;
 
 comment on function core.record_points(uuid, uuid, json, timestamptz) is
 'Stores a batch of positions of the user''s own journey, and publishes the live position. Points that cannot be stored are quarantined with a reason, and the rest are kept. If a batch is sent again, its points are counted as duplicates. Points recorded before the journey ended are accepted afterwards too, because phones upload late.';
-revoke all on function core.record_points(uuid, uuid, json, timestamptz) from public;
 grant execute on function core.record_points(uuid, uuid, json, timestamptz) to saferoute_api;

@@ -17,4 +17,3 @@ $$;
 
 comment on function core.replay_chosen_points(bigint[]) is
 'Stores those of the given quarantined points that are now valid, and returns how many left the quarantine.';
-revoke all on function core.replay_chosen_points(bigint[]) from public;

@@ -22,4 +22,3 @@ $$;
 
 comment on function core.replay_points(text, integer) is
 'Stores up to p_limit points that were quarantined for p_reason and are now valid, oldest first. Returns how many left the quarantine; 0 means that no valid one is left. Several sessions may replay at once.';
-revoke all on function core.replay_points(text, integer) from public;

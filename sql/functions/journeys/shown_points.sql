@@ -23,6 +23,5 @@ $$;
 
 comment on function core.shown_points(geometry[], timestamptz[], real[]) is
 'Returns, for each position (EPSG:4326) in time order, whether it is shown to people. It is shown if it is plausible and supersedes the previously shown one (core.supersedes).';
-revoke all on function core.shown_points(geometry[], timestamptz[], real[]) from public;
 grant execute on function core.shown_points(geometry[], timestamptz[], real[])
 to saferoute_api, saferoute_live, saferoute_tasks;

@@ -53,5 +53,4 @@ $$;
 
 comment on function core.start_journey(uuid, uuid, float8, float8, float8, float8, timestamptz) is
 'Starts a journey at p_started_at, by default now. Repeating the call returns the same journey. Raises SR003 if the id belongs to a different journey or another user.';
-revoke all on function core.start_journey(uuid, uuid, float8, float8, float8, float8, timestamptz) from public;
 grant execute on function core.start_journey(uuid, uuid, float8, float8, float8, float8, timestamptz) to saferoute_api;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) is
 'Returns the points of a JSON array as rows of core.journey_points. It keeps only points that were recorded in [p_since, p_until) and lie within the box p_near (in degrees). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) from public;
 grant execute on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) to saferoute_api;

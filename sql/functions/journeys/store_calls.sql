@@ -139,5 +139,4 @@ $$;
 
 comment on function core.store_calls(uuid[], json, tstzmultirange) is
 'Stores the points of many api.record_points calls in one statement; see core.record_points_together. `answers` has each call''s response as JSON text. A response is null, and none of the call''s points is stored, if the call needs special handling or has no new point. `widened` lists the journeys to pass to core.widen_journey, and `newest` has the new live position of each journey that moved; both are in journey_id order. p_times are the time ranges of the existing partitions, or null to assume that every point has a partition.';
-revoke all on function core.store_calls(uuid[], json, tstzmultirange) from public;
 grant execute on function core.store_calls(uuid[], json, tstzmultirange) to saferoute_ingest;

@@ -73,5 +73,4 @@ $$;
 
 comment on function core.store_points(uuid, uuid, json, timestamptz, timestamptz, box) is
 'Stores the points of one journey that were recorded in [p_since, p_until) and lie within the box p_near. Calls core.widen_journey to record their days and geohash cells. Returns the number of new points, and the last ten of them in time order, without their battery charge. Different positions with the same time are all kept. Idempotent.';
-revoke all on function core.store_points(uuid, uuid, json, timestamptz, timestamptz, box) from public;
 grant execute on function core.store_points(uuid, uuid, json, timestamptz, timestamptz, box) to saferoute_api;

@@ -27,4 +27,3 @@ $$;
 
 comment on function core.store_quarantined_points(bigint[]) is
 'Moves quarantined points into their journeys, and returns how many left the quarantine, including any that were already stored. The caller must have locked them and checked them with core.recheck_point.';
-revoke all on function core.store_quarantined_points(bigint[]) from public;

@@ -14,6 +14,5 @@ $$;
 
 comment on function core.supersedes(geometry, timestamptz, real, geometry, timestamptz, real) is
 'Returns whether a newer plausible position should be shown instead of the old position, based on their ratings by core.position_quality. A "good" position is always shown. A "poor" position is shown unless the old position is good and less than a minute older. A "useless" position must meet the same condition. It must also either be at least as accurate as the old position, or lie farther from the old position than its own accuracy radius. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.supersedes(geometry, timestamptz, real, geometry, timestamptz, real) from public;
 grant execute on function core.supersedes(geometry, timestamptz, real, geometry, timestamptz, real)
 to saferoute_api, saferoute_ingest, saferoute_live, saferoute_tasks;

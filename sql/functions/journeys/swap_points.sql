@@ -17,4 +17,3 @@ $$;
 
 comment on function core.swap_points(text) is
 'Swaps longitude and latitude of the points quarantined for p_reason that are plausible only after a swap. Returns how many were fixed.';
-revoke all on function core.swap_points(text) from public;

@@ -21,4 +21,3 @@ $$;
 
 comment on function core.unlikely_time_in(json, timestamptz, timestamptz) is
 'Returns a sentence that explains why the time of a readable point that arrived at p_received_at is rejected.';
-revoke all on function core.unlikely_time_in(json, timestamptz, timestamptz) from public;

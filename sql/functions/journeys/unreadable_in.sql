@@ -25,4 +25,3 @@ $$;
 
 comment on function core.unreadable_in(json) is
 'Returns a sentence that explains why core.read_points cannot parse a point.';
-revoke all on function core.unreadable_in(json) from public;

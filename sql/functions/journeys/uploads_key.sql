@@ -6,5 +6,4 @@ $$;
 
 comment on function core.uploads_key(uuid) is
 'Returns the key of a user''s advisory lock. Uploads take it shared, and an erasure briefly takes it exclusively. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.uploads_key(uuid) from public;
 grant execute on function core.uploads_key(uuid) to saferoute_api, saferoute_ingest;

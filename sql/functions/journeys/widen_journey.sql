@@ -18,5 +18,4 @@ $$;
 
 comment on function core.widen_journey(uuid, timestamptz, timestamptz, text[]) is
 'A journey''s row records on which days and in which geohash cells it has points, so that queries can prune partitions. This function extends that record to include points from p_since to p_until (inclusive) in p_cells.';
-revoke all on function core.widen_journey(uuid, timestamptz, timestamptz, text[]) from public;
 grant execute on function core.widen_journey(uuid, timestamptz, timestamptz, text[]) to saferoute_api, saferoute_ingest;

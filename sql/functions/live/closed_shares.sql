@@ -8,5 +8,4 @@ $$;
 comment on function live.closed_shares(uuid[]) is
 'Returns those of the given share ids whose links no longer work, because the link has expired or was revoked, or because the walk is over.';
 alter function live.closed_shares(uuid[]) owner to saferoute_live;
-revoke all on function live.closed_shares(uuid[]) from public;
 grant execute on function live.closed_shares(uuid[]) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function live.inboxes_since(uuid[], bigint[]) is
 'Return each account''s inbox messages after its given sequence number, in order, at most 100 per account. A live gateway polls for all its clients with this one query.';
 alter function live.inboxes_since(uuid[], bigint[]) owner to saferoute_live;
-revoke all on function live.inboxes_since(uuid[], bigint[]) from public;
 grant execute on function live.inboxes_since(uuid[], bigint[]) to authenticator;

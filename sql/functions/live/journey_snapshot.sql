@@ -17,5 +17,4 @@ $$;
 comment on function live.journey_snapshot(uuid, bigint, text, boolean) is
 'Returns the current state of a walk for a watcher who connects or reconnects: state, arrival time, newest position, and the path recorded after the sequence number p_since_seq (0 for the whole path). p_precision is the precision of the watcher''s share link, or "exact" for the walker and their contacts. If p_show_route is true, the planned route and the destination are added.';
 alter function live.journey_snapshot(uuid, bigint, text, boolean) owner to saferoute_live;
-revoke all on function live.journey_snapshot(uuid, bigint, text, boolean) from public;
 grant execute on function live.journey_snapshot(uuid, bigint, text, boolean) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function live.journeys_since(uuid[], bigint[]) is
 'Return each journey''s state changes after the sequence number (seq) given for it, in order, as messages for watchers. Pass the seq of a state change, not of a position, because positions are numbered by the phone''s clock and state changes by the server''s.';
 alter function live.journeys_since(uuid[], bigint[]) owner to saferoute_live;
-revoke all on function live.journeys_since(uuid[], bigint[]) from public;
 grant execute on function live.journeys_since(uuid[], bigint[]) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function live.may_watch(uuid, uuid) is
 'Return whether a person may watch a walk.';
 alter function live.may_watch(uuid, uuid) owner to saferoute_live;
-revoke all on function live.may_watch(uuid, uuid) from public;
 grant execute on function live.may_watch(uuid, uuid) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function live.open_share(bytea) is
 'Look up a share link by the SHA-256 of its token. Returns {share_id, journey_id, precision, show_route, since_seq, expires_at}, or null if the link is unknown or closed. The link shows the path after since_seq.';
 alter function live.open_share(bytea) owner to saferoute_live;
-revoke all on function live.open_share(bytea) from public;
 grant execute on function live.open_share(bytea) to authenticator;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.planned_route(uuid, text) is
 'Returns {route, destination} for a share link that has show_route set. `route` is the planned route as a list of [lon, lat]. It is null unless p_precision is "exact" and the walk''s watch has a route. `destination` is [lon, lat], coarsened to p_precision, or null if the walk has none.';
-revoke all on function core.planned_route(uuid, text) from public;
 grant execute on function core.planned_route(uuid, text) to saferoute_live, saferoute_api, saferoute_tasks;

@@ -8,5 +8,4 @@ $$;
 comment on function live.share_end(bytea) is
 'Return why a link no longer works, given the SHA-256 of its token: ended (the walk is over) or closed (expired or revoked). Returns null if the link is unknown or still works.';
 alter function live.share_end(bytea) owner to saferoute_live;
-revoke all on function live.share_end(bytea) from public;
 grant execute on function live.share_end(bytea) to authenticator;

@@ -23,5 +23,4 @@ end
 $$;
 comment on function core.answer_warning(core.check_in_links) is
 'Checks in a walker who has answered a warning, which is a message that asks them to confirm that they are safe. Returns checked_in, or walk_ended if the watch is over, or alarm_raised if the contacts have already been notified.';
-revoke all on function core.answer_warning(core.check_in_links) from public;
 grant execute on function core.answer_warning(core.check_in_links) to saferoute_api, saferoute_tasks;

@@ -10,5 +10,4 @@ $$;
 
 comment on function core.calling_code(text) is
 'Returns the country calling code of an E.164 number, without the +. The code has one digit if it is 1 or 7, two digits if ITU-T E.164 lists it as a two-digit code, and otherwise three digits.';
-revoke all on function core.calling_code(text) from public;
 grant execute on function core.calling_code(text) to saferoute_api, saferoute_auth, saferoute_tasks;

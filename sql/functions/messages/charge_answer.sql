@@ -19,5 +19,4 @@ end
 $$;
 comment on function core.charge_answer(text, json) is
 'Records the cost of the SMS that we send back when somebody replies to us by SMS. p_answer is the result of core.note_reply, and is returned unchanged.';
-revoke all on function core.charge_answer(text, json) from public;
 grant execute on function core.charge_answer(text, json) to saferoute_tasks;

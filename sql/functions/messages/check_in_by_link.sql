@@ -53,5 +53,4 @@ $$;
 
 comment on function core.check_in_by_link(text, text, text, float8, float8, real) is
 'Applies the answer of a walker who has opened the link in a warning, and returns core.warning_summary with a result. Raises SR054 if the link is unknown or has expired.';
-revoke all on function core.check_in_by_link(text, text, text, float8, float8, real) from public;
 grant execute on function core.check_in_by_link(text, text, text, float8, float8, real) to saferoute_api;

@@ -66,5 +66,4 @@ $$;
 
 comment on function core.claim_message(uuid, interval) is
 'Claims a due message for p_lease, like core.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, and the call for a warning that is over.';
-revoke all on function core.claim_message(uuid, interval) from public;
 grant execute on function core.claim_message(uuid, interval) to saferoute_tasks;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.due_messages(text, integer, timestamptz) is
 'Returns the ids of up to p_limit due and unclaimed messages that belong on the task queue p_queue, longest waiting first. p_before leaves out those that became due later.';
-revoke all on function core.due_messages(text, integer, timestamptz) from public;
 grant execute on function core.due_messages(text, integer, timestamptz) to saferoute_tasks;

@@ -39,5 +39,4 @@ $$;
 
 comment on function core.end_walk_by_link(core.check_in_links, text) is
 'Ends the walk of a check-in link, together with the alarm that its watch has raised. Returns the error SR093 if the walker''s cancel code is needed and p_code is not accepted, and otherwise null. The caller must have locked the walker.';
-revoke all on function core.end_walk_by_link(core.check_in_links, text) from public;
 grant execute on function core.end_walk_by_link(core.check_in_links, text) to saferoute_api;

@@ -56,5 +56,4 @@ end
 $$;
 comment on function core.enqueue_message(uuid, text, text, text, text, jsonb, text, uuid) is
 'Stores a message and queues the task that sends it, unless a limit of core.limits_of_message rejects it. p_address is a phone number (E.164), an e-mail address in lower case, or the address of the push endpoint p_endpoint_id. Returns queued, or the scope of the limit that was reached. A rejected message is not counted. p_parameters fills the template. The message expires at the `expires_at` in p_parameters, or else after a day. Except for warnings, it takes a global lock until the commit, so call it last in a transaction.';
-revoke all on function core.enqueue_message(uuid, text, text, text, text, jsonb, text, uuid) from public;
 grant execute on function core.enqueue_message(uuid, text, text, text, text, jsonb, text, uuid) to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -23,4 +23,3 @@ $$;
 
 comment on function core.enqueue_test_message(text) is
 'Queues the message of `saferoute messages test` for a phone number or an e-mail address. Returns its id, channel, normalised address, and the mark by which the recipient recognises it. Raises SR045 if the address is malformed.';
-revoke all on function core.enqueue_test_message(text) from public;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.fall_back_from_push(core.outbound_messages) is
 'Sends a walker by SMS or e-mail what a push message should have told them, once every one of their devices has failed at least once. It does not wait for the retries, because a warning has a deadline.';
-revoke all on function core.fall_back_from_push(core.outbound_messages) from public;
 grant execute on function core.fall_back_from_push(core.outbound_messages) to saferoute_tasks;

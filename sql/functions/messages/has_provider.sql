@@ -9,5 +9,4 @@ $$;
 
 comment on function core.has_provider(text, text) is
 'Returns whether the workers have a provider for this address. Returns null if no worker has said so either way in the last two minutes.';
-revoke all on function core.has_provider(text, text) from public;
 grant execute on function core.has_provider(text, text) to saferoute_api, saferoute_auth;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.is_reassuring(text) is
 'Returns whether contacts would take a message with this template for an all-clear. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.is_reassuring(text) from public;
 grant execute on function core.is_reassuring(text) to saferoute_api, saferoute_tasks;

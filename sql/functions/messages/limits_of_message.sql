@@ -39,5 +39,4 @@ order by a.n, a.period
 $$;
 comment on function core.limits_of_message(core.outbound_messages, text) is
 'Returns the sending limits that apply to a message, in the order in which they are checked. Each row has the limit''s amount and time window, the key (subject) under which the message is counted, and how much the message counts. p_purpose is codes, invitations, arrivals, warnings, notices, recoveries or takeovers. The last is for a main address that was removed, and has no per-account limit, which an intruder could use up. Warnings have only a per-account limit, so that other users'' messages can never block a warning.';
-revoke all on function core.limits_of_message(core.outbound_messages, text) from public;
 grant execute on function core.limits_of_message(core.outbound_messages, text) to saferoute_api, saferoute_auth, saferoute_tasks;

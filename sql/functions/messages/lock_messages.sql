@@ -7,5 +7,4 @@ $$;
 
 comment on function core.lock_messages() is
 'Takes the one lock for all the sending limits that users share, until the transaction ends. Locking the counter rows one by one could deadlock two transactions that each send two messages.';
-revoke all on function core.lock_messages() from public;
 grant execute on function core.lock_messages() to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.make_check_in_link(core.watches, timestamptz) is
 'Creates a link with which a walker can check in without signing in. While it is valid, she can also answer by SMS.';
-revoke all on function core.make_check_in_link(core.watches, timestamptz) from public;
 grant execute on function core.make_check_in_link(core.watches, timestamptz) to saferoute_tasks;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.message_country(text) is
 'Returns the prefix under which an E.164 number is limited and priced: its longest match in core.message_costs, or else its calling code.';
-revoke all on function core.message_country(text) from public;
 grant execute on function core.message_country(text) to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -21,5 +21,4 @@ end
 $$;
 comment on function core.message_parts(text, text, text, jsonb) is
 'Returns how many parts (billed segments) an SMS will have once the template''s parameters are filled in. Returns 1 for other channels.';
-revoke all on function core.message_parts(text, text, text, jsonb) from public;
 grant execute on function core.message_parts(text, text, text, jsonb) to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -8,5 +8,4 @@ $$;
 
 comment on function core.message_prefix(text, text) is
 'Returns the key that groups similar addresses for rate limits: a phone number without its last four digits, or the @ and domain of an e-mail address.';
-revoke all on function core.message_prefix(text, text) from public;
 grant execute on function core.message_prefix(text, text) to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -13,5 +13,4 @@ end
 $$;
 comment on function core.message_price(text, text) is
 'Returns the price of one part of a message. A country without a row in core.message_costs gets the highest price of the channel, so that spending is never underestimated.';
-revoke all on function core.message_price(text, text) from public;
 grant execute on function core.message_price(text, text) to saferoute_api, saferoute_auth, saferoute_tasks;

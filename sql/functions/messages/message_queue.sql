@@ -5,5 +5,4 @@ select case when p_parameters ? 'event' then 'alarm' else 'default' end
 $$;
 comment on function core.message_queue(jsonb) is
 'Returns the task queue for a message with these parameters. A warning to a walker, which is recognised by its "event" parameter, uses the alarm queue so that it never waits behind verification codes. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.message_queue(jsonb) from public;
 grant execute on function core.message_queue(jsonb) to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -18,4 +18,3 @@ group by 1, 2, 3, 4, 8
 $$;
 comment on function core.message_spending(date) is
 'Returns the cost of SMS, calls and e-mails for each UTC day since p_since, by channel, country and provider.';
-revoke all on function core.message_spending(date) from public;

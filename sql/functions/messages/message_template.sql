@@ -18,5 +18,4 @@ $$;
 
 comment on function core.message_template(text, text, text) is
 'Returns a message template as {subject, body}, falling back to English. Returns null if there is no such template.';
-revoke all on function core.message_template(text, text, text) from public;
 grant execute on function core.message_template(text, text, text) to saferoute_api, saferoute_auth, saferoute_tasks;

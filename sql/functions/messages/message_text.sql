@@ -31,5 +31,4 @@ $$;
 
 comment on function core.message_text(text, text, text, text) is
 'Returns the template for one recipient, like core.message_template. The text of an SMS asks for no reply if its channel or country (core.sms_countries) takes none. It also has one_way_body, which the worker sends instead if the provider takes no replies.';
-revoke all on function core.message_text(text, text, text, text) from public;
 grant execute on function core.message_text(text, text, text, text) to saferoute_tasks;

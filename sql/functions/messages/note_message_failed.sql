@@ -46,5 +46,4 @@ $$;
 
 comment on function core.note_message_failed(uuid, text, float8, boolean, boolean) is
 'Records a failed attempt of a message, and schedules the retry. The message is given up, and its parameters erased, if the failure is final, its attempts are used up, or it would expire first. A problem with our account at the provider (p_is_account_problem) uses up no attempt. p_error must not contain an address.';
-revoke all on function core.note_message_failed(uuid, text, float8, boolean, boolean) from public;
 grant execute on function core.note_message_failed(uuid, text, float8, boolean, boolean) to saferoute_tasks;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.note_message_sent(uuid, text, text) is
 'Records that the provider has accepted a message, and erases the code or link that it contained. Returns false if another worker now holds the lease.';
-revoke all on function core.note_message_sent(uuid, text, text) from public;
 grant execute on function core.note_message_sent(uuid, text, text) to saferoute_tasks;

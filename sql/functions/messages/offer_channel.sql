@@ -10,5 +10,4 @@ $$;
 
 comment on function core.offer_channel(text, text[]) is
 'Records for which addresses of a channel a worker has a provider. See core.channel_offers.';
-revoke all on function core.offer_channel(text, text[]) from public;
 grant execute on function core.offer_channel(text, text[]) to saferoute_tasks;

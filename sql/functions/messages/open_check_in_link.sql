@@ -27,5 +27,4 @@ $$;
 
 comment on function core.open_check_in_link(text) is
 'Returns the check-in link with this token, and makes the transaction act as its walker. The caller must restore request.jwt.claims afterwards. Raises SR054 if the link is unknown, has expired, or belongs to an earlier walk than the one being watched.';
-revoke all on function core.open_check_in_link(text) from public;
 grant execute on function core.open_check_in_link(text) to saferoute_api;

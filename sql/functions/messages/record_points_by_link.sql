@@ -15,5 +15,4 @@ $$;
 
 comment on function core.record_points_by_link(text, json) is
 'Adds positions to the open alerts of the walker of a check-in link (core.follow_walker). Raises SR054 if the link is unknown or has expired.';
-revoke all on function core.record_points_by_link(text, json) from public;
 grant execute on function core.record_points_by_link(text, json) to saferoute_api;

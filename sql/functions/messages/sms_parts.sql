@@ -15,5 +15,4 @@ from (
 $$;
 comment on function core.sms_parts(text) is
 'Returns how many parts a provider bills for an SMS. A single character outside the GSM alphabet forces the whole text into the UCS-2 encoding, which fits fewer characters into a part.';
-revoke all on function core.sms_parts(text) from public;
 grant execute on function core.sms_parts(text) to saferoute_api, saferoute_auth, saferoute_tasks;

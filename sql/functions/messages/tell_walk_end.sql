@@ -22,5 +22,4 @@ $$;
 
 comment on function core.tell_walk_end(core.watches, text, timestamptz) is
 'Tells a walker''s contacts by SMS or e-mail how the walk has ended. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also core.claim_message).';
-revoke all on function core.tell_walk_end(core.watches, text, timestamptz) from public;
 grant execute on function core.tell_walk_end(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

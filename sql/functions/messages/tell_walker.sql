@@ -36,5 +36,4 @@ end
 $$;
 comment on function core.tell_walker(uuid, text, jsonb, text) is
 'Sends an urgent message to the walker, in their language. p_ways selects the channels: "push" uses only their browsers and apps, "first" uses the first available of push, SMS and e-mail, "text" does the same without push, "all" uses all three, and "call" makes a phone call. A push message also carries the `event` of p_parameters. Returns whether any message was queued.';
-revoke all on function core.tell_walker(uuid, text, jsonb, text) from public;
 grant execute on function core.tell_walker(uuid, text, jsonb, text) to saferoute_tasks;

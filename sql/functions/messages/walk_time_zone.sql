@@ -10,5 +10,4 @@ end
 $$;
 comment on function core.walk_time_zone(core.watches) is
 'Returns the time zone for messages about a watched walk, or null outside the imported cities.';
-revoke all on function core.walk_time_zone(core.watches) from public;
 grant execute on function core.walk_time_zone(core.watches) to saferoute_api, saferoute_tasks;

@@ -41,5 +41,4 @@ end
 $$;
 comment on function core.warn_walker(core.watches, text, timestamptz) is
 'Sends a watch''s warning to the walker, with a check-in link. The reminder check_in_due is sent by push only. The first warning, late, is sent by push, or else by SMS or e-mail. The second, overdue, is sent on every channel and as a phone call, since the first was not answered.';
-revoke all on function core.warn_walker(core.watches, text, timestamptz) from public;
 grant execute on function core.warn_walker(core.watches, text, timestamptz) to saferoute_tasks;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.warning_by_link(text) is
 'Returns core.warning_summary for the token of a check-in link. Raises SR054 if the link is unknown or has expired.';
-revoke all on function core.warning_by_link(text) from public;
 grant execute on function core.warning_by_link(text) to saferoute_api;

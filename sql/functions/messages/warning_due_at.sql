@@ -11,5 +11,4 @@ $$;
 
 comment on function core.warning_due_at(core.watches, text) is
 'Returns the deadline that a warning and its page state. For the reminder check_in_due, it is when the check-in is due. For the warnings late and overdue, it is when the contacts will be notified.';
-revoke all on function core.warning_due_at(core.watches, text) from public;
 grant execute on function core.warning_due_at(core.watches, text) to saferoute_api, saferoute_tasks;

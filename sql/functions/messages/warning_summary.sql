@@ -43,5 +43,4 @@ $$;
 
 comment on function core.warning_summary(core.check_in_links) is
 'Returns what the page of a warning shows. It does not say who or where the walker is.';
-revoke all on function core.warning_summary(core.check_in_links) from public;
 grant execute on function core.warning_summary(core.check_in_links) to saferoute_api;

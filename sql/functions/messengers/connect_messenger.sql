@@ -33,5 +33,4 @@ $$;
 
 comment on function core.connect_messenger(text, text) is
 'Gives the contact of a link a topic, or the code that starts a chat, and returns the invitation. A new topic gets a first message, so that the contact sees that it works. Calling it again changes nothing.';
-revoke all on function core.connect_messenger(text, text) from public;
 grant execute on function core.connect_messenger(text, text) to saferoute_api;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.disconnect_messenger(text, text) is
 'Forgets the topic or chat of the contact of a link, and returns the invitation.';
-revoke all on function core.disconnect_messenger(text, text) from public;
 grant execute on function core.disconnect_messenger(text, text) to saferoute_api;

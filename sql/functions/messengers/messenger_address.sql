@@ -12,5 +12,4 @@ $$;
 
 comment on function core.messenger_address(core.alert_deliveries) is
 'Returns the topic or chat to which a delivery goes. Returns null if its channel is no messenger, or the contact has disconnected it.';
-revoke all on function core.messenger_address(core.alert_deliveries) from public;
 grant execute on function core.messenger_address(core.alert_deliveries) to saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.messengers_of(core.contacts) is
 'Returns the messengers that a contact can connect or has connected. url opens the topic, or starts the chat.';
-revoke all on function core.messengers_of(core.contacts) from public;
 grant execute on function core.messengers_of(core.contacts) to saferoute_api;

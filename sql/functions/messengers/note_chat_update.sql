@@ -32,5 +32,4 @@ $$;
 
 comment on function core.note_chat_update(text, text, text, uuid) is
 'Processes what a person did in a chat with our bot: a press on the button of the delivery p_delivery_id, or else a text. The text /start with a code connects the chat, and /stop disconnects it. Any other text acknowledges nothing, and the answer says so. Returns an answer like core.note_reply.';
-revoke all on function core.note_chat_update(text, text, text, uuid) from public;
 grant execute on function core.note_chat_update(text, text, text, uuid) to saferoute_tasks;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.begin_concern_look(timestamptz) is
 'Lets one worker a minute look for concerns to e-mail. Returns null to the others. is_check_due says whether the look must run `saferoute check`.';
-revoke all on function core.begin_concern_look(timestamptz) from public;
 grant execute on function core.begin_concern_look(timestamptz) to saferoute_tasks;

@@ -33,5 +33,4 @@ $$;
 
 comment on function ops.begin_self_test() is
 'Starts a self-test if one is due, and gives the built-in account its receiver. Returns the account and the id of the SOS to send, or null if no test is due. A test that was never finished counts as failed.';
-revoke all on function ops.begin_self_test() from public;
 grant execute on function ops.begin_self_test() to saferoute_tasks;

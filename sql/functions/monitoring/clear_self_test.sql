@@ -21,4 +21,3 @@ $$;
 
 comment on function core.clear_self_test() is
 'Deletes the rows of the self-test''s account: its alert, its contact and its receiver.';
-revoke all on function core.clear_self_test() from public;

@@ -10,5 +10,4 @@ $$;
 
 comment on function core.finish_concern_look(timestamptz) is
 'Records that the operator has been sent the news that core.note_concerns returned.';
-revoke all on function core.finish_concern_look(timestamptz) from public;
 grant execute on function core.finish_concern_look(timestamptz) to saferoute_tasks;

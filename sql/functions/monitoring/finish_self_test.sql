@@ -48,5 +48,4 @@ $$;
 
 comment on function ops.finish_self_test(uuid, text, boolean) is
 'Records the result of the running self-test and deletes its rows. p_problem says why the SOS could not be sent, or is null if the API accepted it. Returns passed or failed. It changes nothing and returns waiting if p_may_wait is true and the message is still under way, or replaced if this test is no longer the running one.';
-revoke all on function ops.finish_self_test(uuid, text, boolean) from public;
 grant execute on function ops.finish_self_test(uuid, text, boolean) to saferoute_tasks;

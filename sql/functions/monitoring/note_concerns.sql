@@ -55,5 +55,4 @@ $$;
 
 comment on function core.note_concerns(text, jsonb, timestamptz) is
 'Compares ops.concerns and p_findings with what the operator has been told, and returns the news to e-mail. p_findings is the output of `saferoute check --json` on the machine p_host, or null if it was not run. The news stay due until core.finish_concern_look is called.';
-revoke all on function core.note_concerns(text, jsonb, timestamptz) from public;
 grant execute on function core.note_concerns(text, jsonb, timestamptz) to saferoute_tasks;

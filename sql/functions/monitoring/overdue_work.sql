@@ -24,5 +24,4 @@ $$;
 
 comment on function core.overdue_work() is
 'Returns how many seconds the workers are behind with watches and with alerts, and after 30 seconds a sentence for the operator. It reads the deadlines themselves, because a task that fails or skips a locked row leaves its queue empty.';
-revoke all on function core.overdue_work() from public;
 grant execute on function core.overdue_work() to saferoute_tasks;

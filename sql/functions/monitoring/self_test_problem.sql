@@ -19,4 +19,3 @@ $$;
 
 comment on function core.self_test_problem(timestamptz) is
 'Says at which step the self-test of the alarm stops and what to do, or returns null if it needs no attention at the time p_now.';
-revoke all on function core.self_test_problem(timestamptz) from public;

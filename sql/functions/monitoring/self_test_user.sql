@@ -6,5 +6,4 @@ $$;
 
 comment on function core.self_test_user() is
 'Returns the id of the built-in account of the self-test. It has no row in core.users, so nobody can sign in as it. Neither a sign-up nor an OpenID Connect provider yields a UUID of version 8. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.self_test_user() from public;
 grant execute on function core.self_test_user() to saferoute_api, saferoute_tasks, operator;

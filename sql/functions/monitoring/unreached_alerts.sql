@@ -19,5 +19,4 @@ $$;
 
 comment on function core.unreached_alerts() is
 'Counts the real alerts of the last hour that have been active for 30 seconds without reaching a contact. That means that no provider has accepted a message and no app has received one. Alerts of walkers without contacts count too.';
-revoke all on function core.unreached_alerts() from public;
 grant execute on function core.unreached_alerts() to saferoute_tasks;

@@ -30,5 +30,4 @@ $$;
 
 comment on function ops.replay_dead_letter(uuid) is
 'Queues an abandoned alert message (ops.dead_letters) again, with a new set of retries at every provider. Returns false if the delivery is not a dead letter, its address was erased, or it is a call for help whose alert has ended.';
-revoke all on function ops.replay_dead_letter(uuid) from public;
 grant execute on function ops.replay_dead_letter(uuid) to operator;

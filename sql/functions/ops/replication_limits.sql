@@ -13,5 +13,4 @@ $$;
 
 comment on function ops.replication_limits() is
 'Returns the limits that ops.replication_health and ops.replay_health apply: which standbys may lag freely (lag_tolerant), and how many seconds the others may lag. The saferoute command sets both from its settings. Other sessions use saferoute.lag_tolerant_replicas (such as ''analysts,reports'') and saferoute.max_replay_lag_s, as set with `alter database ... set`. The defaults are analysts and 30.';
-revoke all on function ops.replication_limits() from public;
 grant execute on function ops.replication_limits() to operator;

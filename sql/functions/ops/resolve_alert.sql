@@ -16,5 +16,4 @@ $$;
 
 comment on function ops.resolve_alert(uuid) is
 'Closes an open alert (ops.open_alerts) in the operator''s name. Its contacts are told so, and are asked to check on the walker. Returns false if there is no such open alert.';
-revoke all on function ops.resolve_alert(uuid) from public;
 grant execute on function ops.resolve_alert(uuid) to operator;

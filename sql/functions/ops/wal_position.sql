@@ -26,5 +26,4 @@ $$;
 
 comment on function ops.wal_position() is
 'Returns this server''s timeline and WAL position: the flushed position on a primary, and the replayed position on a standby. It is SECURITY DEFINER because only members of pg_read_all_stats can see the WAL receiver''s timeline.';
-revoke all on function ops.wal_position() from public;
 grant execute on function ops.wal_position() to authenticator, operator;

@@ -56,5 +56,4 @@ $$;
 
 comment on function core.end_outbound(text, text, uuid, text, text, interval, interval) is
 'Records the outcome of a call to an external service: answered (which includes a rejection of this one request), limited (the service rate-limits us), failed, or unused (the call was not made). p_retry_after is the pause that the service asked for. Five failures in a row open the circuit breaker for up to p_longest, after which one trial call is allowed. p_error must not contain an address.';
-revoke all on function core.end_outbound(text, text, uuid, text, text, interval, interval) from public;
 grant execute on function core.end_outbound(text, text, uuid, text, text, interval, interval) to saferoute_tasks;

@@ -47,5 +47,4 @@ $$;
 
 comment on function core.take_turn(text, text, text, float8, float8, integer, interval) is
 'Applies a sliding-window rate limit that all processes share. It reserves the next turn, which is the time at which one request may be sent, and returns the wait until then. Each value of p_lane has its own limit, which keeps alerts apart from other requests. If the wait would exceed p_patience, it reserves nothing and returns retry_after. Any window of p_burst / p_per_second seconds has at most p_burst turns.';
-revoke all on function core.take_turn(text, text, text, float8, float8, integer, interval) from public;
 grant execute on function core.take_turn(text, text, text, float8, float8, integer, interval) to saferoute_tasks;

@@ -31,5 +31,4 @@ $$;
 
 comment on function core.tidy_outbound(integer) is
 'Deletes up to p_limit rows of each kind: services that have not failed for a week, rate-limiter state older than two days, and calls whose process has died. Returns the number of deleted rows.';
-revoke all on function core.tidy_outbound(integer) from public;
 grant execute on function core.tidy_outbound(integer) to saferoute_tasks;

@@ -31,5 +31,4 @@ $$;
 
 comment on function core.try_service(text, text, boolean) is
 'Asks for permission to send a trial request to a service whose circuit breaker is open. One caller gets a try_id and may send. The other callers get the time to wait. Both outputs are null if the breaker has closed again. No other trial is allowed for 5 s, except that alerts get a new trial at least every 2 s.';
-revoke all on function core.try_service(text, text, boolean) from public;
 grant execute on function core.try_service(text, text, boolean) to saferoute_tasks;

@@ -31,5 +31,4 @@ $$;
 
 comment on function core.turned_away(text, text, boolean, text, interval, float8) is
 'Builds the rejection of a request to an external service, with its retry_after_s. Retries are spaced out from p_soonest on, at p_per_second (or 50 a second if the service has no limit), so that the waiting requests do not all retry at the same moment.';
-revoke all on function core.turned_away(text, text, boolean, text, interval, float8) from public;
 grant execute on function core.turned_away(text, text, boolean, text, interval, float8) to saferoute_tasks;

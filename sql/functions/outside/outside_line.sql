@@ -32,5 +32,4 @@ $$;
 
 comment on function core.outside_line(text, float8, geometry) is
 'Decode another routing engine''s walk from a polyline of precision 6 into a line (EPSG:4326). Returns null if it is not a valid line, does not begin and end within 300 m of our walk p_ours, or is too fast for a walker.';
-revoke all on function core.outside_line(text, float8, geometry) from public;
 grant execute on function core.outside_line(text, float8, geometry) to saferoute_tasks;

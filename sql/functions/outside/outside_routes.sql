@@ -95,5 +95,4 @@ $$;
 
 comment on function core.outside_routes(json, json, text, text) is
 'Rate another routing engine''s walks as api.route_safety does. p_walks is an array of {polyline (precision 6), duration_s}, and p_ours is a response of api.safe_routes. Returns "features", with the lowest exposure to risk first. Also returns a "notice" if no walk is usable, or if the crime data along a walk omits violent crime. A walk is left out if it nearly equals one of ours or an earlier one in p_walks, or passes a gate or way that is closed at that hour.';
-revoke all on function core.outside_routes(json, json, text, text) from public;
 grant execute on function core.outside_routes(json, json, text, text) to saferoute_tasks;

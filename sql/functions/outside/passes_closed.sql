@@ -23,5 +23,4 @@ $$;
 
 comment on function core.passes_closed(core.cities, geometry, geometry, timestamptz) is
 'Returns whether a route that starts at p_at passes a closed gate or way. Closures that our own route p_ours also passes do not count, because a walker who starts inside a closed area must be allowed to leave it. Both lines are in metres of the city''s UTM zone.';
-revoke all on function core.passes_closed(core.cities, geometry, geometry, timestamptz) from public;
 grant execute on function core.passes_closed(core.cities, geometry, geometry, timestamptz) to saferoute_tasks;

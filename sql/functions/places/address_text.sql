@@ -11,5 +11,4 @@ $$;
 
 comment on function core.address_text(text, text, text) is
 'Returns a street with its house number, in the order that is usual in the country. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.address_text(text, text, text) from public;
 grant execute on function core.address_text(text, text, text) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.any_word(text[]) is
 'Returns a text search query that matches any of these normalised words or tags, or null if the array is empty. The words must not contain quotes or backslashes. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.any_word(text[]) from public;
 grant execute on function core.any_word(text[]) to saferoute_api;

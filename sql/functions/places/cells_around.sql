@@ -11,5 +11,4 @@ $$;
 
 comment on function core.cells_around(float8, float8, integer) is
 'Returns a text search query for the core.search_cell of a position and the eight cells around it.';
-revoke all on function core.cells_around(float8, float8, integer) from public;
 grant execute on function core.cells_around(float8, float8, integer) to saferoute_api;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.checked_place_at(geometry, text, text) is
 'Validates the arguments of api.place_at and returns its response. Raises SR014 if the position is in no imported city.';
-revoke all on function core.checked_place_at(geometry, text, text) from public;
 grant execute on function core.checked_place_at(geometry, text, text) to saferoute_api;

@@ -9,5 +9,4 @@ $$;
 
 comment on function core.completions(text, integer) is
 'Returns up to p_most indexed words that begin with p_prefix, in alphabetical order. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.completions(text, integer) from public;
 grant execute on function core.completions(text, integer) to saferoute_api;

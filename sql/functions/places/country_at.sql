@@ -13,5 +13,4 @@ $$;
 
 comment on function core.country_at(text, float8, float8) is
 'Returns the country of a position with this time zone, or null if it is unknown.';
-revoke all on function core.country_at(text, float8, float8) from public;
 grant execute on function core.country_at(text, float8, float8) to saferoute_api, saferoute_tasks;

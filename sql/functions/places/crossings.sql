@@ -48,5 +48,4 @@ $$;
 
 comment on function core.crossings(text, float8, float8) is
 'Returns the crossings of the two streets in a query such as "Georgia and Upshur". The separator may be &, /, @, or a word for "and" or "corner" in any of the six languages.';
-revoke all on function core.crossings(text, float8, float8) from public;
 grant execute on function core.crossings(text, float8, float8) to saferoute_api;

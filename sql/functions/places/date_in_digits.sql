@@ -31,4 +31,3 @@ $$;
 
 comment on function core.date_in_digits(text) is
 'Returns the name of a street that is named after a date with the day in digits: "rua 7 de setembro" for "Rua Sete de Setembro". Returns null for any other name.';
-revoke all on function core.date_in_digits(text) from public;

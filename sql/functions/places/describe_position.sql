@@ -65,5 +65,4 @@ $$;
 
 comment on function core.describe_position(core.cities, geometry, text, text) is
 'Builds the response of api.place_at for a position (EPSG:4326) in a city. If p_precision is "street", it says only which street is near. If it is "area", it names no street.';
-revoke all on function core.describe_position(core.cities, geometry, text, text) from public;
 grant execute on function core.describe_position(core.cities, geometry, text, text) to saferoute_api, saferoute_tasks;

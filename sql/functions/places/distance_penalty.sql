@@ -6,5 +6,4 @@ $$;
 
 comment on function core.distance_penalty(float8) is
 'Returns the amount to subtract from a search result''s score for its distance in metres. The amount is small within a city, and large beyond 50 km, where the result is probably in another city. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.distance_penalty(float8) from public;
 grant execute on function core.distance_penalty(float8) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.either(tsquery, tsquery) is
 'Combines two text search queries with OR. Either may be null. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.either(tsquery, tsquery) from public;
 grant execute on function core.either(tsquery, tsquery) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.flat_distance(float8, float8, float8, float8) is
 'Returns the distance in metres like core.metres_apart, but from plain coordinates, because a search ranks hundreds of entries that have no geometry. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.flat_distance(float8, float8, float8, float8) from public;
 grant execute on function core.flat_distance(float8, float8, float8, float8) to saferoute_api;

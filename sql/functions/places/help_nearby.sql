@@ -98,5 +98,4 @@ $$;
 
 comment on function core.help_nearby(geometry, timestamptz) is
 'Builds the response of api.help_nearby for a position (EPSG:4326) at a time. Raises SR014 if the position is in no imported city, and SR011 if no street is near.';
-revoke all on function core.help_nearby(geometry, timestamptz) from public;
 grant execute on function core.help_nearby(geometry, timestamptz) to saferoute_api;

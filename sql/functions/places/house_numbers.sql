@@ -24,4 +24,3 @@ $$;
 
 comment on function core.house_numbers(text) is
 'Returns the house numbers in an OSM addr:housenumber tag, each with the text to show. For example, "7;9" and "7-9" give 7 and 9, and "2, Floor 3" gives 2.';
-revoke all on function core.house_numbers(text) from public;

@@ -90,4 +90,3 @@ $$;
 
 comment on function core.index_places(integer) is
 'Rebuild the search entries of a city from its named streets, places and addresses.';
-revoke all on function core.index_places(integer) from public;

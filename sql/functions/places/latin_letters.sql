@@ -30,5 +30,4 @@ $$;
 
 comment on function core.latin_letters(text) is
 'Transliterate lower-case, decomposed Cyrillic, Greek and Devanagari text roughly as people type it in Latin letters. Other characters stay.';
-revoke all on function core.latin_letters(text) from public;
 grant execute on function core.latin_letters(text) to saferoute_api;

@@ -27,5 +27,4 @@ $$;
 
 comment on function core.linked_position(text) is
 'Returns the position in a geo: URI or in a link to a web map, as text such as "53.0015N -2.5955E". Returns null if the link has none, as with a shortened link.';
-revoke all on function core.linked_position(text) from public;
 grant execute on function core.linked_position(text) to saferoute_api;

@@ -66,5 +66,4 @@ $$;
 
 comment on function core.matching_entries(core.search_term[], tsquery, float8, float8) is
 'Returns the search entries that have all required words of a query and, if p_only is given, the tags in p_only. If no entry matches, it retries with each word left out in turn, and then with more and more words dropped from the end.';
-revoke all on function core.matching_entries(core.search_term[], tsquery, float8, float8) from public;
 grant execute on function core.matching_entries(core.search_term[], tsquery, float8, float8) to saferoute_api;

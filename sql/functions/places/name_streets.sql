@@ -38,4 +38,3 @@ $$;
 
 comment on function core.name_streets(integer) is
 'Rebuild core.named_streets for a city. Road edges with the same name count as different streets if they are more than about 300 m apart.';
-revoke all on function core.name_streets(integer) from public;

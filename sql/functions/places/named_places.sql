@@ -102,5 +102,4 @@ $$;
 
 comment on function core.named_places(text, float8, float8) is
 'Returns the streets, addresses and places that match a query. If the map has the house number only with another letter or suffix, that address is returned with a notice. If it lacks the number, the street is returned with a notice, at the closest known number if there is one within 100. An address also has a notice if its street or its village is not the one that was typed.';
-revoke all on function core.named_places(text, float8, float8) from public;
 grant execute on function core.named_places(text, float8, float8) to saferoute_api;

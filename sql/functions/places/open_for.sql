@@ -27,5 +27,4 @@ $$;
 
 comment on function core.open_for(core.places, timestamp) is
 'Returns how many more minutes a place is open at a local time: 0 if it is closed, 10,080 or more if it does not close within a week, and null if its hours at that time are unknown.';
-revoke all on function core.open_for(core.places, timestamp) from public;
 grant execute on function core.open_for(core.places, timestamp) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.ordinals(text) is
 'Returns the ordinals that a number may stand for in a street name: "14 St" means 14th Street. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.ordinals(text) from public;
 grant execute on function core.ordinals(text) to saferoute_api;

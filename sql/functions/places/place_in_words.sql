@@ -25,5 +25,4 @@ $$;
 
 comment on function core.place_in_words(core.cities, geometry, float8, text) is
 'Returns a position (EPSG:4326) in words for an alert, such as "Monroe Street NW near 13th Street, Washington". The poorer the accuracy in metres, the less it says. It is null outside every city, and if the map cannot be read at once: an alert never waits for it or fails because of it.';
-revoke all on function core.place_in_words(core.cities, geometry, float8, text) from public;
 grant execute on function core.place_in_words(core.cities, geometry, float8, text) to saferoute_api, saferoute_tasks;

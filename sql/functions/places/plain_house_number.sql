@@ -8,5 +8,4 @@ $$;
 
 comment on function core.plain_house_number(text) is
 'Returns a house number in a form in which its spellings are equal, such as "14b" for "14 B", and "16" for "16號". The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.plain_house_number(text) from public;
 grant execute on function core.plain_house_number(text) to saferoute_api;

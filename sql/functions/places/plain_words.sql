@@ -28,5 +28,4 @@ $$;
 
 comment on function core.plain_words(text) is
 'Returns the words of the first 200 characters of a text, without accents, capitals and punctuation, and in Latin letters where core.latin_letters knows the script. Names and queries both pass through it.';
-revoke all on function core.plain_words(text) from public;
 grant execute on function core.plain_words(text) to saferoute_api;

@@ -98,5 +98,4 @@ $$;
 
 comment on function core.ranked_entries(text, tsquery, float8, float8) is
 'Returns the 30 best search entries for a query. If p_only is given, only entries with those tags are considered. A perfect match scores about 1, before core.distance_penalty is subtracted. For a street, number_words are the words of the query from the house number onwards, and number_score is the bonus to add if that house number exists. is_exact means that every word matched without a spelling correction. other_words are the words, apart from numbers, that are neither in the entry''s name nor in its address or city. is_whole_name means that the query has every word of the name.';
-revoke all on function core.ranked_entries(text, tsquery, float8, float8) from public;
 grant execute on function core.ranked_entries(text, tsquery, float8, float8) to saferoute_api;

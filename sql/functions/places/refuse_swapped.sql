@@ -13,5 +13,4 @@ $$;
 
 comment on function core.refuse_swapped(geometry) is
 'Raise SR014 if a position is in no imported city, but would be in one with longitude and latitude swapped.';
-revoke all on function core.refuse_swapped(geometry) from public;
 grant execute on function core.refuse_swapped(geometry) to saferoute_api;

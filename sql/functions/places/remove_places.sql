@@ -12,4 +12,3 @@ $$;
 
 comment on function core.remove_places(integer) is
 'Delete the places, addresses, boundaries, base map and search entries of a city.';
-revoke all on function core.remove_places(integer) from public;

@@ -56,5 +56,4 @@ $$;
 
 comment on function core.search_candidates(tsquery, float8, float8, integer, boolean) is
 'Returns the search entries that match a query. If there are more than 80, it returns only a selection: the entries nearest to the position, major places, and entries whose name has p_word_count words. If p_is_specific is true, it skips the preliminary estimate of the number of matches, which costs as much as the search itself.';
-revoke all on function core.search_candidates(tsquery, float8, float8, integer, boolean) from public;
 grant execute on function core.search_candidates(tsquery, float8, float8, integer, boolean) to saferoute_api;

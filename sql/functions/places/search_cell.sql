@@ -6,5 +6,4 @@ $$;
 
 comment on function core.search_cell(float8, float8, integer) is
 'Returns the text search tag of the grid cell that contains a position. p_per_degree is the number of cells per degree, and the search index has grids with 250, 50 and 10. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.search_cell(float8, float8, integer) from public;
 grant execute on function core.search_cell(float8, float8, integer) to saferoute_api;

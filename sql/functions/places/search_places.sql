@@ -86,5 +86,4 @@ $$;
 
 comment on function core.search_places(text, geometry) is
 'Builds the response of api.search_places: at most 10 places, the best first. The distance from p_near (EPSG:4326, may be null) decides between similar matches.';
-revoke all on function core.search_places(text, geometry) from public;
 grant execute on function core.search_places(text, geometry) to saferoute_api;

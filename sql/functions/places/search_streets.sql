@@ -66,5 +66,4 @@ $$;
 
 comment on function core.search_streets(text, text, geometry) is
 'Returns at most 20 streets that match p_query, from all cities if p_city is null. Streets come first if every word of the query is the beginning of a word in their name. The matches of core.ranked_entries follow. Ties go to the street nearest to p_near (EPSG:4326), or to the longest if p_near is null.';
-revoke all on function core.search_streets(text, text, geometry) from public;
 grant execute on function core.search_streets(text, text, geometry) to saferoute_api;

@@ -99,5 +99,4 @@ $$;
 
 comment on function core.search_term(text[], integer) is
 'Returns the possible meanings of the word at index p_at of a search query, as text search queries: exact spellings, prefixes, typing errors and kinds of place.';
-revoke all on function core.search_term(text[], integer) from public;
 grant execute on function core.search_term(text[], integer) to saferoute_api;

@@ -34,5 +34,4 @@ $$;
 
 comment on function core.settlement_at(geometry, text) is
 'Returns the name of the district, town or village at a position (EPSG:4326). town is set if the position is in a town or village other than the city of that name.';
-revoke all on function core.settlement_at(geometry, text) from public;
 grant execute on function core.settlement_at(geometry, text) to saferoute_api, saferoute_tasks;

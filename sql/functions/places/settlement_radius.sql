@@ -6,5 +6,4 @@ $$;
 
 comment on function core.settlement_radius(text) is
 'Returns the typical radius in metres of a settlement with this OSM place tag. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.settlement_radius(text) from public;
 grant execute on function core.settlement_radius(text) to saferoute_api, saferoute_tasks;

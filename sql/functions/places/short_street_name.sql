@@ -6,5 +6,4 @@ $$;
 
 comment on function core.short_street_name(text) is
 'Returns a street name for a message: at most 60 characters, with an American quadrant abbreviated as people write it. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.short_street_name(text) from public;
 grant execute on function core.short_street_name(text) to saferoute_api, saferoute_tasks;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.split_word(text) is
 'Splits a query word that may be two words typed without a space, such as "Nürnbergerstr.", and returns a text search query for the two words. Returns null if the search index has no such pair of words.';
-revoke all on function core.split_word(text) from public;
 grant execute on function core.split_word(text) to saferoute_api;

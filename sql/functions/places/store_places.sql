@@ -128,4 +128,3 @@ $$;
 
 comment on function core.store_places(integer) is
 'Stores the places, addresses, boundaries and base map of a city from the temporary table map_objects, of type core.map_object. Objects more than 1 km outside the streets are left out. A city without a display name gets one from the map.';
-revoke all on function core.store_places(integer) from public;

@@ -52,5 +52,4 @@ $$;
 
 comment on function core.streets_at(integer, geometry) is
 'Returns the nearest named street within 200 m of a position (EPSG:4326), its distance in metres, and the nearest cross street. If no street crosses or joins it within 300 m, the nearest other street is returned as the cross street. Underground ways are avoided.';
-revoke all on function core.streets_at(integer, geometry) from public;
 grant execute on function core.streets_at(integer, geometry) to saferoute_api, saferoute_tasks;

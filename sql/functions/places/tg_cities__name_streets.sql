@@ -13,4 +13,3 @@ $$;
 
 comment on function core.tg_cities__name_streets() is
 'Deferred trigger on core.cities that builds the search index after an import has written all its streets and places.';
-revoke all on function core.tg_cities__name_streets() from public;

@@ -10,4 +10,3 @@ $$;
 
 comment on function core.tg_cities__remove_places() is
 'Statement trigger on core.cities: the places, base map and search entries of a city are deleted with it.';
-revoke all on function core.tg_cities__remove_places() from public;

@@ -31,5 +31,4 @@ $$;
 
 comment on function core.typed_address(text) is
 'Rewrites a query as the address of a house, in lower case. It drops the flat or floor, and puts Russian and Chinese addresses in the order street, number, city. Other text keeps its words.';
-revoke all on function core.typed_address(text) from public;
 grant execute on function core.typed_address(text) to saferoute_api;

@@ -28,5 +28,4 @@ $$;
 
 comment on function core.typed_places(text, float8, float8) is
 'Returns the results of core.named_places for each way in which a query can be read: as an address without its flat, and as a name.';
-revoke all on function core.typed_places(text, float8, float8) from public;
 grant execute on function core.typed_places(text, float8, float8) to saferoute_api;

@@ -52,5 +52,4 @@ $$;
 
 comment on function core.typed_position(text) is
 'Parses coordinates that a user typed or pasted, in decimal degrees or in degrees, minutes and seconds, and returns them as a search result. Returns no row for other text. The first number is taken as the latitude, unless the letters N, S, E and W or the locations of the imported cities show that the order is reversed.';
-revoke all on function core.typed_position(text) from public;
 grant execute on function core.typed_position(text) to saferoute_api;

@@ -29,5 +29,4 @@ $$;
 
 comment on function core.typed_settlement(geometry, text[]) is
 'Returns as typed the town, village or district within 10 km of a position (EPSG:4326) whose name is among p_words, or null. If the position evidently lies in another one, instead is its name.';
-revoke all on function core.typed_settlement(geometry, text[]) from public;
 grant execute on function core.typed_settlement(geometry, text[]) to saferoute_api;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.word_variants(text) is
 'Returns the word itself and every form of it with one letter deleted. Two words that differ by one typing error share a variant, which is how the search corrects spelling. Numbers and very short or long words have no variants.';
-revoke all on function core.word_variants(text) from public;
 grant execute on function core.word_variants(text) to saferoute_api;

@@ -10,5 +10,4 @@ $$;
 
 comment on function core.word_weight(text, core.search_synonyms) is
 'Returns the weight of a word in a name or query. Filler words count very little, and numbers and words such as "street" count half. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.word_weight(text, core.search_synonyms) from public;
 grant execute on function core.word_weight(text, core.search_synonyms) to saferoute_api;

@@ -10,5 +10,4 @@ $$;
 
 comment on function ops.plan(text, text, text, text) is
 'Estimate the resources that a number of users (the tier) needs in the busiest hour of a scenario, and the monthly cost, from the most likely input values. Example: select * from ops.plan(''100k'', ''new-years-eve''). p_shape is the kind of deployment: one-server, managed or cluster. Its default depends on the tier (see core.plan_shapes). Edit core.plan_inputs to match your own users.';
-revoke all on function ops.plan(text, text, text, text) from public;
 grant execute on function ops.plan(text, text, text, text) to operator;

@@ -18,4 +18,3 @@ $$;
 
 comment on function core.plan_city_prices() is
 'Returns the prices that forecasts derive from the imported cities. sms_cities is the price of an SMS part in core.message_costs, with each city counting equally.';
-revoke all on function core.plan_city_prices() from public;

@@ -54,4 +54,3 @@ $$;
 
 comment on function core.plan_estimate(text, text, text, text) is
 'Evaluate every quantity of the forecast from the most likely input values, and return it with its formula. `saferoute plan` also reports the uncertainty.';
-revoke all on function core.plan_estimate(text, text, text, text) from public;

@@ -31,4 +31,3 @@ $$;
 
 comment on function core.plan_inputs_of(text, text, text) is
 'Returns the most likely values of the variables in the formulas of core.plan_quantities: each input under the scenario, each input on an ordinary day (suffix _usually), the provider''s prices, users, and peak_share. peak_share is the number of walks that begin in the busiest hour divided by those of an average day.';
-revoke all on function core.plan_inputs_of(text, text, text) from public;

@@ -28,5 +28,4 @@ $$;
 
 comment on function core.acknowledge_message(core.alert_deliveries) is
 'Acknowledges an alert by the key or button of one of its messages. Returns acknowledged, ended if the alert is over, or outdated if the contact must answer another message about the same walker instead.';
-revoke all on function core.acknowledge_message(core.alert_deliveries) from public;
 grant execute on function core.acknowledge_message(core.alert_deliveries) to saferoute_tasks;

@@ -46,5 +46,4 @@ $$;
 
 comment on function core.answer_walker(core.check_in_links, text, text, timestamptz) is
 'Acts on the SMS with which a walker answers the warning that had this link, and returns our answer. If she was not warned, p_link has only user_id. A yes checks her in. A cry for help raises an SOS with her words. An unclear reply leaves the watch as it is: she gets a new link, and her words are kept for the contacts.';
-revoke all on function core.answer_walker(core.check_in_links, text, text, timestamptz) from public;
 grant execute on function core.answer_walker(core.check_in_links, text, text, timestamptz) to saferoute_tasks;

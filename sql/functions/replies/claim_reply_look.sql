@@ -32,5 +32,4 @@ $$;
 
 comment on function core.claim_reply_look(text) is
 'Lets one worker claim the next poll of an SMS provider, which finds incoming messages whose callback never reached us. Returns the time window to search as {since, until}, or null if no poll is due. A poll is due every 10 seconds for an hour after an SMS or voice call about an alert, and otherwise every 10 minutes.';
-revoke all on function core.claim_reply_look(text) from public;
 grant execute on function core.claim_reply_look(text) to saferoute_tasks;

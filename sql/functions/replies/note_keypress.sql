@@ -36,5 +36,4 @@ $$;
 
 comment on function core.note_keypress(uuid, text) is
 'Processes a key that was pressed during the voice call of this delivery or message. Key 1 acknowledges the alert, or checks in a walker who was called as the last warning. The result is not_understood for any other key, and unknown if there is no such call or its recipient is no longer an accepted contact.';
-revoke all on function core.note_keypress(uuid, text) from public;
 grant execute on function core.note_keypress(uuid, text) to saferoute_tasks;

@@ -44,5 +44,4 @@ $$;
 
 comment on function core.replied_alerts(text, text, timestamptz) is
 'Returns the alerts that a contact''s SMS, sent at p_at, can be about, each with its newest message to that number. A reply that names a walker is about that walker. Otherwise open alerts come before ended ones, and real ones before drills. asked_at is set if a real alert is waiting for this contact''s answer.';
-revoke all on function core.replied_alerts(text, text, timestamptz) from public;
 grant execute on function core.replied_alerts(text, text, timestamptz) to saferoute_tasks;

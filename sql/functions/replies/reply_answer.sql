@@ -13,5 +13,4 @@ $$;
 
 comment on function core.reply_answer(jsonb, uuid[]) is
 'Completes the answer to an SMS or a key press, which has the result, with the language, the names of the walkers and whether it is about a drill. p_delivery_ids are the messages about alerts that the answer refers to.';
-revoke all on function core.reply_answer(jsonb, uuid[]) from public;
 grant execute on function core.reply_answer(jsonb, uuid[]) to saferoute_tasks;

@@ -41,5 +41,4 @@ $$;
 
 comment on function core.reply_meaning(text, text, text) is
 'Returns what an SMS from a contact or a walker (p_sender) means. It is yes only if all of it consists of known phrases (core.reply_phrases), at least one of which agrees. A contact may also name the walker, p_name, in full or by the first word. A walker''s reply is help if it has a cry for help anywhere. Everything else is unclear.';
-revoke all on function core.reply_meaning(text, text, text) from public;
 grant execute on function core.reply_meaning(text, text, text) to saferoute_tasks;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.reply_words(text) is
 'Returns a text in lower case, without Latin accents and harmless punctuation, and with a space after each word. A question mark and each emoji is a word. Unknown letters and signs are kept, so that they make a reply unclear.';
-revoke all on function core.reply_words(text) from public;
 grant execute on function core.reply_words(text) to saferoute_tasks;

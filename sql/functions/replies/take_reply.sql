@@ -15,5 +15,4 @@ $$;
 
 comment on function core.take_reply(text, text, text, text) is
 'Processes an SMS that arrived through an HTTP gateway, and queues a task that sends our answer. A stranger gets no answer, and a known p_reply_id changes nothing.';
-revoke all on function core.take_reply(text, text, text, text) from public;
 grant execute on function core.take_reply(text, text, text, text) to saferoute_tasks;

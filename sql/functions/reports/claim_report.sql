@@ -38,5 +38,4 @@ $$;
 
 comment on function core.claim_report(uuid, interval) is
 'Lease a report to a worker for p_lease. Returns report_id, user_id, kind, parameters, claim_id and asked_at, or null if the report is leased, finished or deleted. A report that was started three times without finishing is marked as failed.';
-revoke all on function core.claim_report(uuid, interval) from public;
 grant execute on function core.claim_report(uuid, interval) to saferoute_tasks;

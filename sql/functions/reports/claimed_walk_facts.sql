@@ -9,5 +9,4 @@ $$;
 
 comment on function core.claimed_walk_facts(uuid) is
 'Return core.walk_facts for the walk of a claimed report, or null if the claim is no longer valid.';
-revoke all on function core.claimed_walk_facts(uuid) from public;
 grant execute on function core.claimed_walk_facts(uuid) to saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.enqueue_report(uuid, text, interval) is
 'Enqueue the task that builds a report. It goes to the bulk queue, so that it delays no urgent task.';
-revoke all on function core.enqueue_report(uuid, text, interval) from public;
 grant execute on function core.enqueue_report(uuid, text, interval) to saferoute_api, saferoute_tasks;

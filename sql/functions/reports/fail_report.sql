@@ -24,5 +24,4 @@ $$;
 
 comment on function core.fail_report(uuid, text, interval) is
 'Mark a report as failed, or queue it again after p_retry_after if that is given. Returns false if another worker now holds the lease or the report was deleted.';
-revoke all on function core.fail_report(uuid, text, interval) from public;
 grant execute on function core.fail_report(uuid, text, interval) to saferoute_tasks;

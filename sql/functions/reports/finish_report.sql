@@ -13,5 +13,4 @@ $$;
 
 comment on function core.finish_report(uuid, text, bytea) is
 'Store a finished report. Returns false if another worker now holds the lease or the report was deleted.';
-revoke all on function core.finish_report(uuid, text, bytea) from public;
 grant execute on function core.finish_report(uuid, text, bytea) to saferoute_tasks;

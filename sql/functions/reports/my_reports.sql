@@ -8,5 +8,4 @@ where r.user_id = p_user_id and r.expires_at > now()
 $$;
 
 comment on function core.my_reports(uuid) is 'List a user''s unexpired reports, newest first.';
-revoke all on function core.my_reports(uuid) from public;
 grant execute on function core.my_reports(uuid) to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.note_report_progress(uuid, integer, interval) is
 'Record how many parts of a report are done, and renew the lease for p_lease. Returns false if another worker now holds the lease or the report was deleted.';
-revoke all on function core.note_report_progress(uuid, integer, interval) from public;
 grant execute on function core.note_report_progress(uuid, integer, interval) to saferoute_tasks;

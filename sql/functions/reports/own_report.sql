@@ -17,5 +17,4 @@ $$;
 
 comment on function core.own_report(uuid, uuid) is
 'Return a user''s unexpired report. Raises SR100 both for a missing report and for another user''s, so that the caller cannot tell them apart.';
-revoke all on function core.own_report(uuid, uuid) from public;
 grant execute on function core.own_report(uuid, uuid) to saferoute_api;

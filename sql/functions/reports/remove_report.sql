@@ -7,5 +7,4 @@ $$;
 
 comment on function core.remove_report(uuid, uuid) is
 'Delete a user''s report, finished or not. Does nothing if the report is missing or belongs to another user, so a retry is harmless.';
-revoke all on function core.remove_report(uuid, uuid) from public;
 grant execute on function core.remove_report(uuid, uuid) to saferoute_api;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.report_content(uuid, uuid) is
 'Return a finished report''s file_name, media_type and content in base64. Raises SR111 if the report is not ready or has failed.';
-revoke all on function core.report_content(uuid, uuid) from public;
 grant execute on function core.report_content(uuid, uuid) to saferoute_api;

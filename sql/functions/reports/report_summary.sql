@@ -18,5 +18,4 @@ $$;
 
 comment on function core.report_summary(core.reports) is
 'Returns a report''s status as JSON for its owner, without the content. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.report_summary(core.reports) from public;
 grant execute on function core.report_summary(core.reports) to saferoute_api;

@@ -41,5 +41,4 @@ $$;
 
 comment on function core.report_total(uuid, text, jsonb) is
 'Validate a report''s parameters and return its number of parts: the number of routes for route_safety, otherwise 1. Raises SR018 for invalid parameters, and SR002 if the journey is not the user''s.';
-revoke all on function core.report_total(uuid, text, jsonb) from public;
 grant execute on function core.report_total(uuid, text, jsonb) to saferoute_api;

@@ -39,5 +39,4 @@ $$;
 
 comment on function core.request_report(uuid, uuid, text, jsonb) is
 'Queue a report for a user. Repeating the call returns the report''s progress. Raises SR110 if the id belongs to a different report, and SR097 if the user already has 50 reports.';
-revoke all on function core.request_report(uuid, uuid, text, jsonb) from public;
 grant execute on function core.request_report(uuid, uuid, text, jsonb) to saferoute_api;

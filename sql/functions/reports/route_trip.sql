@@ -11,5 +11,4 @@ $$;
 
 comment on function core.route_trip(text, text) is
 'Build the arguments of api.safe_routes for a trip from the start to the end of p_route, departing at p_at. p_route is one of the routes that a report rates. Raises SR101 if p_at has no time zone.';
-revoke all on function core.route_trip(text, text) from public;
 grant execute on function core.route_trip(text, text) to saferoute_tasks;

@@ -29,5 +29,4 @@ $$;
 
 comment on function core.sweep_reports() is
 'Enqueue again the unfinished reports whose task or worker was lost. Returns the number enqueued.';
-revoke all on function core.sweep_reports() from public;
 grant execute on function core.sweep_reports() to saferoute_tasks;

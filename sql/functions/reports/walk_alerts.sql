@@ -21,5 +21,4 @@ $$;
 
 comment on function core.walk_alerts(core.journeys) is
 'Returns the alerts of a walk as its walker may see them, with who was notified when.';
-revoke all on function core.walk_alerts(core.journeys) from public;
 grant execute on function core.walk_alerts(core.journeys) to saferoute_tasks;

@@ -58,5 +58,4 @@ $$;
 
 comment on function core.walk_facts(uuid, uuid, boolean) is
 'Returns the data for the report of a user''s own walk: positions as [lon, lat, time], length in metres, events (x and y are map coordinates), alerts, and the map if p_with_map. Raises SR002 if the journey is not the user''s, and SR021 if it has no positions.';
-revoke all on function core.walk_facts(uuid, uuid, boolean) from public;
 grant execute on function core.walk_facts(uuid, uuid, boolean) to saferoute_tasks;

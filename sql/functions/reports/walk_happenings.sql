@@ -40,5 +40,4 @@ $$;
 
 comment on function core.walk_happenings(core.journeys, integer) is
 'Returns the events of a walk in time order: its start and end, stays in one place, gaps in the positions, the events of its watch, and alerts. If an alert reached the server late, the column "until" is the time at which it arrived. geom is the walker''s position at the time of the event (EPSG:4326), or null if it is unknown.';
-revoke all on function core.walk_happenings(core.journeys, integer) from public;
 grant execute on function core.walk_happenings(core.journeys, integer) to saferoute_tasks;

@@ -61,5 +61,4 @@ $$;
 
 comment on function core.walk_map(core.cities, geometry, timestamptz) is
 'Returns the SVG paths for the map of a walk: the streets within 150 m grouped by width, the walked track, and the track''s segments with their risk at p_at. Coordinates are metres in p_path''s UTM zone, measured from the map''s south-west corner. SVG''s y axis points down, so y is negative. There are no streets and no risk if the walk is outside every imported city.';
-revoke all on function core.walk_map(core.cities, geometry, timestamptz) from public;
 grant execute on function core.walk_map(core.cities, geometry, timestamptz) to saferoute_tasks;

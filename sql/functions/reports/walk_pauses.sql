@@ -36,5 +36,4 @@ $$;
 
 comment on function core.walk_pauses(core.journeys, integer) is
 'Returns the pauses of 3 minutes or more in a walk. In a "stay" all positions are within 40 m of each other, and in a "gap" there is no position at all.';
-revoke all on function core.walk_pauses(core.journeys, integer) from public;
 grant execute on function core.walk_pauses(core.journeys, integer) to saferoute_tasks;

@@ -8,5 +8,4 @@ $$;
 
 comment on function core.walk_points(core.journeys) is
 'Returns the positions of a walk (EPSG:4326) in order, without implausible ones such as GPS jumps.';
-revoke all on function core.walk_points(core.journeys) from public;
 grant execute on function core.walk_points(core.journeys) to saferoute_tasks;

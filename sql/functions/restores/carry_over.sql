@@ -156,4 +156,3 @@ $$;
 
 comment on function core.carry_over(jsonb) is
 'Applies the state saved by core.what_outlives_a_restore to a database that was restored to an earlier time. Returns the digests of the users who were erased after that time. Any of them whom the restore brought back must be erased again. It is idempotent.';
-revoke all on function core.carry_over(jsonb) from public;

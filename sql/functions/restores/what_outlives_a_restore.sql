@@ -75,4 +75,3 @@ $$;
 
 comment on function core.what_outlives_a_restore(timestamptz) is
 'Returns the state that must survive a restore of the database to p_since. It covers erasures, removed walks, archives and the choice about them, contacts who refused or were removed, revoked keys and links, changed addresses and passwords, removed devices, withdrawn incident reports, and the current sequence values. The result contains user ids, addresses and password hashes, so protect it like the database and delete it after the restore. Pass it to core.carry_over.';
-revoke all on function core.what_outlives_a_restore(timestamptz) from public;

@@ -9,4 +9,3 @@ $$;
 
 comment on function core.choose_retention(integer) is
 'Records for how many days positions stay in archives after their retention. 0 means no archives. It deletes nothing itself.';
-revoke all on function core.choose_retention(integer) from public;

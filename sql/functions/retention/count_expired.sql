@@ -20,4 +20,3 @@ $$;
 
 comment on function core.count_expired(text) is
 'Returns the number of rows to which the next daily maintenance would apply a rule of core.retentions.';
-revoke all on function core.count_expired(text) from public;

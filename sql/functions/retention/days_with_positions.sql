@@ -13,4 +13,3 @@ $$;
 
 comment on function core.days_with_positions() is
 'Returns the days for which a table or an archive of positions exists.';
-revoke all on function core.days_with_positions() from public;

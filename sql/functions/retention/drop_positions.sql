@@ -21,4 +21,3 @@ $$;
 
 comment on function core.drop_positions(regclass) is
 'Drops a detached day of positions without an archive. Raises an error if core.needs_archive says that the period needs one.';
-revoke all on function core.drop_positions(regclass) from public;

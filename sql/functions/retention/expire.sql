@@ -49,5 +49,4 @@ $$;
 
 comment on function ops.expire(integer, text) is
 'Applies the rule p_name of core.retentions to up to p_limit expired rows, and returns their number. Without p_name, it applies each rule that is not daily. Rows and walkers that are locked are left for the next run.';
-revoke all on function ops.expire(integer, text) from public;
 grant execute on function ops.expire(integer, text) to saferoute_tasks;

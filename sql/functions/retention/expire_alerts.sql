@@ -54,4 +54,3 @@ $$;
 
 comment on function core.expire_alerts(core.alerts[], timestamptz) is
 'Anonymises the alerts that ended before p_cutoff, for ops.expire. Their times, states and hash chains stay. The other alerts in p_alerts have ended only on their walker''s side, and are removed from that side. Returns the number of alerts.';
-revoke all on function core.expire_alerts(core.alerts[], timestamptz) from public;

@@ -26,4 +26,3 @@ $$;
 
 comment on function core.expire_walks(core.journeys[], timestamptz) is
 'Deletes expired walks with their watches, events, links and areas, for ops.expire. Returns the number of walks.';
-revoke all on function core.expire_walks(core.journeys[], timestamptz) from public;

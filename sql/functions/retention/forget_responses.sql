@@ -15,5 +15,4 @@ $$;
 
 comment on function ops.forget_responses(uuid, uuid) is
 'Deletes the stored responses to a user''s calls about a walk or place that they have deleted. Only each key stays until it expires, with an empty digest, so that core.call_once refuses a late retry, which would create the place again.';
-revoke all on function ops.forget_responses(uuid, uuid) from public;
 grant execute on function ops.forget_responses(uuid, uuid) to saferoute_api;

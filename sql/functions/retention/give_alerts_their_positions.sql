@@ -25,4 +25,3 @@ $$;
 
 comment on function core.give_alerts_their_positions(regclass) is
 'Copies the positions of walks with an open alert from a day that is about to be dropped to core.alert_positions. Keeping the day instead would keep everybody''s positions, and would show the walker that a hidden alert is open.';
-revoke all on function core.give_alerts_their_positions(regclass) from public;

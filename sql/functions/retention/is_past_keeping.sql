@@ -14,4 +14,3 @@ $$;
 
 comment on function core.is_past_keeping(regclass, timestamptz, timestamptz) is
 'Returns whether a period may no longer be kept even in an archive. This is never so for crimes, for a restored period that is still held, or before the operator of a migrated installation has chosen.';
-revoke all on function core.is_past_keeping(regclass, timestamptz, timestamptz) from public;

@@ -12,4 +12,3 @@ $$;
 
 comment on function core.needs_archive(regclass, timestamptz, timestamptz) is
 'Returns whether a period must have a verified archive before it is dropped. Crimes always need one. Positions need none if the operator keeps no archives, or if the archive would have expired already.';
-revoke all on function core.needs_archive(regclass, timestamptz, timestamptz) from public;

@@ -100,4 +100,3 @@ $$;
 
 comment on function core.add_crimes(integer, bigint[]) is
 'Add the crimes that core.weigh_crimes returns to a city''s running risk sums. There are three kinds of sum: crime weights by hour, crime weights by neighbourhood and part of the week, and a crime density for each street edge. core.kernel spreads each crime over the edges near it. Returns the edges that changed. Incidents reported by users have separate densities and do not enter the other sums.';
-revoke all on function core.add_crimes(integer, bigint[]) from public;

@@ -71,4 +71,3 @@ $$;
 
 comment on function core.assume_densities(integer) is
 'Gives each road link without crime data an assumed crime density, taken from the nearby links that have data. It is the highest density within 75 to 150 m, or the mean within about 600 m if that is higher. This stops routes from leaving the area that has crime data just to get away from recorded crime.';
-revoke all on function core.assume_densities(integer) from public;

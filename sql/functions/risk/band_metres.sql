@@ -6,5 +6,4 @@ $$;
 
 comment on function core.band_metres() is
 'Returns the height in metres of the east-west strips (bands) by which core.recent_crimes is indexed. Changing it needs a migration that rebuilds that table for all cities. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.band_metres() from public;
 grant execute on function core.band_metres() to saferoute_api;

@@ -10,5 +10,4 @@ $$;
 
 comment on function core.city_data_period(integer) is
 'Returns the period from the start to the end of a city''s crime data, including any unpublished months in between. Null if no source covers its streets.';
-revoke all on function core.city_data_period(integer) from public;
 grant execute on function core.city_data_period(integer) to saferoute_api, saferoute_tasks;

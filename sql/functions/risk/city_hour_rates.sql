@@ -51,4 +51,3 @@ $$;
 
 comment on function core.city_hour_rates(integer) is
 'Returns a city''s rate of street violence in each hour of the week, relative to a mean of 1. Rates are smoothed over 1.5 hours. To damp the noise of small counts, they are then shrunk towards a prior, the hourly rates of all crime. Those rates are in turn shrunk towards a constant 1. Each of the two priors has the weight of 48 crimes.';
-revoke all on function core.city_hour_rates(integer) from public;

@@ -14,4 +14,3 @@ $$;
 
 comment on function core.city_risk_inputs(integer) is
 'Returns everything that a city''s risk sums depend on, apart from its crimes: the map, the weights of the crime categories, and the oldest stored month. If any of these changes, the sums must be rebuilt.';
-revoke all on function core.city_risk_inputs(integer) from public;

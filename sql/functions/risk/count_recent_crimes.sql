@@ -33,4 +33,3 @@ $$;
 
 comment on function core.count_recent_crimes(integer, bigint[]) is
 'Add crimes to a city''s counts in core.recent_crimes. It takes the crimes of core.signed_crimes that occurred in the last year of the city''s data, at the coarsened positions and times of core.shown_crime.';
-revoke all on function core.count_recent_crimes(integer, bigint[]) from public;

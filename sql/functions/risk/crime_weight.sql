@@ -6,4 +6,3 @@ $$;
 
 comment on function core.crime_weight(smallint, timestamptz) is
 'Returns the forward-decayed weight of a crime (Cormode et al. 2009): its severity, doubled for every 730 days after 2000-01-01. Only ratios between weights matter, so stored sums never need to be decayed. float8 has room for 2,000 years either way. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.crime_weight(smallint, timestamptz) from public;

@@ -18,4 +18,3 @@ $$;
 
 comment on function core.follow_last_year(integer) is
 'Keep core.recent_crimes on the last year of a city''s crime data. The city''s rows are rebuilt if the end date of its data has changed, or if its risk sums were rebuilt. Changes still pending in core.crime_changes are left out.';
-revoke all on function core.follow_last_year(integer) from public;

@@ -8,4 +8,3 @@ $$;
 
 comment on function core.grid_cell(float8, float8, float8) is
 'Returns the id of the grid square of p_size_m metres that contains a UTM position: column * 2^20 + row. Adding dx * 2^20 + dy gives a neighbour''s id. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.grid_cell(float8, float8, float8) from public;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.has_new_crimes() is
 'Returns whether crimes were added, changed or deleted since the last core.refresh_risk(). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.has_new_crimes() from public;
 grant execute on function core.has_new_crimes() to saferoute_tasks;

@@ -15,4 +15,3 @@ $$;
 
 comment on function core.has_sampled_edges(integer) is
 'Returns whether core.sample_edges has run on a city''s present map. It compares the edge ids, because every import of a map assigns new ones.';
-revoke all on function core.has_sampled_edges(integer) from public;

@@ -16,4 +16,3 @@ $$;
 
 comment on function core.is_city_risk_current(integer) is
 'Returns whether a city''s risk sums are still valid: the map and the category weights are unchanged, and no month was dropped, retired or restored. If not, core.rebuild_city_risk must run.';
-revoke all on function core.is_city_risk_current(integer) from public;

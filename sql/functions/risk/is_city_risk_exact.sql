@@ -12,4 +12,3 @@ $$;
 
 comment on function core.is_city_risk_exact(integer) is
 'Returns whether a city''s risk sums are still accurate after crimes were subtracted from them. Each subtraction leaves a rounding error of up to 10^-16 of the subtracted amount, which matters if little weight remains. The sums count as accurate if at least 10^-4 of all the weight ever added remains. The sums of squared weights are then accurate to 10^-8.';
-revoke all on function core.is_city_risk_exact(integer) from public;

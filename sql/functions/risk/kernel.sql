@@ -11,4 +11,3 @@ $$;
 
 comment on function core.kernel() is
 'Returns the kernel that spreads a crime''s weight over the grid cells around it: a quartic (biweight) kernel of 175 m on 50 m cells. Each row is one cell. step is the number to add to the crime''s core.grid_cell to get that cell''s id, and share is the cell''s fraction of the weight. The shares add up to 1. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.kernel() from public;

@@ -55,4 +55,3 @@ $$;
 
 comment on function core.neighbourhood_part_ratios(integer) is
 'Returns, for each neighbourhood and part of the week, its share of street violence divided by the city''s share. Ratios are shrunk towards 1 by empirical Bayes, with a prior estimated from how much the neighbourhoods differ beyond chance. Returns no rows if they differ only by chance.';
-revoke all on function core.neighbourhood_part_ratios(integer) from public;

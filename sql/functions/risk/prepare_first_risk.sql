@@ -19,4 +19,3 @@ $$;
 
 comment on function core.prepare_first_risk(text) is
 'Does the part of a city''s first risk refresh that needs only the map (core.sample_edges), so that a second session can do it while the first crimes are imported. Does nothing if the city already has risk sums, or if a refresh is running. Calling it is optional.';
-revoke all on function core.prepare_first_risk(text) from public;

@@ -40,4 +40,3 @@ $$;
 
 comment on function core.publish_risk(integer, bigint[]) is
 'Copy the changed crime densities of these edges (null for all) to core.road_links, which route searches read. Returns the number of rows changed. Densities are null where no police source covers the edge. Incidents reported by users add at most a fifth to the density from police data.';
-revoke all on function core.publish_risk(integer, bigint[]) from public;

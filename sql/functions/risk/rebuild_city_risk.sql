@@ -26,4 +26,3 @@ $$;
 
 comment on function core.rebuild_city_risk(integer) is
 'Rebuild a city''s risk sums from its map and all its crimes, except the changes still pending in core.crime_changes.';
-revoke all on function core.rebuild_city_risk(integer) from public;

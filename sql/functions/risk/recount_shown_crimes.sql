@@ -12,4 +12,3 @@ $$;
 
 comment on function core.recount_shown_crimes() is
 'Rebuild core.recent_crimes for all cities, and invalidate the cached crime figures of route analyses. Both must be recomputed when core.crime_precision changes.';
-revoke all on function core.recount_shown_crimes() from public;

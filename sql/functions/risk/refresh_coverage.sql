@@ -39,4 +39,3 @@ $$;
 
 comment on function core.refresh_coverage(integer) is
 'Mark the edges of a city as covered if their midpoint lies in the area of a source of street crime data. Sources whose data ended 730 days or more before that of the newest source are ignored. Returns whether the covered areas changed. If no area is covered, the risk of every edge is unknown.';
-revoke all on function core.refresh_coverage(integer) from public;

@@ -49,4 +49,3 @@ $$;
 
 comment on function core.refresh_risk() is
 'Update the risk of every city from its crimes, the accepted incident reports of users, the crime categories, the areas that the crime sources cover, and the map. Changes are applied incrementally if possible, and otherwise the city is rebuilt. Returns the numbers of rebuilt cities, applied changes, and links whose published risk changed.';
-revoke all on function core.refresh_risk() from public;

@@ -52,4 +52,3 @@ $$;
 
 comment on function core.refresh_risk_factors(integer) is
 'Rebuild a city''s core.risk_factors from its hourly profiles and the densities in core.road_links. A city without known densities gets no rows.';
-revoke all on function core.refresh_risk_factors(integer) from public;

@@ -6,4 +6,3 @@ $$;
 
 comment on function core.risk_area(core.cities) is
 'Returns the rectangle (EPSG:4326) in which a crime can affect the risk of a city''s streets. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.risk_area(core.cities) from public;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.risk_terms(integer, timestamptz) is
 'Returns the arguments of core.link_risk for a city at a time. They are two arrays of factors that turn crime density into risk, indexed by neighbourhood, and the city''s mean risk, which is used for links without crime data. Returns empty arrays and 0 if the city has no crime data.';
-revoke all on function core.risk_terms(integer, timestamptz) from public;
 grant execute on function core.risk_terms(integer, timestamptz) to saferoute_api, saferoute_tasks;

@@ -61,4 +61,3 @@ $$;
 
 comment on function core.sample_edges(integer) is
 'Prepare a city''s map for the risk sums. It numbers the neighbourhoods (grid squares of 1,500 m), samples each edge every 25 m to record which 50 m cells it crosses, and sets all crime densities to 0.';
-revoke all on function core.sample_edges(integer) from public;

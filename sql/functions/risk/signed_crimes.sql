@@ -21,4 +21,3 @@ $$;
 
 comment on function core.signed_crimes(geometry, bigint[]) is
 'Returns the crimes within the bounding box of p_area (EPSG:4326), each with the sign 1 if it is to be added to the risk sums or -1 if it is to be subtracted. If p_change_ids is given, it returns those rows of core.crime_changes, for an incremental update. If it is null, it returns the input of a full rebuild: all stored crimes, plus rows that cancel out the queued changes. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.signed_crimes(geometry, bigint[]) from public;

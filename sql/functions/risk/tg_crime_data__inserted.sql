@@ -11,4 +11,3 @@ $$;
 
 comment on function core.tg_crime_data__inserted() is
 'Record inserted crimes in core.crime_changes for the next core.refresh_risk().';
-revoke all on function core.tg_crime_data__inserted() from public;

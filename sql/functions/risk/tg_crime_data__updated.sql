@@ -13,4 +13,3 @@ $$;
 
 comment on function core.tg_crime_data__updated() is
 'Record the old and the new version of updated crimes in core.crime_changes for the next core.refresh_risk(). This includes rows that move between partitions.';
-revoke all on function core.tg_crime_data__updated() from public;

@@ -10,4 +10,3 @@ $$;
 
 comment on function core.tg_crime_precision__changed() is
 'Applies a change of core.crime_precision to the crime counts of routes and analyses in the same transaction, so that a stricter rule takes effect at once.';
-revoke all on function core.tg_crime_precision__changed() from public;

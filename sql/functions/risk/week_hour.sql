@@ -7,5 +7,4 @@ $$;
 
 comment on function core.week_hour(timestamptz, text) is
 'Returns the local hour of a time as a number: 1 to 24 on Monday to Friday, and 25 to 48 on Saturday and Sunday, both counted from midnight. The function is not STRICT and sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.week_hour(timestamptz, text) from public;
 grant execute on function core.week_hour(timestamptz, text) to saferoute_api, saferoute_tasks;

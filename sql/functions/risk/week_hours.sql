@@ -7,5 +7,4 @@ $$;
 
 comment on function core.week_hours() is
 'Returns the 48 core.week_hour values, the part of the week each lies in, and the share of the week each lasts (5 or 2 of 168 hours). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.week_hours() from public;
 grant execute on function core.week_hours() to saferoute_api;

@@ -10,5 +10,4 @@ $$;
 
 comment on function core.week_part(integer) is
 'Returns the part of the week for a value of core.week_hour. On weekdays, 1 is day (06:00 to 18:00), 2 is evening (18:00 to 23:00) and 3 is night. At weekends, the same parts are 4 to 6. The input 0, which means an unknown hour, returns 0. The function is not STRICT and sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.week_part(integer) from public;
 grant execute on function core.week_part(integer) to saferoute_api, saferoute_tasks;

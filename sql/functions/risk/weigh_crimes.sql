@@ -29,4 +29,3 @@ $$;
 
 comment on function core.weigh_crimes(integer, bigint[]) is
 'Returns the crimes that affect a city''s streets. Each row has the position in metres of the city''s UTM zone, the core.week_hour (0 if only the day or month is known), the column "crimes" (1 to add the crime or -1 to subtract it), and the weight with the same sign. See core.signed_crimes for p_change_ids.';
-revoke all on function core.weigh_crimes(integer, bigint[]) from public;

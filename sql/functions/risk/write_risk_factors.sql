@@ -52,4 +52,3 @@ $$;
 
 comment on function core.write_risk_factors(integer, float8, float8, bigint) is
 'Writes a city''s core.risk_factors, which turn crime density into risk. Each factor is the product of a scale (p_all_scale or p_street_scale), the hour''s crime rate (core.city_hour_rates) and the neighbourhood''s ratio (core.neighbourhood_part_ratios). The mean risk is estimated from every p_step-th link of known risk.';
-revoke all on function core.write_risk_factors(integer, float8, float8, bigint) from public;

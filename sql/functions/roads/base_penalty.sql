@@ -18,4 +18,3 @@ $$;
 
 comment on function core.base_penalty(core.road_edges) is
 'Returns the penalty that a search adds to an edge''s risk at every hour, for fast roads, for crossings of main roads at crossing=no, and for alleys.';
-revoke all on function core.base_penalty(core.road_edges) from public;

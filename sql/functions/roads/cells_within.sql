@@ -26,4 +26,3 @@ $$;
 
 comment on function core.cells_within(geometry, float8, float8) is
 'Returns the grid cells that lie within p_reach_m of a geometry whose coordinates are in metres. Each result row is one grid row y with its column numbers xs. This is a coarse substitute for st_buffer, and its cost depends only on the area covered.';
-revoke all on function core.cells_within(geometry, float8, float8) from public;

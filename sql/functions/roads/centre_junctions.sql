@@ -48,4 +48,3 @@ $$;
 
 comment on function core.centre_junctions(integer) is
 'Returns the junctions (EPSG:4326) that indicate a city centre, for maps that have no buildings. A junction of named, non-residential streets qualifies if the 600 m square around it has at least six such junctions. Returns null if there are none.';
-revoke all on function core.centre_junctions(integer) from public;

@@ -7,4 +7,3 @@ $$;
 
 comment on function core.crossing_penalty(core.road_edges) is
 'Returns the penalty for an edge''s crossings of main roads without lights or markings, where the risk is 0. core.link_cost raises it with the risk. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.crossing_penalty(core.road_edges) from public;

@@ -15,4 +15,3 @@ $$;
 
 comment on function core.fast_road_penalty(core.road_edges) is
 'Returns the penalty, 0 to 4, for walking along a fast road or a slip road that has no mapped sidewalk. It is 0 for any other way. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.fast_road_penalty(core.road_edges) from public;

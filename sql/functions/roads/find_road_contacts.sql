@@ -119,4 +119,3 @@ $$;
 
 comment on function core.find_road_contacts(integer) is
 'Set road_contacts and crossing_share for the newly stored edges of a city. The temporary table traffic_objects holds the map''s main roads as lines (kind "main road"), and as points its traffic lights ("lights"), marked crossings ("markings") and places tagged crossing=no ("no crossing").';
-revoke all on function core.find_road_contacts(integer) from public;

@@ -59,4 +59,3 @@ $$;
 
 comment on function core.find_sidewalks(integer) is
 'Find the paths that run along a street, and mark them as its sidewalks. Each gets the street''s name in sidewalk_of. It also gets the street''s is_lit, unless the path has a lighting tag of its own.';
-revoke all on function core.find_sidewalks(integer) from public;

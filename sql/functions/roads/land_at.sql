@@ -17,4 +17,3 @@ $$;
 
 comment on function core.land_at(integer, geometry) is
 'Returns the kind of land at a position (EPSG:4326): woods, cemetery, park or industrial. Null for any other land.';
-revoke all on function core.land_at(integer, geometry) from public;

@@ -9,4 +9,3 @@ $$;
 
 comment on function core.metres_per_degree(integer) is
 'Returns the metres in a degree of longitude and of latitude at the centre of a city. Scaling by them is much faster than projecting, and exact enough to tell what is near.';
-revoke all on function core.metres_per_degree(integer) from public;

@@ -18,4 +18,3 @@ $$;
 
 comment on function core.night_penalty(core.road_edges) is
 'Returns the penalty, 0 to 1, that a search adds to an edge''s risk after dark. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.night_penalty(core.road_edges) from public;

@@ -12,4 +12,3 @@ $$;
 
 comment on function core.quiet_penalty(core.road_edges) is
 'Returns the small penalty that a search adds to an edge''s risk after dark, unless the edge is a lit street with shops or bars. It decides between nearly equal walks. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.quiet_penalty(core.road_edges) from public;

@@ -160,4 +160,3 @@ $$;
 
 comment on function core.rate_isolation(integer) is
 'Set isolation and has_shops for the newly stored edges of a city, after core.find_sidewalks. Each edge is sampled every 20 to 50 m. docs/explanations/isolation.md has the rules.';
-revoke all on function core.rate_isolation(integer) from public;

@@ -14,4 +14,3 @@ $$;
 
 comment on function core.streets_near(integer, geometry) is
 'Returns the public streets above ground whose boxes touch p_box (EPSG:4326), including those that are closed to walkers. "city_id + 0" keeps the planner on the spatial indexes. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.streets_near(integer, geometry) from public;

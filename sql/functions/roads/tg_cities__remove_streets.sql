@@ -12,4 +12,3 @@ $$;
 
 comment on function core.tg_cities__remove_streets() is
 'Statement trigger on core.cities: delete the streets and the recent crime counts of deleted cities.';
-revoke all on function core.tg_cities__remove_streets() from public;

@@ -22,4 +22,3 @@ $$;
 
 comment on function core.tg_road_edges__add_to_junctions() is
 'Statement trigger on core.road_edges: add both ends of new edges to core.road_junctions.';
-revoke all on function core.tg_road_edges__add_to_junctions() from public;

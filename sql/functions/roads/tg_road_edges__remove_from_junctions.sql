@@ -28,4 +28,3 @@ $$;
 
 comment on function core.tg_road_edges__remove_from_junctions() is
 'Statement trigger on core.road_edges: remove deleted edges from core.road_junctions, and delete the junctions that have no edge left.';
-revoke all on function core.tg_road_edges__remove_from_junctions() from public;

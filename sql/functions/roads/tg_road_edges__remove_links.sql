@@ -11,4 +11,3 @@ $$;
 
 comment on function core.tg_road_edges__remove_links() is
 'Statement trigger on core.road_edges: delete the links of deleted edges.';
-revoke all on function core.tg_road_edges__remove_links() from public;

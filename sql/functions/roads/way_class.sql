@@ -10,4 +10,3 @@ $$;
 
 comment on function core.way_class(text) is
 'Classify an OSM highway tag as residential, street (any other public street), service or path. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.way_class(text) from public;

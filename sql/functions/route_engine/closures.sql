@@ -12,5 +12,4 @@ $$;
 alter function routing.closures(integer) owner to saferoute_api;
 comment on function routing.closures(integer) is
 'Returns the closures of a city''s ways and gates, with one row per time range in minutes since Monday 00:00. edge_id is 0 for a gate, and vertex_id is 0 for a way.';
-revoke all on function routing.closures(integer) from public;
 grant execute on function routing.closures(integer) to authenticator;

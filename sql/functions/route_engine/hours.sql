@@ -11,5 +11,4 @@ $$;
 alter function routing.hours(integer) owner to saferoute_api;
 comment on function routing.hours(integer) is
 'Returns a city''s rows of core.risk_factors, which turn densities into risk for each hour.';
-revoke all on function routing.hours(integer) from public;
 grant execute on function routing.hours(integer) to authenticator;

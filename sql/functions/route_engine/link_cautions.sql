@@ -12,5 +12,4 @@ $$;
 comment on function routing.link_cautions(integer) is
 'Returns the night penalty and the assumed densities of each row of routing.links, in the same order and form. These columns are not part of routing.links, because route engines of earlier releases depend on its byte layout.';
 alter function routing.link_cautions(integer) owner to saferoute_api;
-revoke all on function routing.link_cautions(integer) from public;
 grant execute on function routing.link_cautions(integer) to authenticator;

@@ -12,5 +12,4 @@ $$;
 comment on function routing.link_crossings(integer) is
 'Returns the crossing penalty of each row of routing.links, in the same order and form. This column is not part of routing.link_penalties, because older route engines depend on its byte layout.';
 alter function routing.link_crossings(integer) owner to saferoute_api;
-revoke all on function routing.link_crossings(integer) from public;
 grant execute on function routing.link_crossings(integer) to authenticator;

@@ -26,5 +26,4 @@ $$;
 comment on function routing.link_page(integer, bigint, integer) is
 'Returns up to p_limit road links of a city that follow the id p_after, as packed big-endian numbers of 8 bytes, or null after the last link. Unknown densities are NaN. Running route engines depend on this layout; those before 1.0 call routing.links and its three companions instead.';
 alter function routing.link_page(integer, bigint, integer) owner to saferoute_api;
-revoke all on function routing.link_page(integer, bigint, integer) from public;
 grant execute on function routing.link_page(integer, bigint, integer) to authenticator;

@@ -12,5 +12,4 @@ $$;
 comment on function routing.link_penalties(integer) is
 'Returns the base penalty and the quiet penalty of each row of routing.links, in the same order and form. These columns are not part of routing.link_cautions, because route engines of earlier releases depend on its byte layout.';
 alter function routing.link_penalties(integer) owner to saferoute_api;
-revoke all on function routing.link_penalties(integer) from public;
 grant execute on function routing.link_penalties(integer) to authenticator;

@@ -27,5 +27,4 @@ $$;
 alter function routing.links(integer) owner to saferoute_api;
 comment on function routing.links(integer) is
 'Returns the road links of a city, sorted by id. Unknown densities are NaN. No value is null and every column has 8 bytes, so that the route engine can read the rows as arrays.';
-revoke all on function routing.links(integer) from public;
 grant execute on function routing.links(integer) to authenticator;

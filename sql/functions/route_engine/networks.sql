@@ -8,5 +8,4 @@ $$;
 alter function routing.networks() owner to saferoute_api;
 comment on function routing.networks() is
 'Returns every city, and the version of its streets and their risk.';
-revoke all on function routing.networks() from public;
 grant execute on function routing.networks() to authenticator;

@@ -9,5 +9,4 @@ $$;
 alter function routing.node_order(integer) owner to saferoute_api;
 comment on function routing.node_order(integer) is
 'Returns the order in which the route engine contracts a city''s junctions (core.node_orders), or null if an earlier release imported the city without storing one.';
-revoke all on function routing.node_order(integer) from public;
 grant execute on function routing.node_order(integer) to authenticator;

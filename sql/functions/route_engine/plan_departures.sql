@@ -30,5 +30,4 @@ $$;
 alter function routing.plan_departures(json) owner to saferoute_api;
 comment on function routing.plan_departures(json) is
 'Builds the route engine''s requests for a call of api.safest_departure, as an array with one request per departure. Returns null, or raises that call''s error, if the engine cannot be used. The caller must then run api.safest_departure itself.';
-revoke all on function routing.plan_departures(json) from public;
 grant execute on function routing.plan_departures(json) to authenticator;

@@ -30,5 +30,4 @@ $$;
 alter function routing.plan_walks(json) owner to saferoute_api;
 comment on function routing.plan_walks(json) is
 'Build the route engine''s request for a call of api.safe_routes with these arguments. Returns null, or raises that call''s error, if the engine cannot be used. The caller must then run api.safe_routes itself.';
-revoke all on function routing.plan_walks(json) from public;
 grant execute on function routing.plan_walks(json) to authenticator, saferoute_tasks;

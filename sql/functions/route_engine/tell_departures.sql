@@ -25,5 +25,4 @@ $$;
 alter function routing.tell_departures(json, json) owner to saferoute_api;
 comment on function routing.tell_departures(json, json) is
 'Build the response of api.safest_departure from the requests of routing.plan_departures and the route engine''s results. Returns null if this server''s network version differs from the engine''s.';
-revoke all on function routing.tell_departures(json, json) from public;
 grant execute on function routing.tell_departures(json, json) to authenticator;

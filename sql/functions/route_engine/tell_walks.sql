@@ -19,5 +19,4 @@ $$;
 alter function routing.tell_walks(json, json, boolean) owner to saferoute_api;
 comment on function routing.tell_walks(json, json, boolean) is
 'Build the response of api.safe_routes, as JSON text, from a request of routing.plan_walks and the route engine''s result. Returns null if this server''s network version differs from the engine''s. See core.tell_walks for p_is_brief.';
-revoke all on function routing.tell_walks(json, json, boolean) from public;
 grant execute on function routing.tell_walks(json, json, boolean) to authenticator, saferoute_tasks;

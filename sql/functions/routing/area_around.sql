@@ -28,5 +28,4 @@ $$;
 
 comment on function core.area_around(geometry) is
 'Returns the polygon that covers these streets (metres of a UTM zone) and about 25 m on both sides. Blocks up to about 90 m wide are filled in.';
-revoke all on function core.area_around(geometry) from public;
 grant execute on function core.area_around(geometry) to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.assumed_risk(core.road_links, float8[], float8[], float8) is
 'Returns the risk of a link for routing, 0 to 1. A link of unknown risk gets the risk of the known links near it, and at least the city''s mean. The factors come from core.risk_terms. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.assumed_risk(core.road_links, float8[], float8[], float8) from public;
 grant execute on function core.assumed_risk(core.road_links, float8[], float8[], float8) to saferoute_api, saferoute_tasks;

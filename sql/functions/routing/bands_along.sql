@@ -19,5 +19,4 @@ $$;
 
 comment on function core.bands_along(geometry, float8) is
 'Returns the east-west strips (bands, see core.band_metres) of core.recent_crimes that lie within p_reach_m of a line or point, given in metres of a UTM zone. Each row has the coordinate bounds within which to search the strip for crimes, and the part of the line that is within p_reach_m of the strip.';
-revoke all on function core.bands_along(geometry, float8) from public;
 grant execute on function core.bands_along(geometry, float8) to saferoute_api;

@@ -7,5 +7,4 @@ $$;
 
 comment on function core.bend(point, point, float8) is
 'Returns the angle from one direction to another: -180 to 180 degrees, right positive. Directions are differences of longitude and latitude; a degree of longitude is p_narrow times as long as one of latitude. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.bend(point, point, float8) from public;
 grant execute on function core.bend(point, point, float8) to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.check_hours(integer) is
 'Validate how many hours ahead api.safest_departure looks. The default is 6. Raises SR018 outside 1 to 12.';
-revoke all on function core.check_hours(integer) from public;
 grant execute on function core.check_hours(integer) to saferoute_api;

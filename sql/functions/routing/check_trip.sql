@@ -22,5 +22,4 @@ $$;
 
 comment on function core.check_trip(geometry[], timestamptz, float8[]) is
 'Validate a trip. Raises SR015 for an invalid time, SR018 for invalid aversions, and SR013 if the straight lines from stop to stop exceed 30 km.';
-revoke all on function core.check_trip(geometry[], timestamptz, float8[]) from public;
 grant execute on function core.check_trip(geometry[], timestamptz, float8[]) to saferoute_api;

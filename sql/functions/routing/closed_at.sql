@@ -33,5 +33,4 @@ $$;
 
 comment on function core.closed_at(integer[], timestamptz, point, point, float8, float8) is
 'Returns the ways and gates (vertices) of these cities that are closed at any time during a walk that starts at p_at, in the first city''s time zone. Closures within p_free_m of the start are ignored, and so is a gate at the start or the destination. The walk''s duration is estimated from the straight line between the two points, or from p_least_m if that is longer. Points are in metres of the UTM zone. An array is null if nothing is closed.';
-revoke all on function core.closed_at(integer[], timestamptz, point, point, float8, float8) from public;
 grant execute on function core.closed_at(integer[], timestamptz, point, point, float8, float8) to saferoute_api, saferoute_tasks;

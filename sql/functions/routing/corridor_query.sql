@@ -40,5 +40,4 @@ $$;
 
 comment on function core.corridor_query(text, point, point, float8) is
 'Build the edge query for pgr_dijkstra, limited to an ellipse around the trip. p_arcs is the query for all arcs. The ellipse contains the points whose distances to p_from_at and p_to_at (metres) add up to at most p_focal_sum_m. All vertices outside it are merged into vertex 0. Each arc''s cost is reduced by the straight-line progress that it makes towards the destination. docs/explanations/routing.md explains why the result is optimal.';
-revoke all on function core.corridor_query(text, point, point, float8) from public;
 grant execute on function core.corridor_query(text, point, point, float8) to saferoute_api;

@@ -61,5 +61,4 @@ $$;
 
 comment on function core.crossings_of_legs(bigint[], float8[], float8[], bigint[], float8[]) is
 'Returns the places at which a walk crosses a main road, in walking order. The first three arguments are those of core.found_walk. p_legs are the indexes of its edges that have road contacts, and p_starts_m the distances along the walk at which they begin.';
-revoke all on function core.crossings_of_legs(bigint[], float8[], float8[], bigint[], float8[]) from public;
 grant execute on function core.crossings_of_legs(bigint[], float8[], float8[], bigint[], float8[]) to saferoute_api;

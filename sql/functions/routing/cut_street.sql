@@ -19,5 +19,4 @@ $$;
 
 comment on function core.cut_street(geometry, integer, float8, float8) is
 'Returns the part of a street (EPSG:4326) between two fractions of its length, in walking direction. If that part has no length, the result is a line of two equal positions.';
-revoke all on function core.cut_street(geometry, integer, float8, float8) from public;
 grant execute on function core.cut_street(geometry, integer, float8, float8) to saferoute_api;

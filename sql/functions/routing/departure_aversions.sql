@@ -6,5 +6,4 @@ $$;
 
 comment on function core.departure_aversions() is
 'Returns the risk aversion with which api.safest_departure compares departure times. It is the aversion of the safest walk. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.departure_aversions() from public;
 grant execute on function core.departure_aversions() to saferoute_api;

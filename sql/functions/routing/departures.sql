@@ -18,5 +18,4 @@ $$;
 
 comment on function core.departures(core.trip, geometry[], integer) is
 'Returns an array of copies of a trip with different departure times: first the requested time, then each of the next p_hours full hours.';
-revoke all on function core.departures(core.trip, geometry[], integer) from public;
 grant execute on function core.departures(core.trip, geometry[], integer) to saferoute_api;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.detour_to_cross(core.found_walk[], core.offered_walk, float8) is
 'Returns the limit on detours that admits the most cautious walk found, if that walk has fewer crossings at crossing=no than p_route. Otherwise it returns p_max_detour.';
-revoke all on function core.detour_to_cross(core.found_walk[], core.offered_walk, float8) from public;
 grant execute on function core.detour_to_cross(core.found_walk[], core.offered_walk, float8) to saferoute_api;

@@ -41,5 +41,4 @@ $$;
 
 comment on function core.end_arcs(bigint, float8, point, bigint, float8, point) is
 'Returns the arcs that connect a route''s start and destination, which may lie in the middle of a road link, to the street graph. They lead from the start (vertex -1) to both ends of its link, and from both ends of the last link to the destination (vertex -2). If start and destination are on the same link, one more arc joins them directly. The points are in metres of the UTM zone.';
-revoke all on function core.end_arcs(bigint, float8, point, bigint, float8, point) from public;
 grant execute on function core.end_arcs(bigint, float8, point, bigint, float8, point) to saferoute_api;

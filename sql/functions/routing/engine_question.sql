@@ -26,5 +26,4 @@ $$;
 
 comment on function core.engine_question(core.trip, float8[], float8) is
 'Build the route engine''s request for the walks that core.find_walks would find: the trip, its time, the network version and the aversions to search.';
-revoke all on function core.engine_question(core.trip, float8[], float8) from public;
 grant execute on function core.engine_question(core.trip, float8[], float8) to saferoute_api;

@@ -23,5 +23,4 @@ $$;
 
 comment on function core.ferry_between(core.cities, integer, integer) is
 'Returns a phrase that names a ferry between two components of a city''s street network, or null if the map has none.';
-revoke all on function core.ferry_between(core.cities, integer, integer) from public;
 grant execute on function core.ferry_between(core.cities, integer, integer) to saferoute_api;

@@ -29,5 +29,4 @@ $$;
 
 comment on function core.find_walk(core.trip, float8, boolean) is
 'Find the least-cost walk for one aversion by running core.find_path from stop to stop. Returns null if there is none.';
-revoke all on function core.find_walk(core.trip, float8, boolean) from public;
 grant execute on function core.find_walk(core.trip, float8, boolean) to saferoute_api;

@@ -33,5 +33,4 @@ $$;
 
 comment on function core.find_walks(core.trip, float8[], float8, core.found_walk) is
 'Find, with pgRouting, the candidate walks from which core.fitting_walks chooses. Returns an empty array if there is no walk. A caller that already has the shortest walk can pass it as p_shortest to save one search. The route engine finds the same walks in a thousandth of the time.';
-revoke all on function core.find_walks(core.trip, float8[], float8, core.found_walk) from public;
 grant execute on function core.find_walks(core.trip, float8[], float8, core.found_walk) to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.first_trip(core.walk_wish) is
 'Run core.plan_trip for the first city (or pair of cities) that core.trip_cities returns. That choice nearly always has the best route.';
-revoke all on function core.first_trip(core.walk_wish) from public;
 grant execute on function core.first_trip(core.walk_wish) to saferoute_api;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.fitting_walks(core.found_walk[], float8[], float8) is
 'Choose the route to offer for each requested risk aversion. Among the routes that are at most 1 + p_max_detour times as long as the shortest, it takes the route with the highest aversion that does not exceed the requested aversion. If p_max_detour is null, length is not limited. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.fitting_walks(core.found_walk[], float8[], float8) from public;
 grant execute on function core.fitting_walks(core.found_walk[], float8[], float8) to saferoute_api;

@@ -14,5 +14,4 @@ end
 $$;
 
 comment on function core.forbidden_crossings(core.road_crossing[]) is 'Returns how many of these crossings are at points tagged crossing=no.';
-revoke all on function core.forbidden_crossings(core.road_crossing[]) from public;
 grant execute on function core.forbidden_crossings(core.road_crossing[]) to saferoute_api;

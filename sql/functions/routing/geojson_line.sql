@@ -36,5 +36,4 @@ $$;
 
 comment on function core.geojson_line(text) is
 'Parse a GeoJSON LineString, or a Feature that holds one, into a line (EPSG:4326). Raises SR016 for other input, SR017 for more than 5,000 positions, and SR010 for an invalid position.';
-revoke all on function core.geojson_line(text) from public;
 grant execute on function core.geojson_line(text) to saferoute_api, saferoute_tasks;

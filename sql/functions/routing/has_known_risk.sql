@@ -6,5 +6,4 @@ $$;
 
 comment on function core.has_known_risk(core.offered_walk) is
 'Returns whether a source of crime data covers any part of a walk. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.has_known_risk(core.offered_walk) from public;
 grant execute on function core.has_known_risk(core.offered_walk) to saferoute_api;

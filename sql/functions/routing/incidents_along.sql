@@ -39,5 +39,4 @@ $$;
 
 comment on function core.incidents_along(integer, geometry) is
 'Count the crimes of core.recent_crimes within 75 m of a line or point (EPSG:4326) by offence class, largest count first. People''s reports are counted as `reported by people`.';
-revoke all on function core.incidents_along(integer, geometry) from public;
 grant execute on function core.incidents_along(integer, geometry) to saferoute_api;

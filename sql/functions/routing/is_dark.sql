@@ -21,5 +21,4 @@ $$;
 
 comment on function core.is_dark(geometry, timestamptz, float8) is
 'Returns whether the sun is down at a position (EPSG:4326) at any time of a walk of p_walk_m metres that starts at p_at.';
-revoke all on function core.is_dark(geometry, timestamptz, float8) from public;
 grant execute on function core.is_dark(geometry, timestamptz, float8) to saferoute_api, saferoute_tasks;

@@ -10,5 +10,4 @@ $$;
 
 comment on function core.is_dark_trip(geometry[], timestamptz) is
 'Returns whether a walk through these stops (EPSG:4326) is expected to be partly after dark, before its length is known.';
-revoke all on function core.is_dark_trip(geometry[], timestamptz) from public;
 grant execute on function core.is_dark_trip(geometry[], timestamptz) to saferoute_api;

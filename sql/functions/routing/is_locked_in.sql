@@ -24,5 +24,4 @@ $$;
 
 comment on function core.is_locked_in(text, point, point, boolean) is
 'Returns whether the walker is locked in at the start, for example in a closed park. Call it when the arcs (core.path_arcs) contain no route to the destination. The walker counts as locked in if fewer vertices can be reached from the start than from the destination, and the start either is on a closed way or reaches no street with cars.';
-revoke all on function core.is_locked_in(text, point, point, boolean) from public;
 grant execute on function core.is_locked_in(text, point, point, boolean) to saferoute_api;

@@ -71,5 +71,4 @@ $$;
 
 comment on function core.isolated_stretches(core.isolated_leg[], float8, boolean) is
 'Returns the stretches of a route that are isolated for more than 100 m, as a JSON array. It also returns a summary that names the longest, as a sentence without its subject, such as "is isolated for 780 m on Valley Trail (woods)". The summary is null if there is no such stretch or, by day, none of more than 1,000 m. p_total_m is the route''s total of isolated metres, which lets the function return early for most routes.';
-revoke all on function core.isolated_stretches(core.isolated_leg[], float8, boolean) from public;
 grant execute on function core.isolated_stretches(core.isolated_leg[], float8, boolean) to saferoute_api, saferoute_tasks;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.joined_arcs(text, text, bigint[], bigint[], point[]) is
 'Build one query for the arcs (core.path_arcs) of both the start city and the destination city of a walk. It adds arcs of zero length, with ids from -101 downwards, that join the two maps at the junctions that they share (core.shared_corners).';
-revoke all on function core.joined_arcs(text, text, bigint[], bigint[], point[]) from public;
 grant execute on function core.joined_arcs(text, text, bigint[], bigint[], point[]) to saferoute_api;

@@ -30,5 +30,4 @@ $$;
 
 comment on function core.least_walk(text, point, point, float8) is
 'Find the least-cost walk over these arcs (core.path_arcs) from vertex -1 at p_from_at to vertex -2 at p_to_at (metres of the UTM zone). Returns its arcs, vertices and cost, or nulls if there is none. The search covers an ellipse that grows until the result is optimal, and p_aversion only sets its initial size. docs/explanations/routing.md proves that the result is optimal.';
-revoke all on function core.least_walk(text, point, point, float8) from public;
 grant execute on function core.least_walk(text, point, point, float8) to saferoute_api;

@@ -79,5 +79,4 @@ $$;
 
 comment on function core.line_safety(core.cities, geometry, timestamptz) is
 'Builds the response of api.route_safety for a line (EPSG:4326) in a city.';
-revoke all on function core.line_safety(core.cities, geometry, timestamptz) from public;
 grant execute on function core.line_safety(core.cities, geometry, timestamptz) to saferoute_api, saferoute_tasks;

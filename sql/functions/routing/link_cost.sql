@@ -11,5 +11,4 @@ $$;
 
 comment on function core.link_cost(core.road_links, float8, float8, boolean) is
 'Returns the cost of walking a whole link whose core.assumed_risk is p_risk. The route engine has a copy of this formula, and a test compares the two. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.link_cost(core.road_links, float8, float8, boolean) from public;
 grant execute on function core.link_cost(core.road_links, float8, float8, boolean) to saferoute_api;

@@ -13,5 +13,4 @@ $$;
 
 comment on function core.link_point(bigint, float8) is
 'Returns the point at this fraction of an edge''s length from its source vertex. The coordinates are in metres of the city''s UTM zone.';
-revoke all on function core.link_point(bigint, float8) from public;
 grant execute on function core.link_point(bigint, float8) to saferoute_api;

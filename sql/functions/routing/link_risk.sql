@@ -17,5 +17,4 @@ $$;
 
 comment on function core.link_risk(float8, float8, smallint, float8[], float8[], float8) is
 'Returns the risk of a road link from 0 to 1, where 1 is the 95th percentile of its city. The risk is the link''s crime densities multiplied by the factors of core.risk_terms, or the city''s mean risk if the densities are unknown. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.link_risk(float8, float8, smallint, float8[], float8[], float8) from public;
 grant execute on function core.link_risk(float8, float8, smallint, float8[], float8[], float8) to saferoute_api, saferoute_tasks;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.most_cautious_walk(core.found_walk[]) is
 'Returns the walk that was found for the highest risk aversion, even if it exceeds the detour limit.';
-revoke all on function core.most_cautious_walk(core.found_walk[]) from public;
 grant execute on function core.most_cautious_walk(core.found_walk[]) to saferoute_api;

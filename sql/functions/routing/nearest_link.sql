@@ -12,5 +12,4 @@ $$;
 
 comment on function core.nearest_link(integer, integer, geometry, float8) is
 'Returns the road link nearest to a point in the city''s UTM zone, of those whose boxes lie within p_reach_m of it on both axes. "city_id + 0" keeps the planner on the spatial index. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.nearest_link(integer, integer, geometry, float8) from public;
 grant execute on function core.nearest_link(integer, integer, geometry, float8) to saferoute_api, saferoute_tasks;

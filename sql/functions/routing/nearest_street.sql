@@ -70,6 +70,5 @@ $$;
 
 comment on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean) is
 'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges in p_closed count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away.';
-revoke all on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean) from public;
 grant execute on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean)
 to saferoute_api, saferoute_live, saferoute_tasks;

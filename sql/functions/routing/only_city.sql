@@ -13,5 +13,4 @@ $$;
 
 comment on function core.only_city(geometry) is
 'Returns the city whose map contains a line (EPSG:4326) if no other map is near, and otherwise null. This shortcut spares most trips the choice between maps.';
-revoke all on function core.only_city(geometry) from public;
 grant execute on function core.only_city(geometry) to saferoute_api;

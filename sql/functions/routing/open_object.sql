@@ -6,5 +6,4 @@ $$;
 
 comment on function core.open_object(json) is
 'Returns the text of a JSON object without its closing brace, so that members can be appended without parsing them. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.open_object(json) from public;
 grant execute on function core.open_object(json) to saferoute_api;

@@ -25,5 +25,4 @@ $$;
 
 comment on function core.parts_meet(core.cities, geometry, integer, integer, float8) is
 'Returns whether two components of a street network come within p_gap_m metres of each other, somewhere within 300 m of a position (EPSG:4326).';
-revoke all on function core.parts_meet(core.cities, geometry, integer, integer, float8) from public;
 grant execute on function core.parts_meet(core.cities, geometry, integer, integer, float8) to saferoute_api;

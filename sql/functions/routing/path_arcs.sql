@@ -40,9 +40,6 @@ comment on function core.path_arcs(
     integer, bigint, float8, point, bigint, float8, point, timestamptz, float8, boolean
 ) is
 'Build the query for all arcs of a city''s street graph with their core.link_cost, including the arcs that connect the walk''s start and destination (core.end_arcs). The query contains the placeholder $bounds, which core.corridor_query replaces with the bounding box of its search area.';
-revoke all on function core.path_arcs(
-    integer, bigint, float8, point, bigint, float8, point, timestamptz, float8, boolean
-) from public;
 grant execute on function core.path_arcs(
     integer, bigint, float8, point, bigint, float8, point, timestamptz, float8, boolean
 ) to saferoute_api;

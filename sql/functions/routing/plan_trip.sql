@@ -62,5 +62,4 @@ $$;
 
 comment on function core.plan_trip(core.cities, core.cities, geometry[], timestamptz, text[]) is
 'Snap a trip''s stops (EPSG:4326, at least two) to the streets, using core.trip_ends for the start and the destination. p_avoid holds street names. Raises SR011 if a stop is over 300 m from any street, and SR170 for an unknown street name.';
-revoke all on function core.plan_trip(core.cities, core.cities, geometry[], timestamptz, text[]) from public;
 grant execute on function core.plan_trip(core.cities, core.cities, geometry[], timestamptz, text[]) to saferoute_api;

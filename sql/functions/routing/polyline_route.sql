@@ -26,5 +26,4 @@ $$;
 
 comment on function core.polyline_route(text) is
 'Decode a polyline into a line (EPSG:4326), detecting its precision. Precision 5 is used if the line then begins in an imported city, and otherwise precision 6. The coordinates differ tenfold between the two, so the wrong precision puts the line far from the city.';
-revoke all on function core.polyline_route(text) from public;
 grant execute on function core.polyline_route(text) to saferoute_api, saferoute_tasks;

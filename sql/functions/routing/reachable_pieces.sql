@@ -71,5 +71,4 @@ $$;
 
 comment on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean) is
 'Returns the pieces of streets that can be reached over core.safe_links within p_minutes from a point on a link. starts_m is the walking distance to the nearer end of each piece.';
-revoke all on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean) from public;
 grant execute on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean) to saferoute_api;

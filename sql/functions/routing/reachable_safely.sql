@@ -76,5 +76,4 @@ $$;
 
 comment on function core.reachable_safely(geometry, float8, timestamptz) is
 'Builds the response of api.reachable_safely for a position (EPSG:4326).';
-revoke all on function core.reachable_safely(geometry, float8, timestamptz) from public;
 grant execute on function core.reachable_safely(geometry, float8, timestamptz) to saferoute_api;

@@ -22,5 +22,4 @@ $$;
 
 comment on function core.read_route(text) is
 'Parses a route given as GeoJSON or as an encoded polyline into a line (EPSG:4326). Raises an error if it has no length, more than 5,000 positions or more than 100 km.';
-revoke all on function core.read_route(text) from public;
 grant execute on function core.read_route(text) to saferoute_api, saferoute_tasks;

@@ -26,5 +26,4 @@ $$;
 
 comment on function core.read_via(json) is
 'Parse [[lon, lat], ...] into at most 8 points (EPSG:4326). Null gives an empty array. Raises SR171 for any other input.';
-revoke all on function core.read_via(json) from public;
 grant execute on function core.read_via(json) to saferoute_api;

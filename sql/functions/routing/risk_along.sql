@@ -70,5 +70,4 @@ $$;
 
 comment on function core.risk_along(core.cities, geometry, timestamptz) is
 'Returns the risk at p_at along any line (EPSG:4326), in pieces of 100 m (the last one is shorter). Each piece is sampled four times. A sample takes the risk (core.assumed_risk) and the isolation of the nearest road link within about 30 m. If there is no such link, it takes the city''s mean risk, and counts as isolated if it lies within the map.';
-revoke all on function core.risk_along(core.cities, geometry, timestamptz) from public;
 grant execute on function core.risk_along(core.cities, geometry, timestamptz) to saferoute_api, saferoute_tasks;

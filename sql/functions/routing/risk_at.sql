@@ -37,5 +37,4 @@ $$;
 
 comment on function core.risk_at(geometry, timestamptz) is
 'Returns the risk (0 to 1) of the street nearest to a position (EPSG:4326) at a time. If no source covers the street, risk is null and is_known is false. Raises SR011 if no street is within 300 m.';
-revoke all on function core.risk_at(geometry, timestamptz) from public;
 grant execute on function core.risk_at(geometry, timestamptz) to saferoute_api, saferoute_tasks;

@@ -45,5 +45,4 @@ $$;
 
 comment on function core.risky_stretches(core.offered_walk[]) is
 'Returns, for each route, a JSON array of its risky stretches with their incident counts by offence class. A stretch is a run of consecutive risky road links within one city.';
-revoke all on function core.risky_stretches(core.offered_walk[]) from public;
 grant execute on function core.risky_stretches(core.offered_walk[]) to saferoute_api;

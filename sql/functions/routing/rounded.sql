@@ -6,5 +6,4 @@ $$;
 
 comment on function core.rounded(float8, numeric) is
 'Rounds p_value to the nearest multiple of a constant such as 0.1, with halves rounded up. This is faster than round(p_value::numeric, 1), whose cast converts the value to text and parses it again. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.rounded(float8, numeric) from public;
 grant execute on function core.rounded(float8, numeric) to saferoute_api, saferoute_tasks;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.route_city(geometry) is
 'Returns the imported city whose streets and crimes are used to rate a line (EPSG:4326). Raises SR014 if the line begins outside every city.';
-revoke all on function core.route_city(geometry) from public;
 grant execute on function core.route_city(geometry) to saferoute_api, saferoute_tasks;

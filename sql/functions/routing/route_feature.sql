@@ -46,5 +46,4 @@ $$;
 
 comment on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text, text, boolean) is
 'Returns the GeoJSON feature of a route as JSON text, with coordinates to 6 decimals (0.1 m). length_diff_m and exposure_diff are relative to p_shortest, and null if that is null. p_guidance comes from core.osrm_route, or is null. A brief feature has no geometry and no steps.';
-revoke all on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text, text, boolean) from public;
 grant execute on function core.route_feature(core.offered_walk, core.offered_walk, json, json, text, text, boolean) to saferoute_api;

@@ -67,5 +67,4 @@ $$;
 
 comment on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) is
 'Returns the GeoJSON features of the routes as JSON text, separated by commas, and their warnings. With p_guidance (core.guidance_options), it returns only as many routes as were requested, the profile''s route first, each with its guidance, and OSRM''s waypoints. See core.tell_walks for p_is_brief.';
-revoke all on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) from public;
 grant execute on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) to saferoute_api;

@@ -20,5 +20,4 @@ $$;
 
 comment on function core.route_label(core.offered_walk) is
 'Returns the label of a walk, from its risk aversion: "shortest" (0), "balanced" (below 12) or "safest" (12 and more). "cautious" replaces "safest" if crime data covers less than 80 % of the walk. If crime data covers none of it, every aversion above 0 gives "cautious". A walk that is best for several aversions gets several labels.';
-revoke all on function core.route_label(core.offered_walk) from public;
 grant execute on function core.route_label(core.offered_walk) to saferoute_api;

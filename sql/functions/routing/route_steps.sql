@@ -45,5 +45,4 @@ end
 $$;
 
 comment on function core.route_steps(core.offered_walk) is 'Returns the steps of a route: {instruction, street, metres, risk, isolated_m, fast_road_m, unmarked_crossings} for each turn.';
-revoke all on function core.route_steps(core.offered_walk) from public;
 grant execute on function core.route_steps(core.offered_walk) to saferoute_api;

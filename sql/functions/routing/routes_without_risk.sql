@@ -38,6 +38,5 @@ $$;
 
 comment on function core.routes_without_risk(core.cities, core.trip, core.found_walk[], core.offered_walk[], float8[], float8, boolean) is
 'Returns the walks to offer if crime data covers none of p_routes, the result of core.routes_of for the other arguments. These are the shortest walk and, after dark or if that walk meets traffic, also the walk for the highest aversion.';
-revoke all on function core.routes_without_risk(core.cities, core.trip, core.found_walk[], core.offered_walk[], float8[], float8, boolean) from public;
 grant execute on function core.routes_without_risk(core.cities, core.trip, core.found_walk[], core.offered_walk[], float8[], float8, boolean)
 to saferoute_api;

@@ -23,5 +23,4 @@ $$;
 
 comment on function core.safe_links(integer, box, timestamptz, float8, boolean) is
 'Returns the links of a city within p_bounds (metres of its UTM zone) that are safe to walk. Such a link stays open for p_minutes from p_at, has an unknown risk or one below 0.5, is not isolated if it is dark, and has no full penalty for traffic.';
-revoke all on function core.safe_links(integer, box, timestamptz, float8, boolean) from public;
 grant execute on function core.safe_links(integer, box, timestamptz, float8, boolean) to saferoute_api;

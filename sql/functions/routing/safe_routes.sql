@@ -33,5 +33,4 @@ $$;
 
 comment on function core.safe_routes(core.walk_wish, json) is
 'Returns the response of api.safe_routes as a GeoJSON FeatureCollection. It tries the maps that core.trip_cities returns, in order, and uses the first one on which a walk exists.';
-revoke all on function core.safe_routes(core.walk_wish, json) from public;
 grant execute on function core.safe_routes(core.walk_wish, json) to saferoute_api;

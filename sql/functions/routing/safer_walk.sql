@@ -33,5 +33,4 @@ $$;
 
 comment on function core.safer_walk(core.trip, core.found_walk[], core.offered_walk[]) is
 'Returns the field much_safer_walk of an api.safe_routes response, or null. The field describes the most risk-averse walk found, and is set only if three conditions hold: that walk exceeds the detour limit, it has at most half the exposure of every offered walk, and it is no more isolated than the shortest walk. The field includes the aversion with which to request the walk.';
-revoke all on function core.safer_walk(core.trip, core.found_walk[], core.offered_walk[]) from public;
 grant execute on function core.safer_walk(core.trip, core.found_walk[], core.offered_walk[]) to saferoute_api;

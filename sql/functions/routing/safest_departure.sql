@@ -30,5 +30,4 @@ $$;
 
 comment on function core.safest_departure(core.walk_wish, integer) is
 'Returns the response of api.safest_departure: the requested walk at its departure time and at each of the next hours. Raises SR012 if there is no walk at any of these times.';
-revoke all on function core.safest_departure(core.walk_wish, integer) from public;
 grant execute on function core.safest_departure(core.walk_wish, integer) to saferoute_api;

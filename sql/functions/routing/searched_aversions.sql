@@ -17,5 +17,4 @@ $$;
 
 comment on function core.searched_aversions(float8[], float8) is
 'Returns the aversions to search, in descending order: the requested ones and, if there is a detour limit, lower ones to fall back on.';
-revoke all on function core.searched_aversions(float8[], float8) from public;
 grant execute on function core.searched_aversions(float8[], float8) to saferoute_api;

@@ -28,5 +28,4 @@ $$;
 
 comment on function core.shared_corners(integer, integer) is
 'Returns the junctions that two cities'' maps have in common, where a walk may cross from one map to the other. They are vertices at the same position in both maps, which must be in the same UTM zone. Returns null if there are none.';
-revoke all on function core.shared_corners(integer, integer) from public;
 grant execute on function core.shared_corners(integer, integer) to saferoute_api;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.snap_position(core.cities, geometry) is
 'Returns the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Raises SR011 if no street is within 300 m.';
-revoke all on function core.snap_position(core.cities, geometry) from public;
 grant execute on function core.snap_position(core.cities, geometry) to saferoute_api, saferoute_tasks;

@@ -14,5 +14,4 @@ $$;
 
 comment on function core.step_instruction(float8, float8, text) is
 'Returns the instruction at the start of a step. p_heading is in degrees from north, may be negative, and is null for a walk of zero length. p_turn is in degrees with right positive, and is null for the first step. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.step_instruction(float8, float8, text) from public;
 grant execute on function core.step_instruction(float8, float8, text) to saferoute_api;

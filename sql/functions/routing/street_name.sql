@@ -14,5 +14,4 @@ $$;
 
 comment on function core.street_name(text, text) is
 'Returns a street''s name for instructions or, if it has none, a description from its OSM highway tag. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.street_name(text, text) from public;
 grant execute on function core.street_name(text, text) to saferoute_api, saferoute_tasks;

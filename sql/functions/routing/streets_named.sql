@@ -24,5 +24,4 @@ $$;
 
 comment on function core.streets_named(integer[], text[]) is
 'Returns the edges of all streets with these names, including their sidewalks. Names match those in a walk''s steps, ignoring case and surrounding spaces. Raises SR170 for an unknown name. The special name "unlit streets" selects the ways that are tagged as not lit, and raises no error if there are none.';
-revoke all on function core.streets_named(integer[], text[]) from public;
 grant execute on function core.streets_named(integer[], text[]) to saferoute_api;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.sun_altitude(float8, float8, timestamptz) is
 'Returns the height of the centre of the sun above the horizon in degrees, without refraction, by the usual low-precision formula for its position. Sunset is right to about a minute.';
-revoke all on function core.sun_altitude(float8, float8, timestamptz) from public;
 grant execute on function core.sun_altitude(float8, float8, timestamptz) to saferoute_api, saferoute_tasks;

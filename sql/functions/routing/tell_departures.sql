@@ -56,5 +56,4 @@ $$;
 
 comment on function core.tell_departures(core.trip[], core.found_walk[]) is
 'Build the response of api.safest_departure from a trip at several times and the walk found for each (null if there is none). The best departure has the least exposure plus night penalty, and the earlier one wins a tie. Waiting until a time between midnight and sunrise is never advised.';
-revoke all on function core.tell_departures(core.trip[], core.found_walk[]) from public;
 grant execute on function core.tell_departures(core.trip[], core.found_walk[]) to saferoute_api;

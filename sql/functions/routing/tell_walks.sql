@@ -89,5 +89,4 @@ $$;
 
 comment on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) is
 'Build the response of api.safe_routes, a GeoJSON FeatureCollection as JSON text, from a trip and the walks found for it. p_guidance comes from core.guidance_options. A brief response is for /route/v1, which shows neither the geometry, steps and risky stretches of a feature nor its differences from the shortest walk, so these are not computed.';
-revoke all on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) from public;
 grant execute on function core.tell_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) to saferoute_api;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.traffic_notice(core.found_walk[], core.offered_walk) is
 'Returns the notice for a map without tags for speed or sidewalks, or null if p_route follows primary and secondary roads for at most 200 m. Trunk roads count as fast without such tags.';
-revoke all on function core.traffic_notice(core.found_walk[], core.offered_walk) from public;
 grant execute on function core.traffic_notice(core.found_walk[], core.offered_walk) to saferoute_api;

@@ -41,5 +41,4 @@ $$;
 
 comment on function core.trip_cities(geometry, geometry) is
 'Returns the cities whose maps should be searched for a walk, best first. Each city of core.cities_at that contains both the start and the destination (EPSG:4326) comes first. If the two lie in different cities, that pair of cities follows. A choice is left out if its distances from the two positions to the nearest street add up to over 30 m more than those of the choice with the nearest streets. Raises SR014 if either position is outside every city.';
-revoke all on function core.trip_cities(geometry, geometry) from public;
 grant execute on function core.trip_cities(geometry, geometry) to saferoute_api;

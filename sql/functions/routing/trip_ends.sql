@@ -67,5 +67,4 @@ $$;
 
 comment on function core.trip_ends(core.cities, core.cities, geometry, geometry, bigint[]) is
 'Snap a route''s start and destination to the streets. Within one city, both are snapped to the same connected component of the street network. It is the component with the smallest combined distance to both positions, where the largest component counts as 30 m nearer. Across two cities, each position is snapped to its city''s largest component. A street in p_closed counts as 30 m farther away. Raises SR011 if no street is within 300 m, and SR012 if the walker would have to cross a gap of more than 30 m between components.';
-revoke all on function core.trip_ends(core.cities, core.cities, geometry, geometry, bigint[]) from public;
 grant execute on function core.trip_ends(core.cities, core.cities, geometry, geometry, bigint[]) to saferoute_api;

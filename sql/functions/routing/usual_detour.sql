@@ -7,5 +7,4 @@ $$;
 
 comment on function core.usual_detour() is
 'Returns the default limit on detours, as a share of the shortest walk. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.usual_detour() from public;
 grant execute on function core.usual_detour() to saferoute_api;

@@ -21,5 +21,4 @@ $$;
 
 comment on function core.walk_crossings(bigint[], float8[], float8[]) is
 'Returns the places at which a walk crosses a main road, in walking order. The arguments are those of core.found_walk.';
-revoke all on function core.walk_crossings(bigint[], float8[], float8[]) from public;
 grant execute on function core.walk_crossings(bigint[], float8[], float8[]) to saferoute_api;

@@ -31,5 +31,4 @@ $$;
 
 comment on function core.walk_exposure(core.found_walk, timestamptz) is
 'Returns a walk''s totals at a time: metres weighted by risk, metres covered by a source, isolated metres, and metres weighted by the night penalty.';
-revoke all on function core.walk_exposure(core.found_walk, timestamptz) from public;
 grant execute on function core.walk_exposure(core.found_walk, timestamptz) to saferoute_api;

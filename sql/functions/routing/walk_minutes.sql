@@ -21,5 +21,4 @@ $$;
 
 comment on function core.walk_minutes(integer, timestamptz, float8) is
 'Returns when a walk takes place in local time, in the form that core.road_closures uses: the month, and a range of minutes since Monday 00:00. The walk starts at p_at, and p_straight_m is its straight-line length.';
-revoke all on function core.walk_minutes(integer, timestamptz, float8) from public;
 grant execute on function core.walk_minutes(integer, timestamptz, float8) to saferoute_api, saferoute_tasks;

@@ -25,5 +25,4 @@ $$;
 
 comment on function core.walk_warning(core.offered_walk, text) is
 'Returns a sentence about the forbidden crossings, fast roads and isolation of a walk, or null if there is nothing to warn of. p_isolation is the summary from core.isolated_stretches.';
-revoke all on function core.walk_warning(core.offered_walk, text) from public;
 grant execute on function core.walk_warning(core.offered_walk, text) to saferoute_api;

@@ -6,5 +6,4 @@ $$;
 
 comment on function core.walking_speed() is
 'Returns the walking speed for all durations, in metres per second: 4.8 km/h, an unhurried adult. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.walking_speed() from public;
 grant execute on function core.walking_speed() to saferoute_api, saferoute_tasks;

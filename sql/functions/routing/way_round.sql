@@ -14,5 +14,4 @@ $$;
 
 comment on function core.way_round(core.trip, core.found_walk[], core.offered_walk) is
 'Returns a sentence that suggests allowing a longer detour, if the detour limit excluded a walk with at most half the isolated metres of p_route. Returns null if there is no such walk.';
-revoke all on function core.way_round(core.trip, core.found_walk[], core.offered_walk) from public;
 grant execute on function core.way_round(core.trip, core.found_walk[], core.offered_walk) to saferoute_api;

@@ -23,5 +23,4 @@ $$;
 
 comment on function core.why_no_walk(core.trip) is
 'Returns a sentence that explains to the user why a trip has no walk, or null if the map simply does not connect its stops.';
-revoke all on function core.why_no_walk(core.trip) from public;
 grant execute on function core.why_no_walk(core.trip) to saferoute_api;

@@ -28,5 +28,4 @@ $$;
 
 comment on function core.wished_walk(geometry, geometry, json, timestamptz, float8[], float8, text[]) is
 'Validate the arguments of api.safe_routes and replace nulls with the defaults. Raises the errors of core.check_trip, SR171 for an invalid via, and SR018 for other invalid arguments.';
-revoke all on function core.wished_walk(geometry, geometry, json, timestamptz, float8[], float8, text[]) from public;
 grant execute on function core.wished_walk(geometry, geometry, json, timestamptz, float8[], float8, text[]) to saferoute_api;

@@ -9,5 +9,4 @@ $$;
 
 comment on function core.my_places(uuid) is
 'Returns a user''s saved places, oldest first.';
-revoke all on function core.my_places(uuid) from public;
 grant execute on function core.my_places(uuid) to saferoute_api;

@@ -8,5 +8,4 @@ $$;
 
 comment on function core.remove_place(uuid, uuid) is
 'Deletes a saved place and the stored responses about it. Does nothing if the user has none with this id.';
-revoke all on function core.remove_place(uuid, uuid) from public;
 grant execute on function core.remove_place(uuid, uuid) to saferoute_api;

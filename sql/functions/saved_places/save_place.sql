@@ -24,5 +24,4 @@ $$;
 
 comment on function core.save_place(uuid, uuid, text, geometry) is
 'Saves a place, or updates the one with this id. Raises SR097 if the user already has 50 others.';
-revoke all on function core.save_place(uuid, uuid, text, geometry) from public;
 grant execute on function core.save_place(uuid, uuid, text, geometry) to saferoute_api;

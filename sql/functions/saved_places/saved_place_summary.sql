@@ -13,5 +13,4 @@ $$;
 
 comment on function core.saved_place_summary(core.saved_places) is
 'Returns a saved place as its owner sees it.';
-revoke all on function core.saved_place_summary(core.saved_places) from public;
 grant execute on function core.saved_place_summary(core.saved_places) to saferoute_api;

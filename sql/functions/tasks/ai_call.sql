@@ -8,5 +8,4 @@ $$;
 comment on function tasks.ai_call(uuid) is
 'Returns the data that a worker needs to record the final cost of a model call: provider, model, state, asked_at, and the reserved cost in US dollars.';
 alter function tasks.ai_call(uuid) owner to saferoute_tasks;
-revoke all on function tasks.ai_call(uuid) from public;
 grant execute on function tasks.ai_call(uuid) to worker;

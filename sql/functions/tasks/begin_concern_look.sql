@@ -8,5 +8,4 @@ $$;
 comment on function tasks.begin_concern_look() is
 'Claims the next look for concerns to e-mail to the operator. Returns {is_check_due}, or null if no look is due.';
 alter function tasks.begin_concern_look() owner to saferoute_tasks;
-revoke all on function tasks.begin_concern_look() from public;
 grant execute on function tasks.begin_concern_look() to worker;

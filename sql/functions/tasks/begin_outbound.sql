@@ -11,5 +11,4 @@ $$;
 comment on function tasks.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) is
 'Asks the circuit breaker and the rate limiter whether an external service may be called. If so, returns call_id, wait_s and is_noted. Otherwise returns retry_after_s and the field "refused" (down, limit or busy). core.begin_outbound explains the arguments and these fields.';
 alter function tasks.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) owner to saferoute_tasks;
-revoke all on function tasks.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) from public;
 grant execute on function tasks.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) to worker, authenticator;

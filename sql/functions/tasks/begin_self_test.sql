@@ -8,5 +8,4 @@ $$;
 comment on function tasks.begin_self_test() is
 'Starts a self-test of the alarm. Returns the account and the id of the SOS to send, or null if no test is due.';
 alter function tasks.begin_self_test() owner to saferoute_tasks;
-revoke all on function tasks.begin_self_test() from public;
 grant execute on function tasks.begin_self_test() to worker;

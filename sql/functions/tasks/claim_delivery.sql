@@ -8,5 +8,4 @@ $$;
 comment on function tasks.claim_delivery(uuid, interval) is
 'Claims a delivery (a message about an alert) that is due to be sent, with a lease of p_lease. Returns the message to send, or null if there is nothing to do.';
 alter function tasks.claim_delivery(uuid, interval) owner to saferoute_tasks;
-revoke all on function tasks.claim_delivery(uuid, interval) from public;
 grant execute on function tasks.claim_delivery(uuid, interval) to worker;

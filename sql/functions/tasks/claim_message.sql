@@ -8,5 +8,4 @@ $$;
 comment on function tasks.claim_message(uuid, interval) is
 'Claims a queued message that is due to be sent, with a lease of p_lease. Returns the message to send, or null if there is nothing to do.';
 alter function tasks.claim_message(uuid, interval) owner to saferoute_tasks;
-revoke all on function tasks.claim_message(uuid, interval) from public;
 grant execute on function tasks.claim_message(uuid, interval) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.claim_reply_look(text) is
 'Claims the next poll of a provider''s list of inbound SMS. Returns the period to read as {since, until}, or null if no poll is due.';
 alter function tasks.claim_reply_look(text) owner to saferoute_tasks;
-revoke all on function tasks.claim_reply_look(text) from public;
 grant execute on function tasks.claim_reply_look(text) to worker;

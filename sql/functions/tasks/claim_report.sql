@@ -8,5 +8,4 @@ $$;
 comment on function tasks.claim_report(uuid, interval) is
 'Claims a report for p_lease. Returns report_id, user_id, kind, parameters, claim_id and asked_at, or null if there is nothing to do.';
 alter function tasks.claim_report(uuid, interval) owner to saferoute_tasks;
-revoke all on function tasks.claim_report(uuid, interval) from public;
 grant execute on function tasks.claim_report(uuid, interval) to worker;

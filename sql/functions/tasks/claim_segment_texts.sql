@@ -10,5 +10,4 @@ $$;
 comment on function tasks.claim_segment_texts(text, interval, integer) is
 'Claims up to p_most queued route analysis texts, which a language model will write in one call. If no texts are ready, returns wait_s instead: the seconds until the worker should try again, or null if that is 30 s or more.';
 alter function tasks.claim_segment_texts(text, interval, integer) owner to saferoute_tasks;
-revoke all on function tasks.claim_segment_texts(text, interval, integer) from public;
 grant execute on function tasks.claim_segment_texts(text, interval, integer) to worker;

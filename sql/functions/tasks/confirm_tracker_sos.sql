@@ -8,5 +8,4 @@ $$;
 comment on function tasks.confirm_tracker_sos(bytea, json) is
 'Notifies the walker that the SOS from their tracker app has arrived. Call it in a separate transaction from the SOS, so that queuing this message can never delay the alert.';
 alter function tasks.confirm_tracker_sos(bytea, json) owner to saferoute_tasks;
-revoke all on function tasks.confirm_tracker_sos(bytea, json) from public;
 grant execute on function tasks.confirm_tracker_sos(bytea, json) to authenticator;

@@ -11,5 +11,4 @@ $$;
 comment on function tasks.end_outbound(text, text, uuid, text, text, interval, interval) is
 'Records the outcome of a call to an external service: answered, limited, failed or unused.';
 alter function tasks.end_outbound(text, text, uuid, text, text, interval, interval) owner to saferoute_tasks;
-revoke all on function tasks.end_outbound(text, text, uuid, text, text, interval, interval) from public;
 grant execute on function tasks.end_outbound(text, text, uuid, text, text, interval, interval) to worker, authenticator;

@@ -34,6 +34,5 @@ $$;
 
 comment on function core.enqueue_task(text, text, jsonb, interval) is
 'Queues a Celery task in the queue alarm, default or bulk. A worker runs p_task with p_arguments (a JSON array) after this transaction has committed and p_delay has passed. The broker may lose the task, so work that must happen also needs a table row from which a periodic task can queue it again.';
-revoke all on function core.enqueue_task(text, text, jsonb, interval) from public;
 grant execute on function core.enqueue_task(text, text, jsonb, interval)
 to saferoute_api, saferoute_auth, saferoute_tasks;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.escalate() is
 'Sends the escalation messages that are due for up to 100 alerts, and returns the number of alerts processed. If more alerts may be due, it queues another task.';
 alter function tasks.escalate() owner to saferoute_tasks;
-revoke all on function tasks.escalate() from public;
 grant execute on function tasks.escalate() to worker;

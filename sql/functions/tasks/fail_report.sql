@@ -8,5 +8,4 @@ $$;
 comment on function tasks.fail_report(uuid, text, interval) is
 'Records why a report failed. With p_retry_after the report is retried, and without it the failure is final. Returns false if the caller no longer holds the lease.';
 alter function tasks.fail_report(uuid, text, interval) owner to saferoute_tasks;
-revoke all on function tasks.fail_report(uuid, text, interval) from public;
 grant execute on function tasks.fail_report(uuid, text, interval) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.finish_concern_look() is
 'Records that the news of tasks.note_concerns have been e-mailed.';
 alter function tasks.finish_concern_look() owner to saferoute_tasks;
-revoke all on function tasks.finish_concern_look() from public;
 grant execute on function tasks.finish_concern_look() to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.finish_report(uuid, text, bytea) is
 'Stores a finished report. Returns false if the caller no longer holds the lease.';
 alter function tasks.finish_report(uuid, text, bytea) owner to saferoute_tasks;
-revoke all on function tasks.finish_report(uuid, text, bytea) from public;
 grant execute on function tasks.finish_report(uuid, text, bytea) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.finish_self_test(uuid, text, boolean) is
 'Records the result of a self-test. Returns passed, failed, waiting or replaced, as ops.finish_self_test describes.';
 alter function tasks.finish_self_test(uuid, text, boolean) owner to saferoute_tasks;
-revoke all on function tasks.finish_self_test(uuid, text, boolean) from public;
 grant execute on function tasks.finish_self_test(uuid, text, boolean) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.has_new_crimes() is
 'Returns whether there are crimes that the risk of streets and the map do not include yet.';
 alter function tasks.has_new_crimes() owner to saferoute_tasks;
-revoke all on function tasks.has_new_crimes() from public;
 grant execute on function tasks.has_new_crimes() to worker;

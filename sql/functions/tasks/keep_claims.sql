@@ -8,5 +8,4 @@ $$;
 comment on function tasks.keep_claims(uuid[], interval) is
 'Renews the leases of send attempts that are still running, so that they expire p_lease from now. The default lease is long enough to outlast a database failover.';
 alter function tasks.keep_claims(uuid[], interval) owner to saferoute_tasks;
-revoke all on function tasks.keep_claims(uuid[], interval) from public;
 grant execute on function tasks.keep_claims(uuid[], interval) to worker;

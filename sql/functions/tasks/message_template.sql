@@ -8,5 +8,4 @@ $$;
 comment on function tasks.message_template(text, text, text) is
 'Returns a message template as {subject, body}, falling back to English. Returns null if there is no such template.';
 alter function tasks.message_template(text, text, text) owner to saferoute_tasks;
-revoke all on function tasks.message_template(text, text, text) from public;
 grant execute on function tasks.message_template(text, text, text) to worker, authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_access_used(text, uuid) is
 'Records that a link was opened or an export was downloaded. See core.note_access_used.';
 alter function tasks.note_access_used(text, uuid) owner to saferoute_tasks;
-revoke all on function tasks.note_access_used(text, uuid) from public;
 grant execute on function tasks.note_access_used(text, uuid) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_ai_trouble(text, text, interval) is
 'Records the error with which calls to a language model fail, and pauses calls to that model for p_closed_for. Returns true if the error differs from the last one recorded, so that the worker logs each error only once.';
 alter function tasks.note_ai_trouble(text, text, interval) owner to saferoute_tasks;
-revoke all on function tasks.note_ai_trouble(text, text, interval) from public;
 grant execute on function tasks.note_ai_trouble(text, text, interval) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_blocked_number(text, text) is
 'Records that p_number has blocked SMS from p_sender at the provider (Twilio''s error 21610). Walkers who have this number as a contact can see that it is blocked, and the web page for that contact explains how to unblock our SMS.';
 alter function tasks.note_blocked_number(text, text) owner to saferoute_tasks;
-revoke all on function tasks.note_blocked_number(text, text) from public;
 grant execute on function tasks.note_blocked_number(text, text) to authenticator, worker;

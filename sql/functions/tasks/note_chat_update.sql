@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_chat_update(text, text, text, uuid) is
 'Processes a text or a pressed button in a messenger''s chat. The caller must have verified the callback. Returns an answer like tasks.note_reply.';
 alter function tasks.note_chat_update(text, text, text, uuid) owner to saferoute_tasks;
-revoke all on function tasks.note_chat_update(text, text, text, uuid) from public;
 grant execute on function tasks.note_chat_update(text, text, text, uuid) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_concerns(text, jsonb) is
 'Records the current concerns and the findings of `saferoute check`, and returns the news to e-mail to the operator.';
 alter function tasks.note_concerns(text, jsonb) owner to saferoute_tasks;
-revoke all on function tasks.note_concerns(text, jsonb) from public;
 grant execute on function tasks.note_concerns(text, jsonb) to worker;

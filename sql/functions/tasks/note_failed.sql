@@ -10,5 +10,4 @@ $$;
 comment on function tasks.note_failed(uuid, text, float8, boolean, boolean) is
 'Records a failed attempt of a delivery, and schedules a retry unless the failure is final or the attempts are used up. A failure caused by our account at the provider does not count as an attempt. Returns false if another worker now holds the lease.';
 alter function tasks.note_failed(uuid, text, float8, boolean, boolean) owner to saferoute_tasks;
-revoke all on function tasks.note_failed(uuid, text, float8, boolean, boolean) from public;
 grant execute on function tasks.note_failed(uuid, text, float8, boolean, boolean) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_inbox_read(uuid, bigint) is
 'Records that a user has seen their inbox up to p_sequence. The live gateway calls this.';
 alter function tasks.note_inbox_read(uuid, bigint) owner to saferoute_tasks;
-revoke all on function tasks.note_inbox_read(uuid, bigint) from public;
 grant execute on function tasks.note_inbox_read(uuid, bigint) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_keypress(uuid, text) is
 'Processes a key press in a voice call. The caller must have verified the callback''s signature. Returns an answer like tasks.note_reply, for building the spoken reply.';
 alter function tasks.note_keypress(uuid, text) owner to saferoute_tasks;
-revoke all on function tasks.note_keypress(uuid, text) from public;
 grant execute on function tasks.note_keypress(uuid, text) to authenticator;

@@ -10,5 +10,4 @@ $$;
 comment on function tasks.note_message_failed(uuid, text, float8, boolean, boolean) is
 'Records a failed attempt of a message, and schedules a retry unless the failure is final, the attempts are used up, or the message would expire first. A failure caused by our account at the provider does not count as an attempt.';
 alter function tasks.note_message_failed(uuid, text, float8, boolean, boolean) owner to saferoute_tasks;
-revoke all on function tasks.note_message_failed(uuid, text, float8, boolean, boolean) from public;
 grant execute on function tasks.note_message_failed(uuid, text, float8, boolean, boolean) to worker;

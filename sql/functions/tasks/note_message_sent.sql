@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_message_sent(uuid, text, text) is
 'Records that the provider has accepted a claimed message. Returns false if another worker now holds the lease.';
 alter function tasks.note_message_sent(uuid, text, text) owner to saferoute_tasks;
-revoke all on function tasks.note_message_sent(uuid, text, text) from public;
 grant execute on function tasks.note_message_sent(uuid, text, text) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_provider_failed(uuid, text, text, boolean) is
 'Records that one of several providers did not take a claimed message, and renews the lease for the next provider.';
 alter function tasks.note_provider_failed(uuid, text, text, boolean) owner to saferoute_tasks;
-revoke all on function tasks.note_provider_failed(uuid, text, text, boolean) from public;
 grant execute on function tasks.note_provider_failed(uuid, text, text, boolean) to worker;

@@ -11,5 +11,4 @@ $$;
 comment on function tasks.note_provider_status(text, text, text, uuid, text, float8, boolean) is
 'Records a provider''s status report: sent, delivered, read, machine (voicemail answered the call), failed, or blocked (by the recipient). p_delivery_id is our idempotency key, if the callback has it. With p_retry_after_s the failure is temporary, and the message is sent again after that delay. A failure caused by our account at the provider (p_is_account_problem) does not count as an attempt. Returns false if no message matches (yet).';
 alter function tasks.note_provider_status(text, text, text, uuid, text, float8, boolean) owner to saferoute_tasks;
-revoke all on function tasks.note_provider_status(text, text, text, uuid, text, float8, boolean) from public;
 grant execute on function tasks.note_provider_status(text, text, text, uuid, text, float8, boolean) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_reply_look(text, timestamptz) is
 'Records that all SMS which the provider received before p_until have been processed.';
 alter function tasks.note_reply_look(text, timestamptz) owner to saferoute_tasks;
-revoke all on function tasks.note_reply_look(text, timestamptz) from public;
 grant execute on function tasks.note_reply_look(text, timestamptz) to worker;

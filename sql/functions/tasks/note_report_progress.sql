@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_report_progress(uuid, integer, interval) is
 'Records how many parts of a report are done, and renews its lease. Returns false if the caller no longer holds the lease.';
 alter function tasks.note_report_progress(uuid, integer, interval) owner to saferoute_tasks;
-revoke all on function tasks.note_report_progress(uuid, integer, interval) from public;
 grant execute on function tasks.note_report_progress(uuid, integer, interval) to worker;

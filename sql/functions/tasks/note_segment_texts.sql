@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_segment_texts(uuid, jsonb, text) is
 'Stores a language model''s response for the route analysis texts of one claim. Returns four counts: texts written, texts missing from the response, texts queued for review by a stronger model, and findings that were dropped because core.checked_findings rejected them.';
 alter function tasks.note_segment_texts(uuid, jsonb, text) owner to saferoute_tasks;
-revoke all on function tasks.note_segment_texts(uuid, jsonb, text) from public;
 grant execute on function tasks.note_segment_texts(uuid, jsonb, text) to worker;

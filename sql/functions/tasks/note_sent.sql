@@ -10,5 +10,4 @@ $$;
 comment on function tasks.note_sent(uuid, text, text, integer) is
 'Records that the provider has accepted a claimed delivery. Returns false if another worker now holds the lease.';
 alter function tasks.note_sent(uuid, text, text, integer) owner to saferoute_tasks;
-revoke all on function tasks.note_sent(uuid, text, text, integer) from public;
 grant execute on function tasks.note_sent(uuid, text, text, integer) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.note_text_batch(text, text, jsonb) is
 'Records a batch job that is running at a model provider. A null p_calls means that the job has ended, and deletes its record.';
 alter function tasks.note_text_batch(text, text, jsonb) owner to saferoute_tasks;
-revoke all on function tasks.note_text_batch(text, text, jsonb) from public;
 grant execute on function tasks.note_text_batch(text, text, jsonb) to worker;

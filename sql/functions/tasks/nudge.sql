@@ -8,5 +8,4 @@ $$;
 comment on function tasks.nudge(integer) is
 'Queues a send task for deliveries and messages that are due but that no worker has claimed, for example because the broker lost their task. It handles up to p_limit of each, and returns their number.';
 alter function tasks.nudge(integer) owner to saferoute_tasks;
-revoke all on function tasks.nudge(integer) from public;
 grant execute on function tasks.nudge(integer) to worker;

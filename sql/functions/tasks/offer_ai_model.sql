@@ -11,5 +11,4 @@ $$;
 comment on function tasks.offer_ai_model(boolean, text, text, integer, boolean) is
 'Records that a worker can call this model. The model counts as available for the next two minutes.';
 alter function tasks.offer_ai_model(boolean, text, text, integer, boolean) owner to saferoute_tasks;
-revoke all on function tasks.offer_ai_model(boolean, text, text, integer, boolean) from public;
 grant execute on function tasks.offer_ai_model(boolean, text, text, integer, boolean) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.offer_channel(text, text[]) is
 'Records for which addresses of a channel a worker has a provider. The record counts for two minutes.';
 alter function tasks.offer_channel(text, text[]) owner to saferoute_tasks;
-revoke all on function tasks.offer_channel(text, text[]) from public;
 grant execute on function tasks.offer_channel(text, text[]) to worker;

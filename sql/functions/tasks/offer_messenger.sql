@@ -8,5 +8,4 @@ $$;
 comment on function tasks.offer_messenger(text, text) is
 'Stores the URL at which contacts connect a messenger. Null withdraws the offer.';
 alter function tasks.offer_messenger(text, text) owner to saferoute_tasks;
-revoke all on function tasks.offer_messenger(text, text) from public;
 grant execute on function tasks.offer_messenger(text, text) to worker;

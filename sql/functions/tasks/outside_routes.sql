@@ -8,5 +8,4 @@ $$;
 comment on function tasks.outside_routes(json, json, text, text) is
 'Rates the walks of an external routing engine alongside ours. Returns features, and a notice if none of its walks can be used.';
 alter function tasks.outside_routes(json, json, text, text) owner to saferoute_tasks;
-revoke all on function tasks.outside_routes(json, json, text, text) from public;
 grant execute on function tasks.outside_routes(json, json, text, text) to authenticator;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.outside_state() is
 'Returns the figures for the metrics of external services: budgets, model calls and open circuit breakers.';
 alter function tasks.outside_state() owner to saferoute_tasks;
-revoke all on function tasks.outside_state() from public;
 grant execute on function tasks.outside_state() to worker;

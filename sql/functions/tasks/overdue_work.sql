@@ -8,5 +8,4 @@ $$;
 comment on function tasks.overdue_work() is
 'Returns how many seconds the workers are behind with watches and with alerts, for the metric saferoute_overdue_seconds.';
 alter function tasks.overdue_work() owner to saferoute_tasks;
-revoke all on function tasks.overdue_work() from public;
 grant execute on function tasks.overdue_work() to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.plan_providers(uuid, text[], text[]) is
 'Records the providers of a claimed message that has more than one. Returns those that may still get it, and the sender that the recipient has blocked, or null if the claim has ended.';
 alter function tasks.plan_providers(uuid, text[], text[]) owner to saferoute_tasks;
-revoke all on function tasks.plan_providers(uuid, text[], text[]) from public;
 grant execute on function tasks.plan_providers(uuid, text[], text[]) to worker;

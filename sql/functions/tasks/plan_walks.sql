@@ -8,5 +8,4 @@ $$;
 comment on function tasks.plan_walks(text, text) is
 'Builds the route engine''s request for the walks from the start to the end of p_route, one of the routes that a report rates. Returns null or raises an error if the engine cannot be used, in which case PostgreSQL must run the search.';
 alter function tasks.plan_walks(text, text) owner to saferoute_tasks;
-revoke all on function tasks.plan_walks(text, text) from public;
 grant execute on function tasks.plan_walks(text, text) to worker;

@@ -9,5 +9,4 @@ $$;
 comment on function tasks.prepare_segment_texts(integer) is
 'Queues up to p_limit route analysis texts per city for a language model to write in the overnight batch, and returns their number. It chooses the places that analysed routes pass most often.';
 alter function tasks.prepare_segment_texts(integer) owner to saferoute_tasks;
-revoke all on function tasks.prepare_segment_texts(integer) from public;
 grant execute on function tasks.prepare_segment_texts(integer) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.put_back(uuid, text, float8) is
 'Requeues a claimed delivery or message without counting an attempt, because the provider was not called. Returns false if another worker now holds the lease.';
 alter function tasks.put_back(uuid, text, float8) owner to saferoute_tasks;
-revoke all on function tasks.put_back(uuid, text, float8) from public;
 grant execute on function tasks.put_back(uuid, text, float8) to worker;

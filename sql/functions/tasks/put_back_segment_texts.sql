@@ -11,5 +11,4 @@ $$;
 comment on function tasks.put_back_segment_texts(uuid, text, interval, boolean) is
 'Requeues the texts of a claim with an error and a retry delay. If p_counts is true, this uses up one of their attempts.';
 alter function tasks.put_back_segment_texts(uuid, text, interval, boolean) owner to saferoute_tasks;
-revoke all on function tasks.put_back_segment_texts(uuid, text, interval, boolean) from public;
 grant execute on function tasks.put_back_segment_texts(uuid, text, interval, boolean) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.queue_state() is
 'Returns the workers'' backlog: the number and age of waiting tasks, deliveries and messages, the number of dead letters, and the failing services.';
 alter function tasks.queue_state() owner to saferoute_tasks;
-revoke all on function tasks.queue_state() from public;
 grant execute on function tasks.queue_state() to worker;

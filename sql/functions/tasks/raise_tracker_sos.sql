@@ -11,5 +11,4 @@ $$;
 comment on function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) is
 'Raises an SOS that came from a tracker app; see core.raise_tracker_sos. publications holds the events to send to clients that follow the walk live, as in core.call.';
 alter function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) owner to saferoute_tasks;
-revoke all on function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) from public;
 grant execute on function tasks.raise_tracker_sos(bytea, timestamptz, timestamptz, json) to authenticator;

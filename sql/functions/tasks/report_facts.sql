@@ -8,5 +8,4 @@ $$;
 comment on function tasks.report_facts(uuid) is
 'Returns the data for the report of a walk (core.walk_facts), or null if the claim has ended.';
 alter function tasks.report_facts(uuid) owner to saferoute_tasks;
-revoke all on function tasks.report_facts(uuid) from public;
 grant execute on function tasks.report_facts(uuid) to worker;

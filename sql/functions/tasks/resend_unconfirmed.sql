@@ -8,5 +8,4 @@ $$;
 comment on function tasks.resend_unconfirmed(timestamptz) is
 'Queues one call for help for its next provider, if its receipt is overdue. Call it until it returns false.';
 alter function tasks.resend_unconfirmed(timestamptz) owner to saferoute_tasks;
-revoke all on function tasks.resend_unconfirmed(timestamptz) from public;
 grant execute on function tasks.resend_unconfirmed(timestamptz) to worker;

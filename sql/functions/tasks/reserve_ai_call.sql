@@ -11,5 +11,4 @@ $$;
 comment on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) is
 'Reserves the highest possible cost of a model call in the budgets, before the call is sent. On success, returns call_id, the reserved amount, and nearly_spent (the budgets that this call takes to 80 % or more). Otherwise the field "refused" is "price" (the model has no known price) or "budget" (with retry_after_s).';
 alter function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) owner to saferoute_tasks;
-revoke all on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) from public;
 grant execute on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) to worker;

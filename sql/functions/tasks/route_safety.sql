@@ -9,5 +9,4 @@ $$;
 comment on function tasks.route_safety(text, text) is
 'Returns the result of api.route_safety for one route of a report. p_at is the time as the user sent it. Raises SR101 if it has no time zone.';
 alter function tasks.route_safety(text, text) owner to saferoute_tasks;
-revoke all on function tasks.route_safety(text, text) from public;
 grant execute on function tasks.route_safety(text, text) to worker;

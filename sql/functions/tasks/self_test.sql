@@ -8,5 +8,4 @@ $$;
 comment on function tasks.self_test() is
 'Returns the row of ops.self_test, for the metrics.';
 alter function tasks.self_test() owner to saferoute_tasks;
-revoke all on function tasks.self_test() from public;
 grant execute on function tasks.self_test() to worker;

@@ -11,5 +11,4 @@ $$;
 comment on function tasks.settle_ai_call(uuid, integer, integer, integer, numeric) is
 'Replaces a model call''s reservation with its actual cost. A null p_input_tokens means that the provider rejected the call, which is then free.';
 alter function tasks.settle_ai_call(uuid, integer, integer, integer, numeric) owner to saferoute_tasks;
-revoke all on function tasks.settle_ai_call(uuid, integer, integer, integer, numeric) from public;
 grant execute on function tasks.settle_ai_call(uuid, integer, integer, integer, numeric) to worker;

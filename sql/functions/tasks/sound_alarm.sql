@@ -8,5 +8,4 @@ $$;
 comment on function tasks.sound_alarm(timestamptz) is
 'Raises the alert for one watched walk whose alarm tasks.sweep_journeys found to be due. It handles only one walk per call, so that each alert has its own transaction. Returns {journey_id, alert_id}, or null if no alarm is due. Tests can override the time with p_now.';
 alter function tasks.sound_alarm(timestamptz) owner to saferoute_tasks;
-revoke all on function tasks.sound_alarm(timestamptz) from public;
 grant execute on function tasks.sound_alarm(timestamptz) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.sweep_access(timestamptz) is
 'Does the timed work about access to accounts (see ops.sweep_access). Workers call it every minute. Tests can override the time with p_now.';
 alter function tasks.sweep_access(timestamptz) owner to saferoute_tasks;
-revoke all on function tasks.sweep_access(timestamptz) from public;
 grant execute on function tasks.sweep_access(timestamptz) to worker;

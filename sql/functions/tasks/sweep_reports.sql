@@ -8,5 +8,4 @@ $$;
 comment on function tasks.sweep_reports() is
 'Queues a task for each report that no worker is generating. Returns the number of queued tasks.';
 alter function tasks.sweep_reports() owner to saferoute_tasks;
-revoke all on function tasks.sweep_reports() from public;
 grant execute on function tasks.sweep_reports() to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.take_reply(text, text, text, text) is
 'Processes an SMS from p_from (E.164) that arrived through an HTTP gateway. A worker sends our answer.';
 alter function tasks.take_reply(text, text, text, text) owner to saferoute_tasks;
-revoke all on function tasks.take_reply(text, text, text, text) from public;
 grant execute on function tasks.take_reply(text, text, text, text) to authenticator;

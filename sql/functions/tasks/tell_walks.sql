@@ -14,5 +14,4 @@ $$;
 comment on function tasks.tell_walks(text, text, json, json) is
 'Returns the result of api.safe_routes between the ends of a report''s route. p_found is the route engine''s response to the request p_question. If p_found is null or was computed on an outdated street network, PostgreSQL runs the search instead.';
 alter function tasks.tell_walks(text, text, json, json) owner to saferoute_tasks;
-revoke all on function tasks.tell_walks(text, text, json, json) from public;
 grant execute on function tasks.tell_walks(text, text, json, json) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.text_batches(text) is
 'Returns a provider''s open batch jobs, each with its calls.';
 alter function tasks.text_batches(text) owner to saferoute_tasks;
-revoke all on function tasks.text_batches(text) from public;
 grant execute on function tasks.text_batches(text) to worker;

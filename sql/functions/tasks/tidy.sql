@@ -9,5 +9,4 @@ $$;
 comment on function tasks.tidy(integer) is
 'Deletes up to p_limit expired rows of each kind: personal data (core.retentions), texts of models, and the state of outside services. It also continues the deletions of accounts and walks that users have requested. Returns the number of expired rows that it deleted.';
 alter function tasks.tidy(integer) owner to saferoute_tasks;
-revoke all on function tasks.tidy(integer) from public;
 grant execute on function tasks.tidy(integer) to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.track_url_for(bytea) is
 'Returns the URL to which the tracker with this key digest posts, or null if the key is not valid.';
 alter function tasks.track_url_for(bytea) owner to saferoute_tasks;
-revoke all on function tasks.track_url_for(bytea) from public;
 grant execute on function tasks.track_url_for(bytea) to authenticator;

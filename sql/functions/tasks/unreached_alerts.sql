@@ -8,5 +8,4 @@ $$;
 comment on function tasks.unreached_alerts() is
 'Counts the real alerts of the last hour that have reached no contact, for the metric saferoute_alerts_unreached.';
 alter function tasks.unreached_alerts() owner to saferoute_tasks;
-revoke all on function tasks.unreached_alerts() from public;
 grant execute on function tasks.unreached_alerts() to worker;

@@ -8,5 +8,4 @@ $$;
 comment on function tasks.withdraw_by_reply(text, text, text) is
 'Processes an SMS from p_number to our number p_sender if it says STOP, CANCEL, START or a similar keyword. The caller must have verified the callback''s signature. Returns true if we must not reply, because the provider replies itself or would reject our SMS.';
 alter function tasks.withdraw_by_reply(text, text, text) owner to saferoute_tasks;
-revoke all on function tasks.withdraw_by_reply(text, text, text) from public;
 grant execute on function tasks.withdraw_by_reply(text, text, text) to authenticator;

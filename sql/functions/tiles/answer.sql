@@ -29,5 +29,4 @@ $$;
 comment on function tiles.answer(text, integer, integer, integer, json) is
 'Returns a tile of a layer. is_lasting is true if the tile is of the requested version v, and so can be cached forever. Raises SR160 if there is no such layer. Raises SR162 on a standby that does not have that version yet, so that the request goes to the primary.';
 alter function tiles.answer(text, integer, integer, integer, json) owner to saferoute_api;
-revoke all on function tiles.answer(text, integer, integer, integer, json) from public;
 grant execute on function tiles.answer(text, integer, integer, integer, json) to authenticator;

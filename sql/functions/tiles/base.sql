@@ -10,5 +10,4 @@ $$;
 comment on function tiles.base(integer, integer, integer, json) is
 'Returns a tile of the base map. Its layers are water, parks, buildings, railways, stations and place_names, each with the fields kind and name.';
 alter function tiles.base(integer, integer, integer, json) owner to saferoute_api;
-revoke all on function tiles.base(integer, integer, integer, json) from public;
 grant execute on function tiles.base(integer, integer, integer, json) to authenticator, analyst;

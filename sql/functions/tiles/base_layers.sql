@@ -17,5 +17,4 @@ $$;
 
 comment on function core.base_layers() is
 'Returns the layers of the base map''s tiles, as the vector_layers of its TileJSON. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.base_layers() from public;
 grant execute on function core.base_layers() to saferoute_api;

@@ -33,5 +33,4 @@ $$;
 
 comment on function core.base_tile(integer, integer, integer) is
 'Returns a tile of the base map as MVT, with each layer of core.base_layers that has features there. The tile is empty if none has.';
-revoke all on function core.base_tile(integer, integer, integer) from public;
 grant execute on function core.base_tile(integer, integer, integer) to saferoute_api;

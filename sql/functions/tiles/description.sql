@@ -18,5 +18,4 @@ $$;
 comment on function tiles.description(text, text, json) is
 'Returns the TileJSON of a layer as text, with URLs based on the given API address. If layer is null, it returns the list of all layers.';
 alter function tiles.description(text, text, json) owner to saferoute_api;
-revoke all on function tiles.description(text, text, json) from public;
 grant execute on function tiles.description(text, text, json) to authenticator;

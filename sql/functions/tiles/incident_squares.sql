@@ -38,5 +38,4 @@ $$;
 
 comment on function core.incident_squares(core.cities, geometry, integer) is
 'Counts the police-reported crimes in a rectangle (EPSG:4326) in the last 12 months of the city''s data. They are grouped into squares, which are the web map tiles of zoom p_zoom. Each crime counts at the position that core.shown_crime gives it.';
-revoke all on function core.incident_squares(core.cities, geometry, integer) from public;
 grant execute on function core.incident_squares(core.cities, geometry, integer) to saferoute_api;

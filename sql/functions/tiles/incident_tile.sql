@@ -34,5 +34,4 @@ $$;
 
 comment on function core.incident_tile(integer, integer, integer) is
 'Returns an MVT tile with a point at the centre of each square that has police-reported crimes, and their count. It never shows the position of a single crime. The tile is empty if there are none.';
-revoke all on function core.incident_tile(integer, integer, integer) from public;
 grant execute on function core.incident_tile(integer, integer, integer) to saferoute_api;

@@ -10,5 +10,4 @@ $$;
 comment on function tiles.incidents(integer, integer, integer, json) is
 'Returns a tile of police-reported crimes in the last 12 months of the data, counted in squares. The centre of each square has the counts incidents and street_violence.';
 alter function tiles.incidents(integer, integer, integer, json) owner to saferoute_api;
-revoke all on function tiles.incidents(integer, integer, integer, json) from public;
 grant execute on function tiles.incidents(integer, integer, integer, json) to authenticator, analyst;

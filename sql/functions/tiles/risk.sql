@@ -10,5 +10,4 @@ $$;
 comment on function tiles.risk(integer, integer, integer, json) is
 'Returns a tile of street risk, from 0 to 1, at an hour of the week. Hour 0 is Monday 00:00 to 01:00, and 167 is the last hour of Sunday. Without an hour, it shows the weekly mean. A street without a risk value is not covered by any source, and is not known to be safe.';
 alter function tiles.risk(integer, integer, integer, json) owner to saferoute_api;
-revoke all on function tiles.risk(integer, integer, integer, json) from public;
 grant execute on function tiles.risk(integer, integer, integer, json) to authenticator, analyst;

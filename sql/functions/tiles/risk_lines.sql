@@ -38,5 +38,4 @@ $$;
 
 comment on function core.risk_lines(integer, integer, geometry, integer, integer) is
 'Returns a city''s streets in a map tile (see core.tile_lines), grouped by risk (0 to 1), isolation, kind, sidewalk and level. The risk is for p_week_hour (see core.week_hour), or the weekly mean if that is null. It is null for streets that no source covers.';
-revoke all on function core.risk_lines(integer, integer, geometry, integer, integer) from public;
 grant execute on function core.risk_lines(integer, integer, geometry, integer, integer) to saferoute_api;

@@ -19,5 +19,4 @@ $$;
 
 comment on function core.risk_tile(integer, integer, integer, integer) is
 'Returns an MVT tile of streets with their risk (0 to 1) at p_week_hour (see core.week_hour), or the weekly mean if that is null. Streets that no source covers have no risk value. The tile is empty if there are no streets.';
-revoke all on function core.risk_tile(integer, integer, integer, integer) from public;
 grant execute on function core.risk_tile(integer, integer, integer, integer) to saferoute_api;

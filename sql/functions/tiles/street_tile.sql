@@ -29,5 +29,4 @@ $$;
 
 comment on function core.street_tile(integer, integer, integer) is
 'Returns an MVT tile of streets with their kind, name, lighting, isolation and level, and a mark on sidewalks. The tile is empty if there are no streets.';
-revoke all on function core.street_tile(integer, integer, integer) from public;
 grant execute on function core.street_tile(integer, integer, integer) to saferoute_api;

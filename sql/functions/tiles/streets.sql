@@ -10,5 +10,4 @@ $$;
 comment on function tiles.streets(integer, integer, integer, json) is
 'Returns a tile of walkable streets, with the fields kind (the OSM highway tag), name, lit, isolation, sidewalk and level. Below zoom 14 it has no paths or service roads.';
 alter function tiles.streets(integer, integer, integer, json) owner to saferoute_api;
-revoke all on function tiles.streets(integer, integer, integer, json) from public;
 grant execute on function tiles.streets(integer, integer, integer, json) to authenticator, analyst;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.tile_box(integer, integer, integer) is
 'Returns the rectangle of a map tile (EPSG:4326), or an empty polygon below zoom 8. Raises SR161 if there is no such tile.';
-revoke all on function core.tile_box(integer, integer, integer) from public;
 grant execute on function core.tile_box(integer, integer, integer) to saferoute_api;

@@ -11,5 +11,4 @@ $$;
 
 comment on function core.tile_highways(integer) is
 'Returns the OSM highway tags of the streets to show at a zoom level, or null to show all streets. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.tile_highways(integer) from public;
 grant execute on function core.tile_highways(integer) to saferoute_api;

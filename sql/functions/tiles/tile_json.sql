@@ -42,5 +42,4 @@ $$;
 
 comment on function core.tile_json(text, text, json) is
 'Returns the TileJSON 3.0 of a layer, with its fields and the tile URL of the current version, based on the API address p_address. Raises SR160 if there is no such layer.';
-revoke all on function core.tile_json(text, text, json) from public;
 grant execute on function core.tile_json(text, text, json) to saferoute_api;

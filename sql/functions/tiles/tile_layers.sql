@@ -28,5 +28,4 @@ $$;
 
 comment on function core.tile_layers() is
 'Returns the map''s layers with their fields. Each layer is a function of z, x and y in the schema tiles. core.base_layers lists the layers within base. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.tile_layers() from public;
 grant execute on function core.tile_layers() to saferoute_api;

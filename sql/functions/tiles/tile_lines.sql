@@ -12,5 +12,4 @@ $$;
 
 comment on function core.tile_lines(geometry, geometry, integer) is
 'Converts lines (EPSG:4326) into the coordinates of the tile whose core.tile_box is p_box. Returns null if they are too short to be visible. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.tile_lines(geometry, geometry, integer) from public;
 grant execute on function core.tile_lines(geometry, geometry, integer) to saferoute_api;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.tile_version() is
 'Returns the version number of the data behind the map tiles. It increases with every street import and every risk refresh that found changes, and it changes with core.crime_precision.';
-revoke all on function core.tile_version() from public;
 grant execute on function core.tile_version() to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.tile_week_hour(text) is
 'Converts a map''s hour of the week, from 0 (Monday 00:00 to 01:00) to 167, into a value of core.week_hour. Returns null if p_hour is null.';
-revoke all on function core.tile_week_hour(text) from public;
 grant execute on function core.tile_week_hour(text) to saferoute_api;

@@ -42,5 +42,4 @@ $$;
 
 comment on function core.week_factors(integer, integer, box) is
 'Returns a city''s factors for core.link_risk, in the same form as core.risk_terms, at p_week_hour (see core.week_hour). If that is null, it returns their weekly mean, but only for the neighbourhoods with links in p_bounds (UTM metres). The others get 0.';
-revoke all on function core.week_factors(integer, integer, box) from public;
 grant execute on function core.week_factors(integer, integer, box) to saferoute_api;

@@ -38,5 +38,4 @@ $$;
 
 comment on function core.add_tracker(uuid, uuid, text) is
 'Adds a tracker app for a user. The first call returns its key and set-up links. A later call with the same id returns the tracker without them. Raises SR097 beyond ten trackers.';
-revoke all on function core.add_tracker(uuid, uuid, text) from public;
 grant execute on function core.add_tracker(uuid, uuid, text) to saferoute_api;

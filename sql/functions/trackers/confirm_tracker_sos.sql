@@ -26,5 +26,4 @@ $$;
 
 comment on function core.confirm_tracker_sos(bytea, json) is
 'Notifies the owner of a tracker that its SOS has arrived. It confirms each alert only once, and sends at most one confirmation a minute if the button is pressed repeatedly. p_alert is the result of core.raise_tracker_sos. That is the alert as the walker may see it, so a confirmation never reveals that an alert is still open after a cancellation with the duress code.';
-revoke all on function core.confirm_tracker_sos(bytea, json) from public;
 grant execute on function core.confirm_tracker_sos(bytea, json) to saferoute_tasks;

@@ -8,5 +8,4 @@ where t.user_id = p_user_id and t.revoked_at is null
 $$;
 
 comment on function core.my_trackers(uuid) is 'Returns a user''s trackers, oldest first.';
-revoke all on function core.my_trackers(uuid) from public;
 grant execute on function core.my_trackers(uuid) to saferoute_api;

@@ -37,5 +37,4 @@ $$;
 
 comment on function core.raise_tracker_sos(bytea, timestamptz, timestamptz, json) is
 'Raises an SOS for the owner of the tracker with this key digest, and returns the alert as raise_sos does. Returns null if the key is not valid. p_sent_at is the time in the message. p_pressed_at is the time of the press if the app queues its calls, and null if it sends them at once. p_point is a point as in record_points, or null. A repeated message does not raise a second alert.';
-revoke all on function core.raise_tracker_sos(bytea, timestamptz, timestamptz, json) from public;
 grant execute on function core.raise_tracker_sos(bytea, timestamptz, timestamptz, json) to saferoute_tasks;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.remove_tracker(uuid, uuid, boolean) is
 'Removes one of a user''s trackers, which revokes its key. Does nothing if the user has no such tracker. An open alert keeps getting its positions if the user has ever set a cancel code, or if p_always is true.';
-revoke all on function core.remove_tracker(uuid, uuid, boolean) from public;
 grant execute on function core.remove_tracker(uuid, uuid, boolean) to saferoute_api;

@@ -27,5 +27,4 @@ $$;
 comment on function core.store_reports(bytea[], text[], boolean[], json) is
 'Stores the positions that tracker apps sent, by running core.route_reports and then core.record_points_together in the same transaction. The result "calls" keeps only the calls that could not be stored this way, which the caller must pass to record_points. publications holds the events to send to clients that follow a walk live, as in core.call.';
 alter function core.store_reports(bytea[], text[], boolean[], json) owner to saferoute_ingest;
-revoke all on function core.store_reports(bytea[], text[], boolean[], json) from public;
 grant execute on function core.store_reports(bytea[], text[], boolean[], json) to authenticator;

@@ -6,5 +6,4 @@ select s.public_url || '/track' from core.site as s
 $$;
 
 comment on function core.track_url() is 'Returns the public URL to which tracker apps send positions.';
-revoke all on function core.track_url() from public;
 grant execute on function core.track_url() to saferoute_api, saferoute_tasks;

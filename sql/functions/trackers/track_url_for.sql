@@ -6,5 +6,4 @@ select core.track_url() from core.trackers as t where t.digest = p_digest
 $$;
 
 comment on function core.track_url_for(bytea) is 'Returns core.track_url() if a tracker has this key digest, and otherwise null.';
-revoke all on function core.track_url_for(bytea) from public;
 grant execute on function core.track_url_for(bytea) to saferoute_tasks;

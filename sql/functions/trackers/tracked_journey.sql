@@ -18,5 +18,4 @@ $$;
 
 comment on function core.tracked_journey(uuid) is
 'Returns the walk to which a user''s trackers add positions, or no row. This is their newest walk that has neither ended nor arrived. Trackers send all day, so a walk that nobody ends stops receiving their positions after a day, or after a week if it is watched. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.tracked_journey(uuid) from public;
 grant execute on function core.tracked_journey(uuid) to saferoute_ingest, saferoute_tasks;

@@ -34,5 +34,4 @@ $$;
 
 comment on function core.tracker_links(text, text) is
 'Returns the links that configure each tracker app to send to p_url with p_key.';
-revoke all on function core.tracker_links(text, text) from public;
 grant execute on function core.tracker_links(text, text) to saferoute_api;

@@ -10,5 +10,4 @@ select json_build_object(
 $$;
 
 comment on function core.tracker_summary(core.trackers) is 'Returns a tracker as its owner sees it.';
-revoke all on function core.tracker_summary(core.trackers) from public;
 grant execute on function core.tracker_summary(core.trackers) to saferoute_api;

@@ -13,5 +13,4 @@ from string_to_table(p_text, null) with ordinality as c (letter, nth)
 $$;
 
 comment on function core.url_encoded(text) is 'Percent-encodes a text for use as a value in a query string (RFC 3986).';
-revoke all on function core.url_encoded(text) from public;
 grant execute on function core.url_encoded(text) to saferoute_api;

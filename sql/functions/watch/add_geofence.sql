@@ -53,5 +53,4 @@ $$;
 
 comment on function core.add_geofence(uuid, uuid, uuid, text, text, text, float8, float8, float8, real) is
 'Adds a geofence to a watched walk, or changes the one with this id. It is a polygon, a circle, or all streets above a risk level. Raises SR097 if the walk already has 20.';
-revoke all on function core.add_geofence(uuid, uuid, uuid, text, text, text, float8, float8, float8, real) from public;
 grant execute on function core.add_geofence(uuid, uuid, uuid, text, text, text, float8, float8, float8, real) to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.alarm_id(core.watches) is
 'Derives the alert id from the walk and the time at which it became overdue, so that a retry raises the same alert.';
-revoke all on function core.alarm_id(core.watches) from public;
 grant execute on function core.alarm_id(core.watches) to saferoute_tasks, saferoute_api;

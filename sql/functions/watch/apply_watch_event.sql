@@ -55,5 +55,4 @@ $$;
 
 comment on function core.apply_watch_event(core.watches, text, timestamptz, text) is
 'Applies an event to a watch, as core.watch_transitions says. This is the only function that changes a watch''s state. It takes the lock, writes the state, records a journey event and queues the messages owed. Returns the watch, and the warning that the caller must add to the walker''s inbox, if any.';
-revoke all on function core.apply_watch_event(core.watches, text, timestamptz, text) from public;
 grant execute on function core.apply_watch_event(core.watches, text, timestamptz, text) to saferoute_api, saferoute_tasks;

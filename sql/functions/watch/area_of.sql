@@ -22,5 +22,4 @@ $$;
 
 comment on function core.area_of(text) is
 'Parses a GeoJSON Polygon without holes into an area (EPSG:4326). Raises SR018 or SR010 for other input.';
-revoke all on function core.area_of(text) from public;
 grant execute on function core.area_of(text) to saferoute_api;

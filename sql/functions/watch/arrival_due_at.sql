@@ -6,5 +6,4 @@ $$;
 
 comment on function core.arrival_due_at(core.watches) is
 'Returns when a walker who has not arrived is next asked whether she is home. A late walker who checks in gets ten more minutes. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.arrival_due_at(core.watches) from public;
 grant execute on function core.arrival_due_at(core.watches) to saferoute_api, saferoute_tasks;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.check_expected_at(timestamptz, timestamptz, timestamptz) is
 'Raises SR018 unless the expected arrival is in the future, after the start of the watch and within 24 hours.';
-revoke all on function core.check_expected_at(timestamptz, timestamptz, timestamptz) from public;
 grant execute on function core.check_expected_at(timestamptz, timestamptz, timestamptz) to saferoute_api;

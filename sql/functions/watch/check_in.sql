@@ -16,5 +16,4 @@ $$;
 
 comment on function core.check_in(uuid, uuid, timestamptz) is
 'Records that the walker is fine. This clears every concern (a reason to warn the walker, such as a missed check-in), restarts the timers, and starts the watch if it was only planned. If the walker is answering the question "Are you home?", the check-in counts as an arrival. It does not end an alert, which must be cancelled or resolved instead.';
-revoke all on function core.check_in(uuid, uuid, timestamptz) from public;
 grant execute on function core.check_in(uuid, uuid, timestamptz) to saferoute_api, saferoute_tasks;

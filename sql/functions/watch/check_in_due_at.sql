@@ -6,5 +6,4 @@ $$;
 
 comment on function core.check_in_due_at(core.watches) is
 'Returns when the walker''s next check-in is due, or null if the watch has no check-ins. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.check_in_due_at(core.watches) from public;
 grant execute on function core.check_in_due_at(core.watches) to saferoute_api, saferoute_tasks;

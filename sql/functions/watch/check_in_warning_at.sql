@@ -7,5 +7,4 @@ $$;
 
 comment on function core.check_in_warning_at(core.watches) is
 'Returns when to remind the walker of the next check-in: two minutes before it is due, or a quarter of the check-in interval if that is less. Returns null if the watch has no check-ins. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.check_in_warning_at(core.watches) from public;
 grant execute on function core.check_in_warning_at(core.watches) to saferoute_tasks;

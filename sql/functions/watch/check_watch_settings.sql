@@ -31,5 +31,4 @@ end
 $$;
 
 comment on function core.check_watch_settings(core.watches, core.watches, timestamptz) is 'Raises SR018 if a setting of a new or changed watch is out of range.';
-revoke all on function core.check_watch_settings(core.watches, core.watches, timestamptz) from public;
 grant execute on function core.check_watch_settings(core.watches, core.watches, timestamptz) to saferoute_api;

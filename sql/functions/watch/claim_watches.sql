@@ -37,5 +37,4 @@ $$;
 
 comment on function core.claim_watches(timestamptz, integer) is
 'Locks and returns up to p_limit watches whose check is due, the longest due first. Watches that stay due (core.stays_due) come last, and those that failed take turns. A walker whom somebody else has locked is left to a concurrent sweep, or to the next one.';
-revoke all on function core.claim_watches(timestamptz, integer) from public;
 grant execute on function core.claim_watches(timestamptz, integer) to saferoute_tasks;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.clear_concerns(core.watches, timestamptz) is
 'Restarts a watch''s timers, and returns the watch. The walker''s current deviation from the route and past geofence crossings count as intended, so only a new one leads to a warning.';
-revoke all on function core.clear_concerns(core.watches, timestamptz) from public;
 grant execute on function core.clear_concerns(core.watches, timestamptz) to saferoute_api, saferoute_tasks;

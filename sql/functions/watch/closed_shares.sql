@@ -23,5 +23,4 @@ where case when l.is_plainly_open then false else not coalesce(core.share_closes
 $$;
 
 comment on function core.closed_shares(uuid[]) is 'Returns those of the given share links that no longer show their walk.';
-revoke all on function core.closed_shares(uuid[]) from public;
 grant execute on function core.closed_shares(uuid[]) to saferoute_live;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.coarse_position(geometry, text) is
 'Coarsens a position (EPSG:4326) for a share link. The precision "exact" leaves it unchanged, "street" snaps it to a 100 m grid, and "area" to a 1 km grid. The grid is fixed, so that averaging many positions reveals no more than a single position does.';
-revoke all on function core.coarse_position(geometry, text) from public;
 grant execute on function core.coarse_position(geometry, text) to saferoute_api, saferoute_live, saferoute_tasks;

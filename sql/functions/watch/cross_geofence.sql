@@ -50,5 +50,4 @@ $$;
 
 comment on function core.cross_geofence(core.geofences, core.journey_points[]) is
 'Applies new positions, in order, to a geofence. Returns the geofence''s new state and each entry or exit. The first position only sets the state and is not a crossing. A position counts as outside if its distance from the area exceeds both its accuracy and 15 m. A position within the area counts as inside if core.position_quality rates it "good", or if it is further from the edge than its accuracy. A geofence of kind "risk" (any street with at least a given risk) checks only the last "good" position, because finding the street takes milliseconds.';
-revoke all on function core.cross_geofence(core.geofences, core.journey_points[]) from public;
 grant execute on function core.cross_geofence(core.geofences, core.journey_points[]) to saferoute_tasks;

@@ -29,6 +29,5 @@ $$;
 
 comment on function core.cross_geofences(core.watches, core.geofences[], core.journey_points[], timestamptz) is
 'Updates a walk''s geofences from new positions, and records an event for each entry or exit. Returns the watch, with crossed_at set to the time of the oldest crossing that still calls for a warning to the walker.';
-revoke all on function core.cross_geofences(core.watches, core.geofences[], core.journey_points[], timestamptz) from public;
 grant execute on function core.cross_geofences(core.watches, core.geofences[], core.journey_points[], timestamptz)
 to saferoute_tasks;

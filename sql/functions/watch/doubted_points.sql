@@ -28,5 +28,4 @@ $$;
 
 comment on function core.doubted_points(core.watches, core.journey_points[]) is
 'Returns the new positions of a watched walk, in order, with the implausible ones (see core.plausible_points) marked as invalid. The watch ignores where an invalid position lies, and takes it only as evidence that the phone is still sending.';
-revoke all on function core.doubted_points(core.watches, core.journey_points[]) from public;
 grant execute on function core.doubted_points(core.watches, core.journey_points[]) to saferoute_tasks;

@@ -43,5 +43,4 @@ $$;
 
 comment on function core.end_watch(core.journeys, boolean, text, timestamptz) is
 'Ends the watch of a walk that its walker has just ended, and notifies its watchers. It is an arrival if the walker is at the destination, or if p_has_arrived is true and their positions do not contradict that. p_code is the result of core.try_code: if it is wrong, the contacts are told of a watched walk that was late or far from its destination. An open alert stays open. Returns whether the end needed the code.';
-revoke all on function core.end_watch(core.journeys, boolean, text, timestamptz) from public;
 grant execute on function core.end_watch(core.journeys, boolean, text, timestamptz) to saferoute_api;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.estimated_arrival(core.watches, geometry, timestamptz) is
 'Estimates the arrival time of a walker who was at position p_at_m (projected coordinates, in metres) at time p_at. The remaining distance is the rest of the planned route. Without a route, it is the straight line to the destination plus 30 %, because streets are not straight. The walker''s pace is clamped to between 0.7 and 2.5 m/s. Returns null if the destination is unknown.';
-revoke all on function core.estimated_arrival(core.watches, geometry, timestamptz) from public;
 grant execute on function core.estimated_arrival(core.watches, geometry, timestamptz) to saferoute_tasks, saferoute_api;

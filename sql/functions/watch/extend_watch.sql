@@ -25,5 +25,4 @@ $$;
 
 comment on function core.extend_watch(uuid, uuid, timestamptz, timestamptz) is
 'Changes the walker''s expected arrival time; null removes it. If the new time is in the future, the walker no longer counts as overdue.';
-revoke all on function core.extend_watch(uuid, uuid, timestamptz, timestamptz) from public;
 grant execute on function core.extend_watch(uuid, uuid, timestamptz, timestamptz) to saferoute_api;

@@ -53,6 +53,5 @@ $$;
 
 comment on function core.follow_arrival(core.watches, geometry, core.journey_points) is
 'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. After a minute at the destination they have arrived. Returns the updated watch without storing it.';
-revoke all on function core.follow_arrival(core.watches, geometry, core.journey_points) from public;
 grant execute on function core.follow_arrival(core.watches, geometry, core.journey_points)
 to saferoute_api, saferoute_tasks;

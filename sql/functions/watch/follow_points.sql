@@ -93,5 +93,4 @@ $$;
 
 comment on function core.follow_points(core.watches, core.journey_points[]) is
 'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace, standing still and battery level. A position is off the route if its distance from the route exceeds deviation_m plus its accuracy. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. Returns the updated watch without storing it.';
-revoke all on function core.follow_points(core.watches, core.journey_points[]) from public;
 grant execute on function core.follow_points(core.watches, core.journey_points[]) to saferoute_api, saferoute_tasks;

@@ -21,5 +21,4 @@ end
 $$;
 
 comment on function core.geofences_of(core.watches) is 'Returns the geofences of a watched walk in the form shown to its walker, in the order in which they were added.';
-revoke all on function core.geofences_of(core.watches) from public;
 grant execute on function core.geofences_of(core.watches) to saferoute_api;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.has_closed_sos(core.watches) is
 'Returns true if somebody else has closed an SOS on this walk, and the walker has not been heard since. The next concern then pauses the watch.';
-revoke all on function core.has_closed_sos(core.watches) from public;
 grant execute on function core.has_closed_sos(core.watches) to saferoute_api, saferoute_tasks;

@@ -12,5 +12,4 @@ $$;
 
 comment on function core.is_far_from(core.journey_points, geometry, timestamptz) is
 'Returns true if a brisk walk (2.5 m/s) from this position cannot have come within 200 m of the destination by p_now.';
-revoke all on function core.is_far_from(core.journey_points, geometry, timestamptz) from public;
 grant execute on function core.is_far_from(core.journey_points, geometry, timestamptz) to saferoute_api;

@@ -54,5 +54,4 @@ $$;
 
 comment on function core.journey_path(core.journeys, bigint, text) is
 'Returns the newest 2,000 positions of a walk that were recorded after p_since_seq (microseconds since 1970), or null if there are none. They come oldest first, each as [lon, lat, seq]. Inaccurate and implausible positions are left out. If p_precision coarsens the positions, consecutive duplicates are left out too.';
-revoke all on function core.journey_path(core.journeys, bigint, text) from public;
 grant execute on function core.journey_path(core.journeys, bigint, text) to saferoute_live;

@@ -61,5 +61,4 @@ $$;
 
 comment on function core.journey_snapshot(uuid, bigint, text) is
 'Returns the snapshot of a walk that a watcher receives on connecting. It has the state, the expected and estimated arrival, the newest position, the path after p_since_seq at the share link''s precision, the battery level, the local time zone, and the cause of an open alert. It does not reveal the walker''s identity, the origin or the destination. Returns null if the walk does not exist.';
-revoke all on function core.journey_snapshot(uuid, bigint, text) from public;
 grant execute on function core.journey_snapshot(uuid, bigint, text) to saferoute_live;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.journeys_since(uuid[], bigint[]) is
 'Returns the messages that watchers of the given walks have not seen yet. For each walk, these are the changes of state and of expected arrival whose sequence number is above that walk''s entry in p_seqs, in order.';
-revoke all on function core.journeys_since(uuid[], bigint[]) from public;
 grant execute on function core.journeys_since(uuid[], bigint[]) to saferoute_live;

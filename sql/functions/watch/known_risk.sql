@@ -12,5 +12,4 @@ $$;
 
 comment on function core.known_risk(geometry, timestamptz) is
 'Returns the risk (0 to 1) of the street at a position (EPSG:4326) and time, or null if there is no street or its risk is unknown.';
-revoke all on function core.known_risk(geometry, timestamptz) from public;
 grant execute on function core.known_risk(geometry, timestamptz) to saferoute_tasks;

@@ -21,5 +21,4 @@ select exists (
 $$;
 comment on function core.may_watch(uuid, uuid) is
 'Returns whether a user may watch a walk. Users may watch their own walks. They may watch somebody else''s walk only if it has an open alert and they are an accepted emergency contact of its walker (core.has_consent).';
-revoke all on function core.may_watch(uuid, uuid) from public;
 grant execute on function core.may_watch(uuid, uuid) to saferoute_live;

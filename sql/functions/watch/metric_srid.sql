@@ -10,5 +10,4 @@ $$;
 
 comment on function core.metric_srid(geometry) is
 'Returns the EPSG code of a position''s UTM zone (WGS 84). Distances are accurate to 0.1 % in that zone and the next.';
-revoke all on function core.metric_srid(geometry) from public;
 grant execute on function core.metric_srid(geometry) to saferoute_api;

@@ -8,5 +8,4 @@ $$;
 
 comment on function core.microseconds(timestamptz) is
 'Converts a time to microseconds since 1970. A walk''s positions and events use this value as their sequence number (seq). The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.microseconds(timestamptz) from public;
 grant execute on function core.microseconds(timestamptz) to saferoute_api, saferoute_tasks, saferoute_live, saferoute_ingest;

@@ -13,5 +13,4 @@ end
 $$;
 
 comment on function core.my_shares(uuid, uuid) is 'Lists all share links of the user''s own walk, including closed ones, newest first.';
-revoke all on function core.my_shares(uuid, uuid) from public;
 grant execute on function core.my_shares(uuid, uuid) to saferoute_api;

@@ -30,5 +30,4 @@ $$;
 
 comment on function core.my_watch(uuid, uuid) is
 'Returns the state of the watch on the user''s own walk, its geofences and its last 100 events. Raises SR094 if the walk is not watched.';
-revoke all on function core.my_watch(uuid, uuid) from public;
 grant execute on function core.my_watch(uuid, uuid) to saferoute_api;

@@ -16,5 +16,4 @@ $$;
 
 comment on function core.newest_point(core.journeys) is
 'Returns the position to show for a walker: the last one that core.shown_points accepts, or null if there is none.';
-revoke all on function core.newest_point(core.journeys) from public;
 grant execute on function core.newest_point(core.journeys) to saferoute_api, saferoute_live, saferoute_tasks;

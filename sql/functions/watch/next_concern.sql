@@ -51,5 +51,4 @@ $$;
 
 comment on function core.next_concern(core.watches) is
 'Returns the earliest concern about a watched walk, and the time (past or future) from which it applies. A concern is a reason to warn the walker, such as a missed check-in or a silent phone. Returns null if no concern applies or is pending. While the walker is at the destination, every concern is reported as at_destination, which never leads to an alarm.';
-revoke all on function core.next_concern(core.watches) from public;
 grant execute on function core.next_concern(core.watches) to saferoute_api, saferoute_tasks;

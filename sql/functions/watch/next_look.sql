@@ -33,5 +33,4 @@ $$;
 
 comment on function core.next_look(core.watches, timestamptz) is
 'Returns when core.sweep_journeys should next check a watched journey: within 15 s, to read new positions, or sooner if a deadline comes first.';
-revoke all on function core.next_look(core.watches, timestamptz) from public;
 grant execute on function core.next_look(core.watches, timestamptz) to saferoute_tasks;

@@ -33,6 +33,5 @@ $$;
 
 comment on function core.note_journey_event(core.watches, text, text, text, jsonb, timestamptz) is
 'Adds an event to a watched walk, whose watch the caller has locked, and returns the updated watch. Changes of state and estimated arrival are published to watchers.';
-revoke all on function core.note_journey_event(core.watches, text, text, text, jsonb, timestamptz) from public;
 grant execute on function core.note_journey_event(core.watches, text, text, text, jsonb, timestamptz)
 to saferoute_api, saferoute_tasks;

@@ -22,5 +22,4 @@ $$;
 
 comment on function core.open_share(bytea) is
 'Looks up a share link by its digest. Returns its walk, precision and period of validity, or null if the link is closed or unknown.';
-revoke all on function core.open_share(bytea) from public;
 grant execute on function core.open_share(bytea) to saferoute_live;

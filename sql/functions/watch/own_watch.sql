@@ -23,5 +23,4 @@ $$;
 
 comment on function core.own_watch(uuid, uuid) is
 'Locks and returns the watch of the user''s own walk. Raises SR002 if the walk is not theirs, SR094 if it is not watched, and SR095 if the watch has ended.';
-revoke all on function core.own_watch(uuid, uuid) from public;
 grant execute on function core.own_watch(uuid, uuid) to saferoute_api, saferoute_tasks;

@@ -18,5 +18,4 @@ $$;
 
 comment on function core.remove_geofence(uuid, uuid, uuid) is
 'Removes a geofence from a watched walk and returns the remaining ones. An unknown id is not an error.';
-revoke all on function core.remove_geofence(uuid, uuid, uuid) from public;
 grant execute on function core.remove_geofence(uuid, uuid, uuid) to saferoute_api;

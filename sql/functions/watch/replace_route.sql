@@ -21,5 +21,4 @@ $$;
 
 comment on function core.replace_route(uuid, uuid, text, timestamptz, timestamptz) is
 'Replaces the route of a running watch and, unless p_expected_at is null, its arrival time. Other settings stay unchanged.';
-revoke all on function core.replace_route(uuid, uuid, text, timestamptz, timestamptz) from public;
 grant execute on function core.replace_route(uuid, uuid, text, timestamptz, timestamptz) to saferoute_api;

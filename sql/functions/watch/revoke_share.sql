@@ -23,5 +23,4 @@ $$;
 
 comment on function core.revoke_share(uuid, uuid) is
 'Revokes a share link, and tells the live gateway to close its connections. Idempotent. Raises SR096 if the user has no such link.';
-revoke all on function core.revoke_share(uuid, uuid) from public;
 grant execute on function core.revoke_share(uuid, uuid) to saferoute_api;

@@ -47,6 +47,5 @@ $$;
 
 comment on function core.see_points(core.watches, core.geofences[], core.journey_points[], timestamptz) is
 'Applies new positions, in order, to a watch that the caller has locked, and returns the updated watch, which the caller must store. It ends the watch if the walker has arrived. Watchers are notified if the estimated arrival has moved by more than two minutes.';
-revoke all on function core.see_points(core.watches, core.geofences[], core.journey_points[], timestamptz) from public;
 grant execute on function core.see_points(core.watches, core.geofences[], core.journey_points[], timestamptz)
 to saferoute_tasks;

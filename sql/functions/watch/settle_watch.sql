@@ -19,5 +19,4 @@ $$;
 
 comment on function core.settle_watch(core.watches, text, timestamptz) is
 'Re-evaluates a watch after the walker has acted on it, for example by checking in, and returns it. The caller must have locked the watch. A late or overdue watch becomes active again if no reason for a warning is left, and a paused one resumes. In any case, the next run of core.sweep_journeys will check the watch.';
-revoke all on function core.settle_watch(core.watches, text, timestamptz) from public;
 grant execute on function core.settle_watch(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

@@ -15,5 +15,4 @@ $$;
 
 comment on function core.share_closes_at(core.journey_shares) is
 'Returns when a share link closes: at its expiry, at its revocation, or ten minutes after the walk has ended. Returns null if the walk was deleted.';
-revoke all on function core.share_closes_at(core.journey_shares) from public;
 grant execute on function core.share_closes_at(core.journey_shares) to saferoute_api, saferoute_live;

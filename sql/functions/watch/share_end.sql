@@ -14,5 +14,4 @@ $$;
 
 comment on function core.share_end(bytea) is
 'Returns why a share link is closed: "ended" if the walk ended while the link was valid, or "closed" if the link expired or was revoked. Returns null if the link is open or unknown.';
-revoke all on function core.share_end(bytea) from public;
 grant execute on function core.share_end(bytea) to saferoute_live;

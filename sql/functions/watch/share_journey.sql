@@ -41,5 +41,4 @@ $$;
 
 comment on function core.share_journey(uuid, uuid, interval, text, boolean) is
 'Creates a share link for the user''s own walk, valid for p_expires_in. Only a digest of its token is stored. Raises SR095 if the walk has ended, and SR097 if it already has 20 open links.';
-revoke all on function core.share_journey(uuid, uuid, interval, text, boolean) from public;
 grant execute on function core.share_journey(uuid, uuid, interval, text, boolean) to saferoute_api;

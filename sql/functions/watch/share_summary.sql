@@ -18,5 +18,4 @@ $$;
 
 comment on function core.share_summary(core.journey_shares) is
 'Returns a share link as JSON for its walker. It omits the token, which is shown only on creation. is_open is true while the link shows the walk.';
-revoke all on function core.share_summary(core.journey_shares) from public;
 grant execute on function core.share_summary(core.journey_shares) to saferoute_api;

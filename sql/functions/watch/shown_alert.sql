@@ -16,5 +16,4 @@ $$;
 
 comment on function core.shown_alert(core.journeys) is
 'Returns the cause of this walk''s open alert if every watcher may see it, and otherwise null. It reveals no alert that the walker''s own phone hides, because the share link may be open on the phone of the person whom the walker fears.';
-revoke all on function core.shown_alert(core.journeys) from public;
 grant execute on function core.shown_alert(core.journeys) to saferoute_live;

@@ -41,5 +41,4 @@ $$;
 
 comment on function core.sound_alarm(timestamptz) is
 'Raises the alert for one walk whose alarm is due, and returns the ids of the walk and the alert, or null if no alarm is due. Call it only once per transaction. Each alert locks its recipients'' inboxes in a fixed order to avoid deadlocks, and a second alert in the same transaction would break that order.';
-revoke all on function core.sound_alarm(timestamptz) from public;
 grant execute on function core.sound_alarm(timestamptz) to saferoute_tasks;

@@ -17,5 +17,4 @@ $$;
 
 comment on function core.state_message(core.journey_events) is
 'Builds the message for watchers from an event that changed a walk''s state or expected arrival.';
-revoke all on function core.state_message(core.journey_events) from public;
 grant execute on function core.state_message(core.journey_events) to saferoute_api, saferoute_tasks, saferoute_live;

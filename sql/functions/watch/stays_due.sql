@@ -6,5 +6,4 @@ $$;
 
 comment on function core.stays_due(timestamptz, boolean) is
 'Returns whether a watch was left due by its last check, because that check failed or its alarm has yet to be raised. core.overdue_work reports such a watch, and a sweep must not wait for it to go away. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.stays_due(timestamptz, boolean) from public;
 grant execute on function core.stays_due(timestamptz, boolean) to saferoute_tasks;

@@ -54,5 +54,4 @@ $$;
 
 comment on function core.step_watch(core.watches, timestamptz) is
 'Finds the event that time has brought for a watch, if any, and applies it. The caller must have locked the walker. Taking one step at a time gives the walker the full grace period after each warning, even if core.sweep_journeys runs late. Returns the result of core.apply_watch_event.';
-revoke all on function core.step_watch(core.watches, timestamptz) from public;
 grant execute on function core.step_watch(core.watches, timestamptz) to saferoute_tasks;

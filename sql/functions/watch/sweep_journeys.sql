@@ -79,5 +79,4 @@ $$;
 
 comment on function core.sweep_journeys(timestamptz, integer) is
 'Checks up to p_limit watched walks whose next check is due. It reads each walk''s new positions and advances its watch by at most one state transition. Concurrent calls share the work. A check that raises an error is undone and logged once a minute, and its watch stays due. Returns how many walks were checked, how many changed, how many checks failed, and whether more may be due.';
-revoke all on function core.sweep_journeys(timestamptz, integer) from public;
 grant execute on function core.sweep_journeys(timestamptz, integer) to saferoute_tasks;

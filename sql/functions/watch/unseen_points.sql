@@ -47,5 +47,4 @@ $$;
 
 comment on function core.unseen_points(uuid[], timestamptz[], timestamptz, integer) is
 'Returns each walk''s first p_limit positions after its entry in p_heard_at, in time order. It reads only the last day. A walk without such positions has no row.';
-revoke all on function core.unseen_points(uuid[], timestamptz[], timestamptz, integer) from public;
 grant execute on function core.unseen_points(uuid[], timestamptz[], timestamptz, integer) to saferoute_tasks;

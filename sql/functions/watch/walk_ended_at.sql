@@ -12,5 +12,4 @@ $$;
 
 comment on function core.walk_ended_at(core.journeys) is
 'Returns when the walker ended the walk or its watch detected their arrival, or null while the walk is under way.';
-revoke all on function core.walk_ended_at(core.journeys) from public;
 grant execute on function core.walk_ended_at(core.journeys) to saferoute_api, saferoute_live;

@@ -26,5 +26,4 @@ $$;
 
 comment on function core.walker_warning(core.watches, text, timestamptz) is
 'Builds the inbox entry that warns a walker, for core.add_inbox_entries. The entry gives the reason for the warning, and the deadline by which the walker must check in to stop the watch from escalating.';
-revoke all on function core.walker_warning(core.watches, text, timestamptz) from public;
 grant execute on function core.walker_warning(core.watches, text, timestamptz) to saferoute_tasks;

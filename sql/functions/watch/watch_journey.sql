@@ -91,9 +91,6 @@ comment on function core.watch_journey(
     uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
 ) is
 'Starts watching a walk, or changes the settings of its watch. Idempotent. Raises SR095 if the walk has ended.';
-revoke all on function core.watch_journey(
-    uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
-) from public;
 grant execute on function core.watch_journey(
     uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
 ) to saferoute_api;

@@ -11,5 +11,4 @@ $$;
 
 comment on function core.watch_stage(core.watches) is
 'Returns a watch''s state in the terms of core.watch_transitions, which tells three more states apart. The function sets no search_path, so that PostgreSQL can inline it.';
-revoke all on function core.watch_stage(core.watches) from public;
 grant execute on function core.watch_stage(core.watches) to saferoute_api, saferoute_tasks;

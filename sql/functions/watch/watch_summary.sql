@@ -49,5 +49,4 @@ end
 $$;
 
 comment on function core.watch_summary(core.watches) is 'Returns the watch of a walk as its walker sees it, with the contacts whom an alarm would reach.';
-revoke all on function core.watch_summary(core.watches) from public;
 grant execute on function core.watch_summary(core.watches) to saferoute_api, saferoute_tasks;

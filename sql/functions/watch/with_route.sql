@@ -68,5 +68,4 @@ $$;
 
 comment on function core.with_route(core.watches, core.journeys, text, real) is
 'Returns the watch with its planned route set to p_route (GeoJSON, an encoded polyline, or null for none) and projected to metres. The watch''s destination is that of the walk or, if the walk has none, the end of the route. A round trip also gets checkpoints along the route, which core.follow_arrival uses to tell its end from its start.';
-revoke all on function core.with_route(core.watches, core.journeys, text, real) from public;
 grant execute on function core.with_route(core.watches, core.journeys, text, real) to saferoute_api;
