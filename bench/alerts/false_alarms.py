@@ -90,7 +90,7 @@ def play(conninfo: str, walks: Sequence[Walk], more_settings: str) -> Outcomes:
                     db.execute(query, [walk.user_id, walk.journey_id, now])
             while _ask(db, "select core.sweep_journeys(%s, 500)", now)["is_more"]:
                 pass
-            while _ask(db, "select core.sound_alarm(%s)", now):
+            while _ask(db, "select tasks.sound_alarm(%s)", now):
                 pass
             # Only the first alarm of a walk is measured, so stop checking walks that have raised
             # one.

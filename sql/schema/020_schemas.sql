@@ -7,9 +7,9 @@ create schema if not exists analytics;
 create schema if not exists ops;
 
 comment on schema api is 'The functions that apps may call, one per RPC endpoint. They are thin wrappers that access no table directly.';
-comment on schema auth is 'The functions that the API server calls for sign-up and sign-in, one for each step. App roles cannot call them. They access no table directly.';
-comment on schema live is 'The functions that the live gateway calls for many watchers at once. App roles cannot call them. They access no table directly.';
-comment on schema tasks is 'The functions that workers call, and that the API calls for callbacks from external services. App roles cannot call them. They access no table directly.';
+comment on schema auth is 'The functions that the API server calls for sign-up and sign-in, one for each step. App roles cannot call them.';
+comment on schema live is 'The functions that the live gateway calls for many watchers at once. App roles cannot call them.';
+comment on schema tasks is 'The functions that workers call, and that the API calls for callbacks from external services. App roles cannot call them.';
 comment on schema core is 'Tables and internal functions. App roles have no rights on its tables.';
 comment on schema analytics is 'Views for analysts.';
 comment on schema ops is 'Views and procedures for DBAs.';

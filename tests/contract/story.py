@@ -203,7 +203,7 @@ class Story:
         for minutes in (18, 25, 40, 60):  # No position arrives meanwhile.
             later = minutes_ago(-minutes)
             self.database.execute("select core.sweep_journeys(%s, 100)", [later])
-            self.database.execute("select core.sound_alarm(%s)", [later])
+            self.database.execute("select tasks.sound_alarm(%s)", [later])
         robin.call("my_watch", **journey)
         robin.call("remove_geofence", **journey, geofence_id=danger["geofence_id"])
         shared = robin.call("share_journey", **journey)

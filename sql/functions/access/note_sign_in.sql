@@ -1,5 +1,5 @@
-create or replace function core.note_sign_in(p_address text, p_password_hash text) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function auth.note_sign_in(p_address text, p_password_hash text) returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -17,6 +17,7 @@ begin
 end
 $$;
 
-comment on function core.note_sign_in(text, text) is
-'Records a sign-in with this address, and tells the account''s addresses. p_password_hash is the hash that the password was checked against. Returns false if that hash or the address has been replaced since.';
-grant execute on function core.note_sign_in(text, text) to saferoute_auth;
+comment on function auth.note_sign_in(text, text) is
+'Records a sign-in with this address, and tells the account''s addresses. p_password_hash is the hash that the password was checked against. Returns false if that hash or the address has been replaced since. The API calls it for POST /auth/sign-in.';
+alter function auth.note_sign_in(text, text) owner to saferoute_auth;
+grant execute on function auth.note_sign_in(text, text) to authenticator;

@@ -1,5 +1,5 @@
-create or replace function core.undo_change(p_token text, p_password_hash text) returns uuid
-language plpgsql volatile parallel unsafe security invoker
+create or replace function auth.undo_change(p_token text, p_password_hash text) returns uuid
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -21,6 +21,7 @@ begin
 end
 $$;
 
-comment on function core.undo_change(text, text) is
-'Uses an undo link: it restores the account''s addresses, sets a new password and removes all devices. The earlier password is never restored, because the intruder probably knows it. Returns the user id.';
-grant execute on function core.undo_change(text, text) to saferoute_auth;
+comment on function auth.undo_change(text, text) is
+'Uses an undo link: it restores the account''s addresses, sets a new password and removes all devices. The earlier password is never restored, because the intruder probably knows it. Returns the user id. The API calls it for POST /auth/undo.';
+alter function auth.undo_change(text, text) owner to saferoute_auth;
+grant execute on function auth.undo_change(text, text) to authenticator;

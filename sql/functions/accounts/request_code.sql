@@ -1,7 +1,7 @@
-create or replace function core.request_code(
+create or replace function auth.request_code(
     p_purpose text, p_channel text, p_address text, p_language text, p_user_id uuid
 ) returns void
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -40,6 +40,7 @@ begin
 end
 $$;
 
-comment on function core.request_code(text, text, text, text, uuid) is
-'Sends a one-time code to an address, replacing the previous code. p_purpose is sign_up, reset_password or verify. Raises SR046 if a sending limit rejects the message. A password reset for an address without an account sends a message that says so, without a code. p_user_id is the signed-in user, or null.';
-grant execute on function core.request_code(text, text, text, text, uuid) to saferoute_auth;
+comment on function auth.request_code(text, text, text, text, uuid) is
+'Sends a one-time code to an address, replacing the previous code. p_purpose is sign_up, reset_password or verify. Raises SR046 if a sending limit rejects the message. A password reset for an address without an account sends a message that says so, without a code. p_user_id is the signed-in user, or null. The API calls it for POST /auth/codes.';
+alter function auth.request_code(text, text, text, text, uuid) owner to saferoute_auth;
+grant execute on function auth.request_code(text, text, text, text, uuid) to authenticator;

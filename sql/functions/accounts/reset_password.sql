@@ -1,7 +1,7 @@
-create or replace function core.reset_password(
+create or replace function auth.reset_password(
     p_address text, p_code text, p_password_hash text, out user_id uuid, out refusal text
 ) returns record
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -22,6 +22,7 @@ begin
 end
 $$;
 
-comment on function core.reset_password(text, text, text) is
-'Sets a new password for the account whose address received the one-time code, removes its devices, and tells its addresses. Returns the user_id. If the code is wrong, it counts a failed attempt and returns the error code SR042 in the column "refusal".';
-grant execute on function core.reset_password(text, text, text) to saferoute_auth;
+comment on function auth.reset_password(text, text, text) is
+'Sets a new password for the account whose address received the one-time code, removes its devices, and tells its addresses. Returns the user_id. If the code is wrong, it counts a failed attempt and returns the error code SR042 in the column "refusal". The API calls it for POST /auth/reset-password.';
+alter function auth.reset_password(text, text, text) owner to saferoute_auth;
+grant execute on function auth.reset_password(text, text, text) to authenticator;

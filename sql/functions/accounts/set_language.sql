@@ -1,5 +1,5 @@
-create or replace function core.set_language(p_user_id uuid, p_language text) returns json
-language sql volatile parallel unsafe security invoker
+create or replace function auth.set_language(p_user_id uuid, p_language text) returns json
+language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 update core.users as u set
@@ -10,6 +10,7 @@ where u.user_id = p_user_id and u.language <> p_language;
 select core.my_account(p_user_id);
 $$;
 
-comment on function core.set_language(uuid, text) is
-'Sets the language of a user''s messages and returns the result of core.my_account.';
-grant execute on function core.set_language(uuid, text) to saferoute_auth;
+comment on function auth.set_language(uuid, text) is
+'Sets the language of a user''s messages and returns the result of core.my_account. The API calls it for PATCH /auth/me.';
+alter function auth.set_language(uuid, text) owner to saferoute_auth;
+grant execute on function auth.set_language(uuid, text) to authenticator;

@@ -1,7 +1,7 @@
-create or replace function core.sign_up(
+create or replace function auth.sign_up(
     p_channel text, p_address text, p_code text, p_password_hash text, p_language text, out user_id uuid, out refusal text
 ) returns record
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
@@ -28,6 +28,7 @@ begin
 end
 $$;
 
-comment on function core.sign_up(text, text, text, text, text) is
-'Creates an account for the address that received the one-time code. Returns the user_id, or an error code in the column "refusal". SR042 means that the code is wrong, which counts as a failed attempt. SR043 means that the address already has an account. Only a caller with the right code can get SR043.';
-grant execute on function core.sign_up(text, text, text, text, text) to saferoute_auth;
+comment on function auth.sign_up(text, text, text, text, text) is
+'Creates an account for the address that received the one-time code. Returns the user_id, or an error code in the column "refusal". SR042 means that the code is wrong, which counts as a failed attempt. SR043 means that the address already has an account. Only a caller with the right code can get SR043. The API calls it for POST /auth/sign-up.';
+alter function auth.sign_up(text, text, text, text, text) owner to saferoute_auth;
+grant execute on function auth.sign_up(text, text, text, text, text) to authenticator;

@@ -1,5 +1,7 @@
-create or replace function core.verify_address(p_user_id uuid, p_channel text, p_address text, p_code text) returns text
-language plpgsql volatile parallel unsafe security invoker
+create or replace function auth.verify_address(
+    p_user_id uuid, p_channel text, p_address text, p_code text
+) returns text
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -38,6 +40,7 @@ begin
 end
 $$;
 
-comment on function core.verify_address(uuid, text, text, text) is
-'Sets an account''s phone number or e-mail address to the one that received the code, and tells the addresses that it had before. Returns null on success. Otherwise returns SR042 for a wrong code (which counts as a failed attempt), SR043 if another account has the address, or SR048 if the user has no account.';
-grant execute on function core.verify_address(uuid, text, text, text) to saferoute_auth;
+comment on function auth.verify_address(uuid, text, text, text) is
+'Sets an account''s phone number or e-mail address to the one that received the code, and tells the addresses that it had before. Returns null on success. Otherwise returns SR042 for a wrong code (which counts as a failed attempt), SR043 if another account has the address, or SR048 if the user has no account. The API calls it for POST /auth/verify.';
+alter function auth.verify_address(uuid, text, text, text) owner to saferoute_auth;
+grant execute on function auth.verify_address(uuid, text, text, text) to authenticator;

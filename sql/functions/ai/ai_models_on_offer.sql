@@ -7,5 +7,5 @@ where m.offered_at > clock_timestamp() - interval '2 minutes' and coalesce(m.clo
 $$;
 
 comment on function core.ai_models_on_offer() is
-'Returns the AI models that workers can call now: those that a worker has registered in the last two minutes (core.offer_ai_model) and that are not paused. The result is empty if no provider is configured or no worker is running. The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns the AI models that workers can call now: those that a worker has registered in the last two minutes (tasks.offer_ai_model) and that are not paused. The result is empty if no provider is configured or no worker is running. The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.ai_models_on_offer() to saferoute_api, saferoute_tasks;

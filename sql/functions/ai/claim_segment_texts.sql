@@ -1,5 +1,7 @@
-create or replace function core.claim_segment_texts(p_tier text, p_lease interval, p_most integer) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.claim_segment_texts(
+    p_tier text default 'standard', p_lease interval default '2 minutes', p_most integer default 25
+) returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -92,6 +94,7 @@ begin
 end
 $$;
 
-comment on function core.claim_segment_texts(text, interval, integer) is
+comment on function tasks.claim_segment_texts(text, interval, integer) is
 'Claims up to p_most queued texts for a worker, which asks a model to write them all in one call. Texts are claimed as soon as p_most of them are waiting, or no new text has been queued for two seconds, or the oldest text has reached its due_at. Returns claim_id, provider, model, language, is_review, is_stand_in and segments. Each segment holds only its number, its hours of the week and its crime counts, because no other data may be sent to a provider. If no texts are ready, it returns wait_s instead: the seconds until the worker should try again, or null if that is 30 s or more.';
-grant execute on function core.claim_segment_texts(text, interval, integer) to saferoute_tasks;
+alter function tasks.claim_segment_texts(text, interval, integer) owner to saferoute_tasks;
+grant execute on function tasks.claim_segment_texts(text, interval, integer) to worker;

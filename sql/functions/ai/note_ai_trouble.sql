@@ -1,5 +1,5 @@
-create or replace function core.note_ai_trouble(p_model text, p_error text, p_closed_for interval) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_ai_trouble(p_model text, p_error text, p_closed_for interval) returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -13,6 +13,7 @@ begin
 end
 $$;
 
-comment on function core.note_ai_trouble(text, text, interval) is
+comment on function tasks.note_ai_trouble(text, text, interval) is
 'Records why a model fails, and pauses it for p_closed_for. Returns true if the error has changed, so that the worker logs it only once.';
-grant execute on function core.note_ai_trouble(text, text, interval) to saferoute_tasks;
+alter function tasks.note_ai_trouble(text, text, interval) owner to saferoute_tasks;
+grant execute on function tasks.note_ai_trouble(text, text, interval) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.note_segment_texts(p_claim_id uuid, p_answer jsonb, p_written_by text) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_segment_texts(p_claim_id uuid, p_answer jsonb, p_written_by text) returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -74,6 +74,7 @@ begin
 end
 $$;
 
-comment on function core.note_segment_texts(uuid, jsonb, text) is
-'Stores a model''s response for the texts of one claim (see core.claim_segment_texts). The response has the form {"segments": [{"segment": 1, "judgement": "low|medium|high", "findings": [{"kind", "about"}]}]}. Findings that core.checked_findings rejects are dropped and counted. Texts that match core.review_rules are queued for review by the strong model (at most one text in eight). Texts missing from the response are requeued.';
-grant execute on function core.note_segment_texts(uuid, jsonb, text) to saferoute_tasks;
+comment on function tasks.note_segment_texts(uuid, jsonb, text) is
+'Stores a model''s response for the texts of one claim (see tasks.claim_segment_texts). The response has the form {"segments": [{"segment": 1, "judgement": "low|medium|high", "findings": [{"kind", "about"}]}]}. Findings that core.checked_findings rejects are dropped and counted. Texts that match core.review_rules are queued for review by the strong model (at most one text in eight). Texts missing from the response are requeued. Returns the numbers of texts written, missing and queued for review, and of findings dropped.';
+alter function tasks.note_segment_texts(uuid, jsonb, text) owner to saferoute_tasks;
+grant execute on function tasks.note_segment_texts(uuid, jsonb, text) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.note_text_batch(p_job text, p_provider text, p_calls jsonb) returns void
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_text_batch(p_job text, p_provider text, p_calls jsonb) returns void
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
@@ -16,6 +16,7 @@ begin
 end
 $$;
 
-comment on function core.note_text_batch(text, text, jsonb) is
+comment on function tasks.note_text_batch(text, text, jsonb) is
 'Records a batch job that is running at a model provider. p_calls lists the claim and the cost reservation of each model call in the job. The job''s texts stay claimed for at least two more hours. A null p_calls means that the job has ended, and deletes its record.';
-grant execute on function core.note_text_batch(text, text, jsonb) to saferoute_tasks;
+alter function tasks.note_text_batch(text, text, jsonb) owner to saferoute_tasks;
+grant execute on function tasks.note_text_batch(text, text, jsonb) to worker;

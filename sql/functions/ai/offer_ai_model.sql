@@ -1,7 +1,8 @@
-create or replace function core.offer_ai_model(
-    p_is_review boolean, p_provider text, p_model text, p_prompt_version integer, p_is_stand_in boolean
+create or replace function tasks.offer_ai_model(
+    p_is_review boolean, p_provider text, p_model text,
+    p_prompt_version integer, p_is_stand_in boolean
 ) returns void
-language sql volatile parallel unsafe security invoker
+language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 insert into core.ai_models as m (is_review, provider, model, prompt_version, is_stand_in)
@@ -15,6 +16,7 @@ where (m.provider, m.model, m.prompt_version, m.is_stand_in)
     or m.offered_at < clock_timestamp() - interval '20 seconds'
 $$;
 
-comment on function core.offer_ai_model(boolean, text, text, integer, boolean) is
+comment on function tasks.offer_ai_model(boolean, text, text, integer, boolean) is
 'Records that a worker can call this model. The model counts as available for the next two minutes (see core.ai_models_on_offer).';
-grant execute on function core.offer_ai_model(boolean, text, text, integer, boolean) to saferoute_tasks;
+alter function tasks.offer_ai_model(boolean, text, text, integer, boolean) owner to saferoute_tasks;
+grant execute on function tasks.offer_ai_model(boolean, text, text, integer, boolean) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.outside_state() returns json
-language sql stable parallel safe security invoker
+create or replace function tasks.outside_state() returns json
+language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 select json_build_object(
@@ -31,6 +31,7 @@ select json_build_object(
 )
 $$;
 
-comment on function core.outside_state() is
+comment on function tasks.outside_state() is
 'Returns the values of the monitoring metrics about external services. They are the AI budgets and spending, today''s model calls by state, and the number of this month''s model calls whose outcome is unknown. The key "closed" maps each service to true if its circuit breaker is blocking calls to it.';
-grant execute on function core.outside_state() to saferoute_tasks;
+alter function tasks.outside_state() owner to saferoute_tasks;
+grant execute on function tasks.outside_state() to worker;

@@ -1,8 +1,8 @@
-create or replace function core.reserve_ai_call(
+create or replace function tasks.reserve_ai_call(
     p_feature text, p_provider text, p_model text, p_tier text,
     p_input_tokens integer, p_output_tokens integer, p_listed numeric
 ) returns json
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -68,6 +68,7 @@ begin
 end
 $$;
 
-comment on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) is
+comment on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) is
 'Reserves the highest possible cost of a model call in the budgets, before the call is sent. On success, returns call_id and the reserved amount. Otherwise the field "refused" is "price" (the model has no known price) or "budget" (with retry_after_s). nearly_spent lists the budgets that are at least 80 % used with this call. Each budget is listed only once per period, unless its amount is changed.';
-grant execute on function core.reserve_ai_call(text, text, text, text, integer, integer, numeric) to saferoute_tasks;
+alter function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) owner to saferoute_tasks;
+grant execute on function tasks.reserve_ai_call(text, text, text, text, integer, integer, numeric) to worker;

@@ -1,7 +1,8 @@
-create or replace function core.settle_ai_call(
-    p_call_id uuid, p_input_tokens integer, p_cached_tokens integer, p_output_tokens integer, p_listed numeric
+create or replace function tasks.settle_ai_call(
+    p_call_id uuid, p_input_tokens integer, p_cached_tokens integer,
+    p_output_tokens integer, p_listed numeric
 ) returns numeric
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -34,6 +35,7 @@ begin
 end
 $$;
 
-comment on function core.settle_ai_call(uuid, integer, integer, integer, numeric) is
+comment on function tasks.settle_ai_call(uuid, integer, integer, integer, numeric) is
 'Replaces the amount reserved for a model call with its actual cost, computed from the provider''s token counts, and returns that cost in US dollars. A null p_input_tokens means that the provider rejected the call, which is then free. A call with an unknown outcome is never settled, so its reserved amount keeps counting against the budgets. Returns null if the call was already settled.';
-grant execute on function core.settle_ai_call(uuid, integer, integer, integer, numeric) to saferoute_tasks;
+alter function tasks.settle_ai_call(uuid, integer, integer, integer, numeric) owner to saferoute_tasks;
+grant execute on function tasks.settle_ai_call(uuid, integer, integer, integer, numeric) to worker;

@@ -1,6 +1,5 @@
-create or replace function core.inboxes_since(p_user_ids uuid[], p_seqs bigint[])
-returns table (user_id uuid, sequence bigint, message text)
-language sql stable strict parallel safe security invoker
+create or replace function live.inboxes_since(p_user_ids uuid[], p_seqs bigint[]) returns table (user_id uuid, sequence bigint, message text)
+language sql stable strict parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 select e.user_id, e.sequence, e.message::text
@@ -14,6 +13,7 @@ cross join lateral (
 ) as e
 $$;
 
-comment on function core.inboxes_since(uuid[], bigint[]) is
-'Returns, for each user, the oldest 100 inbox entries after the given sequence number. The messages are in the form in which clients receive them.';
-grant execute on function core.inboxes_since(uuid[], bigint[]) to saferoute_live;
+comment on function live.inboxes_since(uuid[], bigint[]) is
+'Return each account''s inbox messages after its given sequence number, in order, at most 100 per account. A live gateway polls for all its clients with this one query.';
+alter function live.inboxes_since(uuid[], bigint[]) owner to saferoute_live;
+grant execute on function live.inboxes_since(uuid[], bigint[]) to authenticator;

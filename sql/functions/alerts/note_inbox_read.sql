@@ -1,5 +1,5 @@
-create or replace function core.note_inbox_read(p_user_id uuid, p_sequence bigint) returns integer
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_inbox_read(p_user_id uuid, p_sequence bigint) returns integer
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -33,6 +33,7 @@ begin
 end
 $$;
 
-comment on function core.note_inbox_read(uuid, bigint) is
+comment on function tasks.note_inbox_read(uuid, bigint) is
 'Marks a user''s in-app deliveries as read, up to this inbox sequence number. Returns the number of deliveries marked, which is 0 on a repeated call.';
-grant execute on function core.note_inbox_read(uuid, bigint) to saferoute_tasks;
+alter function tasks.note_inbox_read(uuid, bigint) owner to saferoute_tasks;
+grant execute on function tasks.note_inbox_read(uuid, bigint) to authenticator;

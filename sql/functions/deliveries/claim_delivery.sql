@@ -1,5 +1,5 @@
-create or replace function core.claim_delivery(p_delivery_id uuid, p_lease interval) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.claim_delivery(p_delivery_id uuid, p_lease interval default '10 s') returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -45,6 +45,7 @@ begin
 end
 $$;
 
-comment on function core.claim_delivery(uuid, interval) is
+comment on function tasks.claim_delivery(uuid, interval) is
 'Claims a due delivery for the duration p_lease. Returns the message to send, and the claim_id with which the worker reports the result. Returns null if there is nothing to send: the delivery is not due, another worker has claimed it, it has been sent, given up, cancelled or postponed, or the contact''s consent has ended. The returned attempt count includes this attempt. From the second attempt on, the worker first asks the provider whether it already has the message.';
-grant execute on function core.claim_delivery(uuid, interval) to saferoute_tasks;
+alter function tasks.claim_delivery(uuid, interval) owner to saferoute_tasks;
+grant execute on function tasks.claim_delivery(uuid, interval) to worker;

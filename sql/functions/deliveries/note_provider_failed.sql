@@ -1,5 +1,5 @@
-create or replace function core.note_provider_failed(p_claim_id uuid, p_provider text, p_error text, p_is_final boolean) returns void
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_provider_failed(p_claim_id uuid, p_provider text, p_error text, p_is_final boolean) returns void
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -27,6 +27,7 @@ begin
 end
 $$;
 
-comment on function core.note_provider_failed(uuid, text, text, boolean) is
+comment on function tasks.note_provider_failed(uuid, text, text, boolean) is
 'Records that one of several providers did not take a claimed message, and renews the lease so that the worker can try the next. After a final refusal, that provider is not asked again. p_error must not contain an address.';
-grant execute on function core.note_provider_failed(uuid, text, text, boolean) to saferoute_tasks;
+alter function tasks.note_provider_failed(uuid, text, text, boolean) owner to saferoute_tasks;
+grant execute on function tasks.note_provider_failed(uuid, text, text, boolean) to worker;

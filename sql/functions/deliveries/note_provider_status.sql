@@ -1,8 +1,8 @@
-create or replace function core.note_provider_status(
+create or replace function tasks.note_provider_status(
     p_provider text, p_provider_id text, p_status text, p_delivery_id uuid default null, p_error text default null,
     p_retry_after_s float8 default null, p_is_account_problem boolean default false
 ) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -98,7 +98,7 @@ begin
         );
         if not v_is_dead then
             -- Clear the claim, so that the delivery is not marked as sent again if the worker repeats its call of
-            -- core.note_sent.
+            -- tasks.note_sent.
             update core.alert_deliveries as d set claim_id = null, sent_at = null where d.delivery_id = v_delivery.delivery_id;
         end if;
     else
@@ -112,6 +112,7 @@ begin
 end
 $$;
 
-comment on function core.note_provider_status(text, text, text, uuid, text, float8, boolean) is
+comment on function tasks.note_provider_status(text, text, text, uuid, text, float8, boolean) is
 'Records a provider''s status report: sent, delivered, read, machine (voicemail answered the voice call), failed, or blocked (failed, because the recipient has blocked us). The state only moves forward (sent, delivered, read, acknowledged), so late or duplicate reports change nothing, and failed is ignored once a message is delivered. p_error is the provider''s error code. If p_retry_after_s is given, a failed message is retried. It also goes to the next provider, if there is one and it was not blocked. p_is_account_problem means that our account at the provider is at fault, so no attempt is used up. p_delivery_id finds a message whose provider id is not recorded yet. Returns false if no message matches.';
-grant execute on function core.note_provider_status(text, text, text, uuid, text, float8, boolean) to saferoute_tasks;
+alter function tasks.note_provider_status(text, text, text, uuid, text, float8, boolean) owner to saferoute_tasks;
+grant execute on function tasks.note_provider_status(text, text, text, uuid, text, float8, boolean) to authenticator;

@@ -1,7 +1,7 @@
-create or replace function core.note_sent(
+create or replace function tasks.note_sent(
     p_claim_id uuid, p_provider text, p_provider_id text, p_parts integer default null
 ) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -35,6 +35,7 @@ begin
 end
 $$;
 
-comment on function core.note_sent(uuid, text, text, integer) is
+comment on function tasks.note_sent(uuid, text, text, integer) is
 'Records that the provider has accepted the message of a claimed delivery, with the provider''s message id and the number of SMS parts. Returns false if the lease expired and another worker has claimed the delivery. Idempotent.';
-grant execute on function core.note_sent(uuid, text, text, integer) to saferoute_tasks;
+alter function tasks.note_sent(uuid, text, text, integer) owner to saferoute_tasks;
+grant execute on function tasks.note_sent(uuid, text, text, integer) to worker;

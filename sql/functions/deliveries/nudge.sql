@@ -1,5 +1,5 @@
-create or replace function core.nudge(p_limit integer) returns integer
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.nudge(p_limit integer) returns integer
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -32,6 +32,7 @@ begin
 end
 $$;
 
-comment on function core.nudge(integer) is
+comment on function tasks.nudge(integer) is
 'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds.';
-grant execute on function core.nudge(integer) to saferoute_tasks;
+alter function tasks.nudge(integer) owner to saferoute_tasks;
+grant execute on function tasks.nudge(integer) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.plan_providers(p_claim_id uuid, p_providers text[], p_with_receipts text[]) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.plan_providers(p_claim_id uuid, p_providers text[], p_with_receipts text[]) returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -44,6 +44,7 @@ begin
 end
 $$;
 
-comment on function core.plan_providers(uuid, text[], text[]) is
+comment on function tasks.plan_providers(uuid, text[], text[]) is
 'Records the providers that could send a claimed message, and which of them have receipts. Returns "providers", those that may still get it, in order, and "blocked_sender", our sender that the recipient has blocked, if any. Returns null if the claim has ended.';
-grant execute on function core.plan_providers(uuid, text[], text[]) to saferoute_tasks;
+alter function tasks.plan_providers(uuid, text[], text[]) owner to saferoute_tasks;
+grant execute on function tasks.plan_providers(uuid, text[], text[]) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.put_back(p_claim_id uuid, p_why text, p_retry_after_s float8) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.put_back(p_claim_id uuid, p_why text, p_retry_after_s float8) returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -28,6 +28,7 @@ begin
 end
 $$;
 
-comment on function core.put_back(uuid, text, float8) is
+comment on function tasks.put_back(uuid, text, float8) is
 'Requeues a claimed delivery or message without counting an attempt, because a circuit breaker or rate limit kept the worker from calling the provider. Returns false if another worker now holds the lease.';
-grant execute on function core.put_back(uuid, text, float8) to saferoute_tasks;
+alter function tasks.put_back(uuid, text, float8) owner to saferoute_tasks;
+grant execute on function tasks.put_back(uuid, text, float8) to worker;

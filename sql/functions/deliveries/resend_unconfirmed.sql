@@ -1,5 +1,5 @@
-create or replace function core.resend_unconfirmed(p_now timestamptz) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.resend_unconfirmed(p_now timestamptz default null) returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -10,7 +10,7 @@ begin
         select p.delivery_id, p.provider, d.user_id
         from core.delivery_providers as p
         inner join core.alert_deliveries as d using (delivery_id)
-        where p.receipt_due_at <= p_now
+        where p.receipt_due_at <= coalesce(p_now, now())
         order by p.receipt_due_at
     loop
         continue when not core.lock_walker(v_due.user_id, 'try');
@@ -19,7 +19,7 @@ begin
         if not found then
             return true;
         end if;
-        -- The claim is cleared, so that a repeated core.note_sent cannot mark the delivery as sent again. The next
+        -- The claim is cleared, so that a repeated tasks.note_sent cannot mark the delivery as sent again. The next
         -- provider always gets an attempt, even if this one needed the last.
         update core.alert_deliveries as d set
             state = 'queued', claim_id = null, next_attempt_at = clock_timestamp(), error = 'no receipt in time',
@@ -42,6 +42,7 @@ begin
 end
 $$;
 
-comment on function core.resend_unconfirmed(timestamptz) is
+comment on function tasks.resend_unconfirmed(timestamptz) is
 'Takes one call for help whose receipt is overdue at p_now, and queues it for the next provider. Nothing is sent again if the message was delivered or acknowledged, the alert has ended, or no provider is left. Returns false if no receipt is overdue. Each call handles one walker, so that it holds only one lock.';
-grant execute on function core.resend_unconfirmed(timestamptz) to saferoute_tasks;
+alter function tasks.resend_unconfirmed(timestamptz) owner to saferoute_tasks;
+grant execute on function tasks.resend_unconfirmed(timestamptz) to worker;

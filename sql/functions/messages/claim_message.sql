@@ -1,5 +1,5 @@
-create or replace function core.claim_message(p_message_id uuid, p_lease interval) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.claim_message(p_message_id uuid, p_lease interval default '10 s') returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -64,6 +64,7 @@ begin
 end
 $$;
 
-comment on function core.claim_message(uuid, interval) is
-'Claims a due message for p_lease, like core.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, and the call for a warning that is over.';
-grant execute on function core.claim_message(uuid, interval) to saferoute_tasks;
+comment on function tasks.claim_message(uuid, interval) is
+'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, and the call for a warning that is over.';
+alter function tasks.claim_message(uuid, interval) owner to saferoute_tasks;
+grant execute on function tasks.claim_message(uuid, interval) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.note_message_sent(p_claim_id uuid, p_provider text, p_provider_id text) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_message_sent(p_claim_id uuid, p_provider text, p_provider_id text) returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -18,6 +18,7 @@ begin
 end
 $$;
 
-comment on function core.note_message_sent(uuid, text, text) is
+comment on function tasks.note_message_sent(uuid, text, text) is
 'Records that the provider has accepted a message, and erases the code or link that it contained. Returns false if another worker now holds the lease.';
-grant execute on function core.note_message_sent(uuid, text, text) to saferoute_tasks;
+alter function tasks.note_message_sent(uuid, text, text) owner to saferoute_tasks;
+grant execute on function tasks.note_message_sent(uuid, text, text) to worker;

@@ -21,5 +21,5 @@ end
 $$;
 
 comment on function core.tell_walk_end(core.watches, text, timestamptz) is
-'Tells a walker''s contacts by SMS or e-mail how the walk has ended. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also core.claim_message).';
+'Tells a walker''s contacts by SMS or e-mail how the walk has ended. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also tasks.claim_message).';
 grant execute on function core.tell_walk_end(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

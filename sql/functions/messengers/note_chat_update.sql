@@ -1,5 +1,5 @@
-create or replace function core.note_chat_update(p_channel text, p_chat text, p_text text, p_delivery_id uuid) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_chat_update(p_channel text, p_chat text, p_text text, p_delivery_id uuid) returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -30,6 +30,7 @@ begin
 end
 $$;
 
-comment on function core.note_chat_update(text, text, text, uuid) is
-'Processes what a person did in a chat with our bot: a press on the button of the delivery p_delivery_id, or else a text. The text /start with a code connects the chat, and /stop disconnects it. Any other text acknowledges nothing, and the answer says so. Returns an answer like core.note_reply.';
-grant execute on function core.note_chat_update(text, text, text, uuid) to saferoute_tasks;
+comment on function tasks.note_chat_update(text, text, text, uuid) is
+'Processes what a person did in a chat with our bot: a press on the button of the delivery p_delivery_id, or else a text. The text /start with a code connects the chat, and /stop disconnects it. Any other text acknowledges nothing, and the answer says so. Returns an answer like core.note_reply. The caller must have verified the callback''s signature.';
+alter function tasks.note_chat_update(text, text, text, uuid) owner to saferoute_tasks;
+grant execute on function tasks.note_chat_update(text, text, text, uuid) to authenticator;

@@ -1,8 +1,8 @@
-create or replace function core.begin_outbound(
-    p_service text, p_account text, p_is_alarm boolean, p_within interval, p_patience interval,
-    p_per_second float8, p_burst float8, p_cost integer, p_at_once integer
+create or replace function tasks.begin_outbound(
+    p_service text, p_account text, p_is_alarm boolean, p_within interval, p_patience interval default '0',
+    p_per_second float8 default null, p_burst float8 default 1, p_cost integer default 1, p_at_once integer default null
 ) returns json
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -65,6 +65,7 @@ begin
 end
 $$;
 
-comment on function core.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) is
-'Asks the circuit breaker and the rate limiter whether a request may be sent to an external service. p_within is the request''s timeout, and p_patience is the longest that the caller will wait before sending. p_per_second (null for no limit) and p_burst define the rate limit, and the request counts as p_cost requests against it. p_at_once limits the concurrent requests of all processes. If the request is allowed, returns call_id, wait_s (the seconds to wait before sending), is_trial (the breaker is open, and this request tests the service) and is_noted. The caller must report every failure to core.end_outbound. It need report a success only if is_noted is true, which means that there is stored state to clear. If the request is rejected, returns retry_after_s and "refused", which is "down" (the breaker is open), "limit" (our rate limit or the service''s) or "busy" (too many concurrent requests).';
-grant execute on function core.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) to saferoute_tasks;
+comment on function tasks.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) is
+'Asks the circuit breaker and the rate limiter whether a request may be sent to an external service. p_within is the request''s timeout, and p_patience is the longest that the caller will wait before sending. p_per_second (null for no limit) and p_burst define the rate limit, and the request counts as p_cost requests against it. p_at_once limits the concurrent requests of all processes. If the request is allowed, returns call_id, wait_s (the seconds to wait before sending), is_trial (the breaker is open, and this request tests the service) and is_noted. The caller must report every failure to tasks.end_outbound. It need report a success only if is_noted is true, which means that there is stored state to clear. If the request is rejected, returns retry_after_s and "refused", which is "down" (the breaker is open), "limit" (our rate limit or the service''s) or "busy" (too many concurrent requests).';
+alter function tasks.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) owner to saferoute_tasks;
+grant execute on function tasks.begin_outbound(text, text, boolean, interval, interval, float8, float8, integer, integer) to worker, authenticator;

@@ -1,7 +1,8 @@
-create or replace function core.end_outbound(
-    p_service text, p_account text, p_call_id uuid, p_outcome text, p_error text, p_retry_after interval, p_longest interval
+create or replace function tasks.end_outbound(
+    p_service text, p_account text, p_call_id uuid, p_outcome text,
+    p_error text default null, p_retry_after interval default null, p_longest interval default '5 s'
 ) returns void
-language plpgsql volatile parallel unsafe security invoker
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -54,6 +55,7 @@ begin
 end
 $$;
 
-comment on function core.end_outbound(text, text, uuid, text, text, interval, interval) is
+comment on function tasks.end_outbound(text, text, uuid, text, text, interval, interval) is
 'Records the outcome of a call to an external service: answered (which includes a rejection of this one request), limited (the service rate-limits us), failed, or unused (the call was not made). p_retry_after is the pause that the service asked for. Five failures in a row open the circuit breaker for up to p_longest, after which one trial call is allowed. p_error must not contain an address.';
-grant execute on function core.end_outbound(text, text, uuid, text, text, interval, interval) to saferoute_tasks;
+alter function tasks.end_outbound(text, text, uuid, text, text, interval, interval) owner to saferoute_tasks;
+grant execute on function tasks.end_outbound(text, text, uuid, text, text, interval, interval) to worker, authenticator;

@@ -1,5 +1,5 @@
-create or replace function core.outside_routes(p_ours json, p_walks json, p_source text, p_attribution text) returns json
-language plpgsql stable parallel unsafe security invoker
+create or replace function tasks.outside_routes(p_ours json, p_walks json, p_source text, p_attribution text) returns json
+language plpgsql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -93,6 +93,7 @@ begin
 end
 $$;
 
-comment on function core.outside_routes(json, json, text, text) is
+comment on function tasks.outside_routes(json, json, text, text) is
 'Rate another routing engine''s walks as api.route_safety does. p_walks is an array of {polyline (precision 6), duration_s}, and p_ours is a response of api.safe_routes. Returns "features", with the lowest exposure to risk first. Also returns a "notice" if no walk is usable, or if the crime data along a walk omits violent crime. A walk is left out if it nearly equals one of ours or an earlier one in p_walks, or passes a gate or way that is closed at that hour.';
-grant execute on function core.outside_routes(json, json, text, text) to saferoute_tasks;
+alter function tasks.outside_routes(json, json, text, text) owner to saferoute_tasks;
+grant execute on function tasks.outside_routes(json, json, text, text) to authenticator;

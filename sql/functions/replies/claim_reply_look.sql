@@ -1,5 +1,5 @@
-create or replace function core.claim_reply_look(p_provider text) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.claim_reply_look(p_provider text) returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -30,6 +30,7 @@ begin
 end
 $$;
 
-comment on function core.claim_reply_look(text) is
+comment on function tasks.claim_reply_look(text) is
 'Lets one worker claim the next poll of an SMS provider, which finds incoming messages whose callback never reached us. Returns the time window to search as {since, until}, or null if no poll is due. A poll is due every 10 seconds for an hour after an SMS or voice call about an alert, and otherwise every 10 minutes.';
-grant execute on function core.claim_reply_look(text) to saferoute_tasks;
+alter function tasks.claim_reply_look(text) owner to saferoute_tasks;
+grant execute on function tasks.claim_reply_look(text) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.note_keypress(p_delivery_id uuid, p_digits text) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_keypress(p_delivery_id uuid, p_digits text) returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -34,6 +34,7 @@ begin
 end
 $$;
 
-comment on function core.note_keypress(uuid, text) is
-'Processes a key that was pressed during the voice call of this delivery or message. Key 1 acknowledges the alert, or checks in a walker who was called as the last warning. The result is not_understood for any other key, and unknown if there is no such call or its recipient is no longer an accepted contact.';
-grant execute on function core.note_keypress(uuid, text) to saferoute_tasks;
+comment on function tasks.note_keypress(uuid, text) is
+'Processes a key that was pressed during the voice call of this delivery or message. Key 1 acknowledges the alert, or checks in a walker who was called as the last warning. The result is not_understood for any other key, and unknown if there is no such call or its recipient is no longer an accepted contact. The caller must have verified the callback''s signature.';
+alter function tasks.note_keypress(uuid, text) owner to saferoute_tasks;
+grant execute on function tasks.note_keypress(uuid, text) to authenticator;

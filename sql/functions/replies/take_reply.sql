@@ -1,5 +1,5 @@
-create or replace function core.take_reply(p_provider text, p_from text, p_text text, p_reply_id text) returns void
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.take_reply(p_provider text, p_from text, p_text text, p_reply_id text) returns void
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -13,6 +13,7 @@ begin
 end
 $$;
 
-comment on function core.take_reply(text, text, text, text) is
+comment on function tasks.take_reply(text, text, text, text) is
 'Processes an SMS that arrived through an HTTP gateway, and queues a task that sends our answer. A stranger gets no answer, and a known p_reply_id changes nothing.';
-grant execute on function core.take_reply(text, text, text, text) to saferoute_tasks;
+alter function tasks.take_reply(text, text, text, text) owner to saferoute_tasks;
+grant execute on function tasks.take_reply(text, text, text, text) to authenticator;

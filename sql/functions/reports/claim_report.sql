@@ -1,5 +1,5 @@
-create or replace function core.claim_report(p_report_id uuid, p_lease interval) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.claim_report(p_report_id uuid, p_lease interval default '2 minutes') returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -36,6 +36,7 @@ begin
 end
 $$;
 
-comment on function core.claim_report(uuid, interval) is
+comment on function tasks.claim_report(uuid, interval) is
 'Lease a report to a worker for p_lease. Returns report_id, user_id, kind, parameters, claim_id and asked_at, or null if the report is leased, finished or deleted. A report that was started three times without finishing is marked as failed.';
-grant execute on function core.claim_report(uuid, interval) to saferoute_tasks;
+alter function tasks.claim_report(uuid, interval) owner to saferoute_tasks;
+grant execute on function tasks.claim_report(uuid, interval) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.fail_report(p_claim_id uuid, p_error text, p_retry_after interval) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.fail_report(p_claim_id uuid, p_error text, p_retry_after interval default null) returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -22,6 +22,7 @@ begin
 end
 $$;
 
-comment on function core.fail_report(uuid, text, interval) is
+comment on function tasks.fail_report(uuid, text, interval) is
 'Mark a report as failed, or queue it again after p_retry_after if that is given. Returns false if another worker now holds the lease or the report was deleted.';
-grant execute on function core.fail_report(uuid, text, interval) to saferoute_tasks;
+alter function tasks.fail_report(uuid, text, interval) owner to saferoute_tasks;
+grant execute on function tasks.fail_report(uuid, text, interval) to worker;

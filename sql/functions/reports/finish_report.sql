@@ -1,5 +1,5 @@
-create or replace function core.finish_report(p_claim_id uuid, p_media_type text, p_content bytea) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.finish_report(p_claim_id uuid, p_media_type text, p_content bytea) returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
@@ -11,6 +11,7 @@ begin
 end
 $$;
 
-comment on function core.finish_report(uuid, text, bytea) is
+comment on function tasks.finish_report(uuid, text, bytea) is
 'Store a finished report. Returns false if another worker now holds the lease or the report was deleted.';
-grant execute on function core.finish_report(uuid, text, bytea) to saferoute_tasks;
+alter function tasks.finish_report(uuid, text, bytea) owner to saferoute_tasks;
+grant execute on function tasks.finish_report(uuid, text, bytea) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.note_report_progress(p_claim_id uuid, p_done integer, p_lease interval) returns boolean
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.note_report_progress(p_claim_id uuid, p_done integer, p_lease interval default '2 minutes') returns boolean
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
@@ -10,6 +10,7 @@ begin
 end
 $$;
 
-comment on function core.note_report_progress(uuid, integer, interval) is
+comment on function tasks.note_report_progress(uuid, integer, interval) is
 'Record how many parts of a report are done, and renew the lease for p_lease. Returns false if another worker now holds the lease or the report was deleted.';
-grant execute on function core.note_report_progress(uuid, integer, interval) to saferoute_tasks;
+alter function tasks.note_report_progress(uuid, integer, interval) owner to saferoute_tasks;
+grant execute on function tasks.note_report_progress(uuid, integer, interval) to worker;

@@ -1,5 +1,5 @@
-create or replace function core.sweep_reports() returns integer
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.sweep_reports() returns integer
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -27,6 +27,7 @@ begin
 end
 $$;
 
-comment on function core.sweep_reports() is
+comment on function tasks.sweep_reports() is
 'Enqueue again the unfinished reports whose task or worker was lost. Returns the number enqueued.';
-grant execute on function core.sweep_reports() to saferoute_tasks;
+alter function tasks.sweep_reports() owner to saferoute_tasks;
+grant execute on function tasks.sweep_reports() to worker;

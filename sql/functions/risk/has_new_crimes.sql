@@ -1,9 +1,11 @@
-create or replace function core.has_new_crimes() returns boolean
-language sql stable parallel safe security invoker
+create or replace function tasks.has_new_crimes() returns boolean
+language sql stable parallel unsafe security definer
+set search_path = core, public, pg_temp
 as $$
 select exists (select from core.crime_changes)
 $$;
 
-comment on function core.has_new_crimes() is
-'Returns whether crimes were added, changed or deleted since the last core.refresh_risk(). The function sets no search_path, so that PostgreSQL can inline it.';
-grant execute on function core.has_new_crimes() to saferoute_tasks;
+comment on function tasks.has_new_crimes() is
+'Returns whether there are crimes that the risk of streets and the map do not include yet.';
+alter function tasks.has_new_crimes() owner to saferoute_tasks;
+grant execute on function tasks.has_new_crimes() to worker;

@@ -1,5 +1,5 @@
-create or replace function core.confirm_tracker_sos(p_digest bytea, p_alert json) returns void
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.confirm_tracker_sos(p_digest bytea, p_alert json) returns void
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -24,6 +24,7 @@ begin
 end
 $$;
 
-comment on function core.confirm_tracker_sos(bytea, json) is
-'Notifies the owner of a tracker that its SOS has arrived. It confirms each alert only once, and sends at most one confirmation a minute if the button is pressed repeatedly. p_alert is the result of core.raise_tracker_sos. That is the alert as the walker may see it, so a confirmation never reveals that an alert is still open after a cancellation with the duress code.';
-grant execute on function core.confirm_tracker_sos(bytea, json) to saferoute_tasks;
+comment on function tasks.confirm_tracker_sos(bytea, json) is
+'Notifies the owner of a tracker that its SOS has arrived. It confirms each alert only once, and sends at most one confirmation a minute if the button is pressed repeatedly. p_alert is the result of core.raise_tracker_sos. That is the alert as the walker may see it, so a confirmation never reveals that an alert is still open after a cancellation with the duress code. Call it in a separate transaction from the SOS, so that it can never delay the alert.';
+alter function tasks.confirm_tracker_sos(bytea, json) owner to saferoute_tasks;
+grant execute on function tasks.confirm_tracker_sos(bytea, json) to authenticator;

@@ -1,5 +1,5 @@
-create or replace function core.closed_shares(p_share_ids uuid[]) returns setof uuid
-language sql stable strict parallel safe security invoker
+create or replace function live.closed_shares(p_share_ids uuid[]) returns setof uuid
+language sql stable strict parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 select u.share_id
@@ -22,5 +22,7 @@ left join lateral (
 where case when l.is_plainly_open then false else not coalesce(core.share_closes_at(l.share) > now(), false) end
 $$;
 
-comment on function core.closed_shares(uuid[]) is 'Returns those of the given share links that no longer show their walk.';
-grant execute on function core.closed_shares(uuid[]) to saferoute_live;
+comment on function live.closed_shares(uuid[]) is
+'Returns those of the given share ids whose links no longer work, because the link has expired or was revoked, or because the walk is over.';
+alter function live.closed_shares(uuid[]) owner to saferoute_live;
+grant execute on function live.closed_shares(uuid[]) to authenticator;

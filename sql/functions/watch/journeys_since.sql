@@ -1,6 +1,5 @@
-create or replace function core.journeys_since(p_journey_ids uuid[], p_seqs bigint[])
-returns table (journey_id uuid, seq bigint, message json)
-language sql stable strict parallel safe security invoker
+create or replace function live.journeys_since(p_journey_ids uuid[], p_seqs bigint[]) returns table (journey_id uuid, seq bigint, message json)
+language sql stable strict parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 select e.journey_id, e.seq, core.state_message(e)
@@ -16,6 +15,7 @@ cross join lateral (
 ) as e
 $$;
 
-comment on function core.journeys_since(uuid[], bigint[]) is
-'Returns the messages that watchers of the given walks have not seen yet. For each walk, these are the changes of state and of expected arrival whose sequence number is above that walk''s entry in p_seqs, in order.';
-grant execute on function core.journeys_since(uuid[], bigint[]) to saferoute_live;
+comment on function live.journeys_since(uuid[], bigint[]) is
+'Return each journey''s state changes after the sequence number (seq) given for it, in order, as messages for watchers. Pass the seq of a state change, not of a position, because positions are numbered by the phone''s clock and state changes by the server''s.';
+alter function live.journeys_since(uuid[], bigint[]) owner to saferoute_live;
+grant execute on function live.journeys_since(uuid[], bigint[]) to authenticator;

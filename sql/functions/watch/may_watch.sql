@@ -1,5 +1,5 @@
-create or replace function core.may_watch(p_user_id uuid, p_journey_id uuid) returns boolean
-language sql stable parallel unsafe security invoker
+create or replace function live.may_watch(p_user_id uuid, p_journey_id uuid) returns boolean
+language sql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 select exists (
@@ -19,6 +19,8 @@ select exists (
         end
 )
 $$;
-comment on function core.may_watch(uuid, uuid) is
+
+comment on function live.may_watch(uuid, uuid) is
 'Returns whether a user may watch a walk. Users may watch their own walks. They may watch somebody else''s walk only if it has an open alert and they are an accepted emergency contact of its walker (core.has_consent).';
-grant execute on function core.may_watch(uuid, uuid) to saferoute_live;
+alter function live.may_watch(uuid, uuid) owner to saferoute_live;
+grant execute on function live.may_watch(uuid, uuid) to authenticator;

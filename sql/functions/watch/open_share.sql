@@ -1,5 +1,5 @@
-create or replace function core.open_share(p_token_digest bytea) returns json
-language plpgsql stable strict parallel safe security invoker
+create or replace function live.open_share(p_token_digest bytea) returns json
+language plpgsql stable strict parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 begin
@@ -20,6 +20,7 @@ begin
 end
 $$;
 
-comment on function core.open_share(bytea) is
-'Looks up a share link by its digest. Returns its walk, precision and period of validity, or null if the link is closed or unknown.';
-grant execute on function core.open_share(bytea) to saferoute_live;
+comment on function live.open_share(bytea) is
+'Look up a share link by the SHA-256 of its token. Returns {share_id, journey_id, precision, show_route, since_seq, expires_at}, or null if the link is unknown or closed. The link shows the path after since_seq.';
+alter function live.open_share(bytea) owner to saferoute_live;
+grant execute on function live.open_share(bytea) to authenticator;

@@ -1,5 +1,5 @@
-create or replace function core.share_end(p_token_digest bytea) returns text
-language sql stable strict parallel safe security invoker
+create or replace function live.share_end(p_token_digest bytea) returns text
+language sql stable strict parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 select case
@@ -12,6 +12,7 @@ left join core.watches as w on s.journey_id = w.journey_id
 where s.digest = p_token_digest and not coalesce(core.share_closes_at(s) > now(), false)
 $$;
 
-comment on function core.share_end(bytea) is
+comment on function live.share_end(bytea) is
 'Returns why a share link is closed: "ended" if the walk ended while the link was valid, or "closed" if the link expired or was revoked. Returns null if the link is open or unknown.';
-grant execute on function core.share_end(bytea) to saferoute_live;
+alter function live.share_end(bytea) owner to saferoute_live;
+grant execute on function live.share_end(bytea) to authenticator;

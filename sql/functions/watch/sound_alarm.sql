@@ -1,5 +1,5 @@
-create or replace function core.sound_alarm(p_now timestamptz) returns json
-language plpgsql volatile parallel unsafe security invoker
+create or replace function tasks.sound_alarm(p_now timestamptz default null) returns json
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -39,6 +39,7 @@ begin
 end
 $$;
 
-comment on function core.sound_alarm(timestamptz) is
-'Raises the alert for one walk whose alarm is due, and returns the ids of the walk and the alert, or null if no alarm is due. Call it only once per transaction. Each alert locks its recipients'' inboxes in a fixed order to avoid deadlocks, and a second alert in the same transaction would break that order.';
-grant execute on function core.sound_alarm(timestamptz) to saferoute_tasks;
+comment on function tasks.sound_alarm(timestamptz) is
+'Raises the alert for one walk whose alarm is due, and returns the ids of the walk and the alert, or null if no alarm is due. Call it only once per transaction. Each alert locks its recipients'' inboxes in a fixed order to avoid deadlocks, and a second alert in the same transaction would break that order. Tests can override the time with p_now.';
+alter function tasks.sound_alarm(timestamptz) owner to saferoute_tasks;
+grant execute on function tasks.sound_alarm(timestamptz) to worker;

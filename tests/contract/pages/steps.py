@@ -56,7 +56,7 @@ def sweep(town: Town, minutes: float) -> None:
     """Run the workers' periodic check of journeys as if this many minutes had passed."""
     later = "now() + %s * interval '1 minute'"
     town.one(f"select core.sweep_journeys({later}, 1000)", minutes)
-    while town.one(f"select core.sound_alarm({later})", minutes):
+    while town.one(f"select tasks.sound_alarm({later})", minutes):
         pass
 
 

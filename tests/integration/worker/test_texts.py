@@ -23,7 +23,7 @@ def recorder(workers: Workers) -> Iterator[Recorder]:
 def test_a_verification_code_is_sent_from_its_own_number_with_a_validity_period(
     workers: Workers, recorder: Recorder
 ) -> None:
-    workers.db.execute("select core.request_code('sign_up', 'sms', %s, 'en', null)", [calls.MUM])
+    workers.db.execute("select auth.request_code('sign_up', 'sms', %s, 'en', null)", [calls.MUM])
     workers.start("default", SAFEROUTE_TWILIO_CODES_NUMBER=CODES)
     (code,) = recorder.wait(1, "sms")
     assert code["sender"] == CODES

@@ -80,10 +80,10 @@ select is(api.alert_status('00000000-0000-7000-8000-0000000000a2') ->> 'state', 
 select is(api.alert_status('00000000-0000-7000-8000-0000000000a2') ->> 'lat', '38.901', 'the hidden alert still shows the last position of the walk');
 reset role;
 select ok(
-    core.may_watch('00000000-0000-4000-8000-000000000002', '00000000-0000-7000-8000-0000000000a2'), 'a contact can still follow the removed walk'
+    live.may_watch('00000000-0000-4000-8000-000000000002', '00000000-0000-7000-8000-0000000000a2'), 'a contact can still follow the removed walk'
 );
 select ok(
-    not core.may_watch('00000000-0000-4000-8000-000000000001', '00000000-0000-7000-8000-0000000000a2'), 'the deleted user''s token cannot follow the removed walk'
+    not live.may_watch('00000000-0000-4000-8000-000000000001', '00000000-0000-7000-8000-0000000000a2'), 'the deleted user''s token cannot follow the removed walk'
 );
 select tests.send_due();
 select tests.pass('10 minutes');

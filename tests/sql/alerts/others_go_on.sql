@@ -38,7 +38,7 @@ select is(
 );
 select isnt(
     (
-        select core.claim_delivery(d.delivery_id, interval '10 s') from core.alert_deliveries as d
+        select tasks.claim_delivery(d.delivery_id, interval '10 s') from core.alert_deliveries as d
         where d.alert_id = pg_temp.alert(1) and d.kind = 'cancelled' and d.channel = 'email'
     )::text, null, 'a worker can claim the all-clear'
 );

@@ -10,7 +10,7 @@ select round(extract(epoch from clock_timestamp() - (p_answer ->> p_member)::tim
 $$;
 -- Return the worker's claim for the SMS to Mum.
 create function pg_temp.claimed(p_alert_id uuid) returns json language sql security definer set search_path = core, public as $$
-select core.claim_delivery(d.delivery_id, interval '1 ms')
+select tasks.claim_delivery(d.delivery_id, interval '1 ms')
 from core.alert_deliveries as d
 where d.alert_id = p_alert_id and d.channel = 'sms' and d.address = '+442079460123' and d.kind = 'alert' and d.tier = 1
 $$;

@@ -35,7 +35,7 @@ select is(pg_temp.go(2, 0, 8, 38.9, 0.5), 'active started', 'a slow walker has n
 select is(pg_temp.go(2, 9, 14, 38.9022, 0), 'late stopped', 'a walker who stays in one place is warned, although her positions scatter');
 select is(pg_temp.go(2, 15, 16, 38.9023, 1.4), 'active cleared', 'walking on ends the concern');
 select is(pg_temp.go(2, 17, 33, 38.904, 0), 'overdue stopped', 'without an answer, the concern goes on');
-select core.sound_alarm(now());
+select tasks.sound_alarm(now());
 select is((select a.cause from core.alerts as a), 'stopped', 'the alarm names the cause');
 select throws_ok($$select pg_temp.watch(3, '1 second')$$, 'SR018', null, 'still_after has a lower limit');
 

@@ -1,5 +1,5 @@
-create or replace function core.claimed_walk_facts(p_claim_id uuid) returns json
-language sql stable parallel safe security invoker
+create or replace function tasks.report_facts(p_claim_id uuid) returns json
+language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
 select core.walk_facts(r.user_id, (r.parameters ->> 'journey_id')::uuid, r.kind = 'journey_report')
@@ -7,6 +7,7 @@ from core.reports as r
 where r.claim_id = p_claim_id and r.kind in ('journey_report', 'gpx')
 $$;
 
-comment on function core.claimed_walk_facts(uuid) is
+comment on function tasks.report_facts(uuid) is
 'Return core.walk_facts for the walk of a claimed report, or null if the claim is no longer valid.';
-grant execute on function core.claimed_walk_facts(uuid) to saferoute_tasks;
+alter function tasks.report_facts(uuid) owner to saferoute_tasks;
+grant execute on function tasks.report_facts(uuid) to worker;
