@@ -61,7 +61,7 @@ def walk(
     line = [list(position(database, *place)) for place in places]
     points = ", ".join(f"{lon} {lat}" for lon, lat in line)
     row = database.execute(
-        "select core.encode_polyline(g, 6), st_length(g::geography)"
+        "select st_asencodedpolyline(g, 6), st_length(g::geography)"
         " from st_geomfromtext(%s, 4326) as g",
         [f"linestring({points})"],
     ).fetchone()

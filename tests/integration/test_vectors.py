@@ -16,7 +16,7 @@ def _rows(name: str) -> list[dict[str, str]]:
 
 def test_geohash_encode(shared_db: psycopg.Connection) -> None:
     rows = _rows("geohash_encode")
-    query = """select core.geohash(lon, lat, 12), core.geohash(lon, lat)
+    query = """select st_geohash(st_point(lon, lat), 12), st_geohash(st_point(lon, lat), 5)
         from unnest(%s::float8[], %s::float8[]) with ordinality as p (lon, lat, nth) order by nth"""
     places = [[row[key] for row in rows] for key in ("lng", "lat")]
     for row, found in zip(rows, shared_db.execute(query, places), strict=True):
@@ -51,7 +51,7 @@ def test_polyline(shared_db: psycopg.Connection) -> None:
         assert geometry["coordinates"] == expected
         if len(expected) > 1:
             again = shared_db.execute(
-                "select core.encode_polyline(core.decode_polyline(%s, %s), %s)",
+                "select st_asencodedpolyline(core.decode_polyline(%s, %s), %s)",
                 [*arguments, vector["precision"]],
             ).fetchone()
             assert again == (vector["encoded"],)

@@ -109,7 +109,7 @@ select throws_ok($$select 1 from core.journeys$$, '42501', null, 'analysts canno
 select throws_ok($$select 1 from core.journey_points$$, '42501', null, 'analysts cannot read positions');
 select throws_ok($$select 1 from core.point_quarantine$$, '42501', null, 'analysts cannot read quarantined positions');
 select throws_ok($$select 1 from core.cities$$, '42501', null, 'analysts cannot read cities');
-select throws_ok($$select core.geohash('point(0 0)')$$, '42501', null, 'analysts cannot call core functions');
+select throws_ok($$select core.geohash_box('dqcjr')$$, '42501', null, 'analysts cannot call core functions');
 select throws_ok($$select api.crimes_near(-77.01, 38.87)$$, '42501', null, 'analysts cannot call API functions');
 select throws_ok($$select 1 from ops.partition_periods$$, '42501', null, 'analysts cannot read ops views');
 select throws_ok($$select 1 from partman.part_config$$, '42501', null, 'analysts cannot read pg_partman''s tables');

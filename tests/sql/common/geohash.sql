@@ -1,11 +1,5 @@
 begin;
-select plan(9);
-
-select is(core.geohash(-77.0365, 38.8977), 'dqcjq', 'a geohash has five characters by default');
-select is(core.geohash(-77.0365, 38.8977, 12), 'dqcjqcpex2y4', 'a geohash can have twelve characters');
-select is(core.geohash(180, 90), 'zzzzz', 'the point at longitude 180 and latitude 90 has a geohash');
-select throws_ok($$select core.geohash('NaN', 0)$$, 'SR010', null, 'NaN is rejected');
-select throws_ok($$select core.geohash(0, 0, 13)$$, 'SR018', null, 'thirteen characters are rejected');
+select plan(4);
 
 select is(
     core.geohash_box('dqcjr'),

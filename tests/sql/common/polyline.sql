@@ -1,8 +1,8 @@
 begin;
-select plan(10);
+select plan(9);
 
 select is(
-    core.encode_polyline('srid=4326;linestring(-120.2 38.5,-120.95 40.7,-126.453 43.252)'),
+    st_asencodedpolyline('srid=4326;linestring(-120.2 38.5,-120.95 40.7,-126.453 43.252)'),
     '_p~iF~ps|U_ulLnnqC_mqNvxq`@', 'the example from Google''s specification is encoded as documented'
 );
 select is(
@@ -19,7 +19,6 @@ select throws_ok($$select core.decode_polyline('_p~iF~ps|U_')$$, 'SR016', null, 
 select throws_ok($$select core.decode_polyline('_p~iF')$$, 'SR016', null, 'a latitude without its longitude is rejected');
 select throws_ok($$select core.decode_polyline('no polyline')$$, 'SR016', null, 'a text with invalid characters is rejected');
 select throws_ok($$select core.decode_polyline('_izlhA~rlgdF_{geC~ywl@_kwzCn`{nI', 5)$$, 'SR010', null, 'a polyline with six decimals that is decoded with five is rejected as out of range');
-select throws_ok($$select core.encode_polyline('srid=4326;point(0 0)')$$, 'SR016', null, 'a point cannot be encoded as a polyline');
 
 select * from finish();
 rollback;

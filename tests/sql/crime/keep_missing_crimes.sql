@@ -11,10 +11,10 @@ language sql volatile
 as $$
 insert into core.crime_staging
 select r.n + 1, string_to_array(r.written, ',') from unnest(p_rows) with ordinality as r (written, n);
-select core.import_crimes(
+select core.store_crime_file(core.compare_crime_file(
     core.begin_crime_import('Test'), p_source, '{id,time,lon,lat,category}',
     '{"id": 1, "time": 2, "lon": 3, "lat": 4, "category": 5}', 4326, 'a file', md5(p_rows::text)
-)
+), null)
 $$;
 -- Returns CSV rows with p_daily crimes for each day. An id such as t65.1 is the category's initial, the day of 2024 and
 -- the crime's number on that day.

@@ -13,10 +13,10 @@ as $$
 insert into core.crime_staging
 select u.n + 1, array[u.n::text, u.written, coalesce(p_times_of_day[u.n], ''), '-77.05', '38.85', 'robbery', '(38.85, -77.05)']
 from unnest(p_times) with ordinality as u (written, n);
-select core.import_crimes(
+select core.store_crime_file(core.compare_crime_file(
     core.begin_crime_import('Test'), 'test', '{id,Date,Hour,x,y,what,Place}',
     '{"id": 1, "time": 2, "lon": 4, "lat": 5, "category": 6}'::jsonb || p_columns, 4326, 'a file', md5((p_times, p_times_of_day)::text)
-)
+), null)
 $$;
 -- Import rows and return their stored times in New York.
 create function pg_temp.read(p_times text[], p_columns jsonb default '{}', p_times_of_day text[] default '{}') returns text

@@ -14,10 +14,10 @@ declare
 begin
     insert into core.crime_staging
     select r.n + 1, string_to_array(r.written, ',') from unnest(p_rows) with ordinality as r (written, n);
-    v_summary := core.import_crimes(
+    v_summary := core.store_crime_file(core.compare_crime_file(
         core.begin_crime_import('Test'), 'test', '{id,time,lon,lat,category}',
         '{"id": 1, "time": 2, "lon": 3, "lat": 4, "category": 5}', 4326, 'a file', md5(p_rows::text)
-    );
+    ), null);
     return concat_ws(' ', v_summary ->> 'loaded', v_summary ->> 'replaced', v_summary ->> 'unchanged', v_summary ->> 'removed', v_summary ->> 'rejected');
 end
 $$;

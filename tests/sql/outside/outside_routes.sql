@@ -13,7 +13,7 @@ create function pg_temp.walk(p_corners integer[], p_seconds integer default null
 language sql stable
 as $$
 select json_build_object(
-    'polyline', core.encode_polyline(l.line, 6), 'duration_s', coalesce(p_seconds, st_length(l.line::geography) / 1.4))
+    'polyline', st_asencodedpolyline(l.line, 6), 'duration_s', coalesce(p_seconds, st_length(l.line::geography) / 1.4))
 from (
     select st_makeline(tests.town_point(p_corners[n], p_corners[n + 1]) order by n) as line
     from generate_series(1, cardinality(p_corners), 2) as n
@@ -87,7 +87,7 @@ select is(
 select is(pg_temp.count(pg_temp.walk('{400,-200, 600,-200, 600,0}')), 0, 'a walk that begins elsewhere is not offered');
 select is(pg_temp.count(pg_temp.walk('{0,0, 0,-200, 200,-200}')), 0, 'a walk that ends elsewhere is not offered');
 select is(
-    pg_temp.count(json_build_object('polyline', core.encode_polyline(st_flipcoordinates(
+    pg_temp.count(json_build_object('polyline', st_asencodedpolyline(st_flipcoordinates(
         st_makeline(tests.town_point(0, 0), tests.town_point(600, 0))
     ), 6), 'duration_s', 500)),
     0, 'a walk with longitude and latitude swapped is not offered'

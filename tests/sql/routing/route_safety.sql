@@ -53,7 +53,7 @@ select is(
 );
 select
     is(
-        (pg_temp.judge(core.encode_polyline(pg_temp.line(0, 3, 600, 3), p)) -> 'score'),
+        (pg_temp.judge(st_asencodedpolyline(pg_temp.line(0, 3, 600, 3), p)) -> 'score'),
         (select a -> 'score' from answers), 'the score is the same for a polyline of precision ' || p
     )
 from generate_series(5, 6) as p;
