@@ -5,9 +5,6 @@ create function pg_temp.sweep(p_after interval) returns boolean language sql sec
 select tasks.sweep_access(now() + p_after);
 select (api.my_alert_settings() ->> 'has_code')::boolean;
 $$;
-create function pg_temp.open_alerts() returns bigint language sql security definer as $$
-select count(*) from core.alerts where ended_at is null
-$$;
 select tests.sign_up_zoe();
 select tests.name_contacts();
 select tests.zoe();
@@ -37,14 +34,14 @@ select is(api.cancel_sos('00000000-0000-7000-8000-000000000042', '9999') ->> 'st
 select api.start_code_reset();
 select ok(not pg_temp.sweep('25 hours'), 'during a hidden alert the reset seems to happen');
 select api.end_all_alerts();
-select is(pg_temp.open_alerts(), 1::bigint, 'but the holder of the phone cannot end that alert');
+select is(tests.open_alerts(), 1::bigint, 'but the holder of the phone cannot end that alert');
 reset role;
 select ops.resolve_alert('00000000-0000-7000-8000-000000000042');
 select tests.zoe();
 select pg_temp.sweep('26 hours');
 select api.raise_sos();
 select api.end_all_alerts();
-select is(pg_temp.open_alerts(), 0::bigint, 'once it has ended, the reset is real');
+select is(tests.open_alerts(), 0::bigint, 'once it has ended, the reset is real');
 
 select * from finish();
 rollback;

@@ -8,9 +8,6 @@ $$;
 create function pg_temp.ends_all() returns void language sql security definer as $$
 select auth.end_all_access('00000000-0000-4000-8000-000000000001', null, '$argon2id$', null, null, '{}')
 $$;
-create function pg_temp.open_alerts() returns bigint language sql security definer as $$
-select count(*) from core.alerts where ended_at is null
-$$;
 create function pg_temp.told(p_number text) returns boolean language sql as $$
 select tests.pass('2 minutes');
 select exists (select from unnest(tests.work()) as m where m like p_number || ' %');
@@ -28,7 +25,7 @@ select pg_temp.invites('Mum', '+442079460123');
 select api.raise_sos(message => 'He is here');
 select ok(pg_temp.told('23'), 'her SOS reaches a contact whom she added without the planted code');
 select api.raise_sos();
-select ok(pg_temp.told('23') and pg_temp.open_alerts() = 2, 'so does a further SOS, which opens no third alert');
+select ok(pg_temp.told('23') and tests.open_alerts() = 2, 'so does a further SOS, which opens no third alert');
 select api.resolve_by_link(tests.link('+442079460166'));
 select tests.work();
 select is(api.alert_by_link(tests.link('+442079460123')) ->> 'state', 'active', 'he cannot end the alarm for Mum');
@@ -43,10 +40,10 @@ select pg_temp.ends_all();
 select tests.pass('23 hours');
 select tests.work();
 select api.acknowledge_by_link(tests.link('+442079460167'));
-select is(pg_temp.open_alerts(), 1::bigint, 'a hidden alert outlasts the safety check');
+select is(tests.open_alerts(), 1::bigint, 'a hidden alert outlasts the safety check');
 select tests.pass('2 hours');
 select tests.work();
-select is(pg_temp.open_alerts(), 0::bigint, 'but a removed contact cannot keep it open for more than a day');
+select is(tests.open_alerts(), 0::bigint, 'but a removed contact cannot keep it open for more than a day');
 
 select pg_temp.invites('Taxi', '+442079460168');
 select api.set_alert_settings(cancel_code => '', current_code => '1111');

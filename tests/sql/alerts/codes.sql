@@ -1,9 +1,6 @@
 -- Wrong codes count for the account, a lock-out passes, and the duress code changes settings only in appearance.
 begin;
 select plan(17);
-create function pg_temp.id(n integer) returns uuid language sql as $$
-select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
-$$;
 
 create function pg_temp.cancels(p_code text) returns text language plpgsql as $$
 declare
@@ -46,8 +43,8 @@ select api.end_all_alerts();
 
 -- One wrong code in each function that takes one, without an open alert.
 select api.set_alert_settings(0, '1111', '9999');
-select api.start_journey(pg_temp.id(1), -77.03, 38.9);
-select api.end_journey(pg_temp.id(1), code => '0001');
+select api.start_journey(tests.id(1), -77.03, 38.9);
+select api.end_journey(tests.id(1), code => '0001');
 select api.update_contact('00000000-0000-7000-8000-000000000011', 'Mother', code => '0002');
 select api.set_alert_settings(5, current_code => '0003');
 select api.end_all_alerts('9999');

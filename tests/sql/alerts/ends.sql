@@ -1,16 +1,13 @@
 -- Every alarm ends, and none ends unseen.
 begin;
 select plan(30);
-create function pg_temp.id(n integer) returns uuid language sql as $$
-select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
-$$;
 
 select tests.name_contacts();
 select tests.sign_up_zoe();
 
 -- A contact closes the alert from the link.
 select tests.zoe();
-select api.raise_sos(pg_temp.id(1));
+select api.raise_sos(tests.id(1));
 select tests.work();
 select tests.call_anonymously();
 select is(api.resolve_by_link(tests.link('ben@mail.example')) ->> 'state', 'resolved', 'a contact without an account can close an alert');
@@ -20,11 +17,11 @@ select throws_ok($$select api.resolve_by_link('guessed')$$, 'SR054', null, 'a gu
 
 -- An operator closes it.
 select tests.zoe();
-select api.raise_sos(pg_temp.id(2));
+select api.raise_sos(tests.id(2));
 select tests.work();
 set local role operator;
-select results_eq('select alert_id from ops.open_alerts', array[pg_temp.id(2)], 'an operator sees the open alerts');
-select is(array[ops.resolve_alert(pg_temp.id(2)), ops.resolve_alert(pg_temp.id(2))], '{t,f}', 'an operator can close an alert once');
+select results_eq('select alert_id from ops.open_alerts', array[tests.id(2)], 'an operator sees the open alerts');
+select is(array[ops.resolve_alert(tests.id(2)), ops.resolve_alert(tests.id(2))], '{t,f}', 'an operator can close an alert once');
 select is(
     tests.work(), '{00 own_alarm_resolved,23 resolved_by_operator,25 resolved_by_operator,ben resolved_by_operator}',
     'contacts are told that the operator closed it, and not that the walker is safe'
@@ -32,7 +29,7 @@ select is(
 
 -- An acknowledgement only pauses the escalation.
 select tests.zoe();
-select api.raise_sos(pg_temp.id(3));
+select api.raise_sos(tests.id(3));
 select tests.work();
 select tests.reply('+442079460125', 'OK');
 select tests.work();
@@ -52,22 +49,22 @@ select is(tests.work(), '{23 no_news call,25 no_news call}', 'the resumed escala
 -- Nobody acts any more.
 select tests.pass('22 hours');
 select tests.work();
-select is(api.alert_status(pg_temp.id(3)) ->> 'state', 'active', 'the alert is open for a day after the last answer');
+select is(api.alert_status(tests.id(3)) ->> 'state', 'active', 'the alert is open for a day after the last answer');
 select tests.pass('2 hours');
 select is(
     tests.work(), '{00 own_alarm_lapsed,23 lapsed,25 lapsed,ben lapsed}', 'the walker and every contact are told that the alert has lapsed'
 );
-select is(api.alert_status(pg_temp.id(3)) ->> 'state', 'lapsed', 'the walker sees it as lapsed');
+select is(api.alert_status(tests.id(3)) ->> 'state', 'lapsed', 'the walker sees it as lapsed');
 select tests.pass('1 year');
-select is(api.resolve_alert(pg_temp.id(3)) ->> 'state', 'lapsed', 'the walker''s late answer is accepted, and changes nothing');
+select is(api.resolve_alert(tests.id(3)) ->> 'state', 'lapsed', 'the walker''s late answer is accepted, and changes nothing');
 select is(api.acknowledge_by_link(tests.link('ben@mail.example')) ->> 'state', 'lapsed', 'a contact''s late answer is accepted too');
 select is(tests.work(), '{}', 'nothing follows the lapse');
 
 -- The duress warning, and who can end it.
 select api.set_alert_settings(cancel_code => '2580', duress_code => '1470');
-select api.raise_sos(pg_temp.id(4));
+select api.raise_sos(tests.id(4));
 select tests.work();
-select api.cancel_sos(pg_temp.id(4), '1470');
+select api.cancel_sos(tests.id(4), '1470');
 select tests.reply('+442079460125', 'OK');
 select api.resolve_by_link(tests.link(a)) from unnest(array['+442079460125', 'ben@mail.example']) as a;
 select is(
@@ -85,15 +82,15 @@ select is(api.resolve_by_link(tests.link('ben@mail.example')) ->> 'state', 'reso
 select is(tests.work(), '{23 resolved_by_name,25 resolved_by_name}', 'the all-clear follows, and the walker''s phone gets nothing');
 
 -- The real code ends everything.
-select api.raise_sos(pg_temp.id(5));
-select api.cancel_sos(pg_temp.id(5), '1470');
-select api.raise_sos(pg_temp.id(6));
-select api.resolve_alert(pg_temp.id(6), '2580');
-select api.raise_sos(pg_temp.id(7));
-select api.resolve_alert(pg_temp.id(6), '2580');
+select api.raise_sos(tests.id(5));
+select api.cancel_sos(tests.id(5), '1470');
+select api.raise_sos(tests.id(6));
+select api.resolve_alert(tests.id(6), '2580');
+select api.raise_sos(tests.id(7));
+select api.resolve_alert(tests.id(6), '2580');
 reset role;
 select results_eq(
-    'select alert_id from ops.open_alerts', array[pg_temp.id(7)],
+    'select alert_id from ops.open_alerts', array[tests.id(7)],
     'the real code also ends a hidden alert, but a late retry does not end a newer SOS'
 );
 select tests.zoe();

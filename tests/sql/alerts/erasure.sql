@@ -3,16 +3,6 @@
 begin;
 select plan(16);
 
-create function pg_temp.zoe() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000001')$$;
-create function pg_temp.mum() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000002')$$;
-create function pg_temp.erase(p_user_id uuid) returns void language plpgsql as $$
-begin
-    loop
-        perform core.erase_user(p_user_id, 3);
-        exit when not found;
-    end loop;
-end
-$$;
 create function pg_temp.found(p_user_id uuid) returns bigint language sql as $$
 select sum(core.count_user_rows(t.leaf, t.user_column, p_user_id))::bigint from core.user_tables() as t
 $$;
@@ -29,22 +19,22 @@ begin
 end
 $$;
 
-select pg_temp.zoe();
+select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000011', 'Mum', 'sms', '+442079460123', 'Zoë');
 select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
-select pg_temp.mum();
+select tests.mum();
 select api.accept_contact(current_setting('tests.mum'));
 select api.connect_contact(current_setting('tests.mum'));
-select pg_temp.zoe();
+select tests.zoe();
 select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9, message => 'by the river');
-select pg_temp.mum();
+select tests.mum();
 select api.raise_sos('00000000-0000-7000-8000-000000000002', message => 'in the wood');
 reset role;
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
 values ('00000000-0000-4000-8000-000000000002', '+442079460123', now(), '$argon2id$', 'en');
 
 -- Erasing the contact.
-select pg_temp.erase('00000000-0000-4000-8000-000000000002');
+select tests.erase('00000000-0000-4000-8000-000000000002');
 select is(pg_temp.found('00000000-0000-4000-8000-000000000002'), 0::bigint, 'nothing of the contact''s account is left');
 select is_empty($$select pg_temp.naming('00000000-0000-4000-8000-000000000002')$$, 'no column has the contact''s user id');
 select is_empty($$select pg_temp.naming('+442079460123')$$, 'no column has the erased contact''s phone number');
@@ -58,7 +48,7 @@ select is(
     (select array_agg(state order by channel) from core.alert_deliveries), '{sent,cancelled,cancelled}',
     'pending messages to the erased contact are not sent'
 );
-select pg_temp.zoe();
+select tests.zoe();
 select is(
     api.alert_status('00000000-0000-7000-8000-000000000001') ->> 'message', 'by the river', 'the walker''s alert survives the erasure of a contact'
 );
@@ -70,7 +60,7 @@ select lives_ok(
     $$select core.append_alert_event('00000000-0000-7000-8000-000000000001', 'delivered', null, '{"by": "a provider"}')$$,
     'an event can be appended to the alert after a contact was erased'
 );
-select pg_temp.erase('00000000-0000-4000-8000-000000000001');
+select tests.erase('00000000-0000-4000-8000-000000000001');
 select is(pg_temp.found('00000000-0000-4000-8000-000000000001'), 0::bigint, 'nothing of the walker is left');
 select is_empty(
     $$select pg_temp.naming(n) from unnest('{00000000-0000-4000-8000-000000000001,by the river,Zoë,-77.03}'::text[]) as n$$,

@@ -5,14 +5,6 @@ select plan(9);
 -- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 create function pg_temp.alert(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-0000000002' || lpad(n::text, 2, '0'))::uuid$$;
-create function pg_temp.erase(p_user_id uuid) returns void language plpgsql as $$
-begin
-    loop
-        perform core.erase_user(p_user_id, 3);
-        exit when not found;
-    end loop;
-end
-$$;
 
 select tests.name_contacts();
 
@@ -51,7 +43,7 @@ select tests.send_due();
 select tests.zoe();
 select api.raise_sos(pg_temp.alert(3));
 reset role;
-select pg_temp.erase('00000000-0000-4000-8000-000000000002');
+select tests.erase('00000000-0000-4000-8000-000000000002');
 select tests.zoe();
 select is(api.cancel_sos(pg_temp.alert(2)) ->> 'state', 'cancelled', 'an alert can be cancelled after a contact''s account was deleted');
 select tests.pass('61 seconds');

@@ -5,8 +5,6 @@ select plan(37);
 -- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 
-create function pg_temp.zoe() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000001')$$;
-create function pg_temp.mum() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000002')$$;
 create function pg_temp.deliveries(p_alert_id uuid) returns table (told text) language sql security definer
 set search_path = core, public as $$
 select concat_ws(' ', d.channel, d.address, d.tier, d.state, extract(epoch from d.due_at - a.due_at)::integer || ' s')
@@ -19,7 +17,7 @@ select array_agg(e.event order by e.number) from core.alert_events as e where e.
 $$;
 
 -- The walker has no accepted contact.
-select pg_temp.zoe();
+select tests.zoe();
 create temporary table answers (name text, answer json);
 grant all on answers to public;
 insert into answers values ('nobody', api.raise_sos('00000000-0000-7000-8000-000000000001'));
@@ -41,7 +39,7 @@ select api.accept_contact(current_setting('tests.ben'));
 select throws_ok(
     $$select api.connect_contact(current_setting('tests.mum'))$$, '42501', null, 'an anonymous caller cannot connect an account to an invitation'
 );
-select pg_temp.mum();
+select tests.mum();
 select lives_ok($$select api.connect_contact(current_setting('tests.mum'))$$, 'a contact can connect their account to their invitation');
 select lives_ok($$select api.connect_contact(current_setting('tests.mum'))$$, 'connecting twice is harmless');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000003');
@@ -50,7 +48,7 @@ select throws_ok(
 );
 
 -- Every accepted contact is notified on every channel that they have.
-select pg_temp.zoe();
+select tests.zoe();
 insert into answers values ('first', api.raise_sos(
     '00000000-0000-7000-8000-000000000002', lon => -77.03, lat => 38.9, message => 'by the river'
 ));
@@ -82,7 +80,7 @@ select is(pg_temp.tasks(), 2::bigint, 'a retried SOS queues no new tasks');
 select is(
     api.alerts_since() -> 'alerts' -> 1 ->> 'event', 'raised', 'the walker''s own inbox gets the alert too'
 );
-select pg_temp.mum();
+select tests.mum();
 select is(
     (api.alerts_since() -> 'alerts' -> 0)::jsonb - '{at,raised_at,received_at,position_at}'::text[],
     '{"type": "alert", "topic": "user:00000000-0000-4000-8000-000000000002", "seq": 1, "event": "raised", "drill": false,
@@ -106,7 +104,7 @@ select throws_ok(
 );
 select is(api.alerts_since() ->> 'last_seq', '0', 'a stranger''s inbox stays empty');
 select is(api.raise_sos('00000000-0000-7000-8000-000000000002') ->> 'message', null, 'a stranger who reuses the alert''s id does not see its message');
-select pg_temp.zoe();
+select tests.zoe();
 select is(
     (
         select array_agg(concat(r ->> 'name', ' ', d ->> 'channel', ' ', d ->> 'state') order by r ->> 'name', d ->> 'channel')

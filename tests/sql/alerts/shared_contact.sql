@@ -1,9 +1,6 @@
 -- One reply of a contact whom two walkers share answers the right alert, or none.
 begin;
 select plan(11);
-create function pg_temp.id(n integer) returns uuid language sql as $$
-select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
-$$;
 
 create function pg_temp.states() returns text[] language sql security definer as $$
 select array_agg(a.state order by a.alert_id) from core.alerts as a where a.ended_at is null
@@ -12,17 +9,17 @@ create function pg_temp.both_call(p_first integer, p_is_drill boolean default fa
 begin
     perform tests.zoe();
     perform api.end_all_alerts();
-    perform api.raise_sos(pg_temp.id(p_first));
-    perform tests.authenticate_as(pg_temp.id(99));
+    perform api.raise_sos(tests.id(p_first));
+    perform tests.authenticate_as(tests.id(99));
     perform api.end_all_alerts();
-    perform case when p_is_drill then api.raise_drill(pg_temp.id(p_first + 1)) else api.raise_sos(pg_temp.id(p_first + 1)) end;
+    perform case when p_is_drill then api.raise_drill(tests.id(p_first + 1)) else api.raise_sos(tests.id(p_first + 1)) end;
     perform tests.work();
 end
 $$;
 
 select tests.name_contacts();
-select tests.authenticate_as(pg_temp.id(99));
-select api.add_contact(pg_temp.id(98), 'Joe', 'sms', '+442079460125', 'Bea');
+select tests.authenticate_as(tests.id(99));
+select api.add_contact(tests.id(98), 'Joe', 'sms', '+442079460125', 'Bea');
 select api.accept_contact(split_part(tests.sent('+442079460125') ->> 'link', '#', 2));
 
 select pg_temp.both_call(1);

@@ -2,9 +2,6 @@
 begin;
 select plan(21);
 
-create function pg_temp.walker() returns void language sql as $$
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001')
-$$;
 -- Sends us an SMS from the contact. Returns the state that the walker then sees, followed by "blocked" if texts are
 -- blocked and "silent" if we send no reply.
 create function pg_temp.after(p_text text, p_sender text default '+15005550006') returns text language plpgsql as $$
@@ -13,7 +10,7 @@ declare
 begin
     set local role authenticator;
     v_silent := tasks.withdraw_by_reply('+442079460123', p_text, p_sender);
-    perform pg_temp.walker();
+    perform tests.zoe();
     return (
         select concat_ws(' ', c ->> 'state', case when (c ->> 'texts_blocked')::boolean then 'blocked' end, case when v_silent then 'silent' end)
         from json_array_elements(api.my_contacts()) as c where c ->> 'name' = 'Mum'
@@ -27,7 +24,7 @@ begin
 end
 $$;
 
-select pg_temp.walker();
+select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000001', 'Mum', 'sms', '+442079460123', 'Zoë');
 select api.add_contact('00000000-0000-7000-8000-000000000002', 'Ben', 'sms', '+442079460124', 'Zoë');
 select set_config('tests.token', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
@@ -63,7 +60,7 @@ select is(pg_temp.after('On my way'), 'accepted blocked', 'a block that the prov
 select is(pg_temp.after('START'), 'accepted silent', 'START to any number of a messaging service lifts the block');
 set local role authenticator;
 select tasks.note_blocked_number('+442079460123', '+15005550006');
-select pg_temp.walker();
+select tests.zoe();
 select is(
     (select json_agg(c -> 'text_start_to') from json_array_elements(api.my_contacts()) as c)::jsonb, '["+15005550006", null]',
     'the walker sees text_start_to for the blocked contact only'

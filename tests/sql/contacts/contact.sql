@@ -2,9 +2,6 @@
 begin;
 select plan(34);
 
-create function pg_temp.walker() returns void language sql as $$
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001')
-$$;
 create function pg_temp.token(p_address text) returns text language sql as $$
 select split_part(tests.sent(p_address) ->> 'link', '#', 2)
 $$;
@@ -15,7 +12,7 @@ create function pg_temp.ledger() returns json language sql security definer set 
 select json_agg(concat_ws(' ', c.event, c.means, c.language) order by c.consent_id)
 from core.contact_consents as c where c.contact_id = '00000000-0000-7000-8000-000000000001'
 $$;
-select pg_temp.walker();
+select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000001', 'Mum', 'sms', '+442079460123', 'Zoë', language => 'fr');
 select api.add_contact('00000000-0000-7000-8000-000000000002', 'Ben', 'email', 'ben@mail.example', 'Zoë');
 select set_config('tests.token', pg_temp.token('+442079460123'), true);
@@ -36,7 +33,7 @@ select matches(
 select is(api.accept_contact(current_setting('tests.token')) ->> 'state', 'accepted', 'the contact can accept by the link');
 select is(api.accept_contact(current_setting('tests.token')) ->> 'state', 'accepted', 'accepting twice changes nothing');
 select is(pg_temp.ledger()::jsonb, '["invited fr", "given link fr"]', 'the consent is recorded once');
-select pg_temp.walker();
+select tests.zoe();
 select is(pg_temp.state(), 'accepted', 'the walker sees that the contact has accepted');
 
 select tests.call_anonymously();
@@ -45,7 +42,7 @@ select is(
     'a contact who has accepted can withdraw with the same link'
 );
 select is(api.decline_contact(current_setting('tests.token')) ->> 'state', 'withdrawn', 'declining after a withdrawal changes nothing');
-select pg_temp.walker();
+select tests.zoe();
 select is(pg_temp.state(), 'withdrawn', 'the walker still sees a withdrawn contact');
 select is(
     api.verify_contact('00000000-0000-7000-8000-000000000001', current_setting('tests.code')) ->> 'code', 'SR042',
@@ -71,7 +68,7 @@ select is(
 -- A month later.
 reset role;
 update core.contact_consents set recorded_at = recorded_at - interval '31 days';
-select pg_temp.walker();
+select tests.zoe();
 select is(
     api.add_contact('00000000-0000-7000-8000-000000000003', 'Mum', 'sms', '+442079460123', 'Zoë') ->> 'state', 'invited',
     'a contact who withdrew can be invited again after a month'
@@ -81,7 +78,7 @@ select tests.call_anonymously();
 select is(api.withdraw_contact(current_setting('tests.token')) ->> 'state', 'declined', 'withdrawing before accepting counts as declining');
 reset role;
 update core.contact_consents set recorded_at = recorded_at - interval '100 days';
-select pg_temp.walker();
+select tests.zoe();
 select throws_ok(
     $$select api.resend_contact_invitation('00000000-0000-7000-8000-000000000003')$$, 'SR046', null, 'after a second refusal no invitation is possible'
 );
@@ -91,7 +88,7 @@ select is(api.accept_contact(current_setting('tests.token')) ->> 'state', 'accep
 select is(api.withdraw_contact(current_setting('tests.token')) ->> 'state', 'withdrawn', 'a contact can withdraw again after accepting again');
 reset role;
 update core.contact_consents set recorded_at = recorded_at - interval '31 days';
-select pg_temp.walker();
+select tests.zoe();
 select is(
     api.resend_contact_invitation('00000000-0000-7000-8000-000000000003') ->> 'state', 'invited',
     'a contact who accepted after two refusals and then withdrew can be invited again a month later'
@@ -100,7 +97,7 @@ select is(
 -- Ben was invited once above and has not answered.
 reset role;
 update core.contact_consents set recorded_at = now();
-select pg_temp.walker();
+select tests.zoe();
 select lives_ok(
     $$select api.resend_contact_invitation('00000000-0000-7000-8000-000000000002') from generate_series(1, 2)$$,
     'a contact who has not answered can be invited three times'

@@ -4,7 +4,6 @@
 begin;
 select plan(55);
 
-create function pg_temp.zoe() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000001')$$;
 create function pg_temp.delivery(p_channel text) returns core.alert_deliveries language sql security definer
 set search_path = core, public as $$
 select d.* from core.alert_deliveries as d where d.channel = p_channel and d.tier = 1
@@ -12,18 +11,13 @@ $$;
 create function pg_temp.events() returns text[] language sql security definer set search_path = core, public as $$
 select array_agg(e.event order by e.number) from core.alert_events as e where e.number > 2
 $$;
-create function pg_temp.queued(p_queue text) returns bigint language sql security definer set search_path = core, public as $$
-select case p_queue
-    when 'alarm' then (select count(*) from pgmq.q_alarm) when 'default' then (select count(*) from pgmq.q_default)
-end
-$$;
 create function pg_temp.lapse() returns void language sql security definer set search_path = core, public as $$
 update core.alert_deliveries set
     claimed_until = claimed_until - interval '1 hour', next_attempt_at = next_attempt_at - interval '1 hour'
 where tier = 1
 $$;
 
-select pg_temp.zoe();
+select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000011', 'Mum', 'sms', '+442079460123', 'Zoë');
 select api.add_contact('00000000-0000-7000-8000-000000000012', 'Ben', 'email', 'ben@mail.example', 'Zoë');
 select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
@@ -31,7 +25,7 @@ select set_config('tests.ben', split_part(tests.sent('ben@mail.example') ->> 'li
 select tests.call_anonymously();
 select api.accept_contact(current_setting('tests.mum'));
 select api.accept_contact(current_setting('tests.ben'));
-select pg_temp.zoe();
+select tests.zoe();
 select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9, message => 'by the river');
 reset role;
 create temporary table claims (name text, claim json);
@@ -129,7 +123,7 @@ select throws_ok($$select tasks.claim_delivery(gen_random_uuid())$$, '42501', nu
 
 -- An attempt fails and is retried.
 reset role;
-select set_config('tests.queued', pg_temp.queued('alarm')::text, true);
+select set_config('tests.queued', tests.queued('alarm')::text, true);
 set local role worker;
 insert into claims values ('email', tasks.claim_delivery((pg_temp.delivery('email')).delivery_id));
 select is(
@@ -143,7 +137,7 @@ select is((pg_temp.delivery('email')).state, 'queued', 'a failed delivery is que
 select cmp_ok(
     (pg_temp.delivery('email')).next_attempt_at, '>', clock_timestamp() + interval '29 s', 'the retry waits for the delay that the provider asked for'
 );
-select is(pg_temp.queued('alarm'), current_setting('tests.queued')::bigint + 1, 'a task is queued for the retry');
+select is(tests.queued('alarm'), current_setting('tests.queued')::bigint + 1, 'a task is queued for the retry');
 select is(
     tasks.note_failed((
         select (claim ->> 'claim_id')::uuid from claims

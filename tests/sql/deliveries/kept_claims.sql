@@ -3,12 +3,6 @@
 begin;
 select plan(8);
 
-create function pg_temp.delivery() returns core.alert_deliveries language sql security definer set search_path = core, public as $$
-select d.* from core.alert_deliveries as d where d.channel = 'email'
-$$;
-create function pg_temp.message() returns core.outbound_messages language sql security definer set search_path = core, public as $$
-select m.* from core.outbound_messages as m where m.address = 'ben@mail.example'
-$$;
 create function pg_temp.lapse() returns void language sql security definer set search_path = core, public as $$
 update core.alert_deliveries set claimed_until = clock_timestamp() - interval '1 s';
 update core.outbound_messages set claimed_until = clock_timestamp() - interval '1 s'
@@ -25,22 +19,22 @@ reset role;
 
 set local role worker;
 select set_config('tests.claims', array[
-    tasks.claim_delivery((pg_temp.delivery()).delivery_id) ->> 'claim_id',
-    tasks.claim_message((pg_temp.message()).message_id) ->> 'claim_id'
+    tasks.claim_delivery((tests.email_delivery()).delivery_id) ->> 'claim_id',
+    tasks.claim_message((tests.message_to_ben()).message_id) ->> 'claim_id'
 ]::text, true);
 select pg_temp.lapse();
 select tasks.keep_claims(current_setting('tests.claims')::uuid[]);
-select is(tasks.claim_delivery((pg_temp.delivery()).delivery_id)::text, null, 'a delivery with a renewed lease cannot be claimed');
-select is(tasks.claim_message((pg_temp.message()).message_id)::text, null, 'a message with a renewed lease cannot be claimed');
+select is(tasks.claim_delivery((tests.email_delivery()).delivery_id)::text, null, 'a delivery with a renewed lease cannot be claimed');
+select is(tasks.claim_message((tests.message_to_ben()).message_id)::text, null, 'a message with a renewed lease cannot be claimed');
 select ok(tasks.note_sent((current_setting('tests.claims')::uuid[])[1], 'smtp', 'M1'), 'the worker that renewed the lease can record the delivery as sent');
 
 select pg_temp.lapse();
-select isnt(tasks.claim_message((pg_temp.message()).message_id)::text, null, 'another worker claims the message once renewals stop');
+select isnt(tasks.claim_message((tests.message_to_ben()).message_id)::text, null, 'another worker claims the message once renewals stop');
 select tasks.keep_claims(current_setting('tests.claims')::uuid[], '1 day');
-select is((pg_temp.delivery()).state, 'sent', 'renewing the lease of a delivery that is already sent does not change its state');
-select cmp_ok((pg_temp.delivery()).claimed_until, '<', clock_timestamp(), 'the lease of a delivery that is already sent is not extended');
+select is((tests.email_delivery()).state, 'sent', 'renewing the lease of a delivery that is already sent does not change its state');
+select cmp_ok((tests.email_delivery()).claimed_until, '<', clock_timestamp(), 'the lease of a delivery that is already sent is not extended');
 select cmp_ok(
-    (pg_temp.message()).claimed_until, '<', clock_timestamp() + interval '1 minute', 'a renewal does not change another worker''s lease'
+    (tests.message_to_ben()).claimed_until, '<', clock_timestamp() + interval '1 minute', 'a renewal does not change another worker''s lease'
 );
 reset role;
 set local role authenticator;

@@ -3,20 +3,9 @@
 begin;
 select plan(11);
 
-create function pg_temp.delivery() returns core.alert_deliveries language sql security definer set search_path = core, public as $$
-select d.* from core.alert_deliveries as d where d.channel = 'email'
-$$;
-create function pg_temp.message() returns core.outbound_messages language sql security definer set search_path = core, public as $$
-select m.* from core.outbound_messages as m where m.address = 'ben@mail.example'
-$$;
 create function pg_temp.pass() returns void language sql security definer set search_path = core, public as $$
 update core.alert_deliveries set next_attempt_at = next_attempt_at - interval '1 minute';
 update core.outbound_messages set next_attempt_at = next_attempt_at - interval '1 minute'
-$$;
-create function pg_temp.queued(p_queue text) returns bigint language sql security definer set search_path = core, public as $$
-select case p_queue
-    when 'alarm' then (select count(*) from pgmq.q_alarm) when 'default' then (select count(*) from pgmq.q_default)
-end
 $$;
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
@@ -27,23 +16,23 @@ select api.accept_contact(current_setting('tests.ben'));
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9);
 reset role;
-select set_config('tests.queued', pg_temp.queued('alarm')::text, true);
+select set_config('tests.queued', tests.queued('alarm')::text, true);
 
 set local role worker;
-create temporary table claims as select tasks.claim_delivery((pg_temp.delivery()).delivery_id) as claim;
+create temporary table claims as select tasks.claim_delivery((tests.email_delivery()).delivery_id) as claim;
 select ok(tasks.put_back((claim ->> 'claim_id')::uuid, 'smtp is down', 2), 'a delivery is requeued') from claims;
 select is(tasks.put_back((claim ->> 'claim_id')::uuid, 'smtp is down', 2), false, 'a claim is requeued only once') from claims;
-select is((pg_temp.delivery()).error, 'smtp is down', 'the reason for requeuing is stored as the delivery''s error');
-select is(pg_temp.queued('alarm'), current_setting('tests.queued')::bigint + 1, 'a new task is queued for a requeued delivery');
-select is(tasks.claim_delivery((pg_temp.delivery()).delivery_id)::text, null, 'a requeued delivery cannot be claimed early');
+select is((tests.email_delivery()).error, 'smtp is down', 'the reason for requeuing is stored as the delivery''s error');
+select is(tests.queued('alarm'), current_setting('tests.queued')::bigint + 1, 'a new task is queued for a requeued delivery');
+select is(tasks.claim_delivery((tests.email_delivery()).delivery_id)::text, null, 'a requeued delivery cannot be claimed early');
 select pg_temp.pass();
-select ok(bool_and(tasks.put_back((tasks.claim_delivery((pg_temp.delivery()).delivery_id) ->> 'claim_id')::uuid, 'smtp is down', 0)), 'a delivery can be requeued 30 times')
+select ok(bool_and(tasks.put_back((tasks.claim_delivery((tests.email_delivery()).delivery_id) ->> 'claim_id')::uuid, 'smtp is down', 0)), 'a delivery can be requeued 30 times')
 from generate_series(1, 30);
-select is(tasks.claim_delivery((pg_temp.delivery()).delivery_id) ->> 'attempts', '1', 'after 30 requeues the next attempt is still the first');
+select is(tasks.claim_delivery((tests.email_delivery()).delivery_id) ->> 'attempts', '1', 'after 30 requeues the next attempt is still the first');
 
-select ok(bool_and(tasks.put_back((tasks.claim_message((pg_temp.message()).message_id) ->> 'claim_id')::uuid, 'smtp is down', 0)), 'a message that is not an alert, here an invitation, can be requeued 30 times')
+select ok(bool_and(tasks.put_back((tasks.claim_message((tests.message_to_ben()).message_id) ->> 'claim_id')::uuid, 'smtp is down', 0)), 'a message that is not an alert, here an invitation, can be requeued 30 times')
 from generate_series(1, 30);
-select is(tasks.claim_message((pg_temp.message()).message_id) ->> 'attempts', '1', 'after 30 requeues the message''s next attempt is still the first');
+select is(tasks.claim_message((tests.message_to_ben()).message_id) ->> 'attempts', '1', 'after 30 requeues the message''s next attempt is still the first');
 select is(tasks.put_back(gen_random_uuid(), 'x', 0), false, 'put_back returns false for an unknown claim');
 reset role;
 set local role authenticator;

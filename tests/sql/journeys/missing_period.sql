@@ -2,36 +2,25 @@
 begin;
 select plan(12);
 
-create function pg_temp.record(p_points text) returns jsonb language sql as $$
-select api.record_points('00000000-0000-7000-8000-000000000001', p_points::json)::jsonb
-$$;
 create function pg_temp.point(p_days integer, p_lon text default '-77.03') returns text language sql as $$
 select format('{"recorded_at":%s,"lon":%s,"lat":38.9}', to_json(now() - make_interval(days => p_days)), p_lon)
 $$;
--- Drop the partition for the day that was p_days days ago. This must run as the table's owner.
-create function pg_temp.remove_period(p_days integer) returns void language plpgsql as $$
-begin
-    execute format('drop table %s', (
-        select p.period from core.periods('core.journey_points') as p
-        where p.lower_bound = date_trunc('day', now(), 'UTC') - make_interval(days => p_days)));
-end
-$$;
-select pg_temp.remove_period(d) from unnest(array[5, 6]) as d;
+select tests.remove_period(d) from unnest(array[5, 6]) as d;
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.start_journey('00000000-0000-7000-8000-000000000001', -77.03, 38.9, started_at => now() - interval '20 days');
 select is(
-    pg_temp.record(format('[%s,%s,%s]', pg_temp.point(4), pg_temp.point(5), pg_temp.point(7))),
+    tests.record(format('[%s,%s,%s]', pg_temp.point(4), pg_temp.point(5), pg_temp.point(7))),
     '{"accepted": 2, "duplicates": 0, "quarantined": [{"index": 1, "reason": "period"}]}',
     'a point without a partition is quarantined, and the rest are stored'
 );
 select is(
-    pg_temp.record(format('[%s,%s,%s]', pg_temp.point(4), pg_temp.point(5), pg_temp.point(7))),
+    tests.record(format('[%s,%s,%s]', pg_temp.point(4), pg_temp.point(5), pg_temp.point(7))),
     '{"accepted": 0, "duplicates": 2, "quarantined": [{"index": 1, "reason": "period"}]}',
     'a retry reports the same quarantined point'
 );
 select is(
-    pg_temp.record(format(
+    tests.record(format(
         '[%s,{"recorded_at":"2026-13-45T00:00:00Z"},7,%s,%s,%s]',
         pg_temp.point(5), pg_temp.point(3), pg_temp.point(6, '38.9'), pg_temp.point(40)
     )),
@@ -39,7 +28,7 @@ select is(
     'one response reports both a point without a partition and points that are invalid for other reasons'
 );
 select is(
-    pg_temp.record(format('[%s,%s]', pg_temp.point(5), pg_temp.point(6))),
+    tests.record(format('[%s,%s]', pg_temp.point(5), pg_temp.point(6))),
     '{"accepted": 0, "duplicates": 0, "quarantined": [{"index": 0, "reason": "period"}, {"index": 1, "reason": "period"}]}',
     'a batch in which no point has a partition is no error'
 );
@@ -56,14 +45,14 @@ select results_eq(
 );
 
 -- Simulate a retention period shorter than the 29 days for which points are accepted, by dropping the older partitions.
-select pg_temp.remove_period(d) from generate_series(8, 31) as d
+select tests.remove_period(d) from generate_series(8, 31) as d
 where exists (
     select from core.periods('core.journey_points') as p
     where p.lower_bound = date_trunc('day', now(), 'UTC') - make_interval(days => d)
 );
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select is(
-    pg_temp.record(format('[%s]', pg_temp.point(20))) #>> '{quarantined,0,reason}', 'period', 'a point older than the retention is quarantined'
+    tests.record(format('[%s]', pg_temp.point(20))) #>> '{quarantined,0,reason}', 'period', 'a point older than the retention is quarantined'
 );
 reset role;
 select is((
@@ -72,11 +61,11 @@ select is((
 ), 3::bigint, 'a point older than the retention stays in the quarantine');
 
 -- All partitions are dropped.
-select pg_temp.remove_period((extract(epoch from date_trunc('day', now(), 'UTC') - p.lower_bound) / 86400)::integer)
+select tests.remove_period((extract(epoch from date_trunc('day', now(), 'UTC') - p.lower_bound) / 86400)::integer)
 from core.periods('core.journey_points') as p;
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select is(
-    pg_temp.record(format('[%s]', pg_temp.point(0))) #>> '{quarantined,0,reason}', 'period', 'a point is quarantined even if the table has no partition left'
+    tests.record(format('[%s]', pg_temp.point(0))) #>> '{quarantined,0,reason}', 'period', 'a point is quarantined even if the table has no partition left'
 );
 reset role;
 
@@ -84,7 +73,7 @@ reset role;
 -- batch, because it indicates a bug.
 select core.make_period('core.journey_points', now());
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select is(pg_temp.record(format('[%s]', pg_temp.point(0))) ->> 'accepted', '1', 'the point is stored once its partition exists');
+select is(tests.record(format('[%s]', pg_temp.point(0))) ->> 'accepted', '1', 'the point is stored once its partition exists');
 reset role;
 alter table core.journey_points add check (st_x(geom) < 0);
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');

@@ -2,14 +2,11 @@
 begin;
 select plan(22);
 
-create function pg_temp.record(p_points text) returns jsonb language sql as $$
-select api.record_points('00000000-0000-7000-8000-000000000001', p_points::json)::jsonb
-$$;
 create function pg_temp.point(p_recorded_at text, p_lon text default '-77.03', p_lat text default '38.9', p_more text default '') returns text language sql as $$
 select format('{"recorded_at":%s,"lon":%s,"lat":%s%s}', p_recorded_at, p_lon, p_lat, p_more)
 $$;
 create function pg_temp.reason(p_point text) returns text language sql as $$
-select pg_temp.record(format('[%s]', p_point)) #>> '{quarantined,0,reason}'
+select tests.record(format('[%s]', p_point)) #>> '{quarantined,0,reason}'
 $$;
 create function pg_temp.ago(p_ago interval) returns text language sql as $$
 select to_json(to_char((now() - p_ago) at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'))::text
@@ -17,11 +14,11 @@ $$;
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.start_journey('00000000-0000-7000-8000-000000000001', -77.03, 38.9);
 
-select throws_ok($$select pg_temp.record('[]')$$, 'SR020', null, 'an empty batch is rejected');
-select throws_ok($$select pg_temp.record('{}')$$, 'SR019', null, 'a batch that is not an array is rejected');
-select throws_ok($$select pg_temp.record(null)$$, 'SR019', null, 'a null batch is rejected');
+select throws_ok($$select tests.record('[]')$$, 'SR020', null, 'an empty batch is rejected');
+select throws_ok($$select tests.record('{}')$$, 'SR019', null, 'a batch that is not an array is rejected');
+select throws_ok($$select tests.record(null)$$, 'SR019', null, 'a null batch is rejected');
 select throws_ok(
-    $$select pg_temp.record((select json_agg(n)::text from generate_series(1, 100000) as n))$$, 'SR017', null, 'a batch of 100,000 points is rejected'
+    $$select tests.record((select json_agg(n)::text from generate_series(1, 100000) as n))$$, 'SR017', null, 'a batch of 100,000 points is rejected'
 );
 
 select is(pg_temp.reason(pg_temp.point('"1970-01-01T00:00:00Z"')), 'time', 'a point from 1970 is quarantined');
@@ -45,7 +42,7 @@ select is(
 
 -- A batch mixes invalid points with two valid ones. The two valid points give their times in different formats.
 select is(
-    pg_temp.record(format(
+    tests.record(format(
         '[%s,7,%s,%s,%s]', pg_temp.point(pg_temp.ago('1 min')), pg_temp.point(pg_temp.ago('2 min'), '"NaN"'),
         pg_temp.point(to_json(now() - interval '3 min')::text), pg_temp.point('"x"')
     )),
@@ -53,7 +50,7 @@ select is(
     'the valid points of a mixed batch are stored, and the invalid ones are quarantined'
 );
 select is(
-    pg_temp.record(format('[%s,7]', pg_temp.point(pg_temp.ago('1 min')))),
+    tests.record(format('[%s,7]', pg_temp.point(pg_temp.ago('1 min')))),
     '{"accepted": 0, "duplicates": 1, "quarantined": [{"index": 1, "reason": "unreadable"}]}',
     'a retry reports duplicates and the same quarantined point'
 );
@@ -67,7 +64,7 @@ select is(
 );
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select pg_temp.record(format('[%s]', pg_temp.point(pg_temp.ago('4 min'), p_more => ',"speed_mps":1.5,"accuracy_m":-1,"battery_pct":140,"other":1')));
+select tests.record(format('[%s]', pg_temp.point(pg_temp.ago('4 min'), p_more => ',"speed_mps":1.5,"accuracy_m":-1,"battery_pct":140,"other":1')));
 reset role;
 select results_eq(
     $$select speed_mps, accuracy_m, battery_pct from core.journey_points where recorded_at < now() - interval '210 seconds'$$,
@@ -75,16 +72,15 @@ select results_eq(
 );
 select is(current_setting('synchronous_commit'), 'local', 'the commit of positions does not wait for a standby');
 
-
 -- Phones that give times in whole seconds can send several positions with the same time.
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select is(
-    pg_temp.record(format('[%s,%s]', pg_temp.point(pg_temp.ago('7 min')), pg_temp.point(pg_temp.ago('7 min'), '-77.0301')))
-    || pg_temp.record(format('[%s]', pg_temp.point(pg_temp.ago('7 min'), '-77.0302'))),
+    tests.record(format('[%s,%s]', pg_temp.point(pg_temp.ago('7 min')), pg_temp.point(pg_temp.ago('7 min'), '-77.0301')))
+    || tests.record(format('[%s]', pg_temp.point(pg_temp.ago('7 min'), '-77.0302'))),
     '{"accepted": 1, "duplicates": 0, "quarantined": []}', 'a different position with the same time is accepted'
 );
 select is(
-    pg_temp.record(format(
+    tests.record(format(
         '[%s,%s,%s]', pg_temp.point(pg_temp.ago('7 min')), pg_temp.point(pg_temp.ago('7 min'), '-77.0301'),
         pg_temp.point(pg_temp.ago('7 min'), '-77.0302')
     )),

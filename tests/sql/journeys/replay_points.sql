@@ -3,24 +3,14 @@
 begin;
 select plan(15);
 
-create function pg_temp.record(p_points text) returns jsonb language sql as $$
-select api.record_points('00000000-0000-7000-8000-000000000001', p_points::json)::jsonb
-$$;
 create function pg_temp.point(p_ago interval, p_lon text default '-77.03', p_lat text default '38.9') returns text language sql as $$
 select format('{"recorded_at":%s,"lon":%s,"lat":%s}', to_json(now() - p_ago), p_lon, p_lat)
 $$;
-create function pg_temp.remove_period(p_days integer) returns void language plpgsql as $$
-begin
-    execute format('drop table %s', (
-        select p.period from core.periods('core.journey_points') as p
-        where p.lower_bound = date_trunc('day', now(), 'UTC') - make_interval(days => p_days)));
-end
-$$;
-select pg_temp.remove_period(d) from unnest(array[5, 6, 20]) as d;
+select tests.remove_period(d) from unnest(array[5, 6, 20]) as d;
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.start_journey('00000000-0000-7000-8000-000000000001', -77.03, 38.9, started_at => now() - interval '25 days');
-select pg_temp.record(format(
+select tests.record(format(
     '[%s,%s,%s,%s,%s]', pg_temp.point('4 days'), pg_temp.point('20 days'), pg_temp.point('5 days', '-77.5'), pg_temp.point('6 days'),
     pg_temp.point('0', '38.9', '-77.03')
 ));
@@ -50,13 +40,13 @@ select is(
 reset role;
 
 -- The phone resends a quarantined point, and this time it is stored.
-select pg_temp.remove_period(5);
+select tests.remove_period(5);
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select pg_temp.record(format('[%s]', pg_temp.point('5 days', '-77.5')));
+select tests.record(format('[%s]', pg_temp.point('5 days', '-77.5')));
 reset role;
 select core.make_period('core.journey_points', now() - interval '5 days');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select is(pg_temp.record(format('[%s]', pg_temp.point('5 days', '-77.5'))) ->> 'accepted', '1', 'a resent point is stored while its copy is still quarantined');
+select is(tests.record(format('[%s]', pg_temp.point('5 days', '-77.5'))) ->> 'accepted', '1', 'a resent point is stored while its copy is still quarantined');
 reset role;
 select is(core.replay_points('period'), 1::bigint, 'a quarantined copy of a point that is already stored is counted as replayed');
 select is((
@@ -75,7 +65,7 @@ select is((
     where recorded_at = now()
 ), -77.03, 'the stored point has the fixed coordinates');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select pg_temp.record(format('[%s]', pg_temp.point('-1 hour')));
+select tests.record(format('[%s]', pg_temp.point('-1 hour')));
 reset role;
 select is(core.replay_points('time'), 0::bigint, 'a point from the future stays in the quarantine');
 update core.point_quarantine set

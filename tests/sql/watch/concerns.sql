@@ -4,18 +4,11 @@
 begin;
 select plan(53);
 
-create function pg_temp.walker() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
-create function pg_temp.walk(p_n integer default 1) returns uuid language sql immutable as $$
-select ('00000000-0000-7000-8000-' || lpad(p_n::text, 12, '0'))::uuid
-$$;
-create function pg_temp.at(p_minutes float8) returns timestamptz language sql stable as $$
-select date_trunc('second', now()) - interval '4 hours' + p_minutes * interval '1 minute'
-$$;
 create function pg_temp.sweep(p_minutes float8) returns text language plpgsql as $$
 begin
     set local session authorization worker;
-    while (tasks.sweep_journeys(pg_temp.at(p_minutes)) ->> 'is_more')::boolean loop null; end loop;
-    while tasks.sound_alarm(pg_temp.at(p_minutes)) is not null loop null; end loop;
+    while (tasks.sweep_journeys(tests.at(p_minutes)) ->> 'is_more')::boolean loop null; end loop;
+    while tasks.sound_alarm(tests.at(p_minutes)) is not null loop null; end loop;
     reset session authorization;
     -- Return the state and reason of the newest walk's watch.
     return (select concat_ws(' ', w.state, w.reason) from core.watches as w order by w.journey_id desc limit 1);
@@ -30,14 +23,14 @@ create function pg_temp.watch(
     p_n integer, p_check_in interval default null, p_silence interval default null, p_deviation_m real default null, p_battery real default null
 ) returns void language plpgsql as $$
 begin
-    perform core.end_journey(pg_temp.walker(), j.journey_id, null) from core.journeys as j where j.ended_at is null;
+    perform core.end_journey(tests.walker(), j.journey_id, null) from core.journeys as j where j.ended_at is null;
     perform core.start_journey(
-        pg_temp.walker(), pg_temp.walk(p_n), st_x(o), st_y(o), st_x(d), st_y(d), pg_temp.at(0)
+        tests.walker(), tests.walk_id(p_n), st_x(o), st_y(o), st_x(d), st_y(d), tests.at(0)
     ) from tests.town_point(0, 0) as o, tests.town_point(1000, 0) as d;
     perform core.watch_journey(
-        pg_temp.walker(), pg_temp.walk(p_n), pg_temp.at(0), null, p_check_in, p_silence, '5 minutes', p_battery,
+        tests.walker(), tests.walk_id(p_n), tests.at(0), null, p_check_in, p_silence, '5 minutes', p_battery,
         case when p_deviation_m is not null then st_asgeojson(st_makeline(tests.town_point(0, 0), tests.town_point(1000, 0))) end,
-        p_deviation_m, pg_temp.at(0)
+        p_deviation_m, tests.at(0)
     );
 end
 $$;
@@ -45,15 +38,15 @@ $$;
 create function pg_temp.at_place(
     p_minutes float8, p_x float8, p_y float8 default 0, p_accuracy_m float8 default 5, p_battery float8 default null
 ) returns void language sql as $$
-select core.record_points(pg_temp.walker(), w.journey_id, json_build_array(json_build_object(
-    'recorded_at', pg_temp.at(p_minutes), 'lon', st_x(p), 'lat', st_y(p), 'accuracy_m', p_accuracy_m, 'battery_pct', p_battery
+select core.record_points(tests.walker(), w.journey_id, json_build_array(json_build_object(
+    'recorded_at', tests.at(p_minutes), 'lon', st_x(p), 'lat', st_y(p), 'accuracy_m', p_accuracy_m, 'battery_pct', p_battery
 )))
 from tests.town_point(p_x, p_y) as p, (select journey_id from core.watches order by journey_id desc limit 1) as w
 $$;
 create function pg_temp.check_in(p_minutes float8) returns void language sql as $$
-select core.check_in(pg_temp.walker(), (select journey_id from core.watches order by journey_id desc limit 1), pg_temp.at(p_minutes))
+select core.check_in(tests.walker(), (select journey_id from core.watches order by journey_id desc limit 1), tests.at(p_minutes))
 $$;
-select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', pg_temp.walker())::text, true);
+select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
 
 -- Check-ins every 20 minutes.
 select pg_temp.watch(1, '20 minutes');
@@ -142,9 +135,9 @@ select pg_temp.at_place(2, 160);
 select pg_temp.sweep(2);
 select cmp_ok(
     (
-        select abs(extract(epoch from w.eta - pg_temp.at(2)) - 840 / 1.33)
+        select abs(extract(epoch from w.eta - tests.at(2)) - 840 / 1.33)
         from core.watches as w
-        where w.journey_id = pg_temp.walk(4)
+        where w.journey_id = tests.walk_id(4)
     ), '<', 5::numeric, 'the ETA is estimated from the remaining distance and the pace'
 );
 select pg_temp.at_place(11, 960);
@@ -157,20 +150,20 @@ select is(pg_temp.sweep(21), 'ended arrived', 'a minute within 50 m of the desti
 -- Geofences and the battery. The walker should reach one area (arrive), stay inside another (leave) and keep out of a
 -- third (enter).
 select pg_temp.watch(5, p_battery => 15);
-select core.add_geofence(pg_temp.walker(), pg_temp.walk(5), pg_temp.walk(1), 'arrive', 'Cafe', null, st_x(p), st_y(p), 50, null)
+select core.add_geofence(tests.walker(), tests.walk_id(5), tests.walk_id(1), 'arrive', 'Cafe', null, st_x(p), st_y(p), 50, null)
 from tests.town_point(300, 0) as p;
 select core.add_geofence(
-    pg_temp.walker(), pg_temp.walk(5), pg_temp.walk(2), 'leave', 'Quarter',
+    tests.walker(), tests.walk_id(5), tests.walk_id(2), 'leave', 'Quarter',
     st_asgeojson(st_envelope(st_collect(tests.town_point(-100, -100), tests.town_point(700, 100)))), null, null, null, null
 );
-select core.add_geofence(pg_temp.walker(), pg_temp.walk(5), pg_temp.walk(3), 'enter', null, null, st_x(p), st_y(p), 50, null)
+select core.add_geofence(tests.walker(), tests.walk_id(5), tests.walk_id(3), 'enter', null, null, st_x(p), st_y(p), 50, null)
 from tests.town_point(500, 0) as p;
 select pg_temp.at_place(1, 0, 0, 5, 16);
 select pg_temp.at_place(4, 300, 0, 5, 14);
 select is(pg_temp.sweep(4), 'active started', 'neither entering an arrive geofence nor a low battery makes the watch late');
 select results_eq(
     $$select e.event, e.content ->> 'name' from core.journey_events as e
-      where e.journey_id = pg_temp.walk(5) and e.event in ('geofence', 'battery_low') order by e.seq$$,
+      where e.journey_id = tests.walk_id(5) and e.event in ('geofence', 'battery_low') order by e.seq$$,
     $$values ('geofence', 'Cafe'), ('battery_low', null)$$, 'entering the arrive geofence and the low battery are both recorded as events'
 );
 select pg_temp.at_place(6, 500);
@@ -195,7 +188,7 @@ select is(pg_temp.sweep(19), 'alarm geofence', 'an alert is raised if the walker
 -- Risky streets.
 select tests.add_streets();
 select pg_temp.watch(6);
-select core.add_geofence(pg_temp.walker(), pg_temp.walk(6), pg_temp.walk(1), 'risk', null, null, null, null, null, 0.5);
+select core.add_geofence(tests.walker(), tests.walk_id(6), tests.walk_id(1), 'risk', null, null, null, null, null, 0.5);
 select pg_temp.at_place(1, 100);
 select is(pg_temp.sweep(1), 'active started', 'a low-risk street does not trigger a risk geofence');
 select pg_temp.at_place(3, 300);
@@ -205,12 +198,12 @@ select is(pg_temp.sweep(5), 'late geofence', 'a street of unknown risk does not 
 
 -- One bad walk must not make the sweep fail for all the others. This walk starts near the date line, and then gets a
 -- position that is too far away to be transformed into the walk's map projection.
-select core.start_journey(pg_temp.walker(), pg_temp.walk(7), 179.9, 0, 179.95, 0, pg_temp.at(0));
+select core.start_journey(tests.walker(), tests.walk_id(7), 179.9, 0, 179.95, 0, tests.at(0));
 select core.watch_journey(
-    pg_temp.walker(), pg_temp.walk(7), pg_temp.at(0), null, null, '10 minutes', '5 minutes', 15, null, null, pg_temp.at(0)
+    tests.walker(), tests.walk_id(7), tests.at(0), null, null, '10 minutes', '5 minutes', 15, null, null, tests.at(0)
 );
-select core.record_points(pg_temp.walker(), pg_temp.walk(7), json_build_array(json_build_object(
-    'recorded_at', pg_temp.at(5), 'lon', 90, 'lat', 0, 'battery_pct', 50
+select core.record_points(tests.walker(), tests.walk_id(7), json_build_array(json_build_object(
+    'recorded_at', tests.at(5), 'lon', 90, 'lat', 0, 'battery_pct', 50
 )));
 select is(pg_temp.sweep(6), 'active started', 'a position that cannot be projected does not fail the sweep');
 select is(pg_temp.sweep(15), 'late silence', 'a position that cannot be projected only resets the silence timer');

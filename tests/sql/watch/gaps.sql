@@ -1,9 +1,6 @@
 -- Replies to warnings, the last warning's call, failed pushes, lost contacts, and alarms that a contact has closed.
 begin;
 select plan(21);
-create function pg_temp.id(n integer) returns uuid language sql as $$
-select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
-$$;
 
 create function pg_temp.sweep(p_minutes integer) returns text language plpgsql security definer as $$
 begin
@@ -16,9 +13,9 @@ create function pg_temp.walk(n integer) returns void language plpgsql as $$
 begin
     perform tests.zoe();
     perform api.end_all_alerts();
-    perform api.end_journey(pg_temp.id(n - 1)) where n > 1;
-    perform api.start_journey(pg_temp.id(n), -77.03, 38.9, -77.03, 38.95);
-    perform api.watch_journey(pg_temp.id(n), now() + interval '1 minute');
+    perform api.end_journey(tests.id(n - 1)) where n > 1;
+    perform api.start_journey(tests.id(n), -77.03, 38.9, -77.03, 38.95);
+    perform api.watch_journey(tests.id(n), now() + interval '1 minute');
     perform tests.work();
     perform pg_temp.sweep(2);
 end
@@ -79,7 +76,7 @@ select is(tasks.note_keypress((select message_id from call), '1') ->> 'result', 
 
 -- Two devices, whose pushes fail one after the other.
 select tests.zoe();
-select api.add_device(pg_temp.id(n), 'device' || n) from generate_series(61, 62) as n;
+select api.add_device(tests.id(n), 'device' || n) from generate_series(61, 62) as n;
 select pg_temp.walk(5);
 reset role;
 create function pg_temp.fail(p_device text) returns bigint language sql as $$

@@ -2,8 +2,6 @@
 begin;
 select plan(29);
 
-create function pg_temp.walker() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
-create function pg_temp.walk() returns uuid language sql immutable as $$select '00000000-0000-7000-8000-000000000001'::uuid$$;
 -- Opens a link as the live gateway does, with the token that a watcher presents.
 create function pg_temp.opened(p_link text) returns json language plpgsql as $$
 declare
@@ -30,18 +28,18 @@ $$;
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Washington', 'America/New_York', 32618, st_makeenvelope(-77.2, 38.8, -76.9, 39, 4326));
-select tests.authenticate_as(pg_temp.walker());
-select api.start_journey(pg_temp.walk(), -77.03, 38.9, -77.02, 38.91);
-select api.record_points(pg_temp.walk(), json_build_array(
+select tests.authenticate_as(tests.walker());
+select api.start_journey(tests.walk_id(), -77.03, 38.9, -77.02, 38.91);
+select api.record_points(tests.walk_id(), json_build_array(
     json_build_object('recorded_at', now() - interval '2 minutes', 'lon', -77.03, 'lat', 38.9),
     json_build_object('recorded_at', now() - interval '1 minute', 'lon', -77.0294, 'lat', 38.9004, 'battery_pct', 41)
 ));
-select is(api.my_shares(pg_temp.walk())::text, '[]', 'a walk is shared with nobody at first');
+select is(api.my_shares(tests.walk_id())::text, '[]', 'a walk is shared with nobody at first');
 create temporary table shares as
 select
-    api.share_journey(pg_temp.walk()) as exact,
-    api.share_journey(pg_temp.walk(), '8 hours', 'street') as street,
-    api.share_journey(pg_temp.walk(), '1 hour', 'area') as area;
+    api.share_journey(tests.walk_id()) as exact,
+    api.share_journey(tests.walk_id(), '8 hours', 'street') as street,
+    api.share_journey(tests.walk_id(), '1 hour', 'area') as area;
 grant select on shares to public;
 select matches(
     (select s.exact ->> 'link' from shares as s), '^http://127.0.0.1:18000/watch#[A-Za-z0-9_-]{43}$',
@@ -49,11 +47,11 @@ select matches(
 );
 select is((select (s.exact ->> 'expires_at')::timestamptz from shares as s), now() + interval '8 hours', 'a link is valid for eight hours by default');
 select is((select (s.area ->> 'expires_at')::timestamptz from shares as s), now() + interval '1 hour', 'a link is valid for the requested time');
-select is(json_array_length(api.my_shares(pg_temp.walk())), 3, 'the walker lists their links');
-select unalike(api.my_shares(pg_temp.walk())::text, '%watch#%', 'the list of links omits their tokens');
-select throws_ok($$select api.share_journey(pg_temp.walk(), '8 days')$$, 'SR018', null, 'a link that would be valid for more than a week is rejected');
-select throws_ok($$select api.share_journey(pg_temp.walk(), '-1 hour')$$, 'SR018', null, 'a link with a negative lifetime is rejected');
-select throws_ok($$select api.share_journey(pg_temp.walk(), '1 hour', 'metre')$$, 'SR018', null, 'an unknown precision is rejected');
+select is(json_array_length(api.my_shares(tests.walk_id())), 3, 'the walker lists their links');
+select unalike(api.my_shares(tests.walk_id())::text, '%watch#%', 'the list of links omits their tokens');
+select throws_ok($$select api.share_journey(tests.walk_id(), '8 days')$$, 'SR018', null, 'a link that would be valid for more than a week is rejected');
+select throws_ok($$select api.share_journey(tests.walk_id(), '-1 hour')$$, 'SR018', null, 'a link with a negative lifetime is rejected');
+select throws_ok($$select api.share_journey(tests.walk_id(), '1 hour', 'metre')$$, 'SR018', null, 'an unknown precision is rejected');
 select throws_ok($$select api.share_journey('00000000-0000-7000-8000-000000000009')$$, 'SR002', null, 'an unknown walk cannot be shared');
 reset role;
 select is_empty(
@@ -64,7 +62,7 @@ select is_empty(
 select is(
     (select pg_temp.opened(s.exact ->> 'link')::jsonb - 'share_id' from shares as s),
     jsonb_build_object(
-        'journey_id', pg_temp.walk(), 'precision', 'exact', 'show_route', false, 'is_use_recorded', false, 'since_seq', core.microseconds(now()),
+        'journey_id', tests.walk_id(), 'precision', 'exact', 'show_route', false, 'is_use_recorded', false, 'since_seq', core.microseconds(now()),
         'expires_at', now() + interval '8 hours'
     ),
     'open_share returns the walk, precision and expiry of the link'
@@ -73,7 +71,7 @@ select ok(pg_temp.opened('http://127.0.0.1:18000/watch#forged') is null, 'a forg
 select is(
     (select pg_temp.seen(pg_temp.opened(s.exact ->> 'link'))::jsonb - array['position', 'seq'] from shares as s),
     jsonb_build_object(
-        'type', 'snapshot', 'topic', 'journey:' || pg_temp.walk(), 'state_seq', 0, 'state', 'active', 'reason', null,
+        'type', 'snapshot', 'topic', 'journey:' || tests.walk_id(), 'state_seq', 0, 'state', 'active', 'reason', null,
         'expected_at', null, 'eta', null, 'ended_at', null, 'path', '[]'::json,
         'precision', 'exact', 'battery_pct', 41, 'time_zone', 'America/New_York', 'alert', null
     ),
@@ -117,9 +115,9 @@ select is(
 );
 
 -- Positions and states have separate sequence numbers, because the phone's clock may differ from the server's.
-select set_config('request.jwt.claims', json_build_object('sub', pg_temp.walker())::text, true);
+select set_config('request.jwt.claims', json_build_object('sub', tests.walker())::text, true);
 select core.watch_journey(
-    pg_temp.walker(), pg_temp.walk(), null, null, null, null, '5 minutes', null, null, null, now() + interval '1 minute'
+    tests.walker(), tests.walk_id(), null, null, null, null, '5 minutes', null, null, null, now() + interval '1 minute'
 );
 select results_eq(
     $$select (s.seen ->> 'seq')::bigint, (s.seen ->> 'state_seq')::bigint > core.microseconds(now()), s.seen ->> 'state'
@@ -127,7 +125,7 @@ select results_eq(
     $$select core.microseconds(now() - interval '1 minute'), true, 'active'$$, 'seq is the sequence number of the newest position, and state_seq that of the newest state change'
 );
 
-select tests.authenticate_as(pg_temp.walker());
+select tests.authenticate_as(tests.walker());
 select is(
     (select api.revoke_share((s.exact ->> 'share_id')::uuid) ->> 'is_open' from shares as s), 'false', 'the walker can revoke a link'
 );
@@ -145,8 +143,8 @@ update core.journey_shares set expires_at = now()
 where expires_at < now() + interval '2 hours';
 select ok((select pg_temp.opened(s.area ->> 'link') is null from shares as s), 'an expired link opens nothing');
 
-select tests.authenticate_as(pg_temp.walker());
-select api.end_journey(pg_temp.walk(), now());
+select tests.authenticate_as(tests.walker());
+select api.end_journey(tests.walk_id(), now());
 reset role;
 select is(
     (select (pg_temp.opened(s.street ->> 'link') ->> 'expires_at')::timestamptz from shares as s), now() + interval '10 minutes',
@@ -154,8 +152,8 @@ select is(
 );
 update core.journeys set started_at = now() - interval '1 hour', ended_at = now() - interval '10 minutes';
 select ok((select pg_temp.opened(s.street ->> 'link') is null from shares as s), 'a link stops working ten minutes after the walk has ended');
-select tests.authenticate_as(pg_temp.walker());
-select throws_ok($$select api.share_journey(pg_temp.walk())$$, 'SR095', null, 'an ended walk cannot be shared');
+select tests.authenticate_as(tests.walker());
+select throws_ok($$select api.share_journey(tests.walk_id())$$, 'SR095', null, 'an ended walk cannot be shared');
 reset role;
 
 select * from finish();

@@ -4,36 +4,29 @@
 begin;
 select plan(41);
 
-create function pg_temp.walker() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
-create function pg_temp.walk(p_n integer default 1) returns uuid language sql immutable as $$
-select ('00000000-0000-7000-8000-' || lpad(p_n::text, 12, '0'))::uuid
-$$;
-create function pg_temp.at(p_minutes float8) returns timestamptz language sql stable as $$
-select date_trunc('second', now()) - interval '4 hours' + p_minutes * interval '1 minute'
-$$;
 -- Run the worker's periodic check of watches (the sweep) at this minute.
 create function pg_temp.sweep(p_minutes float8) returns void language plpgsql as $$
 begin
     set local session authorization worker;
-    while (tasks.sweep_journeys(pg_temp.at(p_minutes)) ->> 'is_more')::boolean loop null; end loop;
-    while tasks.sound_alarm(pg_temp.at(p_minutes)) is not null loop null; end loop;
+    while (tasks.sweep_journeys(tests.at(p_minutes)) ->> 'is_more')::boolean loop null; end loop;
+    while tasks.sound_alarm(tests.at(p_minutes)) is not null loop null; end loop;
     reset session authorization;
 end
 $$;
 create function pg_temp.state(p_n integer default 1) returns text language sql stable as $$
-select concat_ws(' ', w.state, w.reason) from core.watches as w where w.journey_id = pg_temp.walk(p_n)
+select concat_ws(' ', w.state, w.reason) from core.watches as w where w.journey_id = tests.walk_id(p_n)
 $$;
 create function pg_temp.check_in(p_minutes float8, p_n integer default 1) returns void language sql as $$
-select core.check_in(pg_temp.walker(), pg_temp.walk(p_n), pg_temp.at(p_minutes))
+select core.check_in(tests.walker(), tests.walk_id(p_n), tests.at(p_minutes))
 $$;
 -- Watch a walk from minute 0, with arrival expected at minute 30 and five minutes to react.
 create function pg_temp.watch(p_n integer, p_starts float8 default 0, p_expected float8 default 30) returns text language plpgsql as $$
 begin
-    perform set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', pg_temp.walker())::text, true);
-    perform core.start_journey(pg_temp.walker(), pg_temp.walk(p_n), -77.03, 38.9, -77.02, 38.91, pg_temp.at(0));
+    perform set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
+    perform core.start_journey(tests.walker(), tests.walk_id(p_n), -77.03, 38.9, -77.02, 38.91, tests.at(0));
     perform core.watch_journey(
-        pg_temp.walker(), pg_temp.walk(p_n), pg_temp.at(p_starts), pg_temp.at(p_expected), null, null, '5 minutes', 15, null,
-        null, pg_temp.at(0)
+        tests.walker(), tests.walk_id(p_n), tests.at(p_starts), tests.at(p_expected), null, null, '5 minutes', 15, null,
+        null, tests.at(0)
     );
     return pg_temp.state(p_n);
 end
@@ -52,12 +45,12 @@ select is(pg_temp.state(), 'late overdue', 'a watch becomes late at the expected
 select is(
     (
         select i.message - 'seq' from core.inbox_entries as i
-        where i.user_id = pg_temp.walker()
+        where i.user_id = tests.walker()
         order by sequence desc limit 1
     ),
     jsonb_build_object(
-        'type', 'watch', 'topic', 'user:' || pg_temp.walker(), 'journey_id', pg_temp.walk(), 'event', 'late',
-        'reason', 'overdue', 'at', pg_temp.at(30), 'act_before', pg_temp.at(35)
+        'type', 'watch', 'topic', 'user:' || tests.walker(), 'journey_id', tests.walk_id(), 'event', 'late',
+        'reason', 'overdue', 'at', tests.at(30), 'act_before', tests.at(35)
     ), 'the late walker is notified, with the deadline to react'
 );
 select pg_temp.sweep(34.9);
@@ -90,11 +83,11 @@ update core.alerts set is_duress = true, shown_ended_at = now()
 where ended_at is null;
 select pg_temp.sweep(83);
 select is(pg_temp.state(), 'active alert_ended', 'a cancellation under duress makes the watch active again like a real one, so that a bystander sees no difference');
-select core.end_journey(pg_temp.walker(), pg_temp.walk(), null);
+select core.end_journey(tests.walker(), tests.walk_id(), null);
 select is(pg_temp.state(), 'ended journey_ended', 'the end of the journey ends the watch');
 select results_eq(
-    $$select e.from_state, e.state, e.reason, round(extract(epoch from e.at - pg_temp.at(0)) / 60)::integer
-      from core.journey_events as e where e.event = 'state' and e.journey_id = pg_temp.walk() and e.reason <> 'journey_ended'
+    $$select e.from_state, e.state, e.reason, round(extract(epoch from e.at - tests.at(0)) / 60)::integer
+      from core.journey_events as e where e.event = 'state' and e.journey_id = tests.walk_id() and e.reason <> 'journey_ended'
       order by e.seq$$,
     $$values (null, 'planned', 'watched', 0), ('planned', 'active', 'started', 10), ('active', 'late', 'overdue', 30),
       ('late', 'overdue', 'overdue', 35), ('overdue', 'alarm', 'overdue', 40), ('alarm', 'active', 'alert_ended', 62),
@@ -106,7 +99,7 @@ select results_eq(
 -- The walker reacts.
 select is(pg_temp.watch(2), 'active started', 'a walk that begins now is watched at once');
 select pg_temp.sweep(30);
-select core.extend_watch(pg_temp.walker(), pg_temp.walk(2), pg_temp.at(50), pg_temp.at(31));
+select core.extend_watch(tests.walker(), tests.walk_id(2), tests.at(50), tests.at(31));
 select is(pg_temp.state(2), 'active extended', 'a new arrival time makes a late watch active');
 select pg_temp.sweep(50);
 select pg_temp.sweep(55);
@@ -121,13 +114,13 @@ select is(pg_temp.state(2), 'alarm overdue', 'a walker who checked in but still 
 select is(pg_temp.watch(3, 20), 'planned', 'a watch that starts in 20 minutes is planned');
 select pg_temp.check_in(5, 3);
 select is(pg_temp.state(3), 'active check_in', 'a check-in starts a planned watch early');
-select core.extend_watch(pg_temp.walker(), pg_temp.walk(3), null, pg_temp.at(6));
+select core.extend_watch(tests.walker(), tests.walk_id(3), null, tests.at(6));
 select pg_temp.sweep(300);
 select is(pg_temp.state(3), 'active check_in', 'without an expected arrival the walker is never late');
 select pg_temp.sweep(24 * 60 + 5.1);
 select is(pg_temp.state(3), 'ended given_up', 'a watch ends after a day without a position or a check-in');
 select pg_temp.watch(4, 20);
-select core.end_journey(pg_temp.walker(), pg_temp.walk(4), null);
+select core.end_journey(tests.walker(), tests.walk_id(4), null);
 select is(pg_temp.state(4), 'ended journey_ended', 'ending a planned walk ends its watch');
 
 -- However late the sweep runs, the walker is warned before the contacts are alerted.
@@ -144,22 +137,22 @@ select pg_temp.sweep(210);
 select is(
     (
         select count(*) from core.journey_events as e
-        where e.journey_id = pg_temp.walk(5) and e.state = 'alarm'
+        where e.journey_id = tests.walk_id(5) and e.state = 'alarm'
     ), 1::bigint,
     'a second sweep at the same time changes nothing'
 );
 
 -- Events that have no transition.
 update core.watches set state = 'active', reason = 'started', is_alarm_due = false, ended_at = null, next_look_at = now()
-where journey_id = pg_temp.walk(5);
+where journey_id = tests.walk_id(5);
 select is(
     (
         select (core.apply_watch_event(w, 'alert_raised', now())).watch from core.watches as w
-        where w.journey_id = pg_temp.walk(5)
+        where w.journey_id = tests.walk_id(5)
     ),
     (
         select w from core.watches as w
-        where w.journey_id = pg_temp.walk(5) and w.state = 'active'
+        where w.journey_id = tests.walk_id(5) and w.state = 'active'
     ),
     'a watch cannot raise an alarm without its warnings'
 );
@@ -167,28 +160,28 @@ select is(
     (
         select ((core.apply_watch_event(jsonb_populate_record(w, '{"state": "late"}'), 'grace_over', now())).watch).state
         from core.watches as w
-        where w.journey_id = pg_temp.walk(5)
+        where w.journey_id = tests.walk_id(5)
     ), 'active', 'an event applies to the stored state, and not to the one that the caller has read'
 );
 select throws_ok(
     $$select pg_temp.check_in(300, 1)$$, 'SR095', null, 'a check-in after the walk has ended is rejected'
 );
 select throws_ok(
-    $$select core.extend_watch(pg_temp.walker(), pg_temp.walk(), pg_temp.at(400), pg_temp.at(300))$$, 'SR095', null, 'postponing the expected arrival after the walk has ended is rejected'
+    $$select core.extend_watch(tests.walker(), tests.walk_id(), tests.at(400), tests.at(300))$$, 'SR095', null, 'postponing the expected arrival after the walk has ended is rejected'
 );
 select throws_ok($$select pg_temp.watch(1)$$, 'SR095', null, 'an ended walk cannot be watched');
-select core.start_journey(pg_temp.walker(), pg_temp.walk(6), -77.03, 38.9, null, null, pg_temp.at(0));
+select core.start_journey(tests.walker(), tests.walk_id(6), -77.03, 38.9, null, null, tests.at(0));
 select throws_ok($$select pg_temp.check_in(1, 6)$$, 'SR094', null, 'a check-in for an unwatched walk is rejected');
 
 -- The settings.
 select is(
     (
         select count(*) from core.journey_events
-        where journey_id = pg_temp.walk(2)
+        where journey_id = tests.walk_id(2)
     ),
     (
         select count(*) from core.journey_events
-        where journey_id = pg_temp.walk(2) and pg_temp.watch(2, 0, 50) is not null
+        where journey_id = tests.walk_id(2) and pg_temp.watch(2, 0, 50) is not null
     ),
     'repeating the same settings adds no event'
 );

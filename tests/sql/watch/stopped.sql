@@ -1,9 +1,6 @@
 -- The optional concern that the walker has stopped moving, and a backlog of positions.
 begin;
 select plan(9);
-create function pg_temp.id(n integer) returns uuid language sql as $$
-select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
-$$;
 
 -- Send a position every 30 s between two minutes of a walk that began an hour ago, sweeping after each.
 create function pg_temp.go(n integer, p_from integer, p_until integer, p_lat float8, p_mps float8) returns text language plpgsql as $$
@@ -12,18 +9,18 @@ declare
 begin
     for v_s in p_from * 60..p_until * 60 by 30 loop
         v_at := now() - interval '1 hour' + make_interval(secs => v_s);
-        perform core.record_points(pg_temp.id(0), pg_temp.id(n), json_build_array(json_build_object(
+        perform core.record_points(tests.id(0), tests.id(n), json_build_array(json_build_object(
             'recorded_at', v_at, 'lon', -77.03 + 0.0002 * sin(v_s), 'lat', p_lat + (v_s - p_from * 60) * p_mps / 111000, 'accuracy_m', 15
         )));
         perform core.sweep_journeys(v_at, 10);
     end loop;
-    return (select w.state || ' ' || w.reason from core.watches as w where w.journey_id = pg_temp.id(n));
+    return (select w.state || ' ' || w.reason from core.watches as w where w.journey_id = tests.id(n));
 end
 $$;
 create function pg_temp.watch(n integer, p_still_after interval) returns void language sql as $$
-select core.start_journey(pg_temp.id(0), pg_temp.id(n), -77.03, 38.9, -77.03, 38.99, now() - interval '1 hour');
+select core.start_journey(tests.id(0), tests.id(n), -77.03, 38.9, -77.03, 38.99, now() - interval '1 hour');
 select core.watch_journey(
-    pg_temp.id(0), pg_temp.id(n), null, null, null, '10 minutes', '5 minutes', null, null, null, now() - interval '1 hour', false, p_still_after
+    tests.id(0), tests.id(n), null, null, null, '10 minutes', '5 minutes', null, null, null, now() - interval '1 hour', false, p_still_after
 );
 $$;
 
@@ -41,7 +38,7 @@ select throws_ok($$select pg_temp.watch(3, '1 second')$$, 'SR018', null, 'still_
 
 delete from core.watches;
 select pg_temp.watch(4, null);
-select core.record_points(pg_temp.id(0), pg_temp.id(4), json_agg(json_build_object(
+select core.record_points(tests.id(0), tests.id(4), json_agg(json_build_object(
     'recorded_at', now() - make_interval(secs => n * 2), 'lon', -77.03, 'lat', 38.9
 ))) from generate_series(1, 1500) as n;
 select is(
@@ -49,7 +46,7 @@ select is(
     'a backlog of positions is read without a pause'
 );
 select is_empty(
-    $$select * from core.journey_events where journey_id = pg_temp.id(4) and state = 'late'$$, 'the old part of a backlog does not look like silence'
+    $$select * from core.journey_events where journey_id = tests.id(4) and state = 'late'$$, 'the old part of a backlog does not look like silence'
 );
 
 select * from finish();

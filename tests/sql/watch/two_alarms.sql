@@ -1,11 +1,6 @@
 -- What a friend reads on a night with a locked phone, when there is no position or more than one alarm.
 begin;
 select plan(18);
-create function pg_temp.after(p_time interval) returns text[] language sql security definer as $$
-select tasks.sweep_journeys(now() + p_time);
-select tasks.sound_alarm(now() + p_time);
-select tests.work();
-$$;
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
     v_walk constant uuid := gen_random_uuid();
@@ -18,8 +13,8 @@ begin
 end
 $$;
 create function pg_temp.misses_deadline() returns text[] language sql as $$
-select pg_temp.after('2 minutes'), pg_temp.after('8 minutes');
-select pg_temp.after('14 minutes');
+select tests.work_after('2 minutes'), tests.work_after('8 minutes');
+select tests.work_after('14 minutes');
 $$;
 create function pg_temp.her_link() returns text language sql as $$select tests.link('+442079460100')$$;
 create function pg_temp.page() returns jsonb language sql as $$select api.alert_by_link(tests.link('+442079460123'))::jsonb$$;
@@ -51,11 +46,11 @@ select is(
 );
 select ok('23 other_alarm_open' = any(tests.work()), 'the friend who closed it gets the link of the open one');
 select is(api.resolve_by_link(tests.link('+442079460123')) ->> 'other_alarm_open', 'false', 'closing that one is the all-clear');
-select ok('00 own_alarm_resolved' = any(pg_temp.after('15 minutes')), 'she is told that somebody has closed her alarm');
+select ok('00 own_alarm_resolved' = any(tests.work_after('15 minutes')), 'she is told that somebody has closed her alarm');
 select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'paused', 'and her link does not claim that she is watched');
 
 select pg_temp.sets_out();
-select pg_temp.after('2 minutes');
+select tests.work_after('2 minutes');
 reset role;
 update core.journeys set started_at = started_at - interval '1 minute'
 where ended_at is null;
@@ -66,7 +61,7 @@ select ok(pg_temp.sms() @> '{"only_start": false, "lon": -1.976}', 'the first wa
 
 -- The link in her warning.
 select pg_temp.sets_out();
-select pg_temp.after('2 minutes');
+select tests.work_after('2 minutes');
 select tests.call_anonymously();
 select api.check_in_by_link(pg_temp.her_link(), 'help', lon => -1.985, lat => 51.21, accuracy_m => 9);
 select tests.work();
@@ -90,7 +85,7 @@ select is(
     'a check-in before the arrival time does not postpone the next check that the page names'
 );
 
-select pg_temp.after('4 minutes');
+select tests.work_after('4 minutes');
 select tests.call_anonymously();
 select api.check_in_by_link(pg_temp.her_link(), 'home', '000' || n) from generate_series(1, 8) as n;
 select is(api.check_in_by_link(pg_temp.her_link(), 'home', '1111') ->> 'code', 'SR093', 'after three wrong codes, a link takes no code');

@@ -2,28 +2,26 @@
 begin;
 select plan(34);
 
-create function pg_temp.walker() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
-create function pg_temp.walk() returns uuid language sql immutable as $$select '00000000-0000-7000-8000-000000000001'::uuid$$;
 create function pg_temp.published() returns text language sql stable as $$
-select string_agg(concat_ws(' ', p ->> 'topic' = 'journey:' || pg_temp.walk(), p -> 'message' ->> 'state', p -> 'message' ->> 'reason'), ', ')
+select string_agg(concat_ws(' ', p ->> 'topic' = 'journey:' || tests.walk_id(), p -> 'message' ->> 'state', p -> 'message' ->> 'reason'), ', ')
 from json_array_elements(('[' || current_setting('response.publications') || ']')::json) as p
 $$;
 create function pg_temp.checked_in() returns json language plpgsql as $$
 begin
-    return api.check_in(pg_temp.walk());
+    return api.check_in(tests.walk_id());
 end
 $$;
 create temporary table way as select '{"type":"LineString","coordinates":[[-77.03,38.9],[-77.02,38.91]]}'::text as route;
 grant select on way to public;
 
-select tests.authenticate_as(pg_temp.walker());
-select api.start_journey(pg_temp.walk(), -77.03, 38.9);
-select throws_ok($$select api.my_watch(pg_temp.walk())$$, 'SR094', null, 'a new walk has no watch');
+select tests.authenticate_as(tests.walker());
+select api.start_journey(tests.walk_id(), -77.03, 38.9);
+select throws_ok($$select api.my_watch(tests.walk_id())$$, 'SR094', null, 'a new walk has no watch');
 select is(
-    api.watch_journey(pg_temp.walk(), expected_at => now() + interval '30 minutes', route => (select w.route from way as w))::jsonb
+    api.watch_journey(tests.walk_id(), expected_at => now() + interval '30 minutes', route => (select w.route from way as w))::jsonb
     - array['state_since', 'starts_at', 'expected_at'],
     jsonb_build_object(
-        'journey_id', pg_temp.walk(), 'state', 'active', 'reason', 'started', 'eta', null, 'check_in_every', null,
+        'journey_id', tests.walk_id(), 'state', 'active', 'reason', 'started', 'eta', null, 'check_in_every', null,
         'arrival_due_at', now() + interval '30 minutes', 'checked_in_at', null, 'next_check_in_at', null, 'silence_after', '00:10:00', 'still_after', null,
         'heard_at', null, 'grace', '00:05:00',
         'route', (select w.route::jsonb from way as w), 'deviation_m', 100, 'is_off_route', false, 'battery_floor', 15,
@@ -35,20 +33,20 @@ select is(
 );
 select is(pg_temp.published(), 't planned watched, t active started', 'watchers are notified');
 select is(
-    api.watch_journey(pg_temp.walk(), expected_at => now() + interval '30 minutes', route => (select w.route from way as w)) ->> 'state',
+    api.watch_journey(tests.walk_id(), expected_at => now() + interval '30 minutes', route => (select w.route from way as w)) ->> 'state',
     'active', 'repeating watch_journey succeeds'
 );
-select is(json_array_length(api.my_watch(pg_temp.walk()) -> 'events'), 2, 'repeating watch_journey with the same settings adds no event');
+select is(json_array_length(api.my_watch(tests.walk_id()) -> 'events'), 2, 'repeating watch_journey with the same settings adds no event');
 select is(
-    api.watch_journey(pg_temp.walk(), check_in_every => '20 minutes', silence_after => null) ->> 'silence_after', null,
+    api.watch_journey(tests.walk_id(), check_in_every => '20 minutes', silence_after => null) ->> 'silence_after', null,
     'the settings of a watch can be changed'
 );
 select is(
-    (api.my_watch(pg_temp.walk()) ->> 'next_check_in_at')::timestamptz, (api.my_watch(pg_temp.walk()) ->> 'starts_at')::timestamptz
+    (api.my_watch(tests.walk_id()) ->> 'next_check_in_at')::timestamptz, (api.my_watch(tests.walk_id()) ->> 'starts_at')::timestamptz
     + interval '20 minutes', 'an added setting takes effect'
 );
-select is(api.my_watch(pg_temp.walk()) ->> 'route', null, 'a setting that is omitted from a later watch_journey call is removed');
-select is(json_array_length(api.my_watch(pg_temp.walk()) -> 'events'), 3, 'changing the settings adds an event');
+select is(api.my_watch(tests.walk_id()) ->> 'route', null, 'a setting that is omitted from a later watch_journey call is removed');
+select is(json_array_length(api.my_watch(tests.walk_id()) -> 'events'), 3, 'changing the settings adds an event');
 select
     is(
         (c.answer ->> 'next_check_in_at')::timestamptz, (c.answer ->> 'checked_in_at')::timestamptz + interval '20 minutes',
@@ -56,35 +54,35 @@ select
     )
 from pg_temp.checked_in() as c (answer);
 select is(
-    (api.extend_watch(pg_temp.walk(), now() + interval '1 hour') ->> 'expected_at')::timestamptz, now() + interval '1 hour',
+    (api.extend_watch(tests.walk_id(), now() + interval '1 hour') ->> 'expected_at')::timestamptz, now() + interval '1 hour',
     'the expected arrival can be postponed'
 );
 
-select throws_ok(format($$select api.watch_journey(pg_temp.walk(), %s)$$, a.argument), 'SR018', null, 'rejected: ' || a.argument)
+select throws_ok(format($$select api.watch_journey(tests.walk_id(), %s)$$, a.argument), 'SR018', null, 'rejected: ' || a.argument)
 from unnest(array[
     $$now() - interval '1 minute'$$, $$now() + interval '25 hours'$$, $$check_in_every => '1 second'$$, $$silence_after => '2 days'$$,
     $$grace => null$$, $$grace => '-1 minute'$$, $$battery_floor => 101$$, $$battery_floor => 'NaN'$$
 ]) as a (argument);
 select throws_ok(
-    $$select api.watch_journey(pg_temp.walk(), route => w.route, deviation_m => 5) from way as w$$, 'SR018', null, 'a deviation limit of 5 m is rejected'
+    $$select api.watch_journey(tests.walk_id(), route => w.route, deviation_m => 5) from way as w$$, 'SR018', null, 'a deviation limit of 5 m is rejected'
 );
-select throws_ok($$select api.watch_journey(pg_temp.walk(), route => 'elsewhere')$$, 'SR016', null, 'an invalid route is rejected');
+select throws_ok($$select api.watch_journey(tests.walk_id(), route => 'elsewhere')$$, 'SR016', null, 'an invalid route is rejected');
 select throws_ok(
-    $$select api.watch_journey(pg_temp.walk(), route => '{"type":"LineString","coordinates":[[13.4,52.5],[13.5,52.5]]}')$$, 'SR018', null,
+    $$select api.watch_journey(tests.walk_id(), route => '{"type":"LineString","coordinates":[[13.4,52.5],[13.5,52.5]]}')$$, 'SR018', null,
     'a route far from the walk is rejected'
 );
 select throws_ok($$select api.watch_journey('00000000-0000-7000-8000-000000000009')$$, 'SR002', null, 'an unknown walk is rejected');
 
 select is(
-    json_array_length(api.add_geofence(pg_temp.walk(), pg_temp.walk(), 'arrive', 'Home', lon => -77.02, lat => 38.91, radius_m => 80)), 1,
+    json_array_length(api.add_geofence(tests.walk_id(), tests.walk_id(), 'arrive', 'Home', lon => -77.02, lat => 38.91, radius_m => 80)), 1,
     'an area is added'
 );
 select is(
-    json_array_length(api.add_geofence(pg_temp.walk(), pg_temp.walk(), 'leave', 'Home', lon => -77.02, lat => 38.91, radius_m => 90)), 1,
+    json_array_length(api.add_geofence(tests.walk_id(), tests.walk_id(), 'leave', 'Home', lon => -77.02, lat => 38.91, radius_m => 90)), 1,
     'adding a geofence with an existing id replaces that geofence'
 );
-select is(api.remove_geofence(pg_temp.walk(), pg_temp.walk())::text, '[]', 'an area can be removed');
-select throws_ok(format($$select api.add_geofence(pg_temp.walk(), pg_temp.walk(), %s)$$, a.arguments), a.code, null, 'rejected: ' || a.arguments)
+select is(api.remove_geofence(tests.walk_id(), tests.walk_id())::text, '[]', 'an area can be removed');
+select throws_ok(format($$select api.add_geofence(tests.walk_id(), tests.walk_id(), %s)$$, a.arguments), a.code, null, 'rejected: ' || a.arguments)
 from (
     values
     ($$'home', lon => 1, lat => 1, radius_m => 80$$, 'SR018'),
@@ -96,8 +94,8 @@ from (
     ($$'risk', min_risk => 'NaN'$$, 'SR018')
 ) as a (arguments, code);
 
-select api.end_journey(pg_temp.walk());
-select is(api.my_watch(pg_temp.walk()) ->> 'state', 'ended', 'ending the walk ends its watch');
+select api.end_journey(tests.walk_id());
+select is(api.my_watch(tests.walk_id()) ->> 'state', 'ended', 'ending the walk ends its watch');
 reset role;
 
 select * from finish();

@@ -1,11 +1,6 @@
 -- The link in a warning can end the walk and its alarm, ask for more time and call for help.
 begin;
 select plan(24);
-create function pg_temp.after(p_time interval) returns text[] language sql security definer as $$
-select tasks.sweep_journeys(now() + p_time);
-select tasks.sound_alarm(now() + p_time);
-select tests.work();
-$$;
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
     v_walk constant uuid := gen_random_uuid();
@@ -20,8 +15,8 @@ create function pg_temp.answers(p_answer text, p_code text default null) returns
 select coalesce(a ->> 'code', a ->> 'state') from api.check_in_by_link(tests.link('+442079460100'), p_answer, p_code) as a
 $$;
 create function pg_temp.alarm() returns text[] language sql as $$
-select pg_temp.sets_out(), pg_temp.after('2 minutes'), pg_temp.after('8 minutes');
-select pg_temp.after('14 minutes');
+select pg_temp.sets_out(), tests.work_after('2 minutes'), tests.work_after('8 minutes');
+select tests.work_after('14 minutes');
 $$;
 select tests.sign_up_zoe();
 select tests.name_contacts();
@@ -29,7 +24,7 @@ reset role;
 delete from core.access_notices;
 
 select pg_temp.sets_out();
-select is(pg_temp.after('2 minutes'), array['00 arrival_due'], 'at the arrival time she is asked whether she is home');
+select is(tests.work_after('2 minutes'), array['00 arrival_due'], 'at the arrival time she is asked whether she is home');
 select is(
     api.warning_by_link(tests.link('+442079460100'))::jsonb,
     jsonb_build_object(
@@ -39,7 +34,7 @@ select is(
     'the link gives the reason and the deadline, but no name or position'
 );
 select is(pg_temp.answers('more_time'), 'watching', 'she can ask for more time');
-select is(pg_temp.after('14 minutes'), '{}', 'and is then left in peace');
+select is(tests.work_after('14 minutes'), '{}', 'and is then left in peace');
 select is(pg_temp.answers('home'), 'ended', 'she can end the walk');
 select is(tests.work(), array['23 arrived', '25 arrived', 'ben arrived'], 'her contacts hear that she has arrived');
 select throws_ok($$select pg_temp.answers('maybe')$$, 'SR018', null, 'an unknown answer is not a check-in');
@@ -57,7 +52,7 @@ select is(
 );
 
 select pg_temp.sets_out();
-select pg_temp.after('2 minutes');
+select tests.work_after('2 minutes');
 select pg_temp.answers('help');
 select set_config('tests.hers', tests.link('+442079460100'), true);
 select tests.work();
@@ -68,12 +63,12 @@ select api.check_in_by_link(current_setting('tests.hers'), 'home');
 
 select
     pg_temp.sets_out(),
-    pg_temp.after('2 minutes');
+    tests.work_after('2 minutes');
 select pg_temp.answers('help');
 select ok('23 alert_sos' = any(tests.work()), 'she can call for help');
 select is(pg_temp.answers('home'), 'alarm', 'without a code, whoever reads her messages cannot end an SOS');
 
-select ok(not array_to_string(pg_temp.after('30 minutes'), ',') ~ 'arrival_due', 'after her call for help, the deadline raises no second alarm');
+select ok(not array_to_string(tests.work_after('30 minutes'), ',') ~ 'arrival_due', 'after her call for help, the deadline raises no second alarm');
 
 select tests.zoe();
 select api.end_all_alerts();
@@ -83,14 +78,14 @@ select throws_ok($$select pg_temp.answers('home')$$, 'SR054', null, 'the link of
 
 select tests.zoe();
 select api.raise_sos(silent => true);
-select pg_temp.after(t) from unnest('{2 minutes,8 minutes,14 minutes}'::interval[]) as t;
+select tests.work_after(t) from unnest('{2 minutes,8 minutes,14 minutes}'::interval[]) as t;
 select pg_temp.answers('home', '5555');
 select ok('23 other_alarm_open' = any(tests.work()), 'during a silent SOS, the end of the watch''s alarm is no all-clear');
 select tests.zoe();
 select is(api.end_all_alerts() ->> 'ended', '1', 'and a made-up code does not end that SOS');
 
 select pg_temp.sets_out();
-select pg_temp.after('2 minutes');
+select tests.work_after('2 minutes');
 reset role;
 select auth.end_all_access('00000000-0000-4000-8000-000000000001', null, '$argon2id$', null, null, array(select contact_id from core.contacts));
 select throws_ok($$select pg_temp.answers('home')$$, 'SR054', null, 'ending all access voids the links that others may have read');
