@@ -21,7 +21,7 @@ from api.database.servers import Servers
 _STATEMENTS = {
     name: (
         f"select routing.plan_{part}($1)::text /*action='{name}'*/",
-        f"select routing.tell_{part}($1, $2)::text /*action='{name}'*/",
+        f"select routing.format_{part}($1, $2)::text /*action='{name}'*/",
     )
     for name, part in (("safe_routes", "walks"), ("safest_departure", "departures"))
 }
@@ -29,7 +29,7 @@ _STATEMENTS = {
 request, and the second turns the engine's result into the response.
 """
 OSRM_PATH = "/route/v1"
-_TELL_BRIEFLY = "select routing.tell_walks($1, $2, p_is_brief => true) /*action='safe_routes'*/"
+_TELL_BRIEFLY = "select routing.format_walks($1, $2, p_is_brief => true) /*action='safe_routes'*/"
 """The second statement for a call at OSRM_PATH. It skips what OSRM's format does not show."""
 _SEARCH_TIMEOUT = 1.0
 """The timeout of a search, in seconds. It is generous: even the first search in each hour, for

@@ -1,7 +1,7 @@
 """Finds the least-cost walks between the stops of a trip.
 
-The domain rules are in SQL: routing.plan_walks builds the request, and routing.tell_walks describes
-the result. If the engine cannot handle a request, the search runs in PostgreSQL instead.
+The domain rules are in SQL: routing.plan_walks builds the request, and routing.format_walks
+describes the result. If the engine cannot handle a request, the search runs in PostgreSQL instead.
 """
 
 from bisect import bisect_left

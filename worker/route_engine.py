@@ -26,11 +26,11 @@ def walks(route: str, at: str | None) -> Any:
         question = database.call("plan_walks", route, at)
     except psycopg.Error:
         # The engine's query could not be built, so skip the engine. The SQL function
-        # `tasks.tell_walks` then runs `safe_routes` in PostgreSQL, which tries other street maps or
-        # raises the error to our caller.
+        # `tasks.format_walks` then runs `safe_routes` in PostgreSQL, which tries other street maps
+        # or raises the error to our caller.
         question = None
     found = _ask(question) if question else None
-    return database.call("tell_walks", route, at, question, found)
+    return database.call("format_walks", route, at, question, found)
 
 
 def _ask(question: str) -> str | None:

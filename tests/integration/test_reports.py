@@ -135,7 +135,7 @@ def test_the_page_shows_the_walk_on_its_streets(walked: psycopg.Connection) -> N
 
 def happened(db: psycopg.Connection) -> list[str]:
     rows = db.execute(
-        "select h.what from core.journeys as j cross join core.walk_happenings(j, 32629) as h"
+        "select h.what from core.journeys as j cross join core.walk_timeline(j, 32629) as h"
     ).fetchall()
     return [what for (what,) in rows]
 

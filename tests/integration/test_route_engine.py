@@ -75,7 +75,7 @@ def by_engine(connection: psycopg.Connection, engine: Engine, arguments: dict[st
     """Compute the API's response with the route engine. Return None if the engine cannot answer and
     PostgreSQL would have to search instead.
     """
-    plan, tell = "select routing.plan_walks(%s)::text", "select routing.tell_walks(%s, %s)::json"
+    plan, tell = "select routing.plan_walks(%s)::text", "select routing.format_walks(%s, %s)::json"
     question = connection.execute(plan, [json.dumps(arguments)]).fetchone()[0]
     found = engine.answer(question.encode())
     if found == UNKNOWN:
@@ -96,7 +96,7 @@ def costs(answer: dict[str, Any]) -> list[float]:
 
 def test_a_brief_response_has_all_that_osrm_clients_get(city: psycopg.Connection) -> None:
     engine = known(city)
-    tell = "select routing.tell_walks(%s, %s, b)::json from unnest('{f,t}'::boolean[]) as b"
+    tell = "select routing.format_walks(%s, %s, b)::json from unnest('{f,t}'::boolean[]) as b"
     compared = 0
     for number, trip in enumerate(trips(city, 1)):
         profile = ("safest", "balanced", "shortest")[number % 3]
@@ -214,7 +214,9 @@ def test_the_engine_does_not_answer_if_its_copy_of_the_city_is_out_of_date(
     city.execute("update core.city_risk set refreshed_at = now()")
     newer = city.execute(plan, [json.dumps(trip)]).fetchone()[0]
     assert engine.answer(newer.encode()) == UNKNOWN
-    told = city.execute("select routing.tell_walks(%s, %s)", [question, found.decode()]).fetchone()
+    told = city.execute(
+        "select routing.format_walks(%s, %s)", [question, found.decode()]
+    ).fetchone()
     assert told == (None,), "nor is a path of before described as if it were of now"
 
 

@@ -95,12 +95,8 @@ grant usage on schema tests to public;
 
 -- The people in the tests. Zoë is the walker. Her contacts are Mum (reached by phone, and with an account of her own),
 -- Ben (by e-mail) and Joe (by phone).
-create function tests.zoe() returns void language sql as $$
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001')
-$$;
-create function tests.mum() returns void language sql as $$
-select tests.authenticate_as('00000000-0000-4000-8000-000000000002')
-$$;
+create function tests.zoe() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000001')$$;
+create function tests.mum() returns void language sql as $$select tests.authenticate_as('00000000-0000-4000-8000-000000000002')$$;
 create function tests.name_contacts() returns void
 language plpgsql
 as $$
@@ -177,9 +173,7 @@ select claim from tests.claims where claim ->> 'address' = p_address order by nu
 $$;
 
 -- Return the token of the link in the newest message to an address.
-create function tests.link(p_address text) returns text language sql as $$
-select split_part(tests.last_message(p_address) #>> '{parameters,link}', '#', 2)
-$$;
+create function tests.link(p_address text) returns text language sql as $$select split_part(tests.last_message(p_address) #>> '{parameters,link}', '#', 2)$$;
 
 -- Hand an SMS to the platform, and return the result.
 create function tests.reply(p_from text, p_text text, p_id text default null) returns text language sql security definer as $$
@@ -308,12 +302,8 @@ begin
 end
 $$;
 
-create function tests.open_alerts() returns bigint language sql security definer as $$
-select count(*) from core.alerts where ended_at is null
-$$;
-create function tests.id(n integer) returns uuid language sql as $$
-select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid
-$$;
+create function tests.open_alerts() returns bigint language sql security definer as $$select count(*) from core.alerts where ended_at is null$$;
+create function tests.id(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-0000000004' || lpad(n::text, 2, '0'))::uuid$$;
 create function tests.seen_by_ben() returns jsonb language sql as $$select api.alert_by_link(tests.link('ben@mail.example'))::jsonb$$;
 create function tests.erase(p_user_id uuid) returns void language plpgsql as $$
 begin
@@ -323,9 +313,7 @@ begin
     end loop;
 end
 $$;
-create function tests.walk_id(p_n integer default 1) returns uuid language sql immutable as $$
-select ('00000000-0000-7000-8000-' || lpad(p_n::text, 12, '0'))::uuid
-$$;
+create function tests.walk_id(p_n integer default 1) returns uuid language sql immutable as $$select ('00000000-0000-7000-8000-' || lpad(p_n::text, 12, '0'))::uuid$$;
 create function tests.queued(p_queue text) returns bigint language sql security definer set search_path = core, public as $$
 select case p_queue
     when 'alarm' then (select count(*) from pgmq.q_alarm) when 'default' then (select count(*) from pgmq.q_default)
@@ -353,9 +341,7 @@ create function tests.at(p_minutes float8) returns timestamptz language sql stab
 select date_trunc('second', now()) - interval '4 hours' + p_minutes * interval '1 minute'
 $$;
 -- The walk that tests.set_off began last. The test must create the temporary sequence walks.
-create function tests.this_walk() returns uuid language sql as $$
-select ('00000000-0000-7000-8000-' || lpad(currval('walks'::text)::text, 12, '0'))::uuid
-$$;
+create function tests.this_walk() returns uuid language sql as $$select ('00000000-0000-7000-8000-' || lpad(currval('walks'::text)::text, 12, '0'))::uuid$$;
 -- Return a GeoJSON route in the test town Gridton. The arguments are the x and y of each corner, in metres.
 create function tests.route(variadic p_xy float8[]) returns text language sql as $$
 select st_asgeojson(st_makeline(tests.town_point(p_xy[n], p_xy[n + 1]) order by n)) from generate_series(1, cardinality(p_xy), 2) as n

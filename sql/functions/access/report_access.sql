@@ -9,7 +9,7 @@ order by a.address
 on conflict (user_id, address, event) where sent_at is null do nothing;
 select core.send_access_notices(p_user_id, now());
 -- A person who signs in with another service has no address here. Their devices are at least told about the codes.
-select core.tell_walker(p_user_id, p_event, jsonb_build_object('link', s.public_url || '/safety'), 'push')
+select core.notify_walker_urgently(p_user_id, p_event, jsonb_build_object('link', s.public_url || '/safety'), 'push')
 from core.site as s
 where p_event in ('code_reset_started', 'codes_removed') and not core.has_account(p_user_id);
 $$;

@@ -36,7 +36,7 @@ begin
     if not found then
         select a.* into v_known from core.route_analyses as a where a.analysis_id = p_analysis_id and a.user_id = p_user_id;
         if v_known.analysis_id is null or v_known.language <> p_language
-            or (v_known.week_part, core.walk_of(v_known)) <> (v_analysis.week_part, core.walk_of(v_analysis)) then
+            or (v_known.week_part, core.analysed_route_cells(v_known)) <> (v_analysis.week_part, core.analysed_route_cells(v_analysis)) then
             perform core.fail('SR121', format('analysis %s', p_analysis_id));
         end if;
         v_analysis := v_known;

@@ -23,7 +23,7 @@ begin
     if v_busiest is null or v_period is null or v_as_of is null then
         return 0;
     end if;
-    perform core.keep_figures(p_city, array_agg(b.cell), p.week_part, v_period, v_as_of)
+    perform core.cache_cell_figures(p_city, array_agg(b.cell), p.week_part, v_period, v_as_of)
     from generate_series(1, 6) as p (week_part)
     cross join (select distinct b.cell from jsonb_to_recordset(v_busiest) as b (cell text)) as b
     left join core.cell_figures_kept as k

@@ -55,7 +55,7 @@ begin
         left join core.cell_figures_kept as k
             on s.covered_share > 0 and k.city_id = p_city.city_id and k.cell = s.cell and k.week_part = p_week_part and k.as_of = v_as_of;
         exit when v_uncounted is null;
-        perform core.keep_figures(p_city, v_uncounted, p_week_part, p_period, v_as_of);
+        perform core.cache_cell_figures(p_city, v_uncounted, p_week_part, p_period, v_as_of);
     end loop;
     return v_stretches;
 end

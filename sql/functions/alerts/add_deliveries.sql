@@ -17,7 +17,7 @@ begin
         select distinct on (w.contact_id, w.channel, w.address) w.*, s.tier, s.after
         from core.alert_steps(p_alert) as s
         inner join core.channels as k on k.step = any(s.channels)
-        inner join core.ways_to_tell(p_alert.user_id, case when p_alert.holds_contacts then p_alert.alert_id end) as w
+        inner join core.contact_channels(p_alert.user_id, case when p_alert.holds_contacts then p_alert.alert_id end) as w
             on w.channel = k.channel and (s.who = 'everyone' or w.is_first = (s.who = 'first'))
         where (p_tier is null or s.tier = p_tier) and w.contact_id <> all(p_alert.closed_by)
         order by w.contact_id, w.channel, w.address, s.tier

@@ -3,10 +3,10 @@ language plpgsql stable parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_told constant record := core.told_alert(p_user_id, p_alert_id);
+    v_told constant record := core.visible_alert_id(p_user_id, p_alert_id);
 begin
     if v_told.contact_id is not null then
-        return core.told_summary(v_told.alert_id, v_told.contact_id);
+        return core.alert_summary_for_contact(v_told.alert_id, v_told.contact_id);
     end if;
     return core.alert_summary(v_told.alert_id, p_alert_id)::jsonb || jsonb_build_object('recipients', (
         select coalesce(jsonb_agg(to_jsonb(r) - 'tier' order by r.tier, r.contact_id), '[]')
@@ -26,5 +26,5 @@ end
 $$;
 
 comment on function core.alert_status(uuid, uuid) is
-'Returns an alert as this user may see it. The walker sees the messages to the contacts, and a contact gets the result of core.told_summary. Raises SR090 for anyone else.';
+'Returns an alert as this user may see it. The walker sees the messages to the contacts, and a contact gets the result of core.alert_summary_for_contact. Raises SR090 for anyone else.';
 grant execute on function core.alert_status(uuid, uuid) to saferoute_api;

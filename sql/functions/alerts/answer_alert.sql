@@ -34,7 +34,7 @@ begin
         perform core.apply_alert_event(v_alert, 'resolved', v_actor, jsonb_build_object('contact_id', p_contact_id, 'means', p_means));
         perform core.enqueue_task('alarm', 'escalate', '[]');
     end if;
-    return core.told_summary(p_alert_id, p_contact_id);
+    return core.alert_summary_for_contact(p_alert_id, p_contact_id);
 end
 $$;
 

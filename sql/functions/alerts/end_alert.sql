@@ -3,7 +3,7 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_told constant record := core.told_alert(p_user_id, p_alert_id);
+    v_told constant record := core.visible_alert_id(p_user_id, p_alert_id);
     v_summary json;
 begin
     if v_told.contact_id is not null then

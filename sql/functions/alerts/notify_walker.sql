@@ -12,7 +12,7 @@ begin
         'contact_id', case p_event when 'acknowledged' then p_alert.acknowledged_by else p_alert.ended_by end
     ));
     if p_event in ('lapsed', 'resolved') and not (p_alert.is_silent or p_alert.is_drill) then
-        perform core.tell_walker(p_alert.user_id, 'own_alarm_' || p_event, jsonb_build_object('event', v_entry.message), 'first');
+        perform core.notify_walker_urgently(p_alert.user_id, 'own_alarm_' || p_event, jsonb_build_object('event', v_entry.message), 'first');
     end if;
     return array[v_entry];
 end

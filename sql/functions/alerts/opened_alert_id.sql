@@ -25,5 +25,5 @@ end
 $$;
 
 comment on function core.opened_alert_id() is
-'Returns the id of the one alert of another user that the caller may see in this transaction, or null if there is none. It is either the alert whose link the caller presented (core.alert_of_link), or an alert in the caller''s inbox that they asked for by id (core.told_alert).';
+'Returns the id of the one alert of another user that the caller may see in this transaction, or null if there is none. It is either the alert whose link the caller presented (core.alert_of_link), or an alert in the caller''s inbox that they asked for by id (core.visible_alert_id).';
 grant execute on function core.opened_alert_id() to saferoute_api;

@@ -44,7 +44,7 @@ begin
     v_call.pressed_at := p_pressed_at;
     v_call.position_at := p_position_at;
     v_call.accuracy_m := p_accuracy_m;
-    select r.* into v_read from core.read_call(v_call, p_lon, p_lat, p_left_out) as r;
+    select r.* into v_read from core.checked_sos_call(v_call, p_lon, p_lat, p_left_out) as r;
     v_call := v_read.call;
     v_left_out := v_read.left_out;
     if p_countdown_s between 0 and 60 then
@@ -53,7 +53,7 @@ begin
         v_left_out := array_append(v_left_out, 'countdown_s');
     end if;
 
-    v_alert.alert_id := core.known_call(v_call);
+    v_alert.alert_id := core.retried_sos_alert_id(v_call);
     if v_alert.alert_id is not null then
         return core.alert_summary(v_alert.alert_id, p_alert_id);
     end if;
@@ -114,5 +114,5 @@ begin
 end
 $$;
 comment on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) is
-'Raises an alert for a user and returns its summary. The transaction reaches a standby before the response is sent. An SOS call is never rate-limited or rejected, and unusable arguments are ignored (see core.read_call). If the user has a recent open alert, the SOS call joins it. A retry with the same p_alert_id returns the current state of the alert. If the id belongs to a different alert, the new alert gets a generated id. p_pressed_at is when the walker pressed the button, by the phone''s clock. p_position_at is when the position was measured, if that was before the press. p_countdown_s is the minimum countdown of a new alert.';
+'Raises an alert for a user and returns its summary. The transaction reaches a standby before the response is sent. An SOS call is never rate-limited or rejected, and unusable arguments are ignored (see core.checked_sos_call). If the user has a recent open alert, the SOS call joins it. A retry with the same p_alert_id returns the current state of the alert. If the id belongs to a different alert, the new alert gets a generated id. p_pressed_at is when the walker pressed the button, by the phone''s clock. p_position_at is when the position was measured, if that was before the press. p_countdown_s is the minimum countdown of a new alert.';
 grant execute on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) to saferoute_api, saferoute_tasks;

@@ -38,7 +38,7 @@ begin
             p_alert := core.apply_alert_event(p_alert, 'no_news', 'time');
             v_entries := v_entries || core.notify_walker(p_alert, 'resumed');
         else
-            v_entries := v_entries || core.send_news(p_alert, case v_kind when 'ended' then p_alert.state else v_kind end);
+            v_entries := v_entries || core.send_alert_update(p_alert, case v_kind when 'ended' then p_alert.state else v_kind end);
         end if;
     end loop;
     return v_entries;

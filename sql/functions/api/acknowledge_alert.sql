@@ -2,7 +2,7 @@ create or replace function api.acknowledge_alert(alert_id uuid) returns json
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.answer_alert(t.alert_id, t.contact_id, 'acknowledged', 'app') from core.told_alert(core.require_user(), alert_id) as t
+select core.answer_alert(t.alert_id, t.contact_id, 'acknowledged', 'app') from core.visible_alert_id(core.require_user(), alert_id) as t
 $$;
 
 comment on function api.acknowledge_alert(uuid) is

@@ -2,7 +2,7 @@ create or replace function api.alert_by_link(token text) returns json
 language sql stable parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.told_summary(l.alert_id, l.contact_id) from core.alert_of_link(token) as l
+select core.alert_summary_for_contact(l.alert_id, l.contact_id) from core.alert_of_link(token) as l
 $$;
 
 comment on function api.alert_by_link(text) is

@@ -3,7 +3,7 @@ language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 select json_build_object('received', n.points)
-from core.count_points(record_alert_points.points) as n (points), core.follow_walker(core.require_user(), record_alert_points.points)
+from core.count_points(record_alert_points.points) as n (points), core.add_alert_positions(core.require_user(), record_alert_points.points)
 $$;
 
 comment on function api.record_alert_points(json) is

@@ -6,7 +6,7 @@ select case
     when t.contact_id is null then core.end_alert(core.require_user(), resolve_alert.alert_id, code, 'resolved')
     else core.answer_alert(t.alert_id, t.contact_id, 'resolved', 'app')
 end
-from core.told_alert(core.require_user(), alert_id) as t
+from core.visible_alert_id(core.require_user(), alert_id) as t
 $$;
 
 comment on function api.resolve_alert(uuid, text) is

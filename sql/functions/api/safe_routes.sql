@@ -13,7 +13,7 @@ create or replace function api.safe_routes(
 language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.safe_routes(core.wished_walk(
+select core.safe_routes(core.checked_route_request(
     core.position(safe_routes.from_lon, safe_routes.from_lat), core.position(safe_routes.to_lon, safe_routes.to_lat),
     safe_routes.via, safe_routes.depart_at, safe_routes.aversions, safe_routes.max_detour, safe_routes.avoid), safe_routes.guidance)
 $$;

@@ -10,7 +10,7 @@ create or replace function api.safest_departure(
 language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.safest_departure(core.wished_walk(
+select core.safest_departure(core.checked_route_request(
     core.position(safest_departure.from_lon, safest_departure.from_lat),
     core.position(safest_departure.to_lon, safest_departure.to_lat),
     null, safest_departure.depart_at, null, safest_departure.max_detour, null), safest_departure.hours)

@@ -8,7 +8,7 @@ from core.ai_budgets as b
 left join core.ai_spending as s
     on s.feature = b.feature and s.period = b.period and s.begins_at = date_trunc(b.period, clock_timestamp(), 'UTC')
 union all
-select 'texts', l.channel, core.in_words(l.period), l.amount, (
+select 'texts', l.channel, core.format_duration(l.period), l.amount, (
     select coalesce(sum(n.amount), 0) from core.message_counts as n
     where n.channel = l.channel and n.scope = 'spend' and n.period = l.period and n.expires_at > clock_timestamp())
 from core.message_limits as l

@@ -14,7 +14,7 @@ begin
         union all
         select 'undelivered_alerts', 2, format(
             'Messages about alerts have been waiting for more than a minute: %s, the first for %s.',
-            count(*), core.in_words(clock_timestamp() - min(d.next_attempt_at)))
+            count(*), core.format_duration(clock_timestamp() - min(d.next_attempt_at)))
         from core.sendable_deliveries as d
         where d.next_attempt_at < clock_timestamp() - interval '1 minute'
         having count(*) > 0
@@ -41,7 +41,7 @@ begin
         select
             'workers', case when q.key = 'alarm' then 2 else 1 end,
             format('Nobody takes tasks from the queue %s: %s wait, the first for %s.',
-                q.key, q.value ->> 'tasks', core.in_words(make_interval(secs => (q.value ->> 'oldest_s')::float8)))
+                q.key, q.value ->> 'tasks', core.format_duration(make_interval(secs => (q.value ->> 'oldest_s')::float8)))
         from json_each(core.queue_state() -> 'queues') as q
         -- Report the bulk queue only after a task has waited two hours, because a worker may need an hour for the
         -- nightly reports and AI texts.

@@ -23,7 +23,7 @@ begin
         where e.user_id = v_entry.user_id and e.event = v_entry.event and e.message ->> 'contact_id' = p_contact_id::text
             and e.told_at > now() - interval '1 day'
     ) then
-        perform core.tell_walker(
+        perform core.notify_walker_urgently(
             v_entry.user_id, v_entry.event, jsonb_build_object('contact_name', v_entry.message -> 'name', 'event', v_entry.message), 'first'
         );
     end if;

@@ -31,11 +31,11 @@ begin
     analyze core.crime_staging;
     perform core.read_crimes(v_city, v_load);
     analyze core.crime_candidates;
-    perform core.judge_crimes(v_load, p_keeps_piles);
+    perform core.reject_placeholder_crimes(v_load, p_keeps_piles);
     perform core.match_crimes(v_city, v_load);
     return v_load;
 end
 $$;
 
 comment on function core.compare_crime_file(integer, text, text[], jsonb, integer, text, text, text, boolean, boolean) is
-'Parses the crime file in core.crime_staging and compares it with the stored crimes. Records in core.crime_candidates what is to be done with each row, such as loading or rejecting it. Returns the settings used to read the file, which the caller passes to core.store_crime_file. p_columns maps id, time, reported, lon, lat, category, area and force to their column numbers (from 1) in the header. Times without a zone are in p_time_zone, by default the city''s. See core.judge_crimes for p_keeps_piles.';
+'Parses the crime file in core.crime_staging and compares it with the stored crimes. Records in core.crime_candidates what is to be done with each row, such as loading or rejecting it. Returns the settings used to read the file, which the caller passes to core.store_crime_file. p_columns maps id, time, reported, lon, lat, category, area and force to their column numbers (from 1) in the header. Times without a zone are in p_time_zone, by default the city''s. See core.reject_placeholder_crimes for p_keeps_piles.';

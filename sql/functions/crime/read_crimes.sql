@@ -26,7 +26,7 @@ begin
         where r.reject_id = c.line_number and r.reason = 'pile' and r.fixed is null and c.action = 'loaded';
     end if;
 
-    update core.crime_files as f set examples = core.reject_examples(p_load), notes = f.notes || core.unread_starts(p_load)
+    update core.crime_files as f set examples = core.reject_examples(p_load), notes = f.notes || core.unreadable_starts_notice(p_load)
     where p_load.load_id is null and f.city_id = p_city.city_id and f.file_digest = p_load.file_digest;
 end
 $$;

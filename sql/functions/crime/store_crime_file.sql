@@ -17,7 +17,7 @@ begin
     if not p_is_dry_run then
         perform core.record_crime_loads(v_city, p_load);
         perform core.count_rejected_violence(p_load);
-        perform core.judge_sources();
+        perform core.refresh_usable_sources();
     end if;
     v_summary := core.crime_import_summary(v_city);
     delete from core.crime_candidates;

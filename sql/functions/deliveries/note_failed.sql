@@ -16,7 +16,7 @@ begin
     if not found then
         return false;
     end if;
-    v_is_dead := core.put_off_delivery(v_delivery, p_error, p_retry_after_s, p_is_final, p_is_account_problem);
+    v_is_dead := core.schedule_delivery_retry(v_delivery, p_error, p_retry_after_s, p_is_final, p_is_account_problem);
     -- Unregister a browser or app if the push service reports that it no longer exists. Keep a webhook, which may
     -- merely be misconfigured.
     if p_is_final and p_error = 'endpoint gone' and v_delivery.channel in (select k.channel from core.channels as k where k.address_kind = 'device') then
@@ -38,5 +38,5 @@ end
 $$;
 
 comment on function core.note_failed(uuid, text, float8, boolean, boolean) is
-'Records a failed attempt of a delivery, and schedules the retry with core.put_off_delivery. A delivery that is given up appears in ops.dead_letters. A browser, app or chat that no longer exists is unregistered. p_error must not contain an address. Returns false if another worker now holds the lease.';
+'Records a failed attempt of a delivery, and schedules the retry with core.schedule_delivery_retry. A delivery that is given up appears in ops.dead_letters. A browser, app or chat that no longer exists is unregistered. p_error must not contain an address. Returns false if another worker now holds the lease.';
 grant execute on function core.note_failed(uuid, text, float8, boolean, boolean) to saferoute_tasks;

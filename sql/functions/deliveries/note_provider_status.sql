@@ -87,7 +87,7 @@ begin
                 v_delivery.attempts := 0;
             end if;
         end if;
-        v_is_dead := core.put_off_delivery(
+        v_is_dead := core.schedule_delivery_retry(
             v_delivery, v_error, p_retry_after_s,
             -- Do not resend a call for help if the alert has ended.
             v_is_final or (v_delivery.kind in ('alert', 'duress', 'updated', 'reminder') and exists (

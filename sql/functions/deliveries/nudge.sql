@@ -12,7 +12,7 @@ begin
     if not pg_try_advisory_xact_lock(hashtextextended('saferoute nudge', 0)) then
         return 0;
     end if;
-    perform core.heed_clock();
+    perform core.correct_future_due_times();
     foreach v_queue in array '{alarm,default}'::text [] loop
         select w.* into v_waiting from core.waiting_tasks(v_queue, p_limit) as w;
         -- Add no tasks to a queue that is already long. Its workers are merely busy, and more tasks would not help.

@@ -21,7 +21,7 @@ begin
         sentence := format('Its journey, %s, is no more.', v_kept.journey_id);
         return;
     elsif problem = 'unreadable' then
-        sentence := core.unreadable_in(v_json);
+        sentence := core.unreadable_point_reason(v_json);
         return;
     end if;
 
@@ -30,7 +30,7 @@ begin
     sentence := case problem
         when 'time' then core.unlikely_time_in(v_json, v_point.recorded_at, v_kept.received_at)
         when 'ended' then format(
-            'It was recorded %s after the end of its journey (%s UTC).', core.in_words(v_point.recorded_at - v_journey.ended_at),
+            'It was recorded %s after the end of its journey (%s UTC).', core.format_duration(v_point.recorded_at - v_journey.ended_at),
             to_char(v_journey.ended_at at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS')
         )
         when 'position' then format(

@@ -63,7 +63,7 @@ begin
     if v_ahead_by is not null then
         update core.journeys as j set clock_ahead_by = v_ahead_by, clock_ahead_at = v_ahead_at where j.journey_id = p_journey_id;
     end if;
-    perform core.follow_walker(p_user_id, v_readable);
+    perform core.add_alert_positions(p_user_id, v_readable);
     if cardinality(v_newest) > 0 then
         perform core.publish_positions(array[core.live_point(v_newest)]);
     end if;

@@ -10,11 +10,11 @@ select case
     )
     when p_recorded_at > p_received_at then format(
         'It was recorded %s after it arrived (%s UTC); at most 10 minutes are accepted.',
-        core.in_words(p_recorded_at - p_received_at), to_char(p_received_at at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS')
+        core.format_duration(p_recorded_at - p_received_at), to_char(p_received_at at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS')
     )
     else format(
         'It was recorded %s before it arrived (%s UTC); at most 29 days are accepted.',
-        core.in_words(p_received_at - p_recorded_at), to_char(p_received_at at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS')
+        core.format_duration(p_received_at - p_recorded_at), to_char(p_received_at at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS')
     )
 end
 $$;

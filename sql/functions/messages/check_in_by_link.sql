@@ -27,7 +27,7 @@ begin
         when 'home' then
             v_answer := core.end_walk_by_link(v_link, p_code);
             -- If that was the duress code, the first message to her contacts must already say where she is.
-            perform core.follow_walker(v_link.user_id, json_build_array(json_build_object(
+            perform core.add_alert_positions(v_link.user_id, json_build_array(json_build_object(
                 'recorded_at', now(), 'lon', p_lon, 'lat', p_lat, 'accuracy_m', p_accuracy_m
             )))
             where v_answer is null and p_code <> '';

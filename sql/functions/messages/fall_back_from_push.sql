@@ -12,7 +12,7 @@ begin
             where m.user_id = p_message.user_id and m.template = p_message.template and m.not_after = p_message.not_after
                 and (m.error is null or m.endpoint_id is null)
         ) then
-            perform core.tell_walker(p_message.user_id, p_message.template, p_message.parameters - 'falls_back', 'text');
+            perform core.notify_walker_urgently(p_message.user_id, p_message.template, p_message.parameters - 'falls_back', 'text');
         end if;
     end if;
 end

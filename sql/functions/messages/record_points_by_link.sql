@@ -7,12 +7,12 @@ declare
     v_link constant core.check_in_links := core.open_check_in_link(p_token);
     v_received constant integer := core.count_points(p_points);
 begin
-    perform core.follow_walker(v_link.user_id, p_points);
+    perform core.add_alert_positions(v_link.user_id, p_points);
     perform set_config('request.jwt.claims', v_claims, true);
     return json_build_object('received', v_received);
 end
 $$;
 
 comment on function core.record_points_by_link(text, json) is
-'Adds positions to the open alerts of the walker of a check-in link (core.follow_walker). Raises SR054 if the link is unknown or has expired.';
+'Adds positions to the open alerts of the walker of a check-in link (core.add_alert_positions). Raises SR054 if the link is unknown or has expired.';
 grant execute on function core.record_points_by_link(text, json) to saferoute_api;

@@ -30,12 +30,12 @@ begin
         'link', v_link, 'due_at', v_due_at, 'time_zone', core.walk_time_zone(p_watch), 'expires_at', v_until,
         'event', (core.walker_warning(p_watch, p_warning, p_now)).message || jsonb_build_object('link', v_link)
     );
-    perform core.tell_walker(
+    perform core.notify_walker_urgently(
         p_watch.user_id, v_template, v_parameters, case p_warning when 'check_in_due' then 'push' when 'late' then 'first' else 'all' end
     );
     -- Do not ring the phone of a walker who has called for help, because she may be hiding.
     if p_warning = 'overdue' and v_template = 'pre_warning' and not core.shows_open_alert(p_watch.user_id, null) then
-        perform core.tell_walker(p_watch.user_id, 'warning_call', v_parameters, 'call');
+        perform core.notify_walker_urgently(p_watch.user_id, 'warning_call', v_parameters, 'call');
     end if;
 end
 $$;

@@ -5,7 +5,7 @@ as $$
 select case
     -- Tests start two minutes apart. After an installation or a restart of PostgreSQL, the first gets as long as any other.
     when p_now - greatest(t.started_at, t.installed_at, pg_postmaster_start_time()) > interval '4 minutes' then format(
-        'No test has started for %s. %s', core.in_words(p_now - coalesce(t.started_at, t.installed_at)),
+        'No test has started for %s. %s', core.format_duration(p_now - coalesce(t.started_at, t.installed_at)),
         case
             when (core.queue_state() #>> '{queues,default,oldest_s}')::float8 > 30
                 then 'No worker takes tasks from the queue default. Start the workers.'

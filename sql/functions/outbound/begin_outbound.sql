@@ -18,12 +18,12 @@ begin
     perform set_config('synchronous_commit', 'off', true);
     select s.* into v_state from core.outbound_services as s where s.service = p_service and s.account = p_account;
     if v_state.limited_until between v_now and v_now + interval '1 hour' and not p_is_alarm then
-        return core.turned_away(p_service, p_account, p_is_alarm, 'limit', v_state.limited_until - v_now, p_per_second);
+        return core.outbound_rejection(p_service, p_account, p_is_alarm, 'limit', v_state.limited_until - v_now, p_per_second);
     end if;
     if v_state.opened_at is not null then
-        select t.try_id, t.wait into v_try_id, v_soonest from core.try_service(p_service, p_account, p_is_alarm) as t;
+        select t.try_id, t.wait into v_try_id, v_soonest from core.claim_trial_request(p_service, p_account, p_is_alarm) as t;
         if v_soonest is not null then
-            return core.turned_away(p_service, p_account, p_is_alarm, 'down', v_soonest, p_per_second);
+            return core.outbound_rejection(p_service, p_account, p_is_alarm, 'down', v_soonest, p_per_second);
         end if;
     end if;
     if p_at_once is not null then
@@ -36,7 +36,7 @@ begin
     end if;
     if v_why is null and p_per_second is not null then
         select t.wait, t.retry_after into v_wait, v_soonest
-        from core.take_turn(
+        from core.reserve_rate_limit_slot(
             p_service, p_account, case when p_is_alarm then 'alarm' else 'others' end,
             p_per_second, p_burst, p_cost, p_patience
         ) as t;
@@ -49,7 +49,7 @@ begin
         -- next request can take it.
         update core.outbound_services as s set tried_at = null, try_id = null
         where s.service = p_service and s.account = p_account and s.try_id = v_try_id;
-        return core.turned_away(p_service, p_account, p_is_alarm, v_why, v_soonest, p_per_second);
+        return core.outbound_rejection(p_service, p_account, p_is_alarm, v_why, v_soonest, p_per_second);
     end if;
     if p_at_once is not null then
         v_call_id := coalesce(v_try_id, gen_random_uuid());

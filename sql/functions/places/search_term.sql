@@ -42,14 +42,14 @@ begin
     v_term.kind_quality := 0.95;
     v_term.prefix_quality := case when v_is_last then 0.85 else 0.8 end;
     v_term.prefix := core.any_word(v_pair_completions);
-    v_term.indexed := core.either(v_term.exact, v_term.prefix);
+    v_term.indexed := core.tsquery_or(v_term.exact, v_term.prefix);
 
     -- Match the word as a prefix too, unless it may be a house number: 12 must not match 120.
     if not v_is_number or cardinality(p_words) = 1 or v_word ~ '[a-z]' and v_is_last then
-        v_term.prefix := core.either(v_term.prefix, format('''%s'':*', v_word)::tsquery);
+        v_term.prefix := core.tsquery_or(v_term.prefix, format('''%s'':*', v_word)::tsquery);
         -- If only a few indexed words begin with this prefix, search for those whole words instead. The GIN index can
         -- skip quickly through the entries of a whole word, but must read every entry that matches a prefix.
-        v_term.indexed := core.either(v_term.indexed, case
+        v_term.indexed := core.tsquery_or(v_term.indexed, case
             when length(v_word) < 3 and cardinality(p_words) > 1 then null
             when length(v_word) < 3 or cardinality(v_completions) < 13 or v_is_known and not v_is_last
                 then core.any_word(v_completions)
@@ -78,7 +78,7 @@ begin
         end if;
         v_term.typo := core.any_word(v_similar);
         if v_completions = '{}' and v_term.typo is null or v_word ~ '...(str|strasse|platz|weg|gasse|allee)$' then
-            v_term.typo := core.either(v_term.typo, core.split_word(v_word));
+            v_term.typo := core.tsquery_or(v_term.typo, core.split_word(v_word));
         end if;
         if v_term.typo is null and v_completions = '{}' and v_is_last and length(v_word) > 5 then
             -- The word may be both misspelt and unfinished, as in "conneti". Choose by trigram similarity among the
@@ -89,7 +89,7 @@ begin
         end if;
     end if;
     v_term.kind := core.any_word(v_kinds);
-    v_term.indexed := core.either(core.either(v_term.indexed, v_term.typo), v_term.kind);
+    v_term.indexed := core.tsquery_or(core.tsquery_or(v_term.indexed, v_term.typo), v_term.kind);
     v_term.is_required := not coalesce(v_synonyms.is_filler, false) and (
         v_is_known or v_is_number or v_pair_completions <> '{}' or cardinality(v_exact) > 1
         or length(v_word) > 2 and (v_completions <> '{}' or v_term.typo is not null) or v_term.kind is not null);

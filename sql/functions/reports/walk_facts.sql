@@ -46,7 +46,7 @@ begin
                 'lon', st_x(h.geom), 'lat', st_y(h.geom),
                 'x', st_x(m.m) - (v_map ->> 'west')::float8, 'y', (v_map ->> 'south')::float8 - st_y(m.m)
             ))
-            from core.walk_happenings(v_journey, v_srid) as h cross join lateral st_transform(h.geom, v_srid) as m (m)
+            from core.walk_timeline(v_journey, v_srid) as h cross join lateral st_transform(h.geom, v_srid) as m (m)
         ),
         'alerts', core.walk_alerts(v_journey),
         'data_from', lower(core.city_data_period(v_city.city_id)),

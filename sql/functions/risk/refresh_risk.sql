@@ -42,7 +42,7 @@ begin
         from unnest(v_inexact) as i (city_id) cross join lateral core.refresh_city_risk(i.city_id, '{}') as r
     ), 0);
     if applied_changes + rebuilt_cities > 0 then
-        perform core.judge_sources();
+        perform core.refresh_usable_sources();
     end if;
 end
 $$;

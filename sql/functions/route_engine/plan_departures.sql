@@ -13,7 +13,7 @@ begin
     select * into v_asked
     from json_to_record(p_arguments) as a (
         from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz, hours integer, max_detour float8);
-    v_wish := core.wished_walk(
+    v_wish := core.checked_route_request(
         core.position(v_asked.from_lon, v_asked.from_lat), core.position(v_asked.to_lon, v_asked.to_lat),
         null, v_asked.depart_at, null, v_asked.max_detour, null);
     v_trip := core.first_trip(v_wish);

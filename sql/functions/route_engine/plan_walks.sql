@@ -14,7 +14,7 @@ begin
     from json_to_record(p_arguments) as a (
         from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz, aversions float8[],
         max_detour float8, via json, avoid text[], guidance json);
-    v_wish := core.wished_walk(
+    v_wish := core.checked_route_request(
         core.position(v_asked.from_lon, v_asked.from_lat), core.position(v_asked.to_lon, v_asked.to_lat),
         v_asked.via, v_asked.depart_at, v_asked.aversions, v_asked.max_detour, v_asked.avoid);
     v_trip := core.first_trip(v_wish);

@@ -50,7 +50,7 @@ begin
             v_walk := core.open_walk(
                 array[p_city_id, v_ends.city_id], v_arcs, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, p_aversion, p_least_m);
         else
-            v_walk := core.least_walk(v_arcs, v_from_at, v_to_at, p_aversion);
+            v_walk := core.least_cost_walk(v_arcs, v_from_at, v_to_at, p_aversion);
         end if;
         cost := v_walk.cost;
     end if;

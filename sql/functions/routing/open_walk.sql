@@ -40,7 +40,7 @@ begin
                 where source not in (select unnest(%L::bigint[])) and target not in (select unnest(%2$L::bigint[]))',
                 v_open, v_closed.vertex_ids);
         end if;
-        select w.* into arcs, nodes, cost from core.least_walk(v_open, p_from_at, p_to_at, p_aversion) as w;
+        select w.* into arcs, nodes, cost from core.least_cost_walk(v_open, p_from_at, p_to_at, p_aversion) as w;
         exit when cost is not null or v_open = p_arcs or not core.is_locked_in(v_open, p_from_at, p_to_at, v_is_on_closed_way);
         v_free_m := greatest(100, 2 * v_free_m);
     end loop;
@@ -48,5 +48,5 @@ end
 $$;
 
 comment on function core.open_walk(integer[], text, bigint, point, bigint, point, timestamptz, float8, float8) is
-'Run core.least_walk without the ways and gates that are closed during the walk (see core.closed_at for p_least_m). If the walker is locked in, for example in a closed park, the walk may still lead out. The search is then repeated, ignoring the closures within 100 m of the start, then within 200 m, 400 m and so on, until a walk exists.';
+'Run core.least_cost_walk without the ways and gates that are closed during the walk (see core.closed_at for p_least_m). If the walker is locked in, for example in a closed park, the walk may still lead out. The search is then repeated, ignoring the closures within 100 m of the start, then within 200 m, 400 m and so on, until a walk exists.';
 grant execute on function core.open_walk(integer[], text, bigint, point, bigint, point, timestamptz, float8, float8) to saferoute_api;

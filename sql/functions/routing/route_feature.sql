@@ -10,7 +10,7 @@ begin
         '{"type":"Feature","geometry":',
         -- The tolerance (0.1 mm) also removes vertices that differ only by the projection's rounding errors.
         case when p_is_brief then 'null' else st_asgeojson(st_removerepeatedpoints(p_route.line, 1e-9), 6) end,
-        ',"properties":', core.open_object(json_build_object(
+        ',"properties":', core.unclosed_json_object(json_build_object(
             'label', core.route_label(p_route),
             'warning', p_warning,
             'aversion', p_route.aversions[1],

@@ -50,7 +50,7 @@ begin
         v_isolated := core.isolated_stretches(v_route.isolated_legs, v_route.isolated_m, p_trip.is_dark);
         v_warning := core.walk_warning(v_route, v_isolated.summary);
         if p_trip.is_dark and v_number = cardinality(p_routes) and v_isolated.summary is not null then
-            v_warning := concat_ws(' ', v_warning, core.way_round(p_trip, p_found, v_route));
+            v_warning := concat_ws(' ', v_warning, core.longer_detour_notice(p_trip, p_found, v_route));
         end if;
         warnings := nullif(concat_ws(' ', warnings, v_warning), '');
         if p_guidance is not null then
@@ -66,5 +66,5 @@ end
 $$;
 
 comment on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) is
-'Returns the GeoJSON features of the routes as JSON text, separated by commas, and their warnings. With p_guidance (core.guidance_options), it returns only as many routes as were requested, the profile''s route first, each with its guidance, and OSRM''s waypoints. See core.tell_walks for p_is_brief.';
+'Returns the GeoJSON features of the routes as JSON text, separated by commas, and their warnings. With p_guidance (core.guidance_options), it returns only as many routes as were requested, the profile''s route first, each with its guidance, and OSRM''s waypoints. See core.format_walks for p_is_brief.';
 grant execute on function core.route_features(core.cities, core.trip, core.found_walk[], core.offered_walk[], jsonb, boolean) to saferoute_api;

@@ -17,7 +17,7 @@ begin
             if v_found = '{}' then
                 perform core.fail('SR012', core.why_no_walk(v_trip));
             end if;
-            return core.tell_walks(v_trip, v_found, p_wish.aversions, p_wish.max_detour, v_guidance)::json;
+            return core.format_walks(v_trip, v_found, p_wish.aversions, p_wish.max_detour, v_guidance)::json;
         exception
             -- Try the next city's map, which may have the street or connection that this one lacks. If all maps fail,
             -- report the first map's error.

@@ -24,7 +24,7 @@ begin
     if not exists (select from unnest(v_walks) as w where w.edge_ids is not null) then
         perform core.fail('SR012', core.why_no_walk(v_trips[1]));
     end if;
-    return core.tell_departures(v_trips, v_walks);
+    return core.format_departures(v_trips, v_walks);
 end
 $$;
 

@@ -2,16 +2,10 @@ create or replace function tasks.tell_walks(p_route text, p_at text, p_question 
 language sql stable parallel safe security definer
 set search_path = core, public, pg_temp
 as $$
-select coalesce(
-    case when p_found is not null then routing.tell_walks(p_question, p_found)::json end,
-    (
-        select api.safe_routes(t.from_lon, t.from_lat, t.to_lon, t.to_lat, t.depart_at)
-        from json_to_record(core.route_trip(p_route, p_at))
-            as t (from_lon float8, from_lat float8, to_lon float8, to_lat float8, depart_at timestamptz)
-    ))
+select tasks.format_walks(p_route, p_at, p_question, p_found)
 $$;
 
 comment on function tasks.tell_walks(text, text, json, json) is
-'Returns the result of api.safe_routes between the ends of a report''s route. p_found is the route engine''s response to the request p_question. If p_found is null or was computed on an outdated street network, PostgreSQL runs the search instead.';
+'The former name of tasks.format_walks. Releases before 1.0 call it during a rolling upgrade.';
 alter function tasks.tell_walks(text, text, json, json) owner to saferoute_tasks;
 grant execute on function tasks.tell_walks(text, text, json, json) to worker;

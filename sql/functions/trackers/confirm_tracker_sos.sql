@@ -11,7 +11,7 @@ begin
         and coalesce(t.confirmed_at < greatest((p_alert ->> 'received_at')::timestamptz, now() - interval '1 minute'), true)
     returning t.user_id into v_user_id;
     if found then
-        perform core.tell_walker(
+        perform core.notify_walker_urgently(
             v_user_id,
             case when (p_alert ->> 'told')::integer > 0 then 'sos_received' else 'sos_without_contacts' end,
             jsonb_build_object(

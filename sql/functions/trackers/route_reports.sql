@@ -79,12 +79,12 @@ begin
     into user_ids, are_new_formats, calls, v_followed
     from reports as r;
     if v_followed is not null then
-        perform core.follow_walker(f.user_id, f.points, f.until) from json_to_recordset(v_followed) as f (user_id uuid, points json, until timestamptz);
+        perform core.add_alert_positions(f.user_id, f.points, f.until) from json_to_recordset(v_followed) as f (user_id uuid, points json, until timestamptz);
     end if;
 end
 $$;
 
 comment on function core.route_reports(bytea[], text[], boolean[], json) is
-'Assigns the messages of tracker apps to journeys, and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points in any case (core.follow_walker). All other points are discarded, not quarantined.';
+'Assigns the messages of tracker apps to journeys, and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points in any case (core.add_alert_positions). All other points are discarded, not quarantined.';
 alter function core.route_reports(bytea[], text[], boolean[], json) owner to saferoute_ingest;
 grant execute on function core.route_reports(bytea[], text[], boolean[], json) to authenticator;

@@ -48,7 +48,7 @@ begin
     if warning is not null then
         perform core.warn_walker(watch, warning, p_now);
     elsif v_step.notice is not null then
-        perform core.tell_walk_end(watch, v_step.notice, p_now);
+        perform core.notify_contacts_of_walk_end(watch, v_step.notice, p_now);
     end if;
 end
 $$;

@@ -36,7 +36,7 @@ begin
             v_watch := v_due.watch;
             v_watch.failed_at := null;
             if v_due.points is not null then
-                v_watch := core.see_points(v_watch, v_due.geofences, v_due.points, v_now);
+                v_watch := core.apply_points_to_watch(v_watch, v_due.geofences, v_due.points, v_now);
             end if;
             if v_watch.state <> 'ended' and cardinality(v_due.points) = c_most_points then
                 -- More positions are waiting. Read them at once, and do not judge the walk by the older ones.

@@ -16,7 +16,7 @@ comment on column core.watch_transitions.actor is 'Where the event comes from: w
 comment on column core.watch_transitions.next_state is 'The state after the event.';
 comment on column core.watch_transitions.reason is 'The new core.watches.reason; null if it comes with the event, as the name of a concern does.';
 comment on column core.watch_transitions.warning is 'The warning that the walker is sent (see core.warn_walker), if any.';
-comment on column core.watch_transitions.notice is 'The template of the message that contacts are sent (see core.tell_walk_end), if any.';
+comment on column core.watch_transitions.notice is 'The template of the message that contacts are sent (see core.notify_contacts_of_walk_end), if any.';
 
 delete from core.watch_transitions;
 insert into core.watch_transitions (state, event, actor, next_state, reason, warning, notice)

@@ -64,7 +64,7 @@ select is(pg_temp.listed(), array['address +442079460100', 'contact Ben used'], 
 
 select api.add_device(gen_random_uuid(), 'her-device');
 reset role;
-select core.tell_walker('00000000-0000-4000-8000-000000000001', 'sos_received', '{}', 'push');
+select core.notify_walker_urgently('00000000-0000-4000-8000-000000000001', 'sos_received', '{}', 'push');
 select tests.work();
 select tests.zoe();
 select ok('device fcm used' = any(pg_temp.listed()), 'a device shows when it was last sent a message');

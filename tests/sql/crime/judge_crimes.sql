@@ -41,7 +41,7 @@ select is(
 select matches(pg_temp.notice(), 'no usable violent crime', 'routes get a notice if the source has no violent crime');
 update core.crime_data set category = 'assault'
 where category = 'drugs';
-select core.judge_sources();
+select core.refresh_usable_sources();
 select is(pg_temp.notice(), null, 'the notice disappears once the source has violent crimes');
 update core.crime_data set category = 'drugs'
 where category = 'assault';

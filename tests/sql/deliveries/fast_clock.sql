@@ -63,7 +63,7 @@ update core.alert_deliveries set
     queued_at = clock_timestamp() + interval '300 s', next_attempt_at = clock_timestamp() + interval '300 s',
     claimed_until = clock_timestamp() + interval '310 s'
 where channel = 'sms' and tier = 1;
-select core.heed_clock();
+select core.correct_future_due_times();
 select
     ok(
         d.claimed_until between clock_timestamp() + interval '5 s' and clock_timestamp() + interval '10 s',

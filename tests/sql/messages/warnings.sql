@@ -25,7 +25,7 @@ begin
     update core.watches set reason = p_reason;
     set local role saferoute_tasks;
     update core.watches set tell_arrival = true;
-    perform core.tell_walk_end(w, w.reason, now()) from core.watches as w;
+    perform core.notify_contacts_of_walk_end(w, w.reason, now()) from core.watches as w;
     reset role;
     return array(select concat_ws(' ', m.channel, m.template) from core.outbound_messages as m order by m.channel);
 end

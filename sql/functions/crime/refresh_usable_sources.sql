@@ -1,0 +1,23 @@
+create or replace function core.refresh_usable_sources() returns void
+language sql volatile security invoker
+set search_path = core, public, pg_temp
+as $$
+update core.source_violence as v set is_usable = not v.is_usable
+where v.is_usable <> (
+    select core.is_enough_violence((
+        select count(*)
+        from (
+            select from core.crime_data as d
+            where d.source = v.source
+                and d.category = any(array(select k.category from core.crime_categories as k where k.is_street_violence))
+            -- Stop counting once there are more loaded crimes than rejected ones, because further rows could not change
+            -- the result.
+            limit r.rejected + 1
+        ) as loaded
+    ), r.rejected)
+    from (select coalesce(sum(m.value::bigint), 0)::bigint as rejected from jsonb_each_text(v.rejected_by_month) as m) as r
+)
+$$;
+
+comment on function core.refresh_usable_sources() is
+'Recomputes whether each source has enough stored violent crimes to be usable (see core.is_enough_violence), and stores the result in core.source_violence.is_usable.';

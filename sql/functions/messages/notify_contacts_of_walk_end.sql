@@ -1,0 +1,25 @@
+create or replace function core.notify_contacts_of_walk_end(p_watch core.watches, p_template text, p_now timestamptz) returns void
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    if core.is_reassuring(p_template) and (not p_watch.tell_arrival or core.shows_open_alert(p_watch.user_id, null)) then
+        return;
+    end if;
+    perform core.enqueue_message(
+        p_watch.user_id, c.channel, c.address, p_template, c.language,
+        jsonb_build_object(
+            'from_name', c.from_name, 'contact_id', c.contact_id, 'expires_at', clock_timestamp() + interval '1 hour',
+            'due_at', case p_template when 'last_seen_at_destination' then coalesce(p_watch.heard_at, p_now) else p_now end,
+            'time_zone', core.walk_time_zone(p_watch)
+        ),
+        -- Other users' messages must not be able to use up the budget for a message that asks for attention.
+        case when core.is_reassuring(p_template) then 'arrivals' else 'warnings' end
+    )
+    from core.alert_contacts(p_watch.user_id, null) as c;
+end
+$$;
+
+comment on function core.notify_contacts_of_walk_end(core.watches, text, timestamptz) is
+'Tells a walker''s contacts by SMS or e-mail how the walk has ended. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also tasks.claim_message).';
+grant execute on function core.notify_contacts_of_walk_end(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

@@ -1,0 +1,92 @@
+create or replace function core.format_walks(
+    p_trip core.trip, p_found core.found_walk[], p_aversions float8[], p_max_detour float8, p_guidance jsonb,
+    p_is_brief boolean default false
+) returns text
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_city constant core.cities := (select c from core.cities as c where c.city_id = p_trip.city_id);
+    v_period constant tstzrange := core.city_data_period(p_trip.city_id);
+    v_clock constant timestamp := p_trip.depart_at at time zone v_city.time_zone;
+    v_trip core.trip := p_trip;
+    v_found core.found_walk[] := p_found;
+    v_is_guided constant boolean := p_guidance is not null;
+    -- If one walk is wanted, describe only that and the most cautious one, on which the notices depend. Without crime
+    -- data, the choice of the walk depends on the shortest one as well.
+    v_only constant float8 := case
+        when p_is_brief and p_guidance ->> 'alternatives' = '0' and v_period is not null
+            and core.profile_aversion(p_guidance) = any(p_aversions) then core.profile_aversion(p_guidance)
+    end;
+    v_routes core.offered_walk[] := core.routes_of(v_city, p_trip, p_found, p_aversions, p_max_detour, v_is_guided, v_only);
+    v_max_detour float8 := p_max_detour;
+    v_longest_m float8;
+    v_safer json;
+    v_notice text;
+    v_is_known boolean;
+    v_told record;
+begin
+    if v_trip.is_dark is not true then
+        for v_n in 1..cardinality(v_routes) loop
+            v_longest_m := greatest(v_longest_m, v_routes[v_n].length_m);
+        end loop;
+        if v_only is not null then
+            select max((f.walk).length_m) into v_longest_m from core.fitting_walks(p_found, p_aversions, p_max_detour) as f;
+        end if;
+        -- Check for darkness again with the real length, because the search used an estimate. Repeat the search if a
+        -- walk turns out to end after sunset.
+        v_trip.is_dark := core.is_dark(st_startpoint(v_routes[1].line), v_trip.depart_at, v_longest_m);
+        if v_trip.is_dark then
+            v_found := core.find_walks(v_trip, p_aversions, p_max_detour);
+            v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, p_max_detour, v_is_guided);
+        end if;
+    end if;
+    -- The usual limit on detours must not lead anybody across a road at crossing=no.
+    if p_max_detour = core.usual_detour() and core.forbidden_crossings(v_routes[cardinality(v_routes)].unmarked_crossings) > 0 then
+        v_max_detour := core.detour_to_cross(v_found, v_routes[cardinality(v_routes)], p_max_detour);
+        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
+    end if;
+    -- The other walks matter after all if a much safer walk was too long, because it is compared with each of them, or
+    -- if they may be the only ones that crime data covers.
+    if v_only is not null and (not core.has_known_risk(v_routes[1]) or core.safer_walk(v_trip, v_found, v_routes) is not null) then
+        v_routes := core.routes_of(v_city, v_trip, v_found, p_aversions, v_max_detour, v_is_guided);
+    end if;
+    for v_n in 1..cardinality(v_routes) loop
+        v_is_known := v_is_known or core.has_known_risk(v_routes[v_n]);
+    end loop;
+    if v_is_known is not true then
+        v_routes := core.routes_without_risk(v_city, v_trip, v_found, v_routes, p_aversions, v_max_detour, v_is_guided);
+        v_notice := 'No source of crime data covers this walk: its risk is unknown.';
+    else
+        v_notice := core.violence_notice(p_trip.city_id, v_routes[cardinality(v_routes)].line);
+        if p_max_detour is not null then
+            v_safer := core.safer_walk(v_trip, v_found, v_routes);
+        end if;
+    end if;
+    if not v_city.has_traffic_tags then
+        v_notice := nullif(concat_ws(' ', v_notice, core.traffic_notice(v_found, v_routes[cardinality(v_routes)])), '');
+    end if;
+    v_told := core.route_features(v_city, v_trip, v_found, v_routes, p_guidance, p_is_brief);
+    return concat(core.unclosed_json_object(json_build_object(
+        'type', 'FeatureCollection',
+        'city', v_city.name,
+        'time_zone', v_city.time_zone,
+        'local_time', to_char(v_clock, 'YYYY-MM-DD"T"HH24:MI'),
+        'weekday', to_char(v_clock, 'FMDay'),
+        'hour', extract(hour from v_clock),
+        'is_dark', v_trip.is_dark,
+        'data_from', lower(v_period),
+        'data_until', upper(v_period),
+        'walking_speed_mps', core.walking_speed(),
+        'start_distance_m', round(p_trip.from_distance_m::numeric, 1),
+        'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
+        'notice', nullif(concat_ws(' ', v_notice, v_told.warnings), ''),
+        'much_safer_walk', v_safer,
+        'max_detour', v_max_detour
+    )), ',"features":[', v_told.features, ']', ',"waypoints":' || v_told.waypoints, '}');
+end
+$$;
+
+comment on function core.format_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) is
+'Build the response of api.safe_routes, a GeoJSON FeatureCollection as JSON text, from a trip and the walks found for it. p_guidance comes from core.guidance_options. A brief response is for /route/v1, which shows neither the geometry, steps and risky stretches of a feature nor its differences from the shortest walk, so these are not computed.';
+grant execute on function core.format_walks(core.trip, core.found_walk[], float8[], float8, jsonb, boolean) to saferoute_api;

@@ -1,0 +1,17 @@
+create or replace function core.longer_detour_notice(p_trip core.trip, p_found core.found_walk[], p_route core.offered_walk) returns text
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_walk constant core.found_walk := core.most_cautious_walk(p_found);
+begin
+    if v_walk.aversion <= p_route.best_for or (core.walk_exposure(v_walk, p_trip.depart_at)).isolated_m > p_route.isolated_m / 2 then
+        return null;
+    end if;
+    return format('A longer walk of %s m avoids most of that: allow a longer detour to get it.', 10 * round(v_walk.length_m / 10));
+end
+$$;
+
+comment on function core.longer_detour_notice(core.trip, core.found_walk[], core.offered_walk) is
+'Returns a sentence that suggests allowing a longer detour, if the detour limit excluded a walk with at most half the isolated metres of p_route. Returns null if there is no such walk.';
+grant execute on function core.longer_detour_notice(core.trip, core.found_walk[], core.offered_walk) to saferoute_api;

@@ -1,0 +1,51 @@
+create or replace function core.apply_points_to_watch(
+    p_watch core.watches, p_geofences core.geofences[], p_points core.journey_points[], p_now timestamptz
+) returns core.watches
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_points core.journey_points [] := p_points;
+    v_followed record;
+    v_watch core.watches;
+begin
+    -- Do not evaluate positions that were recorded before the watch began. They only show that the phone is still
+    -- sending, so they only update heard_at.
+    if p_points[1].recorded_at < p_watch.starts_at then
+        v_points := array(select p from unnest(p_points) as p where p.recorded_at >= p_watch.starts_at);
+    end if;
+    v_points := core.flag_implausible_points(p_watch, v_points);
+    v_followed := core.follow_points(p_watch, v_points);
+    v_watch := v_followed.watch;
+    v_watch.heard_at := p_points[cardinality(p_points)].recorded_at;
+    if p_geofences is not null then
+        v_watch := core.cross_geofences(v_watch, p_geofences, v_points, p_now);
+    end if;
+    if not v_watch.is_battery_low and v_watch.battery_pct < v_watch.battery_floor then
+        v_watch.is_battery_low := true;
+        v_watch := core.note_journey_event(
+            v_watch, 'battery_low', null, null, jsonb_build_object('battery_pct', v_watch.battery_pct), p_now
+        );
+    elsif v_watch.is_battery_low and coalesce(v_watch.battery_pct >= v_watch.battery_floor + 5, true) then
+        v_watch.is_battery_low := false;
+        v_watch := core.note_journey_event(
+            v_watch, 'battery_ok', null, null, jsonb_build_object('battery_pct', v_watch.battery_pct), p_now
+        );
+    end if;
+    if v_followed.has_arrived and not core.shows_open_alert(v_watch.user_id, v_watch.journey_id) then
+        -- An arrival would close the walk's share links and make apps stop sending, so an open alert holds it back.
+        perform core.store_watches(array[v_watch]);
+        return (core.apply_watch_event(v_watch, 'arrived', p_now)).watch;
+    end if;
+    if coalesce(abs(extract(epoch from v_watch.eta - v_watch.told_eta)) > 120, v_watch.told_eta is null and v_watch.eta is not null)
+    then
+        v_watch := core.note_journey_event(v_watch, 'eta', null, 'estimate', null, p_now);
+    end if;
+    return v_watch;
+end
+$$;
+
+comment on function core.apply_points_to_watch(core.watches, core.geofences[], core.journey_points[], timestamptz) is
+'Applies new positions, in order, to a watch that the caller has locked, and returns the updated watch, which the caller must store. It ends the watch if the walker has arrived. Watchers are notified if the estimated arrival has moved by more than two minutes.';
+grant execute on function core.apply_points_to_watch(core.watches, core.geofences[], core.journey_points[], timestamptz)
+to saferoute_tasks;
