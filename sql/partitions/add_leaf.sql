@@ -11,7 +11,7 @@ declare
     v_moved bigint := 0;
 begin
     if p_prefix !~ '^[0-9b-hjkmnp-z]{1,5}$' then
-        raise exception using errcode = 'invalid_parameter_value', message = format('%L is not a geohash prefix', p_prefix);
+        raise exception using errcode = 'invalid_parameter_value', message = format('%L is not a geohash prefix. Use the characters 0-9 and b-z, except i, l and o', p_prefix);
     end if;
     if exists (
         select from core.leaves(p_period) as l

@@ -41,7 +41,7 @@ begin
     execute format('select exists (select from %s)', p_plain) into v_has_row;
     if v_is_empty and v_has_row then
         raise exception using errcode = 'lock_not_available',
-        message = format('%s got its first row while it was adopted', p_plain), hint = 'Try again.';
+        message = format('Could not divide the partition %s into regions, because a row was written to it meanwhile', p_plain), hint = 'Try again.';
     end if;
     execute format('alter table %s detach partition %s', p_parent, p_plain);
     execute format('alter table %s attach partition %s default', v_period, p_plain);

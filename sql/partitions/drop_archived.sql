@@ -7,7 +7,7 @@ declare
     v_is_archived boolean;
 begin
     if exists (select from pg_catalog.pg_inherits as i where i.inhrelid = p_period) then
-        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('%s has not been detached', p_period);
+        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('Cannot drop the partition %s, because it has not been detached. Use `saferoute partitions retire`', p_period);
     end if;
     select * into strict v_archive from core.partition_archives where archive_id = p_archive_id for update;
     execute format('lock table %s in access exclusive mode', p_period);

@@ -18,7 +18,7 @@ begin
     if v_below is not null then
         raise exception using
             errcode = 'invalid_parameter_value',
-            message = format('%s cannot be merged while its child %s is split: merge that first', p_prefix, left(v_below, length(p_prefix) + 1));
+            message = format('The region %s cannot be merged while its child %s is split: merge that first', p_prefix, left(v_below, length(p_prefix) + 1));
     end if;
 
     select string_agg(distinct r.label, ', ' order by r.label) into v_label
@@ -30,9 +30,9 @@ begin
     elsif exists (select from core.merge_plan(p_prefix)) then
         return false;
     elsif exists (select from core.regions as r where r.prefix = p_prefix) then
-        raise exception using errcode = 'invalid_parameter_value', message = format('%s is one region already', p_prefix);
+        raise exception using errcode = 'invalid_parameter_value', message = format('%s is one region already, so there are no partitions to merge', p_prefix);
     end if;
-    raise exception using errcode = 'invalid_parameter_value', message = format('%s has no regions below it', p_prefix);
+    raise exception using errcode = 'invalid_parameter_value', message = format('No region begins with the geohash prefix %s, so there are no partitions to merge', p_prefix);
 end
 $$;
 

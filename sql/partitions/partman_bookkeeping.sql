@@ -16,9 +16,9 @@ begin
     where p.parent = p_parent and p.is_due and p.state in ('attached', 'detaching');
     if v_attached is not null then
         raise exception using errcode = 'object_not_in_prerequisite_state',
-        message = format('pg_partman is not run for %s: %s due periods still stand in it, the first of %s',
+        message = format('Skipped the pg_partman maintenance of %s, because %s expired partitions are still attached, the oldest from %s',
             p_parent, cardinality(v_attached), to_char(v_attached[1], 'YYYY-MM-DD')),
-        hint = 'Retire them first; pg_partman would detach them under an ACCESS EXCLUSIVE lock on the whole set.';
+        hint = 'Run `saferoute partitions retire` first. pg_partman would lock the whole table while it detaches them.';
     end if;
     -- While pg_partman runs, disable its retention and set premake (the number of future partitions) to 1, so that it
     -- neither creates nor detaches a time partition. Any time partition that it created would lack subpartitions. With

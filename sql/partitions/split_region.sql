@@ -13,9 +13,9 @@ begin
     elsif exists (select from core.split_plan(p_prefix)) then
         return false;
     elsif exists (select from core.regions as r where starts_with(r.prefix, p_prefix)) then
-        raise exception using errcode = 'invalid_parameter_value', message = format('%s has been split already', p_prefix);
+        raise exception using errcode = 'invalid_parameter_value', message = format('The region %s has been split already. To split it further, give a longer geohash prefix', p_prefix);
     end if;
-    raise exception using errcode = 'invalid_parameter_value', message = format('%s is not a region', p_prefix);
+    raise exception using errcode = 'invalid_parameter_value', message = format('%s is not a region with its own partitions. See `saferoute partitions regions list`', p_prefix);
 end
 $$;
 

@@ -75,12 +75,21 @@ def test_a_key_can_have_its_own_rate_limits(run: Run, shared_db: psycopg.Connect
     ("words", "refusal"),
     [
         (("create", *MAPS, "--scope", "reads", "--limit", "routes"), "routes is not a rate limit"),
-        (("create", *MAPS, "--scope", "reads", "--limit", "sos=1/1"), "sos=1/1 is no limit"),
-        (("create", *MAPS, "--scope", "reads", "--limit", "nosuch=1/1"), "nosuch=1/1 is no limit"),
-        (("create", *MAPS, "--scope", "reads", "--limit", "reads=0/1"), "reads=0/1 is no limit"),
-        (("create", *MAPS, "--scope", "everything"), "scope: everything (There are analyses,"),
+        (
+            ("create", *MAPS, "--scope", "reads", "--limit", "sos=1/1"),
+            "sos=1/1 is not a valid rate limit",
+        ),
+        (
+            ("create", *MAPS, "--scope", "reads", "--limit", "nosuch=1/1"),
+            "nosuch=1/1 is not a valid rate limit",
+        ),
+        (
+            ("create", *MAPS, "--scope", "reads", "--limit", "reads=0/1"),
+            "reads=0/1 is not a valid rate limit",
+        ),
+        (("create", *MAPS, "--scope", "everything"), "scope: everything (Choose from analyses,"),
         (("create", *MAPS, "--scope", "reads", "--expires", "2020-01-01"), "has passed"),
-        (("create", *MAPS[:3], "", "--scope", "reads"), "a key has a name"),
+        (("create", *MAPS[:3], "", "--scope", "reads"), "key needs a name"),
         (("revoke", "sr_01"), "not an API key's id or prefix"),
         (("revoke", "sr_' or true"), "not an API key's id or prefix"),
         (("revoke", "sr_0123456789abcdef"), "there is no key 0123456789abcdef"),

@@ -330,7 +330,7 @@ def test_a_broken_file_is_refused_and_changes_nothing(
 @pytest.mark.parametrize(
     ("request_", "message"),
     [
-        (Request("Atlantis"), "no city 'Atlantis'; imported are: Belfast, Portland, Washington"),
+        (Request("Atlantis"), "no city 'Atlantis'.* imported city: Belfast, Portland, Washington"),
         (Request("Washington", time_zone="Mars/Base"), "Mars/Base is not a time zone"),
         (Request("Washington", format_name=FormatName.POLICE_UK), "no column Month"),
         (Request("Washington", mapping="time=a,lon=b,lat=c,category=d", source="x"), "no column a"),

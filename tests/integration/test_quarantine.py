@@ -297,7 +297,7 @@ MISTAKES = {
     ("fix", "crime:1"): "say what to change: give either IDs with --set KEY=VALUE, or --reason",
     ("fix", "crime:1", "--set", "lat"): "--set lat is not valid: write KEY=VALUE",
     ("fix", "crime:1", "crime:2", "--set", "latitude=1"): (
-        "crime:1 has no latitude; its columns are: id, time, lon, lat, category;"
+        "crime:1 has no column latitude; its columns are: id, time, lon, lat, category;"
     ),
     ("replay", "point:1"): "point:1 is not in the quarantine: "
     "see `saferoute quarantine list`; nothing was changed",
@@ -337,8 +337,12 @@ def test_an_invalid_fix_of_quarantined_points_changes_nothing(db: psycopg.Connec
         for row in json.loads(saferoute_here("quarantine", "list", "--json", **environment).stdout)
     ]
     for change, message in (
-        ("lon=west", f"{ids[0]} cannot be read with these values; nothing was changed"),
-        ("longitude=1", "a point has no longitude; it has recorded_at, lon, lat"),
+        (
+            "lon=west",
+            f"{ids[0]} cannot be read with these values. Give an ISO 8601 time for "
+            "recorded_at, and numbers for the other fields; nothing was changed",
+        ),
+        ("longitude=1", "A position has no field longitude. Use recorded_at, lon, lat"),
     ):
         refused = saferoute_here("quarantine", "fix", *ids, "--set", change, **environment)
         assert refused.returncode == 2

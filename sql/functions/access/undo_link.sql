@@ -7,7 +7,7 @@ declare
 begin
     select n.* into v_notice from core.access_notices as n where n.digest = sha256(convert_to(p_token, 'UTF8'));
     if v_notice.undone_at is not null then
-        perform core.fail('SR240', 'It has already been used.');
+        perform core.fail('SR240', 'The link has already been used.');
     elsif not found or v_notice.sent_at < now() - interval '7 days' then
         perform core.fail('SR240');
     end if;

@@ -16,7 +16,7 @@ declare
     v_known core.route_analyses;
 begin
     if p_analysis_id is null then
-        perform core.fail('SR018', 'analysis_id is null');
+        perform core.fail('SR018', 'analysis_id is missing. Send a new UUID.');
     end if;
     perform core.check_time(v_at);
     v_safety := core.line_safety(v_city, v_line, v_at);

@@ -12,7 +12,7 @@ declare
     v_uncounted text[];
 begin
     if json_array_length(p_segments) > v_most then
-        perform core.fail('SR018', format('route: %s km long, at most %s are analysed', json_array_length(p_segments) / 10, v_most / 10));
+        perform core.fail('SR018', format('The route is %s km long. Send a route of at most %s km for analysis.', json_array_length(p_segments) / 10, v_most / 10));
     end if;
     loop
         with segments as (

@@ -18,7 +18,7 @@ begin
         where a.user_id = p_user_id and a.is_drill and a.raised_at > now() - interval '1 day'
             and a.alert_id is distinct from p_alert_id
     ) then
-        perform core.fail('SR046', 'three rehearsals in a day');
+        perform core.fail('SR046', 'You can raise at most three drills a day.');
     end if;
     return core.raise_alert(
         p_alert_id, p_user_id, p_journey_id, 'sos', p_lon, p_lat, p_message, false, true, p_pressed_at, p_left_out

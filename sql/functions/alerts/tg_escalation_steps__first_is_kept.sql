@@ -7,8 +7,8 @@ begin
     if not exists (select from ops.escalation_steps as s where s.cause = '*' and s.tier = 1 and s.after = '0') then
         raise exception using
             errcode = 'restrict_violation',
-            message = 'somebody has to be told of an alert at once',
-            hint = 'Keep a row of cause * and tier 1 with after = 0; causes with rows of their own do not use it.';
+            message = 'Cannot change the escalation steps: no contact would be notified as soon as an alert is raised',
+            hint = 'Keep the default first step (cause *, tier 1, after = 0). To change one cause only, add rows for that cause.';
     end if;
     return null;
 end

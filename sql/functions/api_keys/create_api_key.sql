@@ -18,16 +18,16 @@ begin
     if v_unknown is not null or coalesce(cardinality(p_scopes), 0) = 0 then
         raise exception using
             errcode = 'invalid_parameter_value',
-            message = coalesce('no such scope: ' || v_unknown, 'a key needs a scope'),
-            hint = (select 'There are ' || string_agg(c.class, ', ' order by c.class) from core.endpoint_classes as c);
+            message = coalesce('The API key has an unknown scope: ' || v_unknown, 'An API key needs at least one scope'),
+            hint = (select 'Choose from ' || string_agg(c.class, ', ' order by c.class) from core.endpoint_classes as c);
     end if;
     if not coalesce(length(p_name) between 1 and 100 and length(p_contact) between 1 and 200, false) then
         raise exception using
-            errcode = 'invalid_parameter_value', message = 'a key has a name (up to 100 characters) and a contact (up to 200)';
+            errcode = 'invalid_parameter_value', message = 'An API key needs a name of up to 100 characters and a contact of up to 200';
     end if;
     if p_expires_at <= now() then
         raise exception using
-            errcode = 'invalid_parameter_value', message = format('%s has passed: the key would never be valid', p_expires_at);
+            errcode = 'invalid_parameter_value', message = format('The expiry time %s has passed. Give the API key a time in the future', p_expires_at);
     end if;
     api_key_id := gen_random_uuid();
     api_key := format('sr_%s_%s', replace(api_key_id::text, '-', ''), core.random_token());

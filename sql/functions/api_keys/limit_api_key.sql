@@ -5,7 +5,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     if not exists (select from core.api_keys as k where k.api_key_id = p_api_key_id) then
-        raise exception using errcode = 'no_data_found', message = format('there is no API key %s', p_api_key_id);
+        raise exception using errcode = 'no_data_found', message = format('There is no API key %s. See `saferoute api-keys list`', p_api_key_id);
     end if;
     insert into core.rate_limits (class, subject, api_key_id, amount, window_s)
     values (p_class, 'api_key', p_api_key_id, p_amount, p_window_s)
@@ -13,8 +13,8 @@ begin
 exception when check_violation or foreign_key_violation then
     raise exception using
         errcode = 'invalid_parameter_value',
-        message = format('%s=%s/%s is no limit', p_class, p_amount, p_window_s),
-        hint = 'A class of core.endpoint_classes other than sos, 1 to 1,000,000 calls, 1 to 86,400 seconds.';
+        message = format('%s=%s/%s is not a valid rate limit', p_class, p_amount, p_window_s),
+        hint = 'Give a class of endpoints other than sos, and 1 to 1,000,000 calls per 1 to 86,400 seconds.';
 end
 $$;
 

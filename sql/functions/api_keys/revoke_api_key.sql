@@ -9,7 +9,7 @@ begin
     where k.api_key_id = p_api_key_id
     returning k.revoked_at into v_revoked_at;
     if not found then
-        raise exception using errcode = 'no_data_found', message = format('there is no API key %s', p_api_key_id);
+        raise exception using errcode = 'no_data_found', message = format('There is no API key %s. See `saferoute api-keys list`', p_api_key_id);
     end if;
     return v_revoked_at;
 end

@@ -9,13 +9,13 @@ declare
     v_new core.alert_settings;
 begin
     if p_countdown_s not between 0 and 60 then
-        perform core.fail('SR018', format('countdown_s is 0 to 60, not %s', p_countdown_s));
+        perform core.fail('SR018', format('countdown_s must be 0 to 60, not %s.', p_countdown_s));
     end if;
     if p_cancel_code !~ '^([0-9]{4,8})?$' or p_duress_code !~ '^([0-9]{4,8})?$' then
-        perform core.fail('SR018', 'a code is 4 to 8 digits');
+        perform core.fail('SR018', 'A cancel code or duress code must have 4 to 8 digits.');
     end if;
     if p_duress_code <> '' and p_cancel_code in ('', p_duress_code) then
-        perform core.fail('SR018', 'a duress code comes with another code that cancels');
+        perform core.fail('SR018', 'A duress code needs a cancel code as well, and the two must differ.');
     end if;
     perform set_config('synchronous_commit', 'on', true);
     v_code := core.try_code(p_user_id, p_current_code);
@@ -52,7 +52,7 @@ begin
     end if;
     if v_new.cancel_code_digest is null or v_new.cancel_code_digest = v_new.duress_code_digest then
         if p_duress_code <> '' then
-            return core.refuse('SR018', 'a duress code comes with another code that cancels');
+            return core.refuse('SR018', 'A duress code needs a cancel code as well, and the two must differ.');
         end if;
         v_new.duress_code_digest := null;
     end if;

@@ -8,7 +8,7 @@ begin
     -- ST_LineFromEncodedPolyline is not used, because it drops repeated points and reads past the end of truncated
     -- input.
     if p_precision not in (5, 6) or p_encoded !~ '^(?:[_-~]{0,6}[?-^][_-~]{0,6}[?-^])*$' then
-        perform core.fail('SR016', format('not an encoded polyline of precision %s', p_precision));
+        perform core.fail('SR016', format('The text is not an encoded polyline of precision %s.', p_precision));
     end if;
     with numbers as (
         select

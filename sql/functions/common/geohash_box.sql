@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     if p_hash !~ '^[0-9b-hjkmnp-z]{1,12}$' then
-        perform core.fail('SR018', format('%L is not a geohash: 1 to 12 of 0-9 and b-z without i, l, o', left(p_hash, 40)));
+        perform core.fail('SR018', format('%L is not a geohash. Use 1 to 12 of the characters 0-9 and b-z, except i, l and o.', left(p_hash, 40)));
     end if;
     return st_setsrid(st_geomfromgeohash(p_hash), 4326);
 end

@@ -6,7 +6,7 @@ begin
     if current_setting('request.whole_list', true) = 'on' then
         return 2147483647;
     elsif not coalesce(p_limit between 1 and 100, false) then
-        perform core.fail('SR018', format('limit is 1 to 100, not %s', coalesce(p_limit::text, 'null')));
+        perform core.fail('SR018', format('limit must be 1 to 100, not %s.', coalesce(p_limit::text, 'null')));
     end if;
     return p_limit;
 end

@@ -6,9 +6,9 @@ as $$
 begin
     perform core.require_operator();
     if coalesce(p_state, '') not in ('waiting', 'accepted', 'refused') then
-        perform core.fail('SR018', format('state is waiting, accepted or refused, not %L', left(p_state, 40)));
+        perform core.fail('SR018', format('state must be waiting, accepted or refused, not %L.', left(p_state, 40)));
     elsif not coalesce(p_most between 1 and 1000, false) then
-        perform core.fail('SR018', format('most is 1 to 1,000, not %s', p_most));
+        perform core.fail('SR018', format('The argument "most" must be 1 to 1,000, not %s.', p_most));
     end if;
     return json_build_object(
         'waiting', (select count(*) from core.incident_reports as r where r.state = 'waiting'),

@@ -13,7 +13,7 @@ begin
     from core.partition_sets as s inner join pg_catalog.pg_class as c on c.oid = s.parent
     where c.relname = p_relation;
     if not found then
-        perform core.fail('SR018', format('relation is journey_points or crime_data, not %L', left(p_relation, 40)));
+        perform core.fail('SR018', format('relation must be journey_points or crime_data, not %L.', left(p_relation, 40)));
     end if;
     select * into strict v_health from ops.partition_health as h where h.parent = v_set.parent;
     return json_build_object(

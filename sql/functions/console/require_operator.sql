@@ -7,7 +7,7 @@ declare
     v_role constant text := coalesce(nullif(current_setting('role'), 'none'), session_user);
 begin
     if v_role not in ('web_operator', 'worker') and not has_schema_privilege(v_role, 'ops', 'usage') then
-        raise insufficient_privilege using message = 'This is for operators alone';
+        raise insufficient_privilege using message = 'Only operators may call this function. Send a token with the role web_operator.';
     end if;
 end
 $$;

@@ -23,10 +23,10 @@ declare
     v_last integer;
 begin
     if p_contact_id is null then
-        perform core.fail('SR018', 'contact_id is null');
+        perform core.fail('SR018', 'contact_id is missing. Send a new UUID.');
     end if;
     if not coalesce(p_priority, 1) between 1 and 100 then
-        perform core.fail('SR018', format('priority is 1 to 100, not %s', p_priority));
+        perform core.fail('SR018', format('priority must be 1 to 100, not %s.', p_priority));
     end if;
     perform core.hold_contacts(p_user_id);
 

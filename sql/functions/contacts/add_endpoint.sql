@@ -12,13 +12,13 @@ declare
     v_is_renewal boolean;
 begin
     if p_endpoint_id is null then
-        perform core.fail('SR018', 'endpoint_id is null');
+        perform core.fail('SR018', 'endpoint_id is missing. Send a new UUID.');
     end if;
     if p_channel = 'web_push' and not coalesce(p_p256dh ~ '^[A-Za-z0-9_-]{87}=?$' and p_auth ~ '^[A-Za-z0-9_-]{22}(==)?$', false) then
-        perform core.fail('SR018', 'p256dh and auth are the keys of a PushSubscription, base64url');
+        perform core.fail('SR018', 'p256dh and auth must be the keys of a PushSubscription from the browser, in base64url.');
     end if;
     if p_channel = 'fcm' and not coalesce(length(v_url) <= 2000 and v_url collate "C" ~ '^[A-Za-z0-9_:.-]+$', false) then
-        perform core.fail('SR018', 'token is an FCM registration token of at most 2,000 characters');
+        perform core.fail('SR018', 'token must be an FCM registration token of at most 2,000 characters.');
     end if;
     perform pg_advisory_xact_lock(hashtextextended('saferoute endpoints of ' || p_user_id, 0));
     -- A device that has signed in again now belongs to its new session.
@@ -42,7 +42,7 @@ begin
     values (p_endpoint_id, p_user_id, p_channel, v_url, p_p256dh, p_auth, v_secret, v_session_id)
     on conflict do nothing;
     if not found then
-        perform core.fail('SR018', 'this endpoint_id is another''s');
+        perform core.fail('SR018', 'This endpoint_id is already in use. Send a new UUID.');
     end if;
     if not v_is_renewal then
         perform ops.report_access(p_user_id, case p_channel when 'webhook' then 'new_webhook' else 'new_device' end);

@@ -28,11 +28,11 @@ begin
         and c.event = 'invited' and c.recorded_at > v_no;
 
     if v_refusals > 1 or v_asked_since_no > 0 then
-        perform core.fail('SR046', 'this contact has said no');
+        perform core.fail('SR046', 'This contact has declined, and cannot be invited again.');
     elsif v_no > now() - interval '30 days' then
-        perform core.fail('SR046', 'this contact has said no; they can be asked once more, 30 days later');
+        perform core.fail('SR046', 'This contact has declined. You can invite them once more, 30 days after their answer.');
     elsif v_asked >= 3 then
-        perform core.fail('SR046', 'a contact can be asked 3 times in 30 days');
+        perform core.fail('SR046', 'A contact can be invited at most 3 times in 30 days.');
     end if;
 end
 $$;

@@ -20,7 +20,7 @@ declare
 begin
     -- The name is sent to strangers, so reject anything that phones would turn into a link or a number to call.
     if v_read ~* '[/\\:@<>]|xn--' or core.plain_digits(v_read) ~ '([0-9][^[:alpha:]]*){5}' then
-        perform core.fail('SR018', 'from_name could be taken for a link or a number');
+        perform core.fail('SR018', 'from_name looks like a link or a phone number. Send only a name.');
     end if;
     if exists (
         select
@@ -33,7 +33,7 @@ begin
         ) as d
         where d.before <> '' and core.makes_link(d.before, d.ending)
     ) then
-        perform core.fail('SR018', 'from_name could be taken for a link: write a space after the dot');
+        perform core.fail('SR018', 'from_name looks like a link. Write a space after the dot.');
     end if;
     -- No rule recognises every threat. These refuse what is plainly a sentence, or speaks to the reader.
     if cardinality(v_words) > 5 or v_read ~ '[?;¿¡]|!.|[[:alpha:]]{5}\.\s' or cardinality(v_words) > 2

@@ -5,7 +5,7 @@ as $$
 begin
     if not exists (select from core.consent_wordings as w where w.language = p_language) then
         perform core.fail('SR018', format(
-            'language is one of %s', (select string_agg(distinct w.language, ', ') from core.consent_wordings as w)
+            'language must be one of %s.', (select string_agg(distinct w.language, ', ') from core.consent_wordings as w)
         ));
     end if;
     return p_language;

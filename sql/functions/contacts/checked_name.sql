@@ -6,7 +6,7 @@ declare
     v_name text := btrim(core.plain_name(p_name));
 begin
     if not coalesce(length(v_name) between 1 and p_longest, false) or v_name ~ '[[:cntrl:]]' then
-        perform core.fail('SR018', format('%s is 1 to %s characters in one line', p_key, p_longest));
+        perform core.fail('SR018', format('%s must be one line of 1 to %s characters.', p_key, p_longest));
     end if;
     return v_name;
 end

@@ -7,7 +7,7 @@ declare
 begin
     perform core.lock_walker(v_contact.user_id);
     if v_contact.user_id = p_user_id then
-        perform core.fail('SR018', 'nobody is a contact of their own');
+        perform core.fail('SR018', 'You cannot be your own emergency contact. The invited person must open the link.');
     end if;
     update core.contacts as c set contact_user_id = p_user_id
     where c.contact_id = (select core.linked_contact_id()) and coalesce(c.contact_user_id, p_user_id) = p_user_id

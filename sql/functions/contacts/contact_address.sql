@@ -16,7 +16,7 @@ begin
             perform core.fail('SR045');
         end if;
     else
-        perform core.fail('SR018', 'channel is sms or email');
+        perform core.fail('SR018', 'channel must be sms or email.');
     end if;
     return v_address;
 end

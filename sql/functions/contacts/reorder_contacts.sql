@@ -6,7 +6,7 @@ declare
     v_unknown text;
 begin
     if cardinality(p_contact_ids) > 10 then
-        perform core.fail('SR018', format('contact_ids has at most 10 ids, not %s', cardinality(p_contact_ids)));
+        perform core.fail('SR018', format('contact_ids must have at most 10 ids, not %s.', cardinality(p_contact_ids)));
     end if;
     perform core.hold_contacts(p_user_id);
     select coalesce(i.contact_id::text, 'null') into v_unknown
@@ -19,7 +19,7 @@ begin
     if cardinality(p_contact_ids) is distinct from (select count(*) from core.contacts as c where c.user_id = p_user_id)
         or (select count(distinct i.contact_id) < count(*) from unnest(p_contact_ids) as i (contact_id))
     then
-        perform core.fail('SR018', 'contact_ids names each of your contacts once');
+        perform core.fail('SR018', 'contact_ids must list each of your contacts exactly once.');
     end if;
     update core.contacts as c set priority = i.priority
     from unnest(p_contact_ids) with ordinality as i (contact_id, priority)

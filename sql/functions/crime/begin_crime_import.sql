@@ -8,7 +8,7 @@ begin
     select c.city_id into v_city_id from core.cities as c where c.name = core.city_name(p_city);
     if not found then
         raise exception using errcode = 'no_data_found', message = format(
-            'there is no city %L; imported are: %s', p_city,
+            'There is no city %L. Import its streets first, or choose an imported city: %s', p_city,
             coalesce((select string_agg(c.name, ', ' order by c.name) from core.cities as c), 'none')
         );
     end if;

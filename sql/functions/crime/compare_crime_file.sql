@@ -23,9 +23,9 @@ begin
     v_load.is_day_first := coalesce(p_is_day_first, core.is_day_first((p_columns ->> 'time')::integer));
     v_load.loaded_at := now();
     if not exists (select from public.spatial_ref_sys as s where s.srid = p_srid) then
-        raise exception using errcode = 'invalid_parameter_value', message = format('EPSG:%s is not known', p_srid);
+        raise exception using errcode = 'invalid_parameter_value', message = format('The coordinate system EPSG:%s is not known. Look up the EPSG code that the publisher of the file uses', p_srid);
     elsif not exists (select from pg_catalog.pg_timezone_names as z where z.name = v_load.time_zone) then
-        raise exception using errcode = 'invalid_parameter_value', message = format('%s is not a time zone', v_load.time_zone);
+        raise exception using errcode = 'invalid_parameter_value', message = format('%s is not a time zone. Use an IANA name such as Europe/London', v_load.time_zone);
     end if;
 
     analyze core.crime_staging;

@@ -13,9 +13,9 @@ begin
     ) as g
     where g.geometry ->> 'type' in ('Polygon', 'MultiPolygon');
     if v_area is null or st_isempty(v_area) then
-        raise exception using errcode = 'invalid_parameter_value', message = 'the coverage holds no polygon';
+        raise exception using errcode = 'invalid_parameter_value', message = 'The coverage file contains no polygon. Give a GeoJSON polygon of the area for which crimes are reported';
     elsif not st_intersects(v_area, p_city.walkable_bounds) then
-        raise exception using errcode = 'invalid_parameter_value', message = format('the coverage does not touch %s', p_city.name);
+        raise exception using errcode = 'invalid_parameter_value', message = format('The coverage polygon does not touch %s. Check the city, and the order of longitude and latitude', p_city.name);
     end if;
     return v_area;
 end

@@ -23,9 +23,9 @@ declare
     v_classes constant jsonb := (select jsonb_object_agg(c.category, c.offence_class) from core.crime_categories as c);
 begin
     if not coalesce(p_radius_m > 0 and p_radius_m <= 5000, false) then
-        perform core.fail('SR018', format('radius_m is more than 0 and at most 5,000, not %s', p_radius_m));
+        perform core.fail('SR018', format('radius_m must be more than 0 and at most 5,000, not %s.', p_radius_m));
     elsif p_since > p_until then
-        perform core.fail('SR018', 'since is after until');
+        perform core.fail('SR018', 'The time "since" must not be after the time "until".');
     end if;
     v_near := core.expand_metres(p_position, p_radius_m);
     select b.box, b.until into v_box, v_stored_until

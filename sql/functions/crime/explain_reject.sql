@@ -12,7 +12,7 @@ declare
 begin
     select r.* into v_reject from core.crime_rejects as r where r.reject_id = p_reject_id and r.settled_at is null;
     if not found then
-        raise exception using errcode = 'no_data_found', message = format('crime:%s is not in the quarantine', p_reject_id);
+        raise exception using errcode = 'no_data_found', message = format('crime:%s is not in the quarantine of rejected rows. See `saferoute quarantine list`', p_reject_id);
     end if;
     select l.* into strict v_load from core.crime_loads as l where l.load_id = v_reject.load_id;
     select c.* into strict v_city from core.cities as c where c.city_id = v_load.city_id;

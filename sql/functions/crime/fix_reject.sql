@@ -9,18 +9,18 @@ declare
 begin
     select r.* into v_reject from core.crime_rejects as r where r.reject_id = p_reject_id and r.settled_at is null for update;
     if not found then
-        raise exception using errcode = 'no_data_found', message = format('crime:%s is not in the quarantine', p_reject_id);
+        raise exception using errcode = 'no_data_found', message = format('crime:%s is not in the quarantine of rejected rows. See `saferoute quarantine list`', p_reject_id);
     end if;
     select l.* into strict v_load from core.crime_loads as l where l.load_id = v_reject.load_id;
     if v_load.header is null then
         raise exception using errcode = 'invalid_parameter_value',
-            message = format('crime:%s was loaded before loads said how they were read: import %s again first', p_reject_id, v_load.file_name);
+            message = format('Cannot fix crime:%s, because an older version imported it without recording its columns: import %s again first', p_reject_id, v_load.file_name);
     end if;
     select string_agg(k.name, ', ' order by k.name) into v_unknown
     from jsonb_object_keys(p_changes) as k (name) where k.name <> all(v_load.header);
     if v_unknown is not null then
         raise exception using errcode = 'invalid_parameter_value', message = format(
-            'crime:%s has no %s; its columns are: %s', p_reject_id, v_unknown, array_to_string(v_load.header, ', ')
+            'crime:%s has no column %s; its columns are: %s', p_reject_id, v_unknown, array_to_string(v_load.header, ', ')
         );
     end if;
     update core.crime_rejects as r set fixed = array(

@@ -24,7 +24,7 @@ begin
 
     if v_found.has_year_first then
         raise exception using errcode = 'invalid_parameter_value', message = format(
-            'the year seems to stand first in dates such as %s: write years with four digits', v_found.example
+            'Cannot read dates such as %s, which seem to begin with a two-digit year: write years with four digits', v_found.example
         );
     -- Follow the majority if a single date contradicts ten or more others. That date is a typing error, and its row is
     -- rejected later.
@@ -33,7 +33,7 @@ begin
     elsif v_found.day_first is not null and v_found.month_first is not null then
         raise exception using errcode = 'invalid_parameter_value', message = (
             select format(
-                'the day stands first in %s (line %s), the month in %s (line %s): say --dates day-first or --dates month-first, and the others are rejected',
+                'The file mixes date formats: the day comes first in %s (line %s), the month in %s (line %s). Add --dates day-first or --dates month-first; rows that do not fit are rejected',
                 min(d.written) filter (where d.line_number = v_found.day_first), v_found.day_first,
                 min(d.written) filter (where d.line_number = v_found.month_first), v_found.month_first
             )

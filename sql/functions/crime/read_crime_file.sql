@@ -34,7 +34,7 @@ begin
         order by d.line_number limit 1;
         if found then
             raise exception using errcode = 'invalid_parameter_value', message = format(
-                '%s (line %s) may be %s or %s, and no date of the file tells which: say --dates day-first or --dates month-first',
+                'The date %s (line %s) may be %s or %s, and no other date in the file shows which. Add --dates day-first or --dates month-first',
                 v_unclear.written, v_unclear.line_number, to_char(v_unclear.one, 'FMDD FMMonth'), to_char(v_unclear.other, 'FMDD FMMonth')
             );
         end if;

@@ -7,7 +7,7 @@ declare
     v_erasure_id uuid;
 begin
     if p_limit < 1 then
-        raise exception using errcode = 'invalid_parameter_value', message = format('p_limit is at least 1, not %s', p_limit);
+        raise exception using errcode = 'invalid_parameter_value', message = format('p_limit, the number of rows to erase in one step, must be at least 1, not %s', p_limit);
     end if;
     v_erasure_id := core.begin_erasure(p_user_id);
     if exists (
@@ -18,8 +18,8 @@ begin
         -- find the archives that may contain the user's data.
         raise exception using
             errcode = 'object_not_in_prerequisite_state',
-            message = 'archives that can hold this person have not been dealt with',
-            hint = '`saferoute users erase` does; their files are out of reach of SQL.';
+            message = 'Cannot finish the erasure, because archive files may still hold positions of this person',
+            hint = 'Run `saferoute users erase`, which can also change the archive files.';
     end if;
 
     return query select s.relation, s.leaf, s.removed from core.erase_step(v_erasure_id, p_user_id, p_limit) as s;

@@ -32,7 +32,7 @@ begin
     elsif p_guidance::jsonb = 'true' then
         p_guidance := '{}';
     elsif json_typeof(p_guidance) <> 'object' then
-        perform core.fail('SR179', 'guidance: send true, false or an object of options');
+        perform core.fail('SR179', 'guidance must be true, false or an object of options.');
     end if;
 
     for v_option in select g.key, g.value from jsonb_each_text(p_guidance::jsonb) as g loop

@@ -10,11 +10,11 @@ declare
 begin
     perform core.require_operator();
     if coalesce(p_state, '') not in ('accepted', 'refused', 'waiting') then
-        raise exception using errcode = 'invalid_parameter_value', message = 'a report can be accepted, refused or waiting';
+        raise exception using errcode = 'invalid_parameter_value', message = 'The decision on an incident report must be accepted, refused or waiting';
     elsif p_state = 'refused' and v_reason is null then
-        raise exception using errcode = 'invalid_parameter_value', message = 'a refusal needs a reason: the person reads it';
+        raise exception using errcode = 'invalid_parameter_value', message = 'Refusing an incident report needs a reason, which is shown to the person who reported it';
     elsif length(p_reason) > 500 then
-        raise exception using errcode = 'invalid_parameter_value', message = 'a reason has at most 500 characters';
+        raise exception using errcode = 'invalid_parameter_value', message = 'The reason for the decision must have at most 500 characters';
     end if;
     select u.report_id into v_unknown
     from unnest(p_report_ids) as u (report_id)

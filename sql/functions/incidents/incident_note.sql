@@ -11,7 +11,7 @@ declare
     );
 begin
     if length(v_note) > v_longest then
-        perform core.fail('SR018', format('note has %s characters; there can be %s', length(v_note), v_longest));
+        perform core.fail('SR018', format('note has %s characters. Shorten it to at most %s.', length(v_note), v_longest));
     end if;
     return nullif(v_note, '');
 end

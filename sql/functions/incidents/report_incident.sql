@@ -10,7 +10,7 @@ declare
     v_report core.incident_reports;
 begin
     if p_report_id is null then
-        perform core.fail('SR018', 'report_id is null');
+        perform core.fail('SR018', 'report_id is missing. Send a new UUID.');
     end if;
     select r.* into v_report from core.incident_reports as r where r.report_id = p_report_id and r.user_id = p_user_id;
     if not found then

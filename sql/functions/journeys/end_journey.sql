@@ -24,7 +24,7 @@ begin
     end if;
     -- Allow for a client clock that is off by up to ten minutes, as core.start_journey does.
     if not v_ended_at between v_journey.started_at - interval '10 minutes' and now() + interval '10 minutes' then
-        perform core.fail('SR018', format('ended_at %s is before the start or over 10 minutes ahead', v_ended_at));
+        perform core.fail('SR018', format('ended_at must be after the start of the journey and at most 10 minutes in the future, not %s.', v_ended_at));
     end if;
     v_code := core.try_code(p_user_id, p_code);
     if v_code = 'wrong' and p_code <> '' then

@@ -10,7 +10,7 @@ declare
 begin
     select q.* into v_kept from core.point_quarantine as q where q.quarantine_id = p_quarantine_id;
     if not found then
-        raise exception using errcode = 'no_data_found', message = format('point:%s is not in the quarantine', p_quarantine_id);
+        raise exception using errcode = 'no_data_found', message = format('point:%s is not in the quarantine of rejected rows. See `saferoute quarantine list`', p_quarantine_id);
     end if;
     v_json := coalesce(v_kept.fixed, v_kept.point);
     problem := core.recheck_point(v_kept, core.period_times('core.journey_points'));

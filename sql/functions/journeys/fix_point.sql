@@ -8,20 +8,20 @@ declare
 begin
     select q.* into v_kept from core.point_quarantine as q where q.quarantine_id = p_quarantine_id for update;
     if not found then
-        raise exception using errcode = 'no_data_found', message = format('point:%s is not in the quarantine', p_quarantine_id);
+        raise exception using errcode = 'no_data_found', message = format('point:%s is not in the quarantine of rejected rows. See `saferoute quarantine list`', p_quarantine_id);
     end if;
     select string_agg(k.name, ', ' order by k.name) into v_unknown
     from json_object_keys(p_changes) as k (name)
     where k.name not in ('recorded_at', 'lon', 'lat', 'speed_mps', 'accuracy_m', 'battery_pct');
     if v_unknown is not null then
         raise exception using errcode = 'invalid_parameter_value', message = format(
-            'a point has no %s; it has recorded_at, lon, lat, speed_mps, accuracy_m, battery_pct', v_unknown
+            'A position has no field %s. Use recorded_at, lon, lat, speed_mps, accuracy_m or battery_pct', v_unknown
         );
     end if;
     v_kept.fixed := core.changed_point(v_kept, p_changes);
     if core.recheck_point(v_kept, null) = 'unreadable' then
         -- Leave the point's values out of the error message, because the message is logged.
-        raise exception using errcode = 'invalid_parameter_value', message = format('point:%s cannot be read with these values', p_quarantine_id);
+        raise exception using errcode = 'invalid_parameter_value', message = format('point:%s cannot be read with these values. Give an ISO 8601 time for recorded_at, and numbers for the other fields', p_quarantine_id);
     end if;
     update core.point_quarantine as q set
         fixed = v_kept.fixed,

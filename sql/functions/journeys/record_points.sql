@@ -37,7 +37,7 @@ begin
             -- If the phone's clock turns out to be fast, raise an error to roll back the insert, and retry with
             -- corrected times. Checking before the insert would parse every batch twice.
             if v_ahead_by is null and v_newest[cardinality(v_newest)].recorded_at > p_now + core.clock_tolerance() then
-                raise exception 'the clock of the phone is ahead';
+                raise exception 'The positions have times in the future. Retrying with a correction for the clock of the phone.';
             end if;
             exit;
         exception when raise_exception then

@@ -16,10 +16,10 @@ declare
     v_journey core.journeys;
 begin
     if p_journey_id is null then
-        perform core.fail('SR018', 'journey_id is null');
+        perform core.fail('SR018', 'journey_id is missing. Send a new UUID.');
     end if;
     if not coalesce(p_started_at, now()) <@ core.accepted_times(now()) then
-        perform core.fail('SR018', format('started_at %s is over 29 days ago or over 10 minutes ahead', p_started_at));
+        perform core.fail('SR018', format('started_at must be at most 29 days ago and at most 10 minutes in the future, not %s.', p_started_at));
     end if;
     if p_to_lon is not null or p_to_lat is not null then
         v_destination := core.position(p_to_lon, p_to_lat);

@@ -43,7 +43,7 @@ begin
                 and w.starts_at > now() - interval '22 hours';
             v_result := 'alarm_raised';
         else
-            perform core.fail('SR018', 'answer is ok, home, more_time or help');
+            perform core.fail('SR018', 'answer must be ok, home, more_time or help.');
     end case;
     v_answer := coalesce(v_answer, (core.warning_summary(v_link)::jsonb || jsonb_build_object('result', v_result))::json);
     perform set_config('request.jwt.claims', v_claims, true);

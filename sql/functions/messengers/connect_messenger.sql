@@ -14,7 +14,7 @@ begin
     elsif core.linked_contact_id() is null then
         perform core.fail('SR054');
     elsif v_contact.state <> 'accepted' then
-        perform core.fail('SR018', 'agree to the invitation first');
+        perform core.fail('SR018', 'Accept the invitation before you connect a messenger.');
     end if;
     -- Keep an existing topic, because the contact's app is subscribed to it.
     insert into core.contact_messengers (contact_id, contact_address, channel, user_id, language, secret, address)

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     if p_precision not in ('exact', 'street', 'area') then
-        perform core.fail('SR018', format('precision is exact, street or area, not %L', left(p_precision, 40)));
+        perform core.fail('SR018', format('precision must be exact, street or area, not %L.', left(p_precision, 40)));
     end if;
     perform core.refuse_swapped(p_position);
     return core.describe_position(core.city_at(p_position), p_position, lower(substring(p_language from '^[A-Za-z]+')), p_precision);

@@ -17,7 +17,7 @@ begin
         -- disk error, or a missing object or privilege.
         when object_not_in_prerequisite_state or data_exception or internal_error or system_error or insufficient_resources
             or program_limit_exceeded or syntax_error_or_access_rule_violation or plpgsql_error or cardinality_violation then
-            raise warning 'the place in words was left out of an alert: SQLSTATE %', sqlstate;
+            raise warning 'Could not look up the street name for an alert (SQLSTATE %). The alert is sent without it.', sqlstate;
             return null;
     end;
 end

@@ -6,7 +6,7 @@ begin
     if exists (select from core.cities as c where c.walkable_bounds && st_flipcoordinates(p_position))
         and not exists (select from core.cities as c where c.walkable_bounds && st_expand(p_position, 0.5))
     then
-        perform core.fail('SR014', 'with lon and lat swapped, the position would be in a city');
+        perform core.fail('SR014', 'With lon and lat swapped, the position would be in an imported city.');
     end if;
 end
 $$;

@@ -11,7 +11,7 @@ begin
     if p_city is not null then
         select c.city_id into v_city_id from core.cities as c where c.name = p_city;
         if not found then
-            perform core.fail('SR018', format('there is no city %L; `cities` names them all', left(p_city, 40)));
+            perform core.fail('SR018', format('There is no city %L. /rpc/cities lists the imported cities.', left(p_city, 40)));
         end if;
     end if;
     if coalesce(cardinality(v_words), 0) = 0 then

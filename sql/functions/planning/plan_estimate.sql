@@ -22,7 +22,7 @@ declare
     v_value float8;
 begin
     if not exists (select from core.plan_shapes as s where s.shape = v_shape) then
-        perform core.fail('SR018', format('no shape %s', v_shape));
+        perform core.fail('SR018', format('The capacity forecast has no server layout named %s. Choose one from core.plan_shapes.', v_shape));
     end if;
     while cardinality(v_left) > 0 loop
         v_later := '{}';
@@ -41,7 +41,7 @@ begin
             v_values := v_values || jsonb_build_object(quantity, v_value);
         end loop;
         if cardinality(v_later) = cardinality(v_left) then
-            perform core.fail('SR018', format('formulas name what there is not, or each other: %s', array_to_string(v_later, ', ')));
+            perform core.fail('SR018', format('These formulas of the capacity forecast use an unknown name or depend on each other: %s. Correct them in core.plan_quantities.', array_to_string(v_later, ', ')));
         end if;
         v_left := v_later;
     end loop;

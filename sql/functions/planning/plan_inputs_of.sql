@@ -7,7 +7,7 @@ declare
     v_hour integer := (select s.busiest_hour from core.plan_scenarios as s where s.scenario = p_scenario);
 begin
     if v_users is null or v_hour is null then
-        perform core.fail('SR018', format('no tier %s or no scenario %s', p_tier, p_scenario));
+        perform core.fail('SR018', format('The capacity forecast has no tier %s or no scenario %s. Choose from core.plan_tiers and core.plan_scenarios.', p_tier, p_scenario));
     end if;
     return (
         select jsonb_object_agg(i.name, i.likely * coalesce(f.likely, 1))

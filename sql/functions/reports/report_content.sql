@@ -6,7 +6,7 @@ declare
     v_report core.reports := core.own_report(p_user_id, p_report_id);
 begin
     if v_report.state <> 'ready' then
-        perform core.fail('SR111', format('it is %s', v_report.state));
+        perform core.fail('SR111', format('The state of the report is %s.', v_report.state));
     end if;
     return json_build_object(
         'file_name', format(

@@ -13,25 +13,25 @@ declare
     v_unknown text;
 begin
     if jsonb_typeof(p_parameters) is distinct from 'object' then
-        perform core.fail('SR018', 'parameters is not a JSON object');
+        perform core.fail('SR018', 'parameters must be a JSON object.');
     elsif coalesce(p_kind not in ('journey_report', 'gpx', 'export', 'route_safety'), true) then
-        perform core.fail('SR018', 'kind is none of journey_report, gpx, export and route_safety');
+        perform core.fail('SR018', 'kind must be journey_report, gpx, export or route_safety.');
     end if;
     select k.name into v_unknown from jsonb_object_keys(p_parameters - v_known) as k (name) limit 1;
     if found then
         perform core.fail('SR018', format('parameters.%s is not a parameter of a report of kind %s', left(v_unknown, 40), p_kind));
     elsif p_kind in ('journey_report', 'gpx') then
         if coalesce(p_parameters ->> 'journey_id', '') !~ '^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$' then
-            perform core.fail('SR018', 'parameters.journey_id is not a UUID');
+            perform core.fail('SR018', 'parameters.journey_id must be a UUID.');
         end if;
         perform core.own_journey(p_user_id, (p_parameters ->> 'journey_id')::uuid);
     elsif p_kind = 'route_safety' then
         if jsonb_typeof(v_routes) is distinct from 'array' then
-            perform core.fail('SR018', 'parameters.routes is not an array');
+            perform core.fail('SR018', 'parameters.routes must be an array.');
         elsif jsonb_array_length(v_routes) not between 1 and v_most then
-            perform core.fail('SR018', format('parameters.routes holds %s, not 1 to %s', jsonb_array_length(v_routes), v_most));
+            perform core.fail('SR018', format('parameters.routes has %s routes. Send 1 to %s.', jsonb_array_length(v_routes), v_most));
         elsif jsonb_typeof(p_parameters -> 'with_walks') not in ('boolean', 'null') then
-            perform core.fail('SR018', 'parameters.with_walks is not true or false');
+            perform core.fail('SR018', 'parameters.with_walks must be true or false.');
         end if;
         return jsonb_array_length(v_routes);
     end if;

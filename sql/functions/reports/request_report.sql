@@ -11,13 +11,13 @@ declare
     v_report core.reports;
 begin
     if p_report_id is null then
-        perform core.fail('SR018', 'report_id is null');
+        perform core.fail('SR018', 'report_id is missing. Send a new UUID.');
     end if;
     select r.* into v_report from core.reports as r where r.report_id = p_report_id and r.user_id = p_user_id;
     if not found then
         v_total := core.report_total(p_user_id, p_kind, v_parameters);
         if (select count(*) from core.reports as r where r.user_id = p_user_id and r.expires_at > now()) >= v_most then
-            perform core.fail('SR097', format('%s reports; they go after 7 days, or with remove_report', v_most));
+            perform core.fail('SR097', format('You can keep at most %s reports. They expire after 7 days, and remove_report deletes one now.', v_most));
         end if;
         insert into core.reports as r (report_id, user_id, kind, parameters, total)
         values (p_report_id, p_user_id, p_kind, v_parameters, v_total)

@@ -7,9 +7,9 @@ declare
 begin
     select k.* into strict v_period from core.known_periods as k where k.period = p_period;
     if exists (select from pg_catalog.pg_inherits as i where i.inhrelid = p_period) then
-        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('%s has not been detached', p_period);
+        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('Cannot drop the partition %s, because it has not been detached. Use `saferoute partitions retire`', p_period);
     elsif core.needs_archive(v_period.parent, v_period.lower_bound, v_period.upper_bound) then
-        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('%s must be archived first', p_period);
+        raise exception using errcode = 'object_not_in_prerequisite_state', message = format('Cannot drop the partition %s, because it must be archived first. Use `saferoute partitions retire`', p_period);
     end if;
     perform core.give_alerts_their_positions(p_period);
     update core.partition_archives as a set dropped_at = coalesce(a.dropped_at, now()), restored_at = null, keep_until = null

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     if not coalesce(p_hours, 6) between 1 and 12 then
-        perform core.fail('SR018', format('hours %s: send a number from 1 to 12', p_hours));
+        perform core.fail('SR018', format('hours must be a number from 1 to 12, not %s.', p_hours));
     end if;
     return coalesce(p_hours, 6);
 end

@@ -10,7 +10,7 @@ begin
     -- The range test also rejects NaN, which PostgreSQL sorts above every number.
     if coalesce(cardinality(p_aversions), 0) not between 1 and 5
         or (0 <= all(p_aversions) and 100 >= all(p_aversions)) is not true then
-        perform core.fail('SR018', format('aversions %s: send 1 to 5 numbers from 0 to 100', p_aversions));
+        perform core.fail('SR018', format('aversions must be 1 to 5 numbers from 0 to 100, not %s.', p_aversions));
     end if;
     -- Test a cheap upper bound on the length first (no degree is longer than 112 km). Most trips pass it, and so avoid
     -- the slower calculation on the spheroid.

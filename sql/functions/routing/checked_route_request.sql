@@ -16,7 +16,7 @@ begin
     v_wish.max_detour := coalesce(p_max_detour, case when p_aversions is null then core.usual_detour() end);
     v_wish.avoid := coalesce(p_avoid, '{}');
     if not coalesce(v_wish.max_detour, 0) between 0 and 10 then
-        perform core.fail('SR018', format('max_detour %s: send a number from 0 to 10', p_max_detour));
+        perform core.fail('SR018', format('max_detour must be a number from 0 to 10, not %s.', p_max_detour));
     end if;
     if cardinality(v_wish.avoid) > v_most_avoided or array_position(v_wish.avoid, null) is not null then
         perform core.fail('SR018', format('avoid: send the names of at most %s streets', v_most_avoided));

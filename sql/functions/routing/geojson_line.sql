@@ -12,7 +12,7 @@ begin
     end if;
     v_positions := v_geometry -> 'coordinates';
     if v_geometry ->> 'type' is distinct from 'LineString' or jsonb_typeof(v_positions) is distinct from 'array' then
-        perform core.fail('SR016', 'not a GeoJSON LineString, nor a Feature of one');
+        perform core.fail('SR016', 'The route is neither a GeoJSON LineString nor a Feature that contains one.');
     end if;
     if jsonb_array_length(v_positions) > 5000 then
         perform core.fail('SR017', format('%s positions', jsonb_array_length(v_positions)));
@@ -21,7 +21,7 @@ begin
         select from jsonb_array_elements(v_positions) as p
         where jsonb_typeof(p -> 0) is distinct from 'number' or jsonb_typeof(p -> 1) is distinct from 'number'
     ) then
-        perform core.fail('SR016', 'a position is not [lon, lat]');
+        perform core.fail('SR016', 'Each position of the route must be [lon, lat].');
     end if;
     return (
         select st_makeline(core.position((p.p ->> 0)::float8, (p.p ->> 1)::float8) order by p.i)

@@ -18,7 +18,7 @@ begin
         end;
     end loop;
     if v_line is null then
-        perform core.fail('SR016', 'the line leaves the Earth with precision 5 and with 6');
+        perform core.fail('SR016', 'The coordinates of the polyline are out of range, with precision 5 and with precision 6.');
     end if;
     return v_line;
 end

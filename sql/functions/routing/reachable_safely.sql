@@ -11,7 +11,7 @@ declare
 begin
     perform core.check_time(p_at);
     if p_minutes is null or p_minutes not between 1 and 60 then
-        perform core.fail('SR018', format('minutes %s: send a number from 1 to 60', p_minutes));
+        perform core.fail('SR018', format('minutes must be a number from 1 to 60, not %s.', p_minutes));
     end if;
     v_city := core.city_at(p_position);
     v_start := core.snap_position(v_city, p_position);

@@ -11,10 +11,10 @@ begin
         perform core.fail('SR017', format('%s positions', st_npoints(v_line)));
     end if;
     if coalesce(st_length(v_line), 0) = 0 then
-        perform core.fail('SR016', 'it has no length');
+        perform core.fail('SR016', 'The route has no length. It needs at least two different positions.');
     end if;
     if st_length(v_line::geography) > 100000 then
-        perform core.fail('SR018', format('route: %s km long, at most 100', round(st_length(v_line::geography) / 1000)));
+        perform core.fail('SR018', format('The route is %s km long. Send a route of at most 100 km.', round(st_length(v_line::geography) / 1000)));
     end if;
     return v_line;
 end

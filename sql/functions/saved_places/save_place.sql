@@ -8,11 +8,11 @@ declare
     v_place core.saved_places;
 begin
     if p_place_id is null then
-        perform core.fail('SR018', 'place_id is null');
+        perform core.fail('SR018', 'place_id is missing. Send a new UUID.');
     end if;
     perform pg_advisory_xact_lock(hashtextextended('saferoute places of ' || p_user_id, 0));
     if (select count(*) from core.saved_places as s where s.user_id = p_user_id and s.place_id <> p_place_id) >= v_most then
-        perform core.fail('SR097', format('%s saved places', v_most));
+        perform core.fail('SR097', format('You can have at most %s saved places.', v_most));
     end if;
     insert into core.saved_places as s (user_id, place_id, name, geom)
     values (p_user_id, p_place_id, v_name, p_position)

@@ -4,7 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     if p_hour !~ '^[0-9]{1,3}$' or p_hour::integer > 167 then
-        perform core.fail('SR018', format('hour goes from 0 (Monday, midnight to one) to 167, not %L', left(p_hour, 40)));
+        perform core.fail('SR018', format('hour must be an hour of the week from 0 (Monday 00:00) to 167, not %L.', left(p_hour, 40)));
     end if;
     return 1 + p_hour::integer % 24 + case when p_hour::integer >= 5 * 24 then 24 else 0 end;
 end

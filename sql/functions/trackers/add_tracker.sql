@@ -10,7 +10,7 @@ declare
     v_tracker core.trackers;
 begin
     if p_tracker_id is null then
-        perform core.fail('SR018', 'tracker_id is null');
+        perform core.fail('SR018', 'tracker_id is missing. Send a new UUID.');
     end if;
     perform pg_advisory_xact_lock(hashtextextended('saferoute trackers of ' || p_user_id, 0));
     select t.* into v_tracker from core.trackers as t
@@ -19,14 +19,14 @@ begin
         return core.tracker_summary(v_tracker);
     end if;
     if c_most <= (select count(*) from core.trackers as t where t.user_id = p_user_id and t.revoked_at is null) then
-        perform core.fail('SR097', format('%s trackers', c_most));
+        perform core.fail('SR097', format('You can have at most %s trackers.', c_most));
     end if;
     insert into core.trackers as t (tracker_id, user_id, name, digest)
     values (p_tracker_id, p_user_id, v_name, sha256(convert_to(v_key, 'UTF8')))
     on conflict do nothing
     returning t.* into v_tracker;
     if not found then
-        perform core.fail('SR018', 'this tracker_id has been used before');
+        perform core.fail('SR018', 'This tracker_id has been used before. Send a new UUID.');
     end if;
     perform ops.report_access(p_user_id, 'new_tracker');
     -- This stops core.call_once from storing the response, which contains the key.

@@ -19,13 +19,13 @@ declare
     v_problem text;
 begin
     v_problem := case
-        when p_geofence_id is null then 'geofence_id is null'
-        when not coalesce(p_kind in ('arrive', 'leave', 'enter', 'risk'), false) then 'kind is arrive, leave, enter or risk'
-        when length(p_name) not between 1 and 60 then 'name has 1 to 60 characters'
-        when p_kind = 'risk' and not coalesce(p_min_risk > 0 and p_min_risk <= 1, false) then 'min_risk is over 0 and at most 1'
-        when p_kind = 'risk' and num_nonnulls(p_area, p_lon, p_lat, p_radius_m) > 0 then 'risk has no area'
-        when p_kind <> 'risk' and (p_area is null) = (p_radius_m is null) then 'there is either an area or a circle: lon, lat, radius_m'
-        when not p_radius_m between 20 and 50000 then 'radius_m is 20 to 50,000'
+        when p_geofence_id is null then 'geofence_id is missing. Send a new UUID.'
+        when not coalesce(p_kind in ('arrive', 'leave', 'enter', 'risk'), false) then 'kind must be arrive, leave, enter or risk.'
+        when length(p_name) not between 1 and 60 then 'name must have 1 to 60 characters.'
+        when p_kind = 'risk' and not coalesce(p_min_risk > 0 and p_min_risk <= 1, false) then 'min_risk must be more than 0 and at most 1.'
+        when p_kind = 'risk' and num_nonnulls(p_area, p_lon, p_lat, p_radius_m) > 0 then 'A geofence of kind risk has no area. Leave out area, lon, lat and radius_m.'
+        when p_kind <> 'risk' and (p_area is null) = (p_radius_m is null) then 'Send either area, or a circle as lon, lat and radius_m.'
+        when not p_radius_m between 20 and 50000 then 'radius_m must be 20 to 50,000.'
     end;
     if v_problem is not null then
         perform core.fail('SR018', v_problem);
@@ -45,7 +45,7 @@ begin
         crossed_at = null
     where (g.kind, g.name, g.area, g.min_risk) is distinct from (excluded.kind, excluded.name, excluded.area, excluded.min_risk);
     if (select count(*) from core.geofences as g where g.journey_id = p_journey_id) > 20 then
-        perform core.fail('SR097', 'a walk has at most 20 areas');
+        perform core.fail('SR097', 'A walk can have at most 20 geofences.');
     end if;
     return core.geofences_of(v_watch);
 end

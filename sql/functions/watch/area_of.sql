@@ -11,7 +11,7 @@ begin
         v_ring := core.geojson_line(json_build_object('type', 'LineString', 'coordinates', v_rings -> 0)::text);
     end if;
     if not coalesce(st_npoints(v_ring) between 4 and 500 and st_isclosed(v_ring) and st_issimple(v_ring), false) then
-        perform core.fail('SR018', 'area is not a GeoJSON Polygon of one ring that does not cross itself, of 4 to 500 positions');
+        perform core.fail('SR018', 'area must be a GeoJSON Polygon with one ring of 4 to 500 positions that does not cross itself.');
     end if;
     return st_makepolygon(v_ring);
 exception

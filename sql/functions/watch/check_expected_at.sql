@@ -9,7 +9,7 @@ begin
         p_expected_at > p_now and p_expected_at > p_starts_at
         and p_expected_at <= greatest(p_now, p_starts_at) + interval '24 hours', true
     ) then
-        perform core.fail('SR018', 'expected_at is after the start and within 24 hours');
+        perform core.fail('SR018', 'expected_at must be after the start of the watch, and within 24 hours.');
     end if;
 end
 $$;

@@ -9,17 +9,17 @@ declare
 begin
     v_problem := case
         when not coalesce(p_watch.check_in_every between '10 seconds' and '12 hours', true)
-            then 'check_in_every is 10 seconds to 12 hours'
+            then 'check_in_every must be 10 seconds to 12 hours.'
         when not coalesce(p_watch.silence_after between '10 seconds' and '12 hours', true)
-            then 'silence_after is 10 seconds to 12 hours'
+            then 'silence_after must be 10 seconds to 12 hours.'
         when not coalesce(p_watch.still_after between '10 seconds' and '12 hours', true)
-            then 'still_after is 10 seconds to 12 hours'
-        when not coalesce(p_watch.grace between '5 seconds' and '1 hour', false) then 'grace is 5 seconds to 1 hour'
-        when not coalesce(p_watch.battery_floor between 0 and 100, true) then 'battery_floor is 0 to 100'
-        when not coalesce(p_watch.deviation_m between 20 and 2000, true) then 'deviation_m is 20 to 2000'
+            then 'still_after must be 10 seconds to 12 hours.'
+        when not coalesce(p_watch.grace between '5 seconds' and '1 hour', false) then 'grace must be 5 seconds to 1 hour.'
+        when not coalesce(p_watch.battery_floor between 0 and 100, true) then 'battery_floor must be 0 to 100.'
+        when not coalesce(p_watch.deviation_m between 20 and 2000, true) then 'deviation_m must be 20 to 2000.'
         when (p_old.last_seq = 0 or p_watch.starts_at <> p_old.starts_at)
             and not p_watch.starts_at between p_now - interval '10 minutes' and p_now + interval '24 hours'
-            then 'starts_at is at most 10 minutes ago and within 24 hours'
+            then 'starts_at must be between 10 minutes ago and 24 hours from now.'
     end;
     if v_problem is not null then
         perform core.fail('SR018', v_problem);

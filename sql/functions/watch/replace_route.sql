@@ -8,7 +8,7 @@ declare
     v_watch core.watches;
 begin
     if p_route is null then
-        perform core.fail('SR018', 'route is null');
+        perform core.fail('SR018', 'route is missing. Send a GeoJSON LineString or an encoded polyline.');
     end if;
     v_watch := core.own_watch(p_user_id, p_journey_id);
     return core.watch_journey(

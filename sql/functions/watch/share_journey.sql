@@ -13,10 +13,10 @@ begin
         perform core.fail('SR095');
     end if;
     if not coalesce(p_expires_in between '1 minute' and '7 days', false) then
-        perform core.fail('SR018', 'expires_in is 1 minute to 7 days');
+        perform core.fail('SR018', 'expires_in must be 1 minute to 7 days.');
     end if;
     if not coalesce(p_precision in ('exact', 'street', 'area'), false) then
-        perform core.fail('SR018', 'precision is exact, street or area');
+        perform core.fail('SR018', 'precision must be exact, street or area.');
     end if;
     -- Serialise requests for this walk, so that two concurrent requests cannot together exceed the limit of 20 links.
     -- Expired and revoked links do not count towards the limit.
@@ -25,7 +25,7 @@ begin
         select count(*) from core.journey_shares as s
         where s.journey_id = p_journey_id and s.revoked_at is null and s.expires_at > now()
     ) >= 20 then
-        perform core.fail('SR097', 'a walk has at most 20 links that show it');
+        perform core.fail('SR097', 'A walk can have at most 20 active share links.');
     end if;
     insert into core.journey_shares (share_id, journey_id, user_id, digest, precision, created_at, expires_at, show_route)
     values (

@@ -16,7 +16,7 @@ begin
     if p_route is not null then
         v_route := core.read_route(p_route);
         if v_origin is not null and not st_startpoint(v_route)::point <@ core.journey_reach(p_journey) then
-            perform core.fail('SR018', 'route begins over 300 km from where the walk did');
+            perform core.fail('SR018', 'route must begin within 300 km of the start of the walk. Check the order of longitude and latitude.');
         end if;
     end if;
     v_is_new_route := p_watch.last_seq = 0 or v_route is distinct from p_watch.route;

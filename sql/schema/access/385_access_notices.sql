@@ -60,6 +60,6 @@ on conflict (endpoint) do update set class = excluded.class, is_repeatable = exc
 insert into core.error_codes (code, http_status, message, hint) values
 ('SR240', 404, 'This link is no longer valid.', 'A link works once, for seven days. Sign in or reset your password, and run the safety check.'),
 ('SR241', 409, 'The only address of an account cannot be removed.', 'Add another phone number or e-mail address first.'),
-('SR242', 404, 'Your account does not have this address.', null),
+('SR242', 404, 'Your account does not have this address.', 'Send a phone number or e-mail address of your account.'),
 ('SR243', 409, 'The codes cannot be reset while an alert is open.', 'Ask a contact or the operator to close the alert, or wait until it lapses after 24 hours.')
 on conflict (code) do update set http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;

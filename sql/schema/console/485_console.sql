@@ -21,6 +21,6 @@ grant usage on schema api to web_operator;
 grant usage on schema ops to saferoute_api;
 
 insert into core.error_codes (code, http_status, message, hint) values
-('SR163', 404, 'There is no such reported incident, or it was withdrawn.', 'Ask `incidents_to_moderate` for those that wait.')
+('SR163', 404, 'There is no such reported incident, or it was withdrawn.', 'Call `incidents_to_moderate` to list the pending reports.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;

@@ -48,7 +48,7 @@ on conflict (relation) do update set
     secrets = excluded.secrets;
 
 insert into core.error_codes (code, http_status, message, hint) values
-('SR230', 401, 'This account has been deleted.', null),
+('SR230', 401, 'This account has been deleted.', 'Sign up again to create a new account.'),
 ('SR231', 409, 'This cannot be deleted while an alert is open.', 'Cancel or resolve the alert first.'),
 ('SR232', 401, 'This call needs a recent sign-in.', 'Sign in again, and use the new token within five minutes.')
 on conflict (code) do update set

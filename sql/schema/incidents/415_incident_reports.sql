@@ -103,9 +103,9 @@ on conflict (endpoint) do update set class = excluded.class, is_repeatable = exc
 insert into core.error_codes (code, http_status, message, hint) values
 ('SR150', 400, 'This kind of incident does not exist.', 'Send one of the kinds in the details.'),
 ('SR151', 409, 'This report id belongs to another incident.', 'Make a new UUID for each incident.'),
-('SR152', 422, 'Incidents can be reported for 30 days.', 'Is the date right?'),
+('SR152', 422, 'Only incidents of the last 30 days can be reported.', 'Check the date and time of the incident.'),
 ('SR153', 429, 'You have reached the limit of 10 incidents a day.', 'Report the next one tomorrow.'),
-('SR154', 404, 'You have no such incident report.', null)
+('SR154', 404, 'You have no such incident report.', 'Check the report id. my_incident_reports lists yours.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;
 

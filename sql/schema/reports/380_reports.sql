@@ -64,7 +64,7 @@ on conflict (relation) do update set
 
 insert into core.error_codes (code, http_status, message, hint) values
 ('SR110', 409, 'This report id belongs to another report.', 'Make a new UUID for each report.'),
-('SR111', 409, 'The report is not ready.', 'Ask report_status until it is.')
+('SR111', 409, 'The report is not ready.', 'Poll report_status until the report is ready.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;
 

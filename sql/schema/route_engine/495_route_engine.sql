@@ -78,8 +78,8 @@ comment on column core.trip.is_dark is 'Whether the sun is down at any time duri
 comment on type core.found_walk is 'The lowest-cost walk for one level of risk aversion, in the form that core.find_path returns.';
 
 insert into core.error_codes (code, http_status, message, hint) values
-('SR170', 422, 'There is no street of this name to avoid.', 'Write it as the steps of a walk do.'),
-('SR171', 400, 'The places to pass cannot be read.', 'Send `via` as [[lon, lat], ...], at most 8.')
+('SR170', 422, 'There is no street of this name to avoid.', 'Spell the name as it appears in the steps of a route.'),
+('SR171', 400, 'The waypoints in `via` cannot be read.', 'Send `via` as [[lon, lat], ...], at most 8.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;
 

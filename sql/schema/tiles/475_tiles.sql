@@ -21,8 +21,8 @@ insert into core.rate_limits (class, subject, amount, window_s, is_hard) values
 on conflict (class, subject, api_key_id) do nothing;
 
 insert into core.error_codes (code, http_status, message, hint) values
-('SR160', 404, 'There is no such map layer.', 'Ask /tiles for those that there are.'),
+('SR160', 404, 'There is no such map layer.', 'GET /tiles lists the layers.'),
 ('SR161', 400, 'There is no such tile.', 'Zooms go from 0 to 22; x and y go from 0 to 2^zoom - 1.'),
-('SR162', 404, 'This version of the tile is not here yet.', 'Try again in a few seconds.')
+('SR162', 404, 'This server does not have this version of the map tile yet.', 'Try again in a few seconds.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;

@@ -96,7 +96,7 @@ def test_polylines_options_and_waypoints_are_accepted(town: Town) -> None:
         (f"v1/foot/{WEST_END}", "InvalidOptions", "two positions"),
         (f"v1/foot/{';'.join([WEST_END] * 11)}", "TooBig", "at most 10"),
         (f"v1/foot/{WEST_END};-76,38.9", "TooBig", "30 km"),
-        (f"v1/foot/{WEST_END};-77,91", "InvalidValue", "not on Earth"),
+        (f"v1/foot/{WEST_END};-77,91", "InvalidValue", "out of range"),
         ("v1/foot/38.903,-77.0338;38.903,-77.0272", "NoSegment", "swapped"),
         (f"v1/foot/{WEST_END};-77.1,38.9", "NoSegment", "300 m"),
         (f"v1/foot/{WEST_END};-77.0275,38.9033?radiuses=;10", "NoSegment", "position 1"),

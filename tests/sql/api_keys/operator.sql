@@ -26,13 +26,13 @@ select isnt(
 
 select throws_ok(
     $$select ops.create_api_key('Maps', 'it@maps.example', '{reads,everything}')$$,
-    '22023', 'no such scope: everything', 'an unknown scope is refused'
+    '22023', 'The API key has an unknown scope: everything', 'an unknown scope is refused'
 );
 select throws_ok(
-    $$select ops.create_api_key('Maps', 'it@maps.example', '{}')$$, '22023', 'a key needs a scope', 'an empty list of scopes is rejected'
+    $$select ops.create_api_key('Maps', 'it@maps.example', '{}')$$, '22023', 'An API key needs at least one scope', 'an empty list of scopes is rejected'
 );
 select throws_ok(
-    $$select ops.create_api_key('Maps', 'it@maps.example', null)$$, '22023', 'a key needs a scope', 'null scopes are rejected'
+    $$select ops.create_api_key('Maps', 'it@maps.example', null)$$, '22023', 'An API key needs at least one scope', 'null scopes are rejected'
 );
 select throws_ok(
     $$select ops.create_api_key('Maps', 'it@maps.example', '{reads}', now() - interval '1 s')$$,

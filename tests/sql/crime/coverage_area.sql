@@ -29,11 +29,11 @@ select is(
     true, 'a self-intersecting polygon is repaired'
 );
 select throws_like(
-    $$select pg_temp.area('{"type": "Point", "coordinates": [-77, 38.8]}')$$, 'the coverage holds no polygon'
+    $$select pg_temp.area('{"type": "Point", "coordinates": [-77, 38.8]}')$$, 'The coverage file contains no polygon. Give a GeoJSON polygon of the area for which crimes are reported'
 );
 select throws_like(
     $$select pg_temp.area('{"type": "Polygon", "coordinates": [[[38.8, -77.1], [38.8, -77], [38.9, -77], [38.8, -77.1]]]}')$$,
-    'the coverage does not touch Test', 'a polygon with longitude and latitude swapped is rejected'
+    'The coverage polygon does not touch Test. Check the city, and the order of longitude and latitude', 'a polygon with longitude and latitude swapped is rejected'
 );
 select throws_like($$select pg_temp.area('[1]')$$, '%');
 

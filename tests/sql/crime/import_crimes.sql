@@ -92,7 +92,7 @@ select is(
 select is((select count(*) from core.crime_data), 4::bigint);
 select throws_like(
     $$select pg_temp.import('{"2,2016-03-05,-77.01,38.81,lurking"}', 'Nowhere')$$,
-    $$there is no city 'Nowhere'; imported are: Far, Test$$
+    $$There is no city 'Nowhere'. Import its streets first, or choose an imported city: Far, Test$$
 );
 
 select * from finish();

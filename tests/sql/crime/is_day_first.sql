@@ -22,11 +22,11 @@ select is(pg_temp.order_of('{05/12/2025,06/12/2025}'), null, 'the order stays un
 select is(core.is_day_first(1, '2025-06-20'), false, 'an order that would put a crime in the future is ruled out');
 select throws_ok(
     $$select pg_temp.order_of('{3/2/2017,25/2/2017,2/25/2017}')$$, '22023',
-    'the day stands first in 25/2/2017 (line 3), the month in 2/25/2017 (line 4): say --dates day-first or --dates month-first, and the others are rejected'
+    'The file mixes date formats: the day comes first in 25/2/2017 (line 3), the month in 2/25/2017 (line 4). Add --dates day-first or --dates month-first; rows that do not fit are rejected'
 );
 select throws_ok(
     $$select pg_temp.order_of('{19-03-05,19-03-16,19-04-28}')$$, '22023',
-    'the year seems to stand first in dates such as 19-03-05: write years with four digits'
+    'Cannot read dates such as 19-03-05, which seem to begin with a two-digit year: write years with four digits'
 );
 
 -- A file with only ambiguous dates is rejected.
@@ -51,7 +51,7 @@ end
 $$;
 select throws_ok(
     $$select pg_temp.read('When', '{05/05/2025 22:15,02/11/2025 22:15}')$$, '22023',
-    '02/11/2025 (line 3) may be 2 November or 11 February, and no date of the file tells which: say --dates day-first or --dates month-first'
+    'The date 02/11/2025 (line 3) may be 2 November or 11 February, and no other date in the file shows which. Add --dates day-first or --dates month-first'
 );
 select is(pg_temp.read('When', '{02/11/2025,09/11/2025}', true), '2025-11-02 day, 2025-11-09 day', 'ambiguous dates are read in the order that the operator states');
 select is(pg_temp.read('When', '{02/11/2025,11/25/2025}', true), '2025-11-02 day, time', 'a date that contradicts the stated order is rejected');

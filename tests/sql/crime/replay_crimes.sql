@@ -61,9 +61,9 @@ select core.fix_reject(r.reject_id, '{"lon": "-77.02", "lat": "38.82"}') from co
 where r.reason = 'position';
 select throws_like(
     $$select core.fix_reject(pg_temp.reject(4), '{"longitude": "-77.07"}')$$,
-    '%has no longitude; its columns are: id, time, lon, lat, category', 'a column that is not in the file is refused'
+    '%has no column longitude; its columns are: id, time, lon, lat, category', 'a column that is not in the file is refused'
 );
-select throws_like($$select core.fix_reject(0, '{"lon": "1"}')$$, 'crime:0 is not in the quarantine', 'fixing an unknown reject is refused');
+select throws_like($$select core.fix_reject(0, '{"lon": "1"}')$$, 'crime:0 is not in the quarantine %', 'fixing an unknown reject is refused');
 
 truncate core.crime_changes;
 select is(core.replay_crimes(array[pg_temp.reject(6)]), 1::bigint, 'one of two identical rejects can be replayed alone');

@@ -47,7 +47,7 @@ select is(pg_temp.said(pg_temp.at('"2026-11-23T11:00:00Z"', '1e999')), 'unreadab
 select is(pg_temp.said(pg_temp.at('"\u0000"')), 'unreadable | It holds the character \u0000, which no text can.');
 select is(pg_temp.said(pg_temp.at('"2026-11-23T11:00:00Z"')), 'It can be stored now.');
 update core.journeys set ended_at = null;
-select throws_like('select core.explain_point(0)', 'point:0 is not in the quarantine');
+select throws_like('select core.explain_point(0)', 'point:0 is not in the quarantine %');
 
 -- Check the explanation for a point from three days ago in three situations: its partition exists, its partition has
 -- been dropped, and its day is older than the retention period.
@@ -66,9 +66,9 @@ select matches((select pg_temp.said(id) from odd), '^period \| Its day, [-\d]{10
 
 -- Fixes.
 create temporary table fixed as select pg_temp.quarantine('7') as id;
-select throws_like(format($$select core.fix_point(%s, '{"longitude": "1"}')$$, id), 'a point has no longitude; it has recorded_at, lon, lat, %') from fixed;
+select throws_like(format($$select core.fix_point(%s, '{"longitude": "1"}')$$, id), 'A position has no field longitude. Use recorded_at, lon, lat, %') from fixed;
 select throws_like(format($$select core.fix_point(%s, '{"lon": "west"}')$$, id), '%cannot be read%') from fixed;
-select throws_like($$select core.fix_point(0, '{"lon": "1"}')$$, 'point:0 is not in the quarantine');
+select throws_like($$select core.fix_point(0, '{"lon": "1"}')$$, 'point:0 is not in the quarantine %');
 select core.fix_point(id, '{"lon": "38.9", "lat": "-77.03"}') from fixed;
 select core.fix_point(id, '{"recorded_at": "2026-11-23T11:00:00Z", "speed_mps": "1.5"}') from fixed;
 select is(

@@ -65,7 +65,7 @@ select results_eq(
 update partman.part_config set retention = '10 days'
 where parent_table = 'core.journey_points';
 select throws_like(
-    $$select core.partman_bookkeeping('core.journey_points')$$, '%19 due periods still stand%',
+    $$select core.partman_bookkeeping('core.journey_points')$$, '%19 expired partitions are still attached%',
     'partman_bookkeeping refuses to run while expired partitions are still attached'
 );
 insert into core.partition_archives (parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows, keep_until)

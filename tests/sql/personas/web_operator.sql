@@ -39,7 +39,7 @@ as $$select count(*) from ops.concerns()$$;
 alter function api.leak() owner to saferoute_api;
 grant execute on function api.leak() to authenticated;
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select throws_ok($$select api.leak()$$, '42501', 'This is for operators alone', 'ops.concerns rejects a walker even when called through an api function that has no access check');
+select throws_ok($$select api.leak()$$, '42501', 'Only operators may call this function. Send a token with the role web_operator.', 'ops.concerns rejects a walker even when called through an api function that has no access check');
 reset role;
 
 select * from finish();
