@@ -220,7 +220,7 @@ def test_every_row_is_kept(upgrade: Upgrade, migrated: psycopg.Connection) -> No
     assert not lost, "one lost row of each table"
 
 
-@only("6ff6b81.dump", "9f1e343.dump")  # The first release did not record its files.
+@only("9f1e343.dump")  # Every moved file has also changed since the earlier releases.
 def test_files_that_were_only_moved_are_not_run_again(upgrade: Upgrade) -> None:
     paths = dict(row[1:].split(",")[1::-1] for row in upgrade.before["core.installed_files"][1])
     moved = {each.digest for each in files() if paths.get(each.digest, each.name) != each.name}
