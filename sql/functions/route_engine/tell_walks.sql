@@ -8,4 +8,4 @@ $$;
 alter function routing.tell_walks(json, json, boolean) owner to saferoute_api;
 comment on function routing.tell_walks(json, json, boolean) is
 'The former name of routing.format_walks. Releases before 1.0 call it during a rolling upgrade.';
-grant execute on function routing.tell_walks(json, json, boolean) to authenticator;
+grant execute on function routing.tell_walks(json, json, boolean) to authenticator, saferoute_tasks;
