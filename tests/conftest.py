@@ -30,15 +30,12 @@ import uvloop
 from pytest_postgresql import factories
 from pytest_postgresql.executors import NoopExecutor
 
-from ops.database.schema import sources
 from ops.loading.crimes import loading as crime_import
 from ops.loading.streets import command as osm
 from ops.servers.postgres import Server
 from tests.support import people as town
-from tests.support.ports import free_port
 from tests.support.postgres import (
     GIVEN_SERVER,
-    OPTIONS,
     RUN_FOLDER,
     TEMPLATE,
     Primary,
@@ -46,6 +43,7 @@ from tests.support.postgres import (
     copy_of,
     install,
     installed_server,
+    standby_of,
     template_of,
 )
 from tests.support.redis_cluster import DEAD_MS, LATE_MS, TestCluster, start_cluster
@@ -53,8 +51,14 @@ from tests.support.shared import shared
 from tests.support.waiting import PATIENCE_S
 
 PREFIX = "saferoute-test-"
-LONG = ("washington", *(str(Path(__file__).parent / name) for name in ("contract", "profile")))
-"""The xdist groups that take minutes."""
+TESTS = Path(__file__).parent
+LONG = ("contract", "contract/pages", "washington", "life_cycle", "releases", "profile", "install")
+"""The xdist groups that take longest."""
+MEMORY = Path("/dev/shm")
+MEMORY_NEEDED = 8 * 2**30
+
+# The default of 700 makes the collector scan the growing heap again and again during imports.
+gc.set_threshold(20_000)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -64,11 +68,16 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """
     for item in items:
         if item.get_closest_marker("xdist_group") is None:
-            folder = item.path.parent
-            shares = folder.name in ("ha", "profile") or "contract" in folder.parts
-            item.add_marker(pytest.mark.xdist_group(str(folder if shares else item.path)))
+            path = item.path.relative_to(TESTS)
+            shares = path.parts[0] in ("contract", "ha", "install", "life_cycle", "profile")
+            item.add_marker(pytest.mark.xdist_group(str(path.parent if shares else path)))
+
+    def rank(item: pytest.Item) -> int:
+        group = item.get_closest_marker("xdist_group").args[0]
+        return LONG.index(group) if group in LONG else len(LONG)
+
     # Start the long groups first, so that all processes finish at about the same time.
-    items.sort(key=lambda item: item.get_closest_marker("xdist_group").args[0] not in LONG)
+    items.sort(key=rank)
 
 
 def pytest_collection_finish() -> None:
@@ -82,7 +91,8 @@ def pytest_collection_finish() -> None:
 
 def end_killed_runs() -> None:
     """Kill the servers that earlier, killed runs left behind, and remove their files."""
-    for folder in Path(tempfile.gettempdir()).glob(f"{PREFIX}[0-9]*-*"):
+    pattern = f"{PREFIX}[0-9]*-*"
+    for folder in (*MEMORY.glob(pattern), *Path(tempfile.gettempdir()).glob(pattern)):
         if psutil.pid_exists(int(folder.name.removeprefix(PREFIX).partition("-")[0])):
             continue
         for process in psutil.process_iter():
@@ -100,11 +110,14 @@ def pytest_asyncio_loop_factories() -> dict[str, Callable[[], asyncio.AbstractEv
 def pytest_configure(config: pytest.Config) -> None:
     """Create the temporary folder that all pytest processes share.
 
-    The OS user postgres must be able to enter it.
+    The OS user postgres must be able to enter it. It lies in memory if there is room, because a run
+    copies and drops hundreds of databases.
     """
     if not hasattr(config, "workerinput"):
         end_killed_runs()
-        folder = Path(tempfile.mkdtemp(prefix=f"{PREFIX}{os.getpid()}-"))
+        room = min(shutil.disk_usage(MEMORY).free, psutil.virtual_memory().available)
+        parent = MEMORY if room >= MEMORY_NEEDED else None
+        folder = Path(tempfile.mkdtemp(prefix=f"{PREFIX}{os.getpid()}-", dir=parent))
         folder.chmod(0o755)
         os.environ[RUN_FOLDER] = str(folder)
 
@@ -158,20 +171,11 @@ def primary(first_server: tuple[Primary, datetime]) -> Primary:
     return first_server[0]
 
 
-@pytest.fixture(scope="session")
-def standby(primary: Primary, cluster_directory: Path) -> Iterator[Primary]:
-    if GIVEN_SERVER:
-        pytest.skip("the server of SAFEROUTE_TEST_SERVER gets no standby")
-    server = Server(cluster_directory / "servers" / "standby", free_port())
-    with psycopg.connect(primary.conninfo("postgres")) as connection:
-        connection.execute((sources.SQL / "schema" / "000_roles.sql").read_bytes())
-    sources.set_passwords(primary.conninfo("postgres"), {"replicator": primary.password})
-    server.create_standby(primary.server, primary.password, "standby", OPTIONS)
-    server.start()
-    yield Primary(server, primary.password)
-    server.stop("immediate")
-    with psycopg.connect(primary.conninfo("postgres"), autocommit=True) as connection:
-        connection.execute("select pg_drop_replication_slot('standby')")
+@pytest.fixture(scope="module")
+def standby(primary: Primary) -> Iterator[Primary]:
+    """A standby for one file. If it kept running, it would replay the writes of all later tests."""
+    with standby_of(primary) as running:
+        yield running
 
 
 @pytest.fixture(scope="session")

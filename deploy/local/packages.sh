@@ -56,7 +56,7 @@ wanted() {
         return
     fi
     echo "postgresql-$2-pgtap" "postgresql-$2-plpgsql-check" faketime nftables
-    [ "$1" != test ] || echo chromium # for the browser tests
+    [ "$1" != test ] || echo chromium chromium-headless-shell # for the browser tests
     [ "$1" != test ] || echo prometheus qemu-user # promtool; emulation of old processors
     # npm builds the TypeScript client. A Node.js that is not Debian's already includes it.
     [ "$1" != test ] || command -v npm >/dev/null || echo npm

@@ -16,9 +16,15 @@ from ops.loading.demo import city as demo_city
 from ops.loading.demo import crimes as demo_crimes
 from ops.loading.demo.command import INCIDENT_MAP, INCIDENT_SOURCE
 from ops.loading.streets import command as osm
-from tests.support.postgres import Primary, wait_for_replay
+from tests.support.postgres import Primary, standby_of, wait_for_replay
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import FUNCTIONS, Api, database_to_serve, serve
+
+
+@pytest.fixture(scope="package")
+def standby(primary: Primary) -> Iterator[Primary]:
+    with standby_of(primary) as running:
+        yield running
 
 
 @pytest.fixture(scope="package")

@@ -1,15 +1,18 @@
 """Accessibility checks that browser tests run on each state of a page."""
 
-from axe_playwright_python.async_playwright import Axe
+from axe_playwright_python.base import AXE_SCRIPT
 from playwright.async_api import Page
 
 PHONE = {"width": 390, "height": 750}
+RUN_AXE = """async () => (await axe.run({resultTypes: ["violations"]})).violations.flatMap(
+  ({id, nodes}) => nodes.map(({html}) => `${id}: ${html.slice(0, 200)}`))"""
 
 
 async def violations(page: Page) -> list[str]:
     """Return the violations that the accessibility checker axe finds on the page."""
-    found = (await Axe().run(page, options={"resultTypes": ["violations"]})).response["violations"]
-    return [f"{rule['id']}: {node['html'][:200]}" for rule in found for node in rule["nodes"]]
+    if not await page.evaluate("'axe' in window"):
+        await page.evaluate(AXE_SCRIPT)
+    return list(await page.evaluate(RUN_AXE))
 
 
 async def assert_accessible(page: Page) -> None:

@@ -17,24 +17,7 @@ from pathlib import Path
 from common.settings import settings
 
 forks = multiprocessing.get_context("forkserver")
-# worker.app is not preloaded, because it reads the settings on import.
-forks.set_forkserver_preload(
-    [
-        *(
-            "api.app",
-            "api.http.server",
-            "api.live.gateway",
-            "api.http.process",
-            "tests.support.command",
-        ),
-        *(
-            "celery.apps.beat",
-            "celery.apps.worker",
-            "celery.worker.consumer",
-            "worker.channels.clients",
-        ),
-    ]
-)
+forks.set_forkserver_preload(["tests.support.preloaded"])
 
 
 class Forked:

@@ -33,6 +33,9 @@ OPTIONS = {
     "max_wal_senders": "8",
     "hot_standby_feedback": "on",
     "jit": "off",  # Production turns JIT off too.
+    "shared_preload_libraries": "postgis-3",  # Otherwise each session would load it again.
+    "max_wal_size": "256MB",
+    "wal_init_zero": "off",
 }
 
 
@@ -83,6 +86,26 @@ class Primary:
                 yield
             finally:
                 connection.execute(sql.SQL("drop database if exists {} with (force)").format(name))
+
+
+@contextmanager
+def standby_of(primary: Primary) -> Iterator[Primary]:
+    """Run a standby that streams from `primary` until the `with` block ends."""
+    if GIVEN_SERVER:
+        pytest.skip("the server of SAFEROUTE_TEST_SERVER gets no standby")
+    server = Server(primary.server.data.with_name("standby"), free_port())
+    sources.set_passwords(primary.conninfo("postgres"), {"replicator": primary.password})
+    server.create_standby(primary.server, primary.password, "standby", OPTIONS)
+    server.start()
+    try:
+        yield Primary(server, primary.password)
+    finally:
+        server.stop("immediate")
+        shutil.rmtree(server.data)
+        drop = """select pg_drop_replication_slot(slot_name) from pg_replication_slots
+            where slot_name = 'standby' and not active"""
+        with psycopg.connect(primary.conninfo("postgres"), autocommit=True) as connection:
+            wait_for(lambda: connection.execute(drop).rowcount, "an unused replication slot")
 
 
 def wait_for_replay(primary: Primary, standby: Primary) -> None:
@@ -192,3 +215,10 @@ def install(**where: str) -> None:
         connection.execute("create extension pgtap")
         connection.execute("create extension plpgsql_check")
         connection.execute((REPOSITORY / "tests" / "sql" / "helpers.sql").read_bytes())
+        connection.commit()
+        connection.autocommit = True
+        # Give every copy frozen catalogs with statistics. The platform's tables stay untouched,
+        # because statistics of empty tables would change their query plans.
+        catalogs = "select string_agg(tablename, ',') from pg_tables where schemaname = %s"
+        (names,) = connection.execute(catalogs, ["pg_catalog"]).fetchone()
+        connection.execute(f"vacuum (freeze, analyze) {names}")

@@ -62,10 +62,15 @@ def town(
 
 
 @pytest.fixture(scope="package")
-async def browser() -> AsyncIterator[Browser]:
+async def browser(request: pytest.FixtureRequest) -> AsyncIterator[Browser]:
+    """Chromium's headless shell, which opens pages much faster than the whole browser.
+
+    The shell has no notifications, so a test that needs them passes the parameter "chromium".
+    """
+    program = getattr(request, "param", "chromium-headless-shell")
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(
-            executable_path="/usr/bin/chromium",
+            executable_path=f"/usr/bin/{program}",
             args=[f"--host-resolver-rules={ADDRESSES}", "--disable-background-networking"],
         )
         expect.set_options(timeout=PATIENCE_S * 1000)

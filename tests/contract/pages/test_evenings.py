@@ -342,6 +342,7 @@ async def test_with_location_blocked_the_walker_is_warned_and_silence_raises_no_
     assert of_watch(town, phone, "state") == "active"
 
 
+@pytest.mark.parametrize("browser", ["chromium"], indirect=True)
 async def test_a_warning_arrives_as_a_push_notification_whose_button_checks_in(
     town: Town, phone: Phone
 ) -> None:

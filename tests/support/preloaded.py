@@ -1,0 +1,21 @@
+"""Import the modules that forked programs need. Only the helper process of `forked.py` loads this.
+
+worker.app and the modules with tasks are left out, because they read the settings on import.
+"""
+
+import gc
+from importlib import import_module
+
+MODULES = """
+api.app api.http.process api.http.server api.live.gateway tests.support.command
+tests.support.serving celery.apps.beat celery.apps.worker celery.bin.celery celery.worker.consumer
+genai_prices.data google.genai gpxpy jinja2 pgmq worker.channels.clients
+pyproj scipy.sparse.csgraph shapely
+"""
+
+gc.disable()
+for name in MODULES.split():
+    import_module(name)
+# Otherwise each child's garbage collector would scan these modules, and so copy their memory.
+gc.freeze()
+gc.enable()
