@@ -282,5 +282,6 @@ monaco = factories.postgresql_noproc(depends_on="template", dbname="monaco", loa
 washington = factories.postgresql_noproc(
     depends_on="template", dbname="washington", load=[load_washington]
 )
+people_db = copy_of("people")
 monaco_db = copy_of("monaco")
 washington_db = copy_of("washington")

@@ -8,11 +8,9 @@ import tempfile
 from itertools import groupby
 from pathlib import Path
 
-from pytest_postgresql.executors import NoopExecutor
-
 from tests.conformance.cases import DIFFERENCES, cases, replay
 from tests.conformance.server import functions, server
-from tests.support.postgres import RUN_FOLDER, TEMPLATE, Primary, installed_server
+from tests.support.postgres import RUN_FOLDER, TEMPLATE, installed_server
 
 
 def main() -> None:
@@ -44,7 +42,7 @@ def main() -> None:
             primary, _ = installed_server(folder / "servers" / "primary")
             primary.server.start()
             try:
-                with functions(primary, _template(primary), beside):
+                with functions(primary, TEMPLATE, beside):
                     for config, same in groupby(found, key=lambda case: case.config):
                         with server(primary, config) as url:
                             failures |= replay(url, same)
@@ -59,17 +57,6 @@ def main() -> None:
         print(f"{name}: {'; '.join(what)}")
     print(f"{len(found) - len(failures)} passed, {len(failures)} failed")
     sys.exit(bool(failures))
-
-
-def _template(primary: Primary) -> NoopExecutor:
-    return NoopExecutor(
-        host=primary.host,
-        port=primary.port,
-        user=primary.user,
-        options=primary.options,
-        password=primary.password,
-        dbname=TEMPLATE.removesuffix("_tmpl"),
-    )
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ _ROLES = ("web_user", "web_ops")
 
 
 @contextmanager
-def functions(primary: Primary, template: NoopExecutor, fixtures: Path) -> Iterator[None]:
+def functions(primary: Primary, template: NoopExecutor | str, fixtures: Path) -> Iterator[None]:
     """Create a temporary database with the functions of this SQL file."""
     try:
         with database_to_serve(primary, template, DATABASE) as connection:

@@ -19,6 +19,7 @@ from common.settings import settings
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import Inventory
+from tests.fixtures.stand_ins import StandIns
 from tests.ha.disk import Disk, disk_of
 from tests.ha.scene import Scene
 
@@ -122,3 +123,9 @@ def skip_where_impossible() -> None:
     if made.returncode:
         pytest.skip(f"no network namespaces here: {made.stderr.strip()}")
     subprocess.run(["ip", "netns", "delete", probe], check=True)
+
+
+@pytest.fixture(scope="module")
+def services() -> Iterator[StandIns]:
+    with StandIns() as running:
+        yield running

@@ -34,12 +34,6 @@ ARRIVES_S = 60
 
 
 @pytest.fixture(scope="module")
-def services() -> Iterator[StandIns]:
-    with StandIns() as running:
-        yield running
-
-
-@pytest.fixture(scope="module")
 def database(primary: Primary, standby: Primary, template) -> Iterator[psycopg.Connection]:
     with database_to_serve(primary, template, "chaos") as connection:
         sources.set_passwords(conninfo(connection), {"worker": primary.password})

@@ -6,6 +6,9 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from tests.support.command import owners_environment
+from tests.support.people import Town, town_of
+from tests.support.redis_cluster import TestCluster
 from tests.support.upkeep import upkeep_of
 
 
@@ -16,3 +19,17 @@ def environment(db: psycopg.Connection, tmp_path: Path) -> Iterator[dict[str, st
     db.execute("set timezone = 'UTC'")
     with upkeep_of(db, tmp_path / "archive") as variables:
         yield variables
+
+
+@pytest.fixture
+def town(
+    people_db: psycopg.Connection, tmp_path: Path, redis_cluster: TestCluster
+) -> Iterator[Town]:
+    with town_of(people_db, tmp_path / "archive", redis_cluster) as town:
+        yield town
+
+
+@pytest.fixture
+def where(shared_db: psycopg.Connection) -> dict[str, str]:
+    """The environment with which commands reach the file's shared database."""
+    return owners_environment(shared_db)

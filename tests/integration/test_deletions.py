@@ -2,26 +2,23 @@
 
 import json
 import zipfile
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from tests.support.command import saferoute_here
-from tests.support.people import ANNA, ARCHIVED, POINTS_A_DAY, Town, others, town_of
-from tests.support.postgres import copy_of
+from tests.support.people import ANNA, ARCHIVED, POINTS_A_DAY, Town, others
 from tests.support.upkeep import day
 
-people_db = copy_of("people")
+pytestmark = pytest.mark.xdist_group("people")
 
 
 @pytest.fixture
-def town(people_db, tmp_path: Path, redis_cluster) -> Iterator[Town]:
-    with town_of(people_db, tmp_path / "archive", redis_cluster) as town:
-        town.db.execute(
-            "update core.alerts set state = 'resolved', ended_at = now() - interval '2 hours'"
-        )
-        yield town
+def town(town: Town) -> Town:
+    town.db.execute(
+        "update core.alerts set state = 'resolved', ended_at = now() - interval '2 hours'"
+    )
+    return town
 
 
 def test_a_deleted_account_is_erased_with_a_receipt(town: Town) -> None:

@@ -3,7 +3,6 @@
 import json
 import shutil
 import threading
-from collections.abc import Iterator
 from pathlib import Path
 
 import psycopg
@@ -20,27 +19,17 @@ from tests.support.people import (
     Town,
     assert_refused,
     others,
-    town_of,
     walk,
 )
 from tests.support.ports import free_port
-from tests.support.postgres import Primary, conninfo, copy_of, wait_for_replay
+from tests.support.postgres import Primary, conninfo, wait_for_replay
 from tests.support.redis_cluster import TestCluster
 from tests.support.upkeep import day
 from tests.support.waiting import PATIENCE_S
 
+pytestmark = pytest.mark.xdist_group("people")
+
 IN_ARCHIVES = POINTS_A_DAY * len(ARCHIVED)
-
-
-people_db = copy_of("people")
-
-
-@pytest.fixture
-def town(
-    people_db: psycopg.Connection, tmp_path: Path, redis_cluster: TestCluster
-) -> Iterator[Town]:
-    with town_of(people_db, tmp_path / "archive", redis_cluster) as town:
-        yield town
 
 
 def test_erasure_removes_all_of_a_persons_data_and_nobody_elses(

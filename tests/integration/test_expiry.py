@@ -3,7 +3,6 @@
 import asyncio
 import json
 import re
-from collections.abc import Iterator
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
@@ -20,14 +19,14 @@ from common.settings import Settings, settings
 from ops.deployment.checklist import configuration
 from ops.people import expiry
 from tests.support.command import owners_environment, saferoute_here
-from tests.support.people import ANNA, BERT, POINTS_A_DAY, Town, assert_refused, town_of, walk
-from tests.support.postgres import copy_of
+from tests.support.people import ANNA, BERT, POINTS_A_DAY, Town, assert_refused, walk
 from tests.support.redis_cluster import TestCluster, client_of
 from tests.support.upkeep import POINTS, day, make_day, state
 from tests.support.waiting import wait_for
 from worker import redis_files
 
-people_db = copy_of("people")
+pytestmark = pytest.mark.xdist_group("people")
+
 
 TRACES = rf"-77\.03|38\.91|52B81E85EB4153C0|by the river|\+44207946000|mum@mail|{ANNA}"
 """Anna's coordinates, as text and as part of a geometry, and her words, addresses and id."""
@@ -48,12 +47,6 @@ where c.relnamespace::regnamespace::text in ('core', 'pgmq') and c.relkind = 'r'
     and c.oid <> 'core.retentions'::regclass and pg_relation_size(c.oid) > 0
     and c.relname !~ '^(plan_|countries|numbering)'
 """
-
-
-@pytest.fixture
-def town(people_db, tmp_path: Path, redis_cluster) -> Iterator[Town]:
-    with town_of(people_db, tmp_path / "archive", redis_cluster) as town:
-        yield town
 
 
 def run(*words: object, **options: str) -> str:

@@ -4,11 +4,9 @@ import json
 import os
 import stat
 import zipfile
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import psycopg
 import pytest
 
 from ops.database.partitions import archive_files
@@ -22,26 +20,16 @@ from tests.support.people import (
     SECRET,
     Town,
     assert_refused,
-    town_of,
 )
-from tests.support.postgres import copy_of
-from tests.support.redis_cluster import TestCluster
 from tests.support.upkeep import day
 
-people_db = copy_of("people")
+pytestmark = pytest.mark.xdist_group("people")
+
 OWNER_ONLY = 0o600
 WITHHELD = ("held_contacts", "contact_messengers")
 """The tables whose rows are erased but not exported. Held contacts would reveal that an open alert
 keeps its own copy of the contacts, and a messenger's topic lets its reader follow the alerts.
 """
-
-
-@pytest.fixture
-def town(
-    people_db: psycopg.Connection, tmp_path: Path, redis_cluster: TestCluster
-) -> Iterator[Town]:
-    with town_of(people_db, tmp_path / "archive", redis_cluster) as town:
-        yield town
 
 
 def read(path: Path) -> dict[str, Any]:

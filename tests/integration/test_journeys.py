@@ -18,6 +18,7 @@ from tests.support.postgres import Primary
 from tests.support.shared import shared
 from tests.support.traces import Position, gpx, point
 from tests.support.waiting import PATIENCE_S
+from tests.support.walks import record
 
 WALKER = "00000000-0000-4000-8000-000000000001"
 NOW = datetime.datetime.now(datetime.UTC).replace(microsecond=0)
@@ -44,11 +45,6 @@ def start(connection: psycopg.Connection, origin: Position) -> uuid.UUID:
         [journey_id, *origin, NOW - datetime.timedelta(hours=12)],
     )
     return journey_id
-
-
-def record(connection: psycopg.Connection, journey_id: uuid.UUID, points: list[Any]) -> Any:
-    query = "select api.record_points(%s, %s)"
-    return connection.execute(query, [journey_id, json.dumps(points)]).fetchone()[0]
 
 
 def track(connection: psycopg.Connection, journey_id: uuid.UUID) -> Any:

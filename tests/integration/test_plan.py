@@ -15,11 +15,6 @@ from tests.support.plans import asked, refusal, rows
 
 
 @pytest.fixture
-def where(shared_db: psycopg.Connection) -> dict[str, str]:
-    return owners_environment(shared_db)
-
-
-@pytest.fixture
 def edited(db: psycopg.Connection) -> dict[str, str]:
     """Return the command's environment for a private database that the test may change."""
     return owners_environment(db)

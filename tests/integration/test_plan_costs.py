@@ -16,11 +16,6 @@ from worker.models.gemini import Gemini
 NOW = datetime(2026, 12, 26, tzinfo=UTC)
 
 
-@pytest.fixture
-def where(shared_db):
-    return owners_environment(shared_db)
-
-
 @pytest.fixture(scope="module")
 def known(shared_database):
     return model.read(shared_database)

@@ -14,6 +14,7 @@ import pytest
 
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.postgres import conninfo
+from tests.support.walks import record
 
 WALKER = "00000000-0000-4000-8000-000000000001"
 ORIGIN = (-77.03, 38.9)
@@ -42,11 +43,6 @@ def start(connection: psycopg.Connection, days: int = 25) -> uuid.UUID:
         "select api.start_journey(%s, %s, %s, started_at => %s)", [journey_id, *ORIGIN, began]
     )
     return journey_id
-
-
-def record(connection: psycopg.Connection, journey_id: uuid.UUID, points: list[Any]) -> Any:
-    query = "select api.record_points(%s, %s)"
-    return connection.execute(query, [journey_id, json.dumps(points)]).fetchone()[0]
 
 
 def point(age: datetime.timedelta, lon: object = ORIGIN[0], lat: object = ORIGIN[1]) -> Any:

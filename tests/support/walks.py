@@ -2,8 +2,10 @@
 
 import datetime
 import itertools
+import json
 import uuid
 from dataclasses import dataclass, field
+from typing import Any
 
 import psycopg
 
@@ -58,3 +60,8 @@ def start(database: psycopg.Connection, walks: list[Walk], ended_at: str | None 
         " from st_point(%s, %s, 4326) as p",
         [(walk.journey_id, walk.person, ended_at, LON, LAT) for walk in walks],
     )
+
+
+def record(connection: psycopg.Connection, journey_id: uuid.UUID, points: list[Any]) -> Any:
+    query = "select api.record_points(%s, %s)"
+    return connection.execute(query, [journey_id, json.dumps(points)]).fetchone()[0]

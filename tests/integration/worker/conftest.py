@@ -12,6 +12,8 @@ import psycopg
 import pytest
 
 from ops.database.schema import sources
+from tests.fixtures.recorder import Recorder
+from tests.fixtures.stand_ins import StandIns
 from tests.support.forked import Forked, main_of
 from tests.support.postgres import RUN_FOLDER, Primary, conninfo
 from tests.support.waiting import PATIENCE_S, ask_until
@@ -81,3 +83,11 @@ def end_sessions(db: psycopg.Connection) -> None:
     gone = "from pg_stat_activity where usename = 'worker' and datname = current_database()"
     # Repeat, because a session that is just logging in is not listed yet.
     wait_until(lambda: not db.execute(f"select pg_terminate_backend(pid) {gone}").rowcount)
+
+
+@pytest.fixture
+def recorder(workers: Workers) -> Iterator[Recorder]:
+    """Start the provider stand-ins, and yield the recorder of their requests."""
+    with StandIns() as stand_ins:
+        workers.environment |= stand_ins.settings
+        yield stand_ins.recorder

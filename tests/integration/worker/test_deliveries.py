@@ -20,14 +20,6 @@ BEN = "ben@mail.example"
 JOE = "+442079460125"
 
 
-@pytest.fixture
-def recorder(workers: Workers) -> Iterator[Recorder]:
-    """Start the provider stand-ins, and yield the recorder of their requests."""
-    with StandIns() as stand_ins:
-        workers.environment |= stand_ins.settings
-        yield stand_ins.recorder
-
-
 def states(workers: Workers, alert_id: str) -> dict[str, str]:
     return {channel: state for channel, state, _ in calls.deliveries(workers.db, alert_id)}
 

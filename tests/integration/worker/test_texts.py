@@ -1,23 +1,13 @@
 """Tests how a worker sends SMS from the database to Twilio, and records Twilio's rejections."""
 
-from collections.abc import Iterator
-
 import pytest
 
 from tests.fixtures import vonage
 from tests.fixtures.recorder import Recorder
-from tests.fixtures.stand_ins import StandIns
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, wait_until
 
 CODES = "+15005550007"
-
-
-@pytest.fixture
-def recorder(workers: Workers) -> Iterator[Recorder]:
-    with StandIns() as stand_ins:
-        workers.environment |= stand_ins.settings
-        yield stand_ins.recorder
 
 
 def test_a_verification_code_is_sent_from_its_own_number_with_a_validity_period(
