@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from urllib.parse import quote
 
 import httpx
+import psycopg
 import pytest
 
 from common import signing_keys
@@ -24,7 +25,8 @@ def shared_town(primary: Primary, renew_template) -> Iterator[Town]:
             "update core.message_limits set amount = 1e9"
             " where scope in ('prefix', 'country', 'spend')"
         )
-        yield Town(database)
+        with psycopg.connect(primary.conninfo("life_cycle"), autocommit=True) as restorer:
+            yield Town(database, restorer)
 
 
 @pytest.fixture

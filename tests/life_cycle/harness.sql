@@ -76,11 +76,11 @@ end
 $$;
 
 -- Define life_cycle.restore(), which puts back the saved rows of the tables that were written. It runs thousands of times,
--- so its statements are static and keep their plans. It fires no triggers, because those would protect the ledger.
+-- so its statements are static and keep their plans. Call it in a session that fires no triggers (`Town.restorer`).
 do $$
 begin
     execute format(
-        'create function life_cycle.restore() returns void language plpgsql set session_replication_role = replica as %L',
+        'create function life_cycle.restore() returns void language plpgsql as %L',
         format(
             'declare v_written text[] := array(select name from life_cycle.written); '
             'begin %s delete from life_cycle.written; end',
@@ -98,7 +98,6 @@ $$;
 
 create function life_cycle.clear() returns void
 language plpgsql
-set session_replication_role = replica
 as $$
 declare
     v_name text;

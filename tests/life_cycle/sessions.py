@@ -145,7 +145,8 @@ class Sessions:
         return self._result(self._first.finish(), self._second.finish()), has_waited
 
     def _result(self, first: str | None, second: str | None) -> Result:
-        [rows] = self._town.column("select life_cycle.outcome(), life_cycle.restore()")
+        [rows] = self._town.column("select life_cycle.outcome()")
+        self._town.restore()
         return Result((first, second), tuple(rows))
 
 

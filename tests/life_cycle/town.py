@@ -51,15 +51,20 @@ class Function:
 class Town:
     """Calls the database's functions, lets time pass, and does what the workers would do."""
 
-    def __init__(self, database: psycopg.Connection) -> None:
+    def __init__(self, database: psycopg.Connection, restorer: psycopg.Connection) -> None:
         self.database = database
+        self.restorer = restorer
+        """A session without triggers, which would protect the ledger from being restored. Switching
+        them off and on in one session would discard all its query plans each time.
+        """
+        restorer.execute("set session_replication_role = replica")
         database.execute((Path(__file__).parent / "harness.sql").read_bytes())
         self.functions = {name: Function(*rest) for name, *rest in database.execute(_FUNCTIONS)}
         self.clear()
 
     def clear(self) -> None:
         """Remove everybody, and reset the clock."""
-        self.database.execute("select life_cycle.clear()")
+        self.restorer.execute("select life_cycle.clear()")
         self.began = datetime.now(UTC)
         self.passed = timedelta()
         self.sent: list[dict[str, Any]] = []
@@ -72,7 +77,7 @@ class Town:
 
     def restore(self) -> None:
         """Put everybody's rows back as they were at the last `save`."""
-        self.database.execute("select life_cycle.restore()")
+        self.restorer.execute("select life_cycle.restore()")
 
     def column(self, query: str, *values: Any) -> list[Any]:
         return [row[0] for row in self.database.execute(query, values or None)]
