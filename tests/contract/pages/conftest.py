@@ -17,6 +17,13 @@ from tests.support.waiting import PATIENCE_S
 
 ADDRESSES = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
 TERMS, PRIVACY = "https://walks.example/terms?a=1&b=2", "https://walks.example/privacy"
+# Disables WebGL but keeps the 2D canvas, which axe uses to check contrast.
+ONLY_2D = """{
+  const {getContext} = HTMLCanvasElement.prototype;
+  HTMLCanvasElement.prototype.getContext = function (kind, options) {
+    return kind === "2d" ? getContext.call(this, kind, options) : null;
+  };
+}"""
 RECORD_SIGNALS = """
 window.signals = [];
 navigator.vibrate = () => signals.push("vibration");
@@ -79,9 +86,14 @@ async def browser(request: pytest.FixtureRequest) -> AsyncIterator[Browser]:
 
 
 @pytest.fixture
-async def page(browser: Browser, town: Town) -> AsyncIterator[Page]:
-    """Yield a page in Delhi's time zone. Fail on a script error or a request to another host."""
+async def page(browser: Browser, town: Town, request: pytest.FixtureRequest) -> AsyncIterator[Page]:
+    """Yield a page in Delhi's time zone. Fail on a script error or a request to another host.
+
+    Drawing the map without a graphics card takes seconds, so it needs the mark `webgl`.
+    """
     context = await browser.new_context(locale="en-GB", timezone_id="Asia/Kolkata")
+    if not request.node.get_closest_marker("webgl"):
+        await context.add_init_script(ONLY_2D)
     context.set_default_timeout(PATIENCE_S * 1000)
     page = await context.new_page()
     asked: list[str] = []

@@ -93,6 +93,7 @@ async def test_a_contact_accepts_and_then_acknowledges_an_alert(town: Town, page
     await assert_accessible(page)
 
 
+@pytest.mark.webgl
 async def test_the_call_and_directions_links_are_visible_without_scrolling(
     town: Town, page: Page
 ) -> None:
@@ -127,6 +128,7 @@ async def test_the_call_and_directions_links_are_visible_without_scrolling(
     assert ended.json()["from_phone"] is None
 
 
+@pytest.mark.webgl
 async def test_an_alert_without_a_position_shows_on_an_old_phone(town: Town, page: Page) -> None:
     town.database.execute("update core.cities set country = 'US'")
     walk = Walk()
@@ -142,6 +144,7 @@ async def test_an_alert_without_a_position_shows_on_an_old_phone(town: Town, pag
     await assert_accessible(page)
 
 
+@pytest.mark.webgl
 async def test_an_open_page_updates_as_the_alert_changes(town: Town, page: Page) -> None:
     walk = town.walk()
     mine, other = _alarm(town, walk)
@@ -182,6 +185,7 @@ async def test_two_contacts_can_acknowledge_more_than_once(town: Town, page: Pag
         await expect(page.locator("main > button:visible")).to_have_text([SAFE, "Refresh"])
 
 
+@pytest.mark.webgl
 async def test_a_contact_sees_the_walk_and_all_messages_and_closes_the_alarm(
     town: Town, page: Page
 ) -> None:

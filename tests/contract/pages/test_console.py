@@ -50,6 +50,7 @@ async def test_text_typed_before_the_script_loads_is_searched(town: Town, page: 
     await expect(page.get_by_role("option", name="4th Street").first).to_be_visible()
 
 
+@pytest.mark.webgl
 async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     town: Town, page: Page, phone: BrowserContext
 ) -> None:
@@ -105,6 +106,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     await expect(page.get_by_role("heading", name="Where to?")).to_be_focused()
 
 
+@pytest.mark.webgl
 async def test_the_map_zooms_to_the_route_after_the_options_are_closed(
     town: Town, page: Page, phone: BrowserContext
 ) -> None:
@@ -176,6 +178,7 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", unknown])
 
 
+@pytest.mark.webgl
 async def test_a_small_german_phone_shows_the_route_and_whole_labels(
     town: Town, page: Page
 ) -> None:
@@ -263,6 +266,7 @@ async def test_an_incident_is_reported_and_moderated(town: Town, page: Page) -> 
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.webgl
 async def test_the_pages_are_accessible(town: Town, page: Page, scheme: str) -> None:
     """Axe finds no violation, and no page is wider than a phone."""
     await page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]

@@ -5,6 +5,7 @@ import json
 import re
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from playwright.async_api import Page, Route, expect
 
 from tests.contract.pages.steps import change_watch
@@ -49,6 +50,7 @@ async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, pag
     await expect(page.get_by_text("Call the person who sent you this link.")).to_be_visible()
 
 
+@pytest.mark.webgl
 async def test_a_link_with_the_walkers_name_shows_an_sos_and_the_arrival(
     town: Town, page: Page
 ) -> None:
@@ -208,6 +210,7 @@ async def test_the_page_polls_if_the_stream_is_blocked(town: Town, page: Page) -
     await expect(page.locator("#news")).to_have_text("Last known, 3 min ago: Still walking.")
 
 
+@pytest.mark.webgl
 async def test_the_page_works_by_keyboard_and_with_a_screen_reader(town: Town, page: Page) -> None:
     walk = town.walk()
     town.moves(walk)
