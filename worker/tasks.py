@@ -29,9 +29,9 @@ from worker.channels import (
     RefusedError,
     Sent,
     TryAgainError,
+    sending_pools,
     texts,
 )
-from worker.channels import slow as slow_channels
 from worker.channels.clients import channels
 from worker.channels.sms_parts import parts_of
 from worker.outside.outgoing import TOTAL_S
@@ -62,7 +62,7 @@ def deliver(delivery_id: str) -> None:
                 claim["provider"],
             )
         attempt = partial(_attempt, claim, "note_sent", "note_failed")
-        slow_channels.attempt(claim, begun, attempt)
+        sending_pools.attempt(claim, begun, attempt)
 
 
 @app.task(name="send_message")
@@ -71,7 +71,7 @@ def send_message(message_id: str) -> None:
     claim, begun = _claimed("claim_message", message_id)
     if claim is not None:
         attempt = partial(_attempt, claim, "note_message_sent", "note_message_failed")
-        slow_channels.attempt(claim, begun, attempt)
+        sending_pools.attempt(claim, begun, attempt)
 
 
 @app.task(name="sweep")

@@ -144,7 +144,7 @@ class Client(Protocol):
     def send(self, message: Message) -> Sent:
         """Send the message. Raises TryAgainError or RefusedError.
 
-        This takes at most eight seconds, except on the slow channels of `worker.channels.slow`.
+        This takes at most eight seconds, except on the slow channels of `sending_pools`.
         """
         ...
 
@@ -170,7 +170,7 @@ class Channels:
     def send(self, message: Message) -> Sent:
         """Send the message on its channel. Raises TryAgainError or RefusedError.
 
-        This takes at most eight seconds, except on the slow channels of `worker.channels.slow`.
+        This takes at most eight seconds, except on the slow channels of `sending_pools`.
         """
         return self._client(message.channel).send(message)
 

@@ -18,7 +18,7 @@ from worker.channels.clients import channels_of
 def test_a_hung_provider_times_out_within_seconds(stand_ins, tmp_path) -> None:
     channels = channels_of(settings_of(stand_ins, stand_ins.fcm.settings(stand_ins.url, tmp_path)))
     # E-mail is left out, because it may take minutes and runs in its own threads (see
-    # worker.channels.slow).
+    # worker.channels.sending_pools).
     messages = [to(stand_ins, channel) for channel in SERVICES if channel != "email"]
     stand_ins.recorder.behave("hang")
 
