@@ -48,6 +48,8 @@ _SWEEPS = threading.Semaphore(2)
 """Limits the sweeps that check walks at once in a process. Slow sweeps would otherwise pile up and
 take every database connection, so that no SOS could be sent.
 """
+_ALARMS_ONLY = threading.Semaphore(1)
+"""Lets one more sweep raise due alarms while those are stuck. That leaves one connection free."""
 
 
 @app.task(name="deliver")
@@ -85,6 +87,11 @@ def sweep() -> None:
             _run_each(_watch_journeys, _sound_alarms)
         finally:
             _SWEEPS.release()
+    elif _ALARMS_ONLY.acquire(blocking=False):
+        try:
+            _run_each(_sound_alarms)
+        finally:
+            _ALARMS_ONLY.release()
 
 
 def _run_each(*steps: Callable[[], object]) -> None:

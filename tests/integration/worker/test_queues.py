@@ -161,6 +161,22 @@ def test_alarms_are_raised_even_if_the_check_of_walks_fails(
     wait_until(lambda: workers.probes() == ["sounded"])
 
 
+def test_alarms_are_raised_while_two_checks_of_walks_are_stuck(workers: Workers) -> None:
+    workers.db.execute(
+        "select pg_advisory_lock(1);"
+        "create or replace function tasks.sweep_journeys(p_now timestamptz default null, p_limit"
+        " integer default 500) returns json language sql"
+        " as $$select pg_advisory_xact_lock(1); select null::json$$;"
+        "create or replace function tasks.sound_alarm(p_now timestamptz default null) returns json"
+        " language sql as $$insert into probes values ('sounded'); select null::json$$"
+    )
+    stuck = "select from pg_stat_activity where pg_backend_pid() = any(pg_blocking_pids(pid))"
+    workers.start("alarm")
+    for _ in range(3):
+        workers.enqueue("alarm", "sweep")
+    wait_until(lambda: workers.probes() == ["sounded"] and workers.db.execute(stuck).rowcount == 2)
+
+
 def test_alarms_are_raised_even_if_the_check_of_walks_never_catches_up(workers: Workers) -> None:
     for number in range(101):
         with workers.db.transaction():
