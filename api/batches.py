@@ -149,4 +149,4 @@ class Batches(Generic[Item, Answer]):
 
 
 def _too_busy() -> RequestError:
-    return unavailable("Too many positions are waiting to be stored", "PGRST003")
+    return unavailable("Too many positions are waiting to be stored. Retry shortly.", "PGRST003")

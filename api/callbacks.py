@@ -149,7 +149,7 @@ class Callbacks(CallbackRoutes):
         error = f"twilio: error {code}" if code else None
         retry_s = _RETRY_AFTER_S if code in map(str, twilio_codes.PASSING_REPORTS) else None
         if problem := twilio_codes.account_problem(code, form.get("To", "")):
-            logger.error("%s", problem)
+            logger.error("[twilio.account_problem] Could not deliver a message: %s", problem)
             error, retry_s = problem, twilio_codes.ACCOUNT_RETRY_S
         if status == "failed" and code == str(twilio_codes.BLOCKED):
             status = "blocked"

@@ -14,6 +14,8 @@ Responses contain personal data, and their URLs contain people's positions.
 """
 NOSNIFF = (b"x-content-type-options", b"nosniff")
 
+INTERNAL_ERROR = "Internal server error. If it recurs, tell the operator."
+
 
 class RequestError(Exception):
     """An error that is sent to the client as the response."""
@@ -55,7 +57,12 @@ class OverloadedError(RequestError):
 
     def __init__(self) -> None:
         """Ask the client to retry after two seconds."""
-        super().__init__(503, "PGRST003", "The server is overloaded", headers={"retry-after": "2"})
+        super().__init__(
+            503,
+            "PGRST003",
+            "The server is overloaded",
+            headers={"retry-after": "2"},
+        )
 
 
 def unavailable(message: str, code: str = "PGRST000") -> RequestError:
@@ -70,4 +77,4 @@ def no_such_path() -> RequestError:
 
 def mistake() -> RequestError:
     """Return the 500 error for an unexpected exception. It reveals no details."""
-    return RequestError(500, "XX000", "The server made a mistake")
+    return RequestError(500, "XX000", INTERNAL_ERROR)

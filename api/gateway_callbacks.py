@@ -52,7 +52,11 @@ class GatewayCallbacks(CallbackRoutes):
         patterns = {"blocked": rules.blocked, "delivered": rules.delivered, "failed": rules.failed}
         status = next((name for name, each in patterns.items() if matches(each, reported)), None)
         if not ids:
-            logger.warning("A receipt of %s has no id. Check receipt.id_field.", gateway.name)
+            logger.warning(
+                "[sms.receipt_without_id] Ignored a delivery receipt from %s, because it has no "
+                "message id. Check receipt.id_field in SAFEROUTE_PROVIDERS_FILE.",
+                gateway.name,
+            )
         elif status is not None:
             key = _storable(ids[0])
             await self._note_status(gateway.name, key, status, uuid_or_none(key))
@@ -75,8 +79,8 @@ class GatewayCallbacks(CallbackRoutes):
             await self._call_task_function("take_reply", gateway.name, f"+{number[1]}", text, key)
         else:
             logger.warning(
-                "Ignored an SMS from %s, because its sender is no international number. "
-                "Let the gateway report numbers with their calling code.",
+                "[sms.reply_ignored] Ignored an SMS reply through %s, because its sender is not an "
+                "international number. Make the gateway report numbers with their calling code.",
                 gateway.name,
             )
         return _done()
@@ -89,8 +93,8 @@ class GatewayCallbacks(CallbackRoutes):
             if hmac.compare_digest(given, gateway.callback_secret.get_secret_value().encode()):
                 return gateway
             logger.warning(
-                "Refused a callback for %s. If it was genuine, put the gateway's callback_secret "
-                "into the address that it calls.",
+                "[sms.callback_refused] Refused a callback for the SMS gateway %s. If it was "
+                "genuine, put the gateway's callback_secret into the address that it calls.",
                 gateway.name,
             )
         raise self._refusal("SR099")
@@ -115,7 +119,10 @@ class GatewayCallbacks(CallbackRoutes):
 
     def _misconfigured(self, gateway: Gateway, remedy: str) -> Exception:
         logger.error(
-            "Cannot read a callback of %s: %s in SAFEROUTE_PROVIDERS_FILE.", gateway.name, remedy
+            "[sms.callback_unreadable] Cannot read a callback of the SMS gateway %s: %s in "
+            "SAFEROUTE_PROVIDERS_FILE.",
+            gateway.name,
+            remedy,
         )
         return self._refusal("SR018")
 

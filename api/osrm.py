@@ -152,18 +152,18 @@ def _address(address: str) -> tuple[str, list[Position]]:
     parts = address.removesuffix(".json").split("/")
     if len(parts) != 3:
         raise _refusal(
-            "InvalidUrl", f"The address is {PATH}/{{profile}}/{{lon}},{{lat}};{{lon}},{{lat}}"
+            "InvalidUrl", f"The path must be {PATH}/{{profile}}/{{lon}},{{lat}};{{lon}},{{lat}}"
         )
     version, profile, coordinates = parts
     if version != "v1":
-        raise _refusal("InvalidVersion", "The only version is v1.")
+        raise _refusal("InvalidVersion", "The version in the path must be v1.")
     if profile not in _PROFILES:
-        raise _refusal("InvalidValue", f"The profile is one of {', '.join(_PROFILES)}.")
+        raise _refusal("InvalidValue", f"The profile must be one of {', '.join(_PROFILES)}.")
     positions = _positions(coordinates)
     if len(positions) < 2:
         raise _refusal("InvalidOptions", "A route needs at least two positions.")
     if len(positions) > _MOST_POSITIONS:
-        raise _refusal("TooBig", f"A route has at most {_MOST_POSITIONS} positions.")
+        raise _refusal("TooBig", f"Send at most {_MOST_POSITIONS} positions for a route.")
     return _PROFILES[profile], positions
 
 
@@ -196,7 +196,7 @@ def _options(request: Request) -> dict[str, str]:
         if count > 1:
             raise _refusal("InvalidQuery", f"The option {name[:50]} is given more than once.")
     if "profile" in request.query_params:
-        raise _refusal("InvalidQuery", "The profile belongs in the path.")
+        raise _refusal("InvalidQuery", "Put the profile in the path, not in the query string.")
     return {name: value for name, value in given if name not in _IGNORED}
 
 

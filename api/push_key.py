@@ -20,7 +20,10 @@ def public_push_key(settings: Settings) -> str:
     except ValueError:
         # Log the error instead of raising it. If a bad push key stopped the API from starting, no
         # SOS would get through.
-        logger.error("SAFEROUTE_VAPID_PRIVATE_KEY cannot be read, so browsers cannot subscribe.")
+        logger.error(
+            "[push.key_invalid] Browsers cannot subscribe to notifications. Correct "
+            "SAFEROUTE_VAPID_PRIVATE_KEY: it must be 32 bytes in base64url."
+        )
         return ""
     point = key.public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
     return urlsafe_b64encode(point).decode().rstrip("=")

@@ -137,7 +137,7 @@ class _PipelinedConnection(asyncio.Protocol):
             self._timer.cancel()
         for _, answer in self._waiting:
             if not answer.done():
-                answer.set_exception(RedisGoneError("has cut the connection"))
+                answer.set_exception(RedisGoneError("the server closed the connection"))
 
     def _send(self) -> None:
         unsent, self._unsent = self._unsent, []

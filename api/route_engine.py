@@ -122,9 +122,12 @@ class RouteEngine:
                 await line.ask(_PING)
                 if not line.is_lost.is_set():
                     self._connection = line
-                    logger.info("the route engine answers")
+                    logger.info("[engine.connected] Connected to the route engine.")
                     await line.is_lost.wait()
-                    logger.warning("the route engine has gone: PostgreSQL searches")
+                    logger.warning(
+                        "[engine.disconnected] Lost the connection to the route engine. Will "
+                        "reconnect. Until then, PostgreSQL finds routes, more slowly."
+                    )
             except OSError:
                 pass
             finally:

@@ -19,7 +19,7 @@ def key_address(address: str) -> str:
     if url.scheme != "https" and (
         url.scheme != "http" or url.hostname not in ("127.0.0.1", "::1", "localhost")
     ):
-        raise ValueError("keys are fetched by https, or by http from this machine only")
+        raise ValueError("the URL of an issuer's keys must use https, or http on localhost")
     return address
 
 
@@ -27,7 +27,7 @@ def broker_address(address: SecretStr) -> SecretStr:
     """Return the task broker's URL, or raise ValueError unless it is `pgmq://` or a Redis URL."""
     value = address.get_secret_value()
     if value != PGMQ and urlsplit(value).scheme not in ("redis", "rediss"):
-        raise ValueError("tasks are queued in the database, pgmq://, or in a Redis, redis://...")
+        raise ValueError("the URL must be pgmq:// (the database), redis://... or rediss://...")
     return address
 
 

@@ -2,6 +2,9 @@
 
 Our code never logs a position, an address, a token or a code. Redaction is a second line of
 defence, against library messages and our own mistakes.
+
+Each of our messages begins with a stable event name, as in "[redis.full] Redis is full". The JSON
+formatter moves that name into the field `event`.
 """
 
 import logging
@@ -13,6 +16,7 @@ from typing import Any
 from pythonjsonlogger.orjson import OrjsonFormatter
 
 REDACTED = "[redacted]"
+EVENT = re.compile(r"\[([a-z]+\.[a-z_]+)\] ")
 _LONGEST = 4_000  # Fields are truncated to this many characters, which is enough for a traceback.
 _UNREDACTED_FIELDS = frozenset({"ts", "level", "logger", "request_id", "trace_id"})
 _PATTERNS = [
@@ -57,7 +61,7 @@ def _clean(value: Any) -> Any:
 
 
 class _Formatter(OrjsonFormatter):
-    """Formats a record as JSON: ts, level, logger, message and the `extra` fields."""
+    """Formats a record as JSON: ts, event, level, logger, message and the `extra` fields."""
 
     def __init__(self) -> None:
         super().__init__(
@@ -72,6 +76,8 @@ class _Formatter(OrjsonFormatter):
         log_data["ts"] = datetime.fromtimestamp(record.created, UTC).isoformat(
             timespec="milliseconds"
         )
+        if event := EVENT.match(record.message):
+            log_data["event"], record.message = event[1], record.message[event.end() :]
         super().add_fields(log_data, record, message_dict)
 
     def process_log_record(self, log_data: dict[str, Any]) -> dict[str, Any]:
@@ -89,5 +95,6 @@ def configure() -> None:
     handler = logging.StreamHandler(sys.stderr)
     handler.setFormatter(_Formatter())
     logging.basicConfig(handlers=[handler], level=logging.WARNING, force=True)
-    logging.getLogger("saferoute").setLevel(logging.INFO)
+    for ours in ("saferoute", "common"):
+        logging.getLogger(ours).setLevel(logging.INFO)
     logging.captureWarnings(True)

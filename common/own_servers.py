@@ -45,11 +45,11 @@ class RedisUrl:
         if url.scheme not in ("redis", "rediss") or not url.hostname or url.fragment or db < 0:
             raise ValueError(_REDIS_EXAMPLE)
         if url.username and not url.password:
-            raise ValueError("a colon comes before the password, as in redis://:password@host")
+            raise ValueError("put a colon before the password, as in redis://:password@host")
         options = dict(parse_qsl(url.query, keep_blank_values=True))
         for name, value in options.items():
             if name not in _REDIS_OPTIONS or value not in (_REDIS_OPTIONS[name] or [value or None]):
-                raise ValueError("its only options are ssl_ca_certs=FILE and ssl_cert_reqs=none")
+                raise ValueError("unknown URL option: use ssl_ca_certs=FILE or ssl_cert_reqs=none")
         if options and url.scheme == "redis":
             raise ValueError("options for TLS need rediss://, with two s")
         verified: SslMode = "require" if options.get("ssl_cert_reqs") == "none" else "verify-full"

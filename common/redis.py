@@ -196,7 +196,7 @@ class Redis(RedisCluster):
         known to be down.
         """
         if not self._is_known:
-            raise RedisGoneError(self._troubles.get(_CLUSTER, "not connected yet"))
+            raise RedisGoneError(self._troubles.get(_CLUSTER, "the connection is not open yet"))
         if "target_nodes" in options or args[0] in self.command_flags:
             return await self._within_budget(None, super().execute_command(*args, **options))
         slot = await self._determine_slot(*args)
@@ -209,7 +209,7 @@ class Redis(RedisCluster):
         try:
             return await self._ask(slot, args, options)
         except exceptions.MovedError as moved:
-            raise RedisGoneError("failing over") from moved
+            raise RedisGoneError("a failover is in progress") from moved
 
     async def _execute_pipeline_by_slot(  # type: ignore[override]
         self, command: str, slots_to_args: Mapping[int, Iterable[Any]]
@@ -224,7 +224,7 @@ class Redis(RedisCluster):
         nodes = self.nodes_manager.slots_cache.get(slot)
         if not nodes:
             self._check_requested.set()
-            raise RedisGoneError("no master for this key")
+            raise RedisGoneError("no node of the cluster serves this key")
         node = nodes[0]
         self._refuse_if_gone(node)
         try:
@@ -242,7 +242,7 @@ class Redis(RedisCluster):
         except exceptions.MovedError:
             raise
         except exceptions.AskError as ask:
-            raise RedisGoneError("its slot is moved on") from ask
+            raise RedisGoneError("the key is moving to another node") from ask
 
     def _redirect_target(self, ask: exceptions.AskError) -> ClusterNode:
         """Return the node that an ASK redirect names, without changing the slot map."""
@@ -290,12 +290,14 @@ class Redis(RedisCluster):
 
     def _record_trouble(self, name: str, reason: str) -> None:
         if self._troubles.get(name) != reason:
-            _log.warning("redis %s: %s", name, reason)
+            _log.warning(
+                "[redis.unavailable] Redis (%s) is unavailable: %s. Will retry.", name, reason
+            )
         self._troubles[name] = reason
 
     def _clear_trouble(self, name: str) -> None:
         if self._troubles.pop(name, None) is not None:
-            _log.warning("Redis (%s) is available again.", name)
+            _log.info("[redis.recovered] Redis (%s) is available again.", name)
 
     async def _watch(self) -> None:
         """Check the cluster every few seconds, and immediately after a failed call."""
@@ -308,7 +310,7 @@ class Redis(RedisCluster):
                 await self._check_cluster()
             # Log the error and keep running, because only this loop reconnects after a failure.
             except Exception:
-                _log.exception("redis: looking after the cluster failed")
+                _log.exception("[redis.check_failed] Could not check Redis's nodes. Will retry.")
             await asyncio.sleep(_PAUSE_S)
 
     async def _check_cluster(self) -> None:
@@ -366,7 +368,7 @@ class Redis(RedisCluster):
             else:
                 if shards:
                     return shards
-        raise failures[0] if failures else exceptions.ClusterError("nobody has been given slots")
+        raise failures[0] if failures else exceptions.ClusterError("the cluster is not set up")
 
     def _knows(self, first: int, last: int, master: list[Any], *_replicas: Any) -> bool:
         address = master[0].decode(), master[1]
@@ -432,13 +434,13 @@ def describe(error: BaseException) -> str:
         return untrusted
     match error:
         case exceptions.AuthenticationError():
-            return "refuses the password (SAFEROUTE_REDIS_PASSWORD)"
+            return "the password was rejected (check SAFEROUTE_REDIS_PASSWORD or the Redis URL)"
         case exceptions.BusyLoadingError():
-            return "is loading its data"
+            return "the server is still loading its data"
         case TimeoutError() | exceptions.TimeoutError():
-            return "does not answer in time"
+            return "the server did not respond in time"
         case OSError() | exceptions.ConnectionError() | RuntimeError():
-            return "refuses or has cut the connection"
+            return "the connection was refused or closed"
         case exceptions.OutOfMemoryError():
-            return "is full"
+            return "the server is full (raise its maxmemory)"
     return str(error)

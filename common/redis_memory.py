@@ -34,10 +34,10 @@ class FullNodes:
                 "Raise its maxmemory: see docs/how-to/tune-the-servers.md."
             )
             if node not in self._sentences:
-                _log.error("%s", sentence)
+                _log.error("[redis.full] %s", sentence)
             self._sentences[node] = sentence
         elif self._sentences.pop(node, None):
-            _log.warning("Redis at %s has room again.", node)
+            _log.info("[redis.has_room] Redis at %s has room again, so people can sign in.", node)
 
     def keep_only(self, masters: Collection[str]) -> None:
         """Forget the nodes that are no longer masters."""

@@ -287,7 +287,7 @@ class Settings(OwnServers, Providers):
     def _queues_by_tls(self) -> Self:
         is_plain = urlsplit(self.broker_url.get_secret_value()).scheme == "redis"
         if self.tls_ca is not None and is_plain:
-            raise ValueError("with SAFEROUTE_TLS_CA, SAFEROUTE_BROKER_URL begins with rediss://")
+            raise ValueError("SAFEROUTE_BROKER_URL must use rediss:// if SAFEROUTE_TLS_CA is set")
         return self
 
     @property

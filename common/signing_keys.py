@@ -111,7 +111,7 @@ def _read(path: Path) -> SigningKey:
     content = orjson.loads(path.read_bytes())
     private = _algorithm.from_jwk(content)
     if not isinstance(private, Ed25519PrivateKey):
-        raise ValueError(f"{path.name} is not a private key")
+        raise ValueError(f"The signing key {path.name} is not a private Ed25519 key. Remove it.")
     return SigningKey(_thumbprint(content), int(content["signs_from"]), private)
 
 

@@ -87,8 +87,8 @@ def identity(settings: Settings) -> ssl.SSLContext | None:
         return None
     if certificate is None or key is None or authority is None:
         raise TlsError(
-            "SAFEROUTE_TLS_CERTIFICATE needs SAFEROUTE_TLS_KEY and, for who may connect, "
-            "SAFEROUTE_TLS_CA; one of them is not set"
+            "TLS is only partly configured: set all of SAFEROUTE_TLS_CERTIFICATE, "
+            "SAFEROUTE_TLS_KEY and SAFEROUTE_TLS_CA"
         )
     _check("SAFEROUTE_TLS_CERTIFICATE", certificate)
     _read("SAFEROUTE_TLS_KEY", key)
@@ -123,12 +123,12 @@ def refusal(error: BaseException | None) -> str | None:
     while error is not None:
         match error:
             case ssl.SSLCertVerificationError():
-                return f"its certificate is refused: {error.verify_message}"
+                return f"the server's TLS certificate was rejected: {error.verify_message}"
             case ssl.SSLError():
-                return f"speaks no TLS with us ({error.reason})"
+                return f"the TLS handshake failed ({error.reason})"
             # asyncpg raises this message if the server does not offer TLS.
             case ConnectionError() if "rejected SSL upgrade" in str(error):
-                return "has no TLS"
+                return "the server does not offer TLS, which the settings require"
         error = error.__cause__ or error.__context__
     return None
 
@@ -143,11 +143,13 @@ def _check(setting: str, path: Path) -> None:
     try:
         found = x509.load_pem_x509_certificates(_read(setting, path))
     except ValueError as error:
-        raise TlsError(f"{setting}: {path} is no certificate (PEM)") from error
+        raise TlsError(f"{setting}: {path} is not a certificate in PEM format") from error
     now = datetime.now(UTC)
     first = found[0]
     if first.not_valid_after_utc < now:
-        raise TlsError(f"{setting}: {path} has expired, on {first.not_valid_after_utc:%Y-%m-%d}")
+        raise TlsError(
+            f"{setting}: {path} expired on {first.not_valid_after_utc:%Y-%m-%d}: renew it"
+        )
     if first.not_valid_before_utc > now:
         raise TlsError(
             f"{setting}: {path} is not valid before {first.not_valid_before_utc:%Y-%m-%d %H:%M} UTC"
@@ -165,4 +167,4 @@ def _no_password(key: Path) -> str:
     """Raise TlsError. OpenSSL calls this for an encrypted key, instead of prompting for
     a password.
     """
-    raise TlsError(f"SAFEROUTE_TLS_KEY: {key} has a password; it must have none")
+    raise TlsError(f"SAFEROUTE_TLS_KEY: {key} has a password: remove it with `openssl pkey`")

@@ -48,7 +48,11 @@ class Keeper:
             # changed network again.
             except Exception as error:
                 if not has_failed:  # log once per outage
-                    logger.warning("%s while reading networks", type(error).__name__)
+                    logger.warning(
+                        "[routing.load_failed] Could not load streets from PostgreSQL (%s). Will "
+                        "retry. The cities that are already loaded still work.",
+                        type(error).__name__,
+                    )
                 has_failed = True
                 self._close()
             await asyncio.sleep(_POLL_INTERVAL)
@@ -68,7 +72,11 @@ class Keeper:
             network = await asyncio.to_thread(reader.read, self._connect(), city_id, earlier)
             if network is not None:
                 self._engine.put(network)
-                logger.info("city %s has %s links", city_id, len(network.edge_ids))
+                logger.info(
+                    "[routing.city_loaded] Loaded city %s, with %s street segments.",
+                    city_id,
+                    len(network.edge_ids),
+                )
 
     def _versions(self) -> dict[int, str]:
         return reader.versions(self._connect())
@@ -132,7 +140,7 @@ def main() -> None:
     """Serve on the configured socket until SIGTERM or SIGINT."""
     logs.configure()
     if notice := processor.notice():
-        logger.warning(notice)
+        logger.warning("[routing.slow_processor] %s", notice)
     uvloop.run(_serve(settings()))
 
 

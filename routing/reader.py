@@ -127,7 +127,7 @@ def _hierarchy(
         with computing(source, target, x, y) as found:
             made = found()
         if made is None:
-            raise RuntimeError("the order of the crossings cannot be computed")
+            raise RuntimeError("The process that indexes the city's streets for routing failed.")
         order = made
     return Hierarchy(order, tails, heads)
 

@@ -74,7 +74,11 @@ class _Connection(asyncio.Protocol):
             answer = self._engine.answer(question)
             outcome = _LEFT if answer == UNKNOWN else _FOUND
         except Exception as error:  # Keep serving. The caller falls back to searching in SQL.
-            logger.error("%s while searching", type(error).__name__)
+            logger.error(
+                "[routing.search_failed] A route search failed (%s), so PostgreSQL finds this "
+                "route instead. If this recurs, report it as a bug.",
+                type(error).__name__,
+            )
             answer, outcome = UNKNOWN, _FAILED
         seconds = perf_counter() - begun
         self._transport.write(answer + b"\n")

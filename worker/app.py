@@ -61,7 +61,11 @@ class Consumer(CeleryConsumer):
         """Retry the connection indefinitely, with at most 3 s between attempts."""
 
         def log_retry(error: Exception, interval_s: float) -> None:
-            _LOG.warning("the broker does not answer, again in %.1f s: %s", interval_s, error)
+            _LOG.warning(
+                "[broker.unavailable] Cannot connect to the task queue. Will retry in %.1f s: %s",
+                interval_s,
+                error,
+            )
 
         return conn.ensure_connection(
             log_retry,
@@ -165,7 +169,8 @@ def _freeze_modules(**_: object) -> None:
 @signals.beat_init.connect
 def _announce_ready(**_: object) -> None:
     """Log that this process is ready, and notify systemd if it started the process."""
-    _LOG.info("ready", extra={"pid": os.getpid()})
+    # `saferoute roll` waits for this exact message, also during an upgrade.
+    _LOG.info("[worker.ready] ready", extra={"pid": os.getpid()})
     if address := os.environ.get("NOTIFY_SOCKET"):
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
             # A leading @ denotes a socket in the abstract namespace.

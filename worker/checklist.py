@@ -61,6 +61,6 @@ class Checklist(Collector):
             self._states, self._succeeded_at = states, time.monotonic()
         except (OSError, ValueError, subprocess.TimeoutExpired) as error:
             name = type(error).__name__
-            _LOG.warning("`saferoute check` gave no results (%s). Run it to see why.", name)
+            _LOG.warning("[check.failed] `saferoute check` failed (%s). Run it to see why.", name)
         finally:
             self._running.release()

@@ -33,8 +33,9 @@ def mail_concerns() -> None:
             channels().send(_message(address, news))
         except (TryAgainError, RefusedError) as error:
             _LOG.warning(
-                "Could not e-mail the concerns to the operator (%s). Check SAFEROUTE_SMTP_URL and "
-                "SAFEROUTE_OPERATOR_EMAIL. Will retry in five minutes.",
+                "[operator.mail_failed] Could not e-mail the open problems to the operator (%s). "
+                "Check SAFEROUTE_SMTP_URL and SAFEROUTE_OPERATOR_EMAIL. Will retry in five "
+                "minutes.",
                 error.reason,
             )
             return

@@ -50,7 +50,7 @@ def suggest(found: Provider, names: Sequence[str], categories: Sequence[str]) ->
         and item.get("category") in (*categories, _UNKNOWN)
     }
     if not chosen:
-        raise UnusableAnswerError("its answer names no category")
+        raise UnusableAnswerError("the model's response names no crime category")
     return {"model": answer.written_by, "is_stand_in": found.is_stand_in, "categories": chosen}
 
 
@@ -92,7 +92,7 @@ def main() -> int:
     except (TryAgainError, RefusedError, UnusableAnswerError) as error:
         reason = error.reason
     except psycopg.Error as error:
-        reason = f"the budget cannot be read as the role worker: {str(error).splitlines()[0]}"
+        reason = f"could not read the model budget from PostgreSQL: {str(error).splitlines()[0]}"
     print(reason, file=sys.stderr)
     return 2
 

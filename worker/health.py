@@ -26,7 +26,9 @@ def check() -> int:
     try:
         state = database.call("queue_state")
     except psycopg.Error as error:
-        print(f"the database does not answer: {str(error).splitlines()[0]}", file=sys.stderr)
+        print(
+            f"Cannot read the queues in PostgreSQL: {str(error).splitlines()[0]}", file=sys.stderr
+        )
         return 1
     waits = {
         "a task of queue alarm": state["queues"]["alarm"]["oldest_s"],
@@ -44,5 +46,5 @@ def check() -> int:
         for service in (*_NEEDED, *listed.gateways, *(server.name for server in listed.email))
         if state["failing"].get(service, {}).get("down")
     ]
-    print("; ".join(late) or "nothing waits for longer than it should")
+    print("; ".join(late) or "No task or message is overdue.")
     return 1 if late else 0

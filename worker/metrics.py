@@ -141,4 +141,9 @@ def serve(values: Settings) -> None:
         start_http_server(values.worker_metrics_port, values.admin_host, registry)
         refusals.count(values.admin_host, values.worker_metrics_port, registry)
     except OSError as error:
-        _LOG.warning("no metrics at port %s: %s", values.worker_metrics_port, error.strerror)
+        _LOG.error(
+            "[metrics.listen_failed] Cannot serve the workers' metrics on port %s (%s). Free the "
+            "port, or change SAFEROUTE_WORKER_METRICS_PORT.",
+            values.worker_metrics_port,
+            error.strerror,
+        )

@@ -42,7 +42,12 @@ def offer_messengers() -> None:
         try:
             database.call("offer_messenger", channel, client.connect_url())
         except (TryAgainError, RefusedError) as error:
-            _LOG.warning("Could not set up %s, will retry in 10 minutes: %s", channel, error.reason)
+            _LOG.warning(
+                "[messenger.setup_failed] Could not set up %s for contacts (%s). Will retry in 10 "
+                "minutes.",
+                channel,
+                error.reason,
+            )
 
 
 @cache

@@ -44,9 +44,14 @@ def fetch_replies() -> None:
     # After an error, the poll is not recorded as done, so the next poll covers the same time range
     # again.
     except TryAgainError as error:
-        _LOG.warning("answers could not be fetched: %s", error.reason)
+        _LOG.warning(
+            "[reply.poll_failed] Could not poll SMS replies (%s). Will retry.", error.reason
+        )
     except psycopg.Error as error:
-        _LOG.warning("answers could not be fetched: %s", type(error).__name__)
+        _LOG.warning(
+            "[reply.poll_failed] Could not poll SMS replies (PostgreSQL: %s). Will retry.",
+            type(error).__name__,
+        )
 
 
 def _process_reply(at: datetime, entry: Mapping[str, Any]) -> None:
@@ -59,10 +64,18 @@ def _process_reply(at: datetime, entry: Mapping[str, Any]) -> None:
     except psycopg.Error as error:
         # Carry on with the other replies. Log only the SQLSTATE, since the message may quote the
         # SMS.
-        _LOG.error("an answer could not be taken: %s", error.sqlstate or type(error).__name__)
+        _LOG.error(
+            "[reply.store_failed] Could not process an SMS reply in PostgreSQL (%s), so it has had "
+            "no effect. Run `saferoute check`.",
+            error.sqlstate or type(error).__name__,
+        )
         return
     if answer is not None and answer["result"] != "unknown":
-        _LOG.info("an answer that no callback has brought: %s", answer["result"])
+        _LOG.info(
+            "[reply.polled] Fetched an SMS reply (%s) that Twilio had not posted to the API. If "
+            "this recurs, check the number's webhook at Twilio.",
+            answer["result"],
+        )
         _confirm_reply(number, key, answer)
 
 
@@ -92,7 +105,11 @@ def _confirm_reply(number: str, key: str, answer: Mapping[str, Any]) -> None:
     try:
         channels().send(message)
     except (TryAgainError, RefusedError) as error:
-        _LOG.warning("Could not send the confirmation SMS: %s", error.reason)
+        _LOG.warning(
+            "[reply.confirmation_failed] An SMS reply was processed, but the confirmation SMS "
+            "could not be sent: %s.",
+            error.reason,
+        )
 
 
 @cache

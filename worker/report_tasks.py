@@ -97,7 +97,7 @@ def _give_up(claim: Claim, reason: str, retry_after: timedelta | None = None) ->
 def _walk(claim: Claim) -> Made:
     facts = database.call("report_facts", claim["claim_id"])
     if facts is None:
-        raise FailedError("The walk is gone.")
+        raise FailedError("The walk has been deleted, so no report can be made.")
     if claim["kind"] == "gpx":
         return "application/gpx+xml", reports.gpx(facts).encode()
     return "text/html; charset=utf-8", reports.page(facts).encode()
@@ -126,7 +126,7 @@ def _outcome(ask: Callable[[str, str | None], Any], entry: Any) -> dict[str, Any
     if isinstance(route, dict | list):
         route = json.dumps(route)
     if not isinstance(route, str) or not isinstance(at, str | None):
-        return _error("SR016", "The route is not a line that can be read.")
+        return _error("SR016", "The route must be a GeoJSON line or an encoded polyline.")
     try:
         return {"answer": ask(route, at)}
     except psycopg.Error as error:
@@ -135,7 +135,7 @@ def _outcome(ask: Callable[[str, str | None], Any], entry: Any) -> dict[str, Any
         if _is_refusal(error) or isinstance(error, psycopg.DataError):
             details = error.diag.message_detail
             return _error(error.sqlstate, error.diag.message_primary, details or None)
-        return _error(error.sqlstate, "The server made a mistake")
+        return _error(error.sqlstate, "Internal server error. If it recurs, tell the operator.")
 
 
 def _error(code: str | None, message: str | None, details: str | None = None) -> dict[str, Any]:
@@ -162,13 +162,15 @@ def _export(claim: Claim) -> Made:
                 stdin=claim["user_id"],
             )
         except subprocess.TimeoutExpired:
-            raise FailedError("It took too long; ask who runs this platform for it.") from None
+            raise FailedError("The export timed out. Ask the operator for your data.") from None
         if done.returncode != 0:
-            logger.warning("an export failed: %s", done.stderr.strip()[-500:])
+            logger.error(
+                "[export.failed] Could not export a user's data: %s", done.stderr.strip()[-500:]
+            )
             waited = datetime.now(UTC) - datetime.fromisoformat(claim["asked_at"])
             if waited < _EXPORT_PATIENCE:
-                raise NotNowError("It could not be written yet.")
-            raise FailedError("It could not be written; ask who runs this platform for it.")
+                raise NotNowError("The export failed, and will be retried.")
+            raise FailedError("The export failed. Ask the operator for your data.")
         if path.stat().st_size > _LARGEST:
-            raise FailedError("It is larger than 100 MB; ask who runs this platform for it.")
+            raise FailedError("The export is larger than 100 MB. Ask the operator for your data.")
         return "application/zip", path.read_bytes()

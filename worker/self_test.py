@@ -51,7 +51,9 @@ def self_test() -> None:
     ) == "waiting":
         time.sleep(0.2)
     if result == "failed":
-        _LOG.warning("The self-test has failed. %s", database.call("self_test")["problem"])
+        _LOG.error(
+            "[selftest.failed] The test SOS failed. %s", database.call("self_test")["problem"]
+        )
     elif result == "passed" and values.heartbeat_url is not None:
         _call_heartbeat(values.heartbeat_url.get_secret_value())
 
@@ -129,7 +131,10 @@ def _call_heartbeat(url: str) -> None:
     except (httpx.HTTPError, httpx.InvalidURL) as error:
         failure = type(error).__name__
     if failure:
-        _LOG.warning("The heartbeat has failed (%s). Check SAFEROUTE_HEARTBEAT_URL.", failure)
+        _LOG.warning(
+            "[heartbeat.failed] Could not send the heartbeat (%s). Check SAFEROUTE_HEARTBEAT_URL.",
+            failure,
+        )
 
 
 def _client() -> httpx.Client:

@@ -59,8 +59,9 @@ def deliver(delivery_id: str) -> None:
     if claim is not None:
         if claim["provider"] is not None:
             _LOG.warning(
-                "%s accepted an alert's message, but has not confirmed its delivery. Sending it"
-                " again. If this recurs, check its receipts with `saferoute messages test`.",
+                "[message.unconfirmed] %s has not confirmed the delivery of an alert's message. "
+                "Sending it again. If this recurs, check its receipts with `saferoute messages "
+                "test`.",
                 claim["provider"],
             )
         attempt = partial(_attempt, claim, "note_sent", "note_failed")
@@ -100,7 +101,7 @@ def _run_each(*steps: Callable[[], object]) -> None:
         try:
             step()
         except psycopg.Error:
-            _LOG.exception("A step of the sweep failed in PostgreSQL. Will retry in 2 s.")
+            _LOG.exception("[sweep.failed] Could not check for due walks and alerts. Will retry.")
 
 
 def _requeue_lost_tasks() -> None:
@@ -150,10 +151,12 @@ def spread_masters() -> None:
     try:
         moved = asyncio.run(masters.spread(settings()))
     except RedisGoneError as error:
-        _LOG.warning("the masters of Redis stay where they are: %s", error)
+        _LOG.warning("[redis.rebalance_failed] Could not rebalance Redis (%s). Will retry.", error)
     else:
         if moved:
-            _LOG.info("redis %s takes its master's place", moved)
+            _LOG.info(
+                "[redis.rebalanced] Promoting Redis at %s, to spread masters over hosts.", moved
+            )
 
 
 @app.task(name="rewrite_redis_files")
@@ -161,7 +164,11 @@ def rewrite_redis_files() -> None:
     """Remove deleted and expired data from the files of Redis, unless somebody else runs it."""
     if not settings().own_servers:
         for problem in redis_files.rewrite(settings()):
-            _LOG.warning("Deleted data stays in the files of Redis until tomorrow: %s", problem)
+            _LOG.warning(
+                "[redis.rewrite_failed] Could not purge deleted data from the files of Redis (%s). "
+                "Will retry tomorrow.",
+                problem,
+            )
 
 
 @app.task(name="refresh_risk", time_limit=3600)
@@ -219,16 +226,29 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
         message = _message(claim)
         found = _send(claim, message, begun)
     except HeldBackError as error:
-        _LOG.info("%s: %s, again soon", claim["channel"], error.reason)
+        _LOG.info(
+            "[message.postponed] Postponed a message by %s (%s). Will retry.",
+            claim["channel"],
+            error.reason,
+        )
         noted = database.call_retrying(
             "put_back", claim["claim_id"], error.reason, error.retry_after_s
         )
     except TryAgainError as error:
-        _LOG.info("%s: %s, again later", claim["channel"], error.reason)
+        _LOG.warning(
+            "[message.failed] Could not send a message by %s (%s). Will retry if attempts remain.",
+            claim["channel"],
+            error.reason,
+        )
         details = (error.reason, error.retry_after_s, False, error.is_account_problem)
         noted = database.call_retrying(failed, claim["claim_id"], *details)
     except RefusedError as error:
-        _LOG.warning("%s: %s, given up", claim["channel"], error.reason)
+        _LOG.warning(
+            "[message.given_up] Gave up a message by %s (%s). If it is about an alert, see "
+            "`saferoute alerts dead-letters`.",
+            claim["channel"],
+            error.reason,
+        )
         noted = database.call_retrying(failed, claim["claim_id"], error.reason, None, True)
         if isinstance(error, BlockedError):
             database.call_retrying("note_blocked_number", claim["address"], error.sender)
@@ -240,7 +260,11 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
             sent, claim["claim_id"], found.provider, found.provider_id, *parts
         )
     if not noted:
-        _LOG.warning("%s: an attempt took longer than its lease", claim["channel"])
+        _LOG.warning(
+            "[message.lease_expired] Sending a message by %s took so long that another worker may "
+            "send it again. If this recurs, check the provider and the workers' load.",
+            claim["channel"],
+        )
 
 
 def _send(claim: Mapping[str, Any], message: Message, begun: float) -> Sent:
@@ -249,7 +273,7 @@ def _send(claim: Mapping[str, Any], message: Message, begun: float) -> Sent:
     if message.is_retry and (found := channels().find(message)) is not None:
         return found
     if time.monotonic() - begun > _LEASE_S - TOTAL_S:
-        raise TryAgainError("too late to send within the lease", 0)
+        raise TryAgainError("the worker was too slow to start sending, and will retry", 0)
     return channels().send(message)
 
 
@@ -258,14 +282,16 @@ def _message(claim: Mapping[str, Any]) -> Message:
     expires_at = claim["parameters"].get("expires_at")
     template = claim["text"]
     if template is None:
-        raise RefusedError("no such text")
+        raise RefusedError("the message has no template: run `saferoute migrate`")
     parameters = texts.shown(claim["parameters"], language, is_spoken=channel == "voice")
     try:
         subject, text = (texts.rendered(template[part], parameters) for part in ("subject", "body"))
         one_way = template.get("one_way_body")
         one_way_text = None if one_way is None else texts.rendered(one_way, parameters)
     except KeyError as error:
-        raise RefusedError(f"the text names {error.args[0]}, which there is not") from error
+        raise RefusedError(
+            f"the message's template has an unknown field, {error.args[0]}"
+        ) from error
     return Message(
         channel=channel,
         address=claim["address"],
@@ -294,4 +320,9 @@ def _saferoute(*words: str, timeout_s: float) -> None:
     """Run the `saferoute` command, and log the end of its error output if it fails."""
     done = command.saferoute(*words, timeout_s=timeout_s)
     if done.returncode:
-        _LOG.error("saferoute %s: %s", " ".join(words), done.stderr.strip()[-500:])
+        _LOG.error(
+            "[command.failed] The scheduled command `saferoute %s` failed. Fix the cause, and run "
+            "it again: %s",
+            " ".join(words),
+            done.stderr.strip()[-500:],
+        )

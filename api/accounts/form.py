@@ -39,12 +39,12 @@ class Form:
         """Parse the JSON body, rejecting members that are not in `names`."""
         body = await json_body(dict(request.headers.raw), request.receive, contents)
         if len(body) > BODY_LIMIT:
-            raise contents.error("SR030", f"Here at most {BODY_LIMIT} bytes.")
+            raise contents.error("SR030", f"Send at most {BODY_LIMIT} bytes to this endpoint.")
         values = named_arguments(body or b"{}")
         if not values.keys() <= set(names):
-            raise contents.error("SR018", f"The arguments are {', '.join(names)}.")
+            raise contents.error("SR018", f"Unknown argument. Send only {', '.join(names)}.")
         if not all(name in _LISTS or isinstance(one, str | None) for name, one in values.items()):
-            raise contents.error("SR018", "Every argument is a text.")
+            raise contents.error("SR018", "Every argument must be a string.")
         known = {name: value for name, value in values.items() if value is not None}
         return cls(known, contents)
 
@@ -58,25 +58,25 @@ class Form:
         with contextlib.suppress(ValueError):
             if isinstance(value, list):
                 return [UUID(str(one)) for one in value]
-        raise self._contents.error("SR018", f"{name} is a list of UUIDs.")
+        raise self._contents.error("SR018", f"{name} must be a list of UUIDs.")
 
     def token(self) -> str:
         """Return the token of an undo link, checking only its format."""
         token = self.text("token")
         if not _TOKEN.fullmatch(token):
-            raise self._contents.error("SR240", "The link is not complete.")
+            raise self._contents.error("SR240", "The link is incomplete. Copy all of it.")
         return token
 
     def text(self, name: str) -> str:
         """Return a required argument."""
         if name not in self._values:
-            raise self._contents.error("SR018", f"{name} is missing.")
+            raise self._contents.error("SR018", f"The argument {name} is missing.")
         return str(self._values[name])
 
     def one_of(self, name: str, choices: tuple[str, ...]) -> str:
         """Return an argument that must be one of `choices`."""
         if self._values.get(name) not in choices:
-            raise self._contents.error("SR018", f"{name} is one of {', '.join(choices)}.")
+            raise self._contents.error("SR018", f"{name} must be one of {', '.join(choices)}.")
         return str(self._values[name])
 
     def address(self) -> Address:
@@ -112,13 +112,13 @@ class Form:
         """Return the language for messages to this person. The default is English."""
         language: str = self._values.get("language", "en")
         if not _LANGUAGE.fullmatch(language):
-            raise self._contents.error("SR018", "language is one of BCP 47, as en or pt-BR.")
+            raise self._contents.error("SR018", "language must be a BCP 47 tag, as en or pt-BR.")
         return language
 
     def device(self) -> str:
         """Return the device name that is shown in the list of sessions."""
         device: str = self._values.get("device", "")
         if len(device) > _DEVICE_LENGTH or not device.isprintable():
-            limit = f"device is at most {_DEVICE_LENGTH} printable characters."
+            limit = f"device must have at most {_DEVICE_LENGTH} printable characters."
             raise self._contents.error("SR018", limit)
         return device

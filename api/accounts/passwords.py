@@ -97,11 +97,11 @@ def weakness(password: str) -> str | None:
     """Return the reason why a password is unacceptable, or None."""
     length = len(_normal(password))
     if length < SHORTEST:
-        return f"It has fewer than {SHORTEST} characters."
+        return f"The password must have at least {SHORTEST} characters."
     if length > LONGEST:
-        return f"It has more than {LONGEST} characters."
+        return f"The password must have at most {LONGEST} characters."
     if password.casefold() in _COMMON or len(set(password)) == 1:
-        return "It is among the first that are tried."
+        return "The password is too easy to guess. Choose a less common one."
     return None
 
 

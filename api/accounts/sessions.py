@@ -169,9 +169,14 @@ class Sessions:
             case b"rotated" | b"again":
                 pass
             case b"behind":
-                logger.warning("Redis had lost the refresh of a session; it goes on")
+                logger.warning(
+                    "[session.restored] Redis lost a token refresh. The user stays signed in."
+                )
             case b"reused":
-                logger.warning("a refresh token was used again: its session has been ended")
+                logger.warning(
+                    "[session.token_reused] Ended a user's session, because its refresh token was "
+                    "used twice and may be stolen. The user must sign in again."
+                )
                 raise NotASessionError
             case _:
                 raise NotASessionError

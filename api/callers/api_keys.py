@@ -78,7 +78,9 @@ class ApiKeys:
             try:
                 (rows,) = await self._servers.fetch_all((_VALID_KEYS,))
             except asyncpg.PostgresError:
-                raise unavailable("The API keys cannot be read") from None
+                raise unavailable(
+                    "Could not check the API key in the database. Retry shortly."
+                ) from None
             self._callers = {row["digest"]: _caller(row) for row in rows}
             # If a key changed during the query, these rows may be outdated, so read again.
             if changes == self._changes:

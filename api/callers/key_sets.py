@@ -145,7 +145,12 @@ class KeySet:
             document = await asyncio.to_thread(self._fetch)
             found = _usable(document)
         except _FETCH_ERRORS as error:
-            logger.warning("the keys of %s cannot be fetched: %s", self._name, _cause(error))
+            logger.warning(
+                "[issuer.fetch_failed] Could not fetch the keys of the token issuer %s (%s). Will "
+                "retry. If this lasts, check SAFEROUTE_OIDC_ISSUERS or SAFEROUTE_JWKS_URL.",
+                self._name,
+                _cause(error),
+            )
             await loading
         else:
             self._keys = found
@@ -184,7 +189,7 @@ def _cause(error: Exception) -> str:
         return f"HTTP {error.code} from {error.url}"
     if isinstance(error, OSError | ValueError):
         return f"{type(error).__name__}: {error}"
-    return f"the answer is not the expected document ({type(error).__name__})"
+    return f"unexpected response format: {type(error).__name__}"
 
 
 def _usable(document: dict[str, Any]) -> _Keys:
@@ -215,7 +220,9 @@ def _discovered(issuer: str) -> str:
     """Return the key set's URL from the issuer's OpenID discovery document."""
     document = _document(issuer.rstrip("/") + _DISCOVERY)
     if document["issuer"] != issuer:
-        raise ValueError(f"the discovery document names the issuer {document['issuer']!r:.200}")
+        raise ValueError(
+            f"the discovery document names another issuer, {document['issuer']!r:.200}"
+        )
     return key_address(document["jwks_uri"])
 
 
@@ -223,7 +230,7 @@ class _NoRedirects(urllib.request.HTTPRedirectHandler):
     """Rejects redirects, so that a server cannot send us to an address that was not configured."""
 
     def redirect_request(self, *_arguments: Any) -> None:
-        raise ValueError("a redirect is not followed")
+        raise ValueError("the issuer's URL redirects: configure the final URL instead")
 
 
 _opener = urllib.request.build_opener(_NoRedirects)
@@ -236,6 +243,6 @@ def _document(url: str) -> dict[str, Any]:
     with _opener.open(request, timeout=_TIMEOUT) as answer:
         text = answer.read(_SIZE_LIMIT + 1)
     if len(text) > _SIZE_LIMIT:
-        raise ValueError("the document is too long")
+        raise ValueError(f"the issuer's response is larger than {_SIZE_LIMIT} bytes")
     document: dict[str, Any] = orjson.loads(text)
     return document

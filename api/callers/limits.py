@@ -232,7 +232,11 @@ class Limits:
     def _log_redis_down(self, error: RedisGoneError) -> None:
         if not self._is_local:
             self._is_local = True
-            logger.warning("calls are counted in this process (Redis: %s)", error)
+            logger.warning(
+                "[limits.counted_locally] Cannot count rate limits in Redis (%s). Each API process "
+                "counts by itself until Redis recovers.",
+                error,
+            )
 
     def _log_redis_up(self) -> None:
         """Log the recovery, but only once all Redis masters are up. One successful command does not
@@ -240,7 +244,7 @@ class Limits:
         """
         if self._redis.is_up and not self._redis.full.sentences:
             self._is_local = False
-            logger.warning("calls are counted in Redis again")
+            logger.info("[limits.counted_in_redis] Rate limits are counted in Redis again.")
 
 
 def wait(policy: Policy, last: int, current: int, left: float, cost: int = 1) -> float:

@@ -95,12 +95,15 @@ class Overload:
             self._slow_since = None
             if self._is_shedding and now - self._refused_at > _CALM_S:
                 self._is_shedding = False
-                logger.warning("the overload is over")
+                logger.info("[overload.ended] This API process is no longer overloaded.")
         elif self._slow_since is None:
             self._slow_since = now
         elif not self._is_shedding and now - self._slow_since >= _LASTING_S:
             self._is_shedding, self._refused_at = True, now
-            logger.warning("overloaded: the least important calls are refused")
+            logger.warning(
+                "[overload.began] This API process is overloaded, and refuses the least important "
+                "calls with 503. If this recurs, add CPUs or API processes."
+            )
 
     def _delay_s(self) -> float:
         return max(self._lag_s, self._queue_delay())

@@ -78,5 +78,9 @@ class Signing:
                     self._files = files
             except (OSError, ValueError, KeyError) as error:
                 # The keys that were already loaded stay in use.
-                logger.error("the signing keys cannot be read: %s", type(error).__name__)
+                logger.error(
+                    "[signing.keys_unreadable] Could not read the keys that sign access tokens "
+                    "(%s). Check the files in SAFEROUTE_SIGNING_KEYS_DIRECTORY.",
+                    type(error).__name__,
+                )
         return self._keys

@@ -29,7 +29,12 @@ class StoredKeys:
         try:
             await self._servers.write("select auth.keep_issuer_keys($1, $2)", arguments, _TIMEOUT_S)
         except (RequestError, asyncpg.PostgresError) as error:
-            logger.warning("the keys of %s cannot be stored: %s", source, type(error).__name__)
+            logger.warning(
+                "[issuer.store_failed] Could not cache the keys of the token issuer %s in "
+                "PostgreSQL (%s). Its tokens still work.",
+                source,
+                type(error).__name__,
+            )
 
     async def load(self, source: str) -> tuple[dict[str, Any], float] | None:
         """Return the stored key set and its age in seconds, or None."""
@@ -37,6 +42,11 @@ class StoredKeys:
         try:
             rows = await self._servers.read(statement, (source,), _TIMEOUT_S, is_priority=True)
         except (RequestError, asyncpg.PostgresError) as error:
-            logger.warning("the stored keys of %s cannot be read: %s", source, type(error).__name__)
+            logger.warning(
+                "[issuer.load_failed] Could not read the cached keys of the token issuer %s from "
+                "PostgreSQL (%s). Its tokens work once the issuer responds.",
+                source,
+                type(error).__name__,
+            )
             return None
         return (orjson.loads(rows[0]["key_set"]), rows[0]["age_s"]) if rows else None

@@ -157,7 +157,7 @@ class Tokens:
             key = await self._key(token, is_urgent)
             payload = jwt.api_jws.decode(token, key.value, algorithms=[key.algorithm])
         except NoKeysError:
-            raise unavailable("The issuer of the tokens does not answer", "PGRST301") from None
+            raise unavailable("Cannot reach the token's issuer. Retry later.", "PGRST301") from None
         except jwt.InvalidSignatureError:
             raise _no_key() from None
         except (jwt.PyJWTError, ValueError):

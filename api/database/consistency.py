@@ -31,7 +31,7 @@ class Position:
         """
         found = _TOKEN.fullmatch(token)
         if found is None:
-            raise ValueError("not a consistency token")
+            raise ValueError("The consistency token is malformed.")
         timeline, high, low = found.groups()
         return cls(int(timeline), int(high, 16) << 32 | int(low, 16))
 

@@ -76,7 +76,9 @@ class Lanes:
         """
         lane = self._waiting[is_priority]
         if len(lane) >= self._longest:
-            raise unavailable("Too many calls wait for a connection to the database", "PGRST003")
+            raise unavailable(
+                "Too many calls are waiting for the database. Retry later.", "PGRST003"
+            )
         loop = asyncio.get_running_loop()
         place = loop.create_future()
         self._began[place] = time.monotonic()
@@ -128,4 +130,4 @@ class Lanes:
 
 
 def _busy() -> RequestError:
-    return unavailable("No connection to the database became free", "PGRST003")
+    return unavailable("Timed out waiting for a database connection. Retry shortly.", "PGRST003")

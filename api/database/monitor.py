@@ -162,11 +162,11 @@ class Monitor:
             if not self._has_warned:
                 self._has_warned = True
                 logger.warning(
-                    "%(host)s:%(port)s leads to several servers, and only one is used: list each "
-                    "by its own address in SAFEROUTE_DATABASE_HOSTS",
+                    "[database.ambiguous_address] %(host)s:%(port)s leads to several servers, but "
+                    "only one is used. List each by its own address in SAFEROUTE_DATABASE_HOSTS.",
                     {key: self._where[key] for key in ("host", "port")},
                 )
-            raise OtherServerError("the address leads to another server")
+            raise OtherServerError("The address now leads to a different PostgreSQL server.")
         except BaseException:
             connection.terminate()
             raise
@@ -239,7 +239,7 @@ class Monitor:
     async def _read(self) -> Position:
         connection, before = self._connection, self._seen
         if connection is None or before is None or connection.is_closed():
-            raise asyncpg.InterfaceError("not connected")
+            raise asyncpg.InterfaceError("The monitoring connection to PostgreSQL is closed.")
         row = await connection.fetchrow(_READ_LSN, timeout=_READ_TIMEOUT)
         if row["is_standby"] != before.is_standby:  # After a promotion, reread the timeline too.
             async with asyncio.timeout(_READ_TIMEOUT):

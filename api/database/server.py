@@ -174,8 +174,8 @@ class Server:
             # Disconnect until the next poll.
             self._monitor.cut()
             self._log_refusal(
-                f"{self._processes} other processes have all connections that they may share "
-                "(SAFEROUTE_API_PROCESSES)"
+                f"{self._processes} other API processes and live gateways already share its "
+                "connections. Stop one, or raise SAFEROUTE_API_PROCESSES"
             )
             return
         self._refusal = None
@@ -188,14 +188,14 @@ class Server:
         """Log the error if retrying will not fix it, as with a wrong password or certificate."""
         refusal = tls.refusal(error)
         if refusal is None and isinstance(error, asyncpg.InvalidAuthorizationSpecificationError):
-            refusal = f"lets nobody in: {error}"
+            refusal = f"{error}. Check SAFEROUTE_AUTHENTICATOR_PASSWORD and pg_hba.conf"
         if refusal is not None:
             self._log_refusal(refusal)
 
     def _log_refusal(self, refusal: str) -> None:
         """Log why the server cannot be used, unless that reason was the last one logged."""
         if refusal != self._refusal:
-            logger.warning("%s is not used: %s", self, refusal)
+            logger.error("[database.unusable] Cannot use PostgreSQL at %s: %s", self, refusal)
             self._refusal = refusal
 
     async def idle(self, seconds: float) -> None:
@@ -297,7 +297,7 @@ class Server:
             )
         except TimeoutError:
             has_ended = False
-            raise unavailable("The call took too long", "57014") from None
+            raise unavailable("The call timed out in the database. Retry later.", "57014") from None
         except asyncio.CancelledError:
             has_ended = False
             raise

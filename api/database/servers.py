@@ -132,10 +132,10 @@ class Servers:
             (_ON_PRIMARY if server is self._primary else _ON_STANDBY).inc()
             return rows
         if isinstance(refusal, ReadCancelledError):
-            raise unavailable("The read was in the way of replication", "40001")
+            raise unavailable("The read conflicted with database replication. Retry it.", "40001")
         if refusal is not None:
             raise refusal
-        raise unavailable("No database server answers")
+        raise unavailable("Cannot reach any database server. Retry shortly.")
 
     async def find(self, statement: str, arguments: Sequence[Any], timeout: float) -> Any:
         """Read a single value, from a standby if possible. If the value is null or otherwise falsy,
@@ -186,7 +186,7 @@ class Servers:
             if not has_ended:
                 break
             timeout = min(timeout, began + LATEST - time.monotonic())
-        raise unavailable("No primary database server answers")
+        raise unavailable("Cannot reach the primary database server. Retry shortly.")
 
     def until(self, asked_at: float, seconds: float) -> float:
         """Return the monotonic time at which a write that was queued at `asked_at` times out.
@@ -222,7 +222,7 @@ class Servers:
                         await server.run(text, arguments, _CATALOGUE_TIMEOUT, False)
                         for text, *arguments in queries
                     ]
-        raise unavailable("No database server answers", "PGRST002")
+        raise unavailable("Cannot reach any database server. Retry shortly.", "PGRST002")
 
     def _anywhere(self) -> Iterator[Server]:
         """Yield the servers for a read that accepts some lag, the best first."""
@@ -263,7 +263,12 @@ class Servers:
                 await server.look()
             # Keep polling after any error, or failover would stop working.
             except Exception as error:
-                logger.error("%s while looking at %s", type(error).__name__, server)
+                logger.error(
+                    "[database.poll_failed] Unexpected %s while checking PostgreSQL at %s. Will "
+                    "retry.",
+                    type(error).__name__,
+                    server,
+                )
             self._arrange()
 
     @property
@@ -300,4 +305,9 @@ class Servers:
             server.reads = primary is None or server.lag_s <= self._max_lag_s
             (self._readers if server.reads else self._others).append(server)
             if was_reader and not server.reads:
-                logger.warning("%s is %.1f s behind: no reads go there", server, server.lag_s)
+                logger.warning(
+                    "[database.standby_behind] The PostgreSQL standby %s is %.1f s behind, and "
+                    "serves no reads until it catches up. See `saferoute replicas status`.",
+                    server,
+                    server.lag_s,
+                )

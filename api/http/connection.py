@@ -69,7 +69,7 @@ class Connection(HttpToolsProtocol):
         self._packet = self._began = self._more = self._received = 0
         self._unsent, self._unsent_since = 0, 0.0
         if len(self.connections) > self.traffic.limit:
-            self._send(unavailable("Too many connections", "PGRST003"))
+            self._send(unavailable("The server has too many connections. Retry later.", "PGRST003"))
 
     def data_received(self, data: bytes) -> None:
         """Feed the parser, and reject a malformed or oversized request."""

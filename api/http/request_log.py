@@ -110,11 +110,11 @@ class RequestLog:
         if self._dropped:
             fields["lines_dropped"], self._dropped = self._dropped, 0
         if status >= 500:
-            logger.error("failed", extra=fields)
+            logger.error("[request.failed] A request failed with a server error.", extra=fields)
         elif status in _REFUSED:
-            logger.warning("refused", extra=fields)
+            logger.warning("[request.refused] Refused an unauthorized request.", extra=fields)
         else:
-            logger.warning("slow", extra=fields)
+            logger.warning("[request.slow] A request took more than a second.", extra=fields)
 
 
 def _error(body: bytes) -> dict[str, Any]:

@@ -95,7 +95,7 @@ class HttpServer(uvicorn.Server):
             return not traffic.connections
 
         await self._wait_until(is_quiet, END_S)
-        traffic.abandon(unavailable("The server is being stopped"))
+        traffic.abandon(unavailable("The server is shutting down. Retry the request."))
         for task in traffic.tasks:
             task.cancel()
         await asyncio.gather(*traffic.tasks, return_exceptions=True)

@@ -89,7 +89,7 @@ class Access:
         if caller.role != ROLE or user_id is None:
             raise ClosedError(NOT_ALLOWED)
         if await sessions.has_ended(self._redis, caller):
-            raise ClosedError(BAD_TOKEN, "The session has ended.")
+            raise ClosedError(BAD_TOKEN, "The session has ended. Sign in again.")
         until = time.time() + _SESSION_CHECK_S if caller.session_id else caller.valid_until
         return Guest(authorization, user_id, None, min(until, caller.valid_until))
 

@@ -15,19 +15,19 @@ REPLACED = 4409
 TOO_MANY = 4429
 
 REASONS = {
-    UNSUPPORTED: "send text",
-    NOT_TEXT: "this is not UTF-8",
-    TOO_BIG: "a frame has at most 64 kB",
-    MISTAKE: "the gateway made a mistake",
-    RESTARTS: "the gateway is being stopped",
-    GONE: "not heard for too long",
-    TOO_SLOW: "too much is waiting to be taken",
-    BAD_FRAME: "this is none of the frames that there are",
-    BAD_TOKEN: "the token is missing or not valid",
-    NOT_ALLOWED: "the token is of nobody who may watch",
-    NO_SHARE: "the link shows nothing any more",
-    REPLACED: "there are newer connections of yours",
-    TOO_MANY: "too many frames",
+    UNSUPPORTED: "Binary frames are not supported. Send text.",
+    NOT_TEXT: "A text frame must be valid UTF-8.",
+    TOO_BIG: "A frame must not exceed 64 kB.",
+    MISTAKE: "Internal server error. Reconnect after a pause.",
+    RESTARTS: "The server is shutting down. Reconnect.",
+    GONE: "The client did not answer a ping. Reconnect.",
+    TOO_SLOW: "The client reads messages too slowly. Reconnect after a pause.",
+    BAD_FRAME: "Unknown or malformed frame. See docs/reference/live.md.",
+    BAD_TOKEN: "The token is missing, invalid or expired. Reconnect with a new one.",
+    NOT_ALLOWED: "This token may not watch walks. Use a signed-in user's token.",
+    NO_SHARE: "The link has expired or was revoked, or the walk is over.",
+    REPLACED: "This user has too many connections, so the oldest was closed.",
+    TOO_MANY: "The client sent too many frames. Reconnect after a pause.",
 }
 
 

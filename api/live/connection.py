@@ -164,7 +164,7 @@ class Connection(WSListener):
         guest = self.guest
         if guest is None:
             if now - self._since > AUTHENTICATION_S:
-                self.close(codes.BAD_TOKEN, "no proof of who you are in time")
+                self.close(codes.BAD_TOKEN, "No token arrived in time. Send it on connecting.")
         elif clock > guest.valid_until and self._worker is None:
             self._worker = asyncio.create_task(self._reauthenticate())
         if now >= self._ping_at:
@@ -260,12 +260,12 @@ class Connection(WSListener):
             self.close(refusal.code, refusal.reason)
             return
         except (RequestError, asyncpg.PostgresError, OSError):
-            self.close(codes.TOO_SLOW, "nobody can tell now whose token it is")
+            self.close(codes.TOO_SLOW, "Could not check the token. Reconnect after a pause.")
             return
         if self._closing_at:
             return
         if not self._live.register(self, guest):
-            self.close(codes.TOO_SLOW, "too many watch by this link")
+            self.close(codes.TOO_SLOW, "This link has too many watchers. Retry later.")
             return
         self.guest, self._unread = guest, 0
         share = guest.share
@@ -298,12 +298,19 @@ class Connection(WSListener):
             except RequestError as error:
                 self._refuse(frame, error)
             except (asyncpg.PostgresError, OSError) as error:
-                logger.warning("the database has not answered: %s", type(error).__name__)
-                self._refuse(frame, unavailable("The database cannot answer now"))
+                logger.warning(
+                    "[live.query_failed] A watcher's request failed in PostgreSQL (%s). The client "
+                    "may retry. If this lasts, run `saferoute status`.",
+                    type(error).__name__,
+                )
+                self._refuse(frame, unavailable("The database is unavailable. Retry shortly."))
             except ClosedError as refusal:
                 self.close(refusal.code, refusal.reason)
             except Exception as error:
-                logger.error("mistake", extra={"mistake": error_location(error)})
+                logger.error(
+                    "[live.internal_error] Could not handle a watcher's request. Report this bug.",
+                    extra={"mistake": error_location(error)},
+                )
                 self._refuse(frame, mistake())
         self._frames = self._worker = None
 
@@ -313,7 +320,7 @@ class Connection(WSListener):
             case {"subscribe": str(name)}:
                 self._leave(name)
                 if len(self._subscriptions) >= _TOPICS:
-                    raise self._live.error("SR097", f"At most {_TOPICS} topics.")
+                    raise self._live.error("SR097", f"Subscribe to at most {_TOPICS} topics.")
                 # Lift the limit on buffered output for now, because the snapshot (the topic's
                 # current state, which is sent first) may exceed it.
                 self._limit = 2**62

@@ -60,7 +60,9 @@ class Events:
         try:
             try:
                 if scope["method"] != "GET":
-                    raise RequestError(405, "PGRST117", "Send a GET", headers={"allow": "GET"})
+                    raise RequestError(
+                        405, "PGRST117", "The method must be GET", headers={"allow": "GET"}
+                    )
                 asked = dict(parse_qsl(scope["query_string"].decode("latin-1")))
                 if asked.get("once") == "true":
                     snapshot = await self._once(call.headers, asked)
@@ -127,7 +129,7 @@ class _Stream:
         guest = await _guest(self._live, headers)
         last_seq = _last_seq(headers, asked)
         if not self._live.register(self, guest):
-            raise ClosedError(codes.TOO_SLOW, "too many watch by this link")
+            raise ClosedError(codes.TOO_SLOW, "This link has too many watchers. Retry later.")
         self._guest = guest
         self._subscription = await self._live.subscribe(self, guest, _topic(guest, asked), last_seq)
         self._limit = SLOW_LIMIT + self._size
@@ -180,7 +182,7 @@ class _Stream:
 
     def denied(self, name: str) -> None:
         """Close the stream, because the user may no longer watch its topic."""
-        self.close(codes.NOT_ALLOWED, f"nobody shows you {name} any more")
+        self.close(codes.NOT_ALLOWED, f"You may no longer watch {name}.")
 
     def close(self, code: int, reason: str | None = None) -> None:
         if self._ended is None:

@@ -131,7 +131,7 @@ class FanOut:
         """
         kind, found, since, _ = await self._allowed(guest, name, last_seq)
         if kind != "journey":
-            raise self.error("SR018", "Only a walk can be asked for once.")
+            raise self.error("SR018", "Only a journey:<id> topic can be fetched without a stream.")
         return (await self._snapshot(found, since, guest)).encode()
 
     async def note_received(self, guest: Guest, seq: int) -> None:
@@ -157,11 +157,11 @@ class FanOut:
         try:
             kind, found = topic_id(name)
         except ValueError:
-            raise self.error("SR018", "A topic is user:<id> or journey:<id>.") from None
+            raise self.error("SR018", "The topic must be user:<id> or journey:<id>.") from None
         if last_seq is None:
             last_seq = 0
         if type(last_seq) is not int or not 0 <= last_seq < NOT_YET:
-            raise self.error("SR018", "last_seq is the last seq that was seen.")
+            raise self.error("SR018", "last_seq must be the seq of the last message you received.")
         return kind, found, last_seq
 
     async def _snapshot(self, journey_id: UUID, since: int, guest: Guest) -> str:

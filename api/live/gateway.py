@@ -128,20 +128,20 @@ class Gateway:
         if path != PATH:
             raise no_such_path()
         if self.is_draining:
-            raise unavailable("The gateway is being stopped")
+            raise unavailable("The server is shutting down. Reconnect.")
         if len(self._connections) >= self.limit:
-            raise unavailable("Too many connections", "PGRST003")
+            raise unavailable("The server has too many connections. Retry later.", "PGRST003")
         headers = request.headers
         origin = headers.get("origin")
         if origin is not None and not self._origins & {origin, "*"}:
-            raise RequestError(403, "42501", "Pages of this origin may not connect")
+            raise RequestError(403, "42501", "This page's origin is not in SAFEROUTE_CORS_ORIGINS")
         authorization = headers.get("authorization")
         if authorization is not None:
             return authorization.encode(), None
         offered = [word.strip() for word in headers.get("sec-websocket-protocol", "").split(",")]
         if len(offered) == 2 and offered[0] == _PROTOCOL:
             return f"Bearer {offered[1]}".encode(), _PROTOCOL
-        raise invalid("PGRST302", "Send a token")
+        raise invalid("PGRST302", "The access token is missing. Send it as Authorization: Bearer.")
 
     # Timeouts and shutdown.
 

@@ -100,7 +100,9 @@ class Ledger:
                 READINGS.labels("failed").inc()
             except Exception:  # Keep polling whatever fails, or missed messages would never arrive.
                 READINGS.labels("failed").inc()
-                logger.exception("the poll failed")
+                logger.exception(
+                    "[live.poll_failed] Could not poll for watchers' updates. Will retry."
+                )
 
     async def _read_scheduled(self) -> None:
         """Read the scheduled topics from the primary, because a standby may lag."""
@@ -116,7 +118,9 @@ class Ledger:
             except Exception as error:
                 READINGS.labels("failed").inc()
                 if not isinstance(error, RequestError):
-                    logger.exception("reading the ledger failed")
+                    logger.exception(
+                        "[live.read_failed] Could not read watchers' missed events. Will retry."
+                    )
                 self._wanted.update(dict.fromkeys(wanted))
                 await asyncio.sleep(_RETRY_S)
                 self._news.set()

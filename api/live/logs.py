@@ -23,4 +23,4 @@ class Quiet(logging.LoggerAdapter[logging.Logger]):
         """
         what = str(msg).partition(":")[0]
         if level >= logging.ERROR and what != _CLIENT_ERROR:
-            self.logger.log(level, "picows: %s", what)
+            self.logger.log(level, "[live.websocket_error] A watcher's WebSocket failed: %s", what)

@@ -109,7 +109,9 @@ class Subscriber:
                 self._check_readers()
                 self._check_channels()
             except Exception:  # Keep checking whatever fails, or subscriptions would never recover.
-                logger.exception("looking after the channels failed")
+                logger.exception(
+                    "[live.subscribe_failed] Could not subscribe in Redis. Will retry."
+                )
 
     def _check_readers(self) -> None:
         for name, reader in list(self._readers.items()):

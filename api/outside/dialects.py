@@ -58,11 +58,13 @@ class Engine:
                     return ()
                 # Record only the code, because the message may contain the positions.
                 code = f", {error}" if error and str(error).isalnum() else ""
-                raise NoAnswerError(f"status {status}{code[:30]}")
+                raise NoAnswerError(f"the routing engine returned HTTP {status}{code[:30]}")
             try:
                 return dialect.walks(answer)[:_MOST_WALKS]
             except (LookupError, TypeError, ValueError, AttributeError):
-                raise NoAnswerError("an answer of another shape") from None
+                raise NoAnswerError(
+                    "the routing engine's response has an unexpected format"
+                ) from None
 
 
 def _osrm_request(trip: Trip) -> tuple[str, str, Mapping[str, Any]]:

@@ -40,9 +40,9 @@ class Outside:
         self._attribution = settings.routes_attribution
         engine, url = settings.routes_engine, settings.routes_url
         if (engine is None) != (url is None):
-            logger.warning(
-                "no other routing engine is asked: SAFEROUTE_ROUTES_ENGINE and "
-                "SAFEROUTE_ROUTES_URL belong together"
+            logger.error(
+                "[engine.not_configured] The external routing engine is not used. Set both "
+                "SAFEROUTE_ROUTES_ENGINE and SAFEROUTE_ROUTES_URL, or neither."
             )
         self._engine = Engine(engine, url) if engine and url else None
         key = settings.google_routes_key

@@ -79,11 +79,13 @@ class GoogleRoutes:
             try:
                 if status != 200:
                     # Record only the status word: the message may name our Google project.
-                    raise NoAnswerError(f"status {status}, {answer['error']['status']}"[:60])
+                    raise NoAnswerError(
+                        f"Google returned HTTP {status}, {answer['error']['status']}"[:60]
+                    )
                 routes = answer.get("routes", ())
                 return _walk(routes[0]) if routes else None
             except (LookupError, TypeError, ValueError, AttributeError):
-                raise NoAnswerError("an answer of another shape") from None
+                raise NoAnswerError("Google's response has an unexpected format") from None
 
 
 def _place(lon: float, lat: float) -> Json:

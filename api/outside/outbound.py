@@ -78,7 +78,7 @@ class Outbound:
         until = asyncio.get_running_loop().time() + within_s
         given = await self._begin_call(service, within_s, until)
         if (refused := given.get("refused")) is not None:
-            raise NoAnswerError(f"not called: {refused}")
+            raise NoAnswerError(f"calls to the routing engine are paused ({refused})")
         call_id = given["call_id"]
         try:
             async with asyncio.timeout_at(until):
@@ -88,7 +88,7 @@ class Outbound:
             self._record_outcome(service, call_id, outcome, error.reason, error.retry_after_s)
             raise
         except TimeoutError:
-            reason = "no answer in time"
+            reason = "the request timed out"
             self._record_outcome(service, call_id, "failed", reason, None)
             raise NoAnswerError(reason) from None
         if given["is_noted"]:
@@ -103,7 +103,9 @@ class Outbound:
             async with asyncio.timeout_at(until):
                 [row] = await self._servers.write(_BEGIN, asked, within_s)
         except (TimeoutError, RequestError, asyncpg.PostgresError):
-            raise NoAnswerError("not called: the primary does not answer") from None
+            raise NoAnswerError(
+                "skipped the routing engine, as PostgreSQL is unavailable"
+            ) from None
         given: Mapping[str, Any] = orjson.loads(row["answer"])
         return given
 

@@ -46,14 +46,16 @@ class Outgoing:
                 async for chunk in response.aiter_raw():
                     body += chunk
                     if len(body) > _MOST_BYTES:
-                        raise NoAnswerError("the answer is too long")
+                        raise NoAnswerError("the routing engine's response exceeds 1 MB")
         except (httpx.HTTPError, httpx.InvalidURL) as error:
-            raise NoAnswerError(type(error).__name__) from None
+            raise NoAnswerError(f"the request failed: {type(error).__name__}") from None
         status, answer = response.status_code, _object(body)
         if status == 429:
-            raise NoAnswerError("status 429", wait_s(response.headers, answer))
+            raise NoAnswerError(
+                "the routing engine returned HTTP 429", wait_s(response.headers, answer)
+            )
         if answer is None:
-            raise NoAnswerError(f"status {status}, and no JSON object")
+            raise NoAnswerError(f"the routing engine returned HTTP {status} without a JSON object")
         return status, answer
 
 

@@ -201,7 +201,9 @@ class Catalogue:
     def contents(self) -> Contents:
         """Return the current snapshot. Raises 503 before the first load."""
         if self._contents is None:
-            raise unavailable("The catalogue of functions has not been read yet", "PGRST002")
+            raise unavailable(
+                "The API has not loaded its endpoints yet. Retry shortly.", "PGRST002"
+            )
         return self._contents
 
     async def endpoint(self, schema: str, name: str) -> Endpoint | None:
@@ -269,9 +271,15 @@ class Catalogue:
                 *((_ALL_ROLES,), (_COSTS,), (_BODY_LIMITS,)),
             )
         except asyncpg.PostgresError as error:
-            logger.error("the catalogue cannot be read: SQLSTATE %s", error.sqlstate)
+            logger.error(
+                "[catalogue.load_failed] Could not load the API's endpoints from PostgreSQL "
+                "(SQLSTATE %s). Will retry. Check that `saferoute migrate` has run.",
+                error.sqlstate,
+            )
             CATALOGUE_READINGS.labels("failed").inc()
-            raise unavailable("The catalogue of functions cannot be read", "PGRST002") from None
+            raise unavailable(
+                "The API cannot load its endpoints. Retry later.", "PGRST002"
+            ) from None
         functions, views, roles, errors, classes, limits, paths, all_roles, costs, bodies = found
         endpoints = await _endpoints(functions, views)
         _add_limits(endpoints.get(SCHEMA, {}), costs, bodies)

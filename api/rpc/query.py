@@ -180,7 +180,7 @@ def columns(relation: str, text: str) -> str:
                 "PGRST200",
                 f"Could not find a relationship between {relation} and '{name}' in the schema "
                 "cache",
-                "What functions and views answer is not joined with other tables.",
+                "Embedding other tables in `select` is not supported.",
             )
         return f"{sql} as {quoted(name)}"
 

@@ -14,7 +14,7 @@ from typing import Any
 import asyncpg
 import orjson
 
-from api.errors import RequestError
+from api.errors import INTERNAL_ERROR, RequestError
 from api.rpc.overrides import header
 
 _BY_STATE = {
@@ -56,7 +56,7 @@ _BY_CLASS = {
 }
 _INTERNAL_CLASSES = ("53", "58", "F0", "XX")
 """SQLSTATE classes whose messages are hidden, because they reveal file paths and setting names."""
-_MASKS = {500: "The server made a mistake", 503: "The server is too busy"}
+_MASKS = {500: INTERNAL_ERROR, 503: "The server is too busy. Retry later."}
 
 _LONGEST_TEXT = 500
 """The maximum length of an error's message or details, in characters."""
@@ -102,7 +102,11 @@ def refusal(
     if code == "54000" and not is_raised:
         status = 400  # An argument exceeds its type's limits, e.g. an array of seven dimensions.
     elif (code[:2] in _INTERNAL_CLASSES or code == "54001") and not is_raised:
-        logger.error("SQLSTATE %s", code)
+        logger.error(
+            "[database.internal_error] A call failed inside PostgreSQL with SQLSTATE %s. Check "
+            "that server's disk, memory and log.",
+            code,
+        )
         return RequestError(status, code, _MASKS[status])
     headers = {"www-authenticate": "Bearer"} if status == 401 else None
     details = error.detail or None

@@ -69,13 +69,13 @@ class Request(Section):
             [self.fields, self.unicode_fields, self.receipt_fields, self.headers]
         ):
             if re.search("[{}]", _PLACEHOLDER.sub("", template)):
-                raise ValueError("a brace has no partner: write placeholders as {text}")
+                raise ValueError("the request has an unmatched brace: write placeholders as {text}")
             if not set(_PLACEHOLDER.findall(template)) <= set(PLACEHOLDERS):
                 known = ", ".join(f"{{{name}}}" for name in PLACEHOLDERS)
                 raise ValueError(f"a placeholder is unknown: use only {known}")
         used = placeholders_in(self.fields)
         if "text" not in used or not used & {"to", "to_digits"}:
-            raise ValueError("put {text}, and {to} or {to_digits}, into the fields")
+            raise ValueError("request.fields must contain {text}, and {to} or {to_digits}")
         if "text" in placeholders_in(self.headers):
             raise ValueError("a header cannot hold {text}: move it to the fields")
         if self.method == "GET" and self.encoding != "query":
@@ -189,7 +189,7 @@ def with_preset(entry: Mapping[str, Any]) -> dict[str, Any]:
         if file.name.endswith(".toml")
     }
     if str(name) not in presets:
-        raise ValueError(f"preset: write {' or '.join(sorted(presets))}")
+        raise ValueError(f"unknown preset: write {' or '.join(sorted(presets))}")
     return _merged({"name": name, **tomllib.loads(presets[name].read_text())}, own)
 
 

@@ -96,7 +96,7 @@ def test_processes_never_have_more_than_the_budget(
         eventually(lambda: httpx.get(late.rpc("where_read")).status_code == 200)
         told = late.log.read_text()
         for port in hosts:
-            assert told.count(f"127.0.0.1:{port} is not used: 2 other processes") == 1
+            assert told.count(f"127.0.0.1:{port}: 2 other API processes") == 1
 
 
 def test_too_small_a_connection_budget_is_refused_at_startup(

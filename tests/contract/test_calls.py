@@ -105,10 +105,14 @@ def test_failed_refused_and_slow_calls_are_logged(api: Api, client: httpx.Client
     assert (failed["function"], len(str(failed["trace_id"]))) == ("fail_with", 32)
     refused = call("members_only")
     assert refused is not None
-    assert (refused["message"], refused["status"], refused["code"]) == ("refused", 401, "42501")
+    assert (refused["event"], refused["status"], refused["code"]) == (
+        "request.refused",
+        401,
+        "42501",
+    )
     assert "error" not in refused
     assert call("where_read", headers=bearer() | {"Authorization": "Bearer x.y.z"}) is not None
     slow = call("wait", seconds=1.1)
     assert slow is not None
-    assert (slow["message"], slow["status"]) == ("slow", 204)
+    assert (slow["event"], slow["status"]) == ("request.slow", 204)
     assert float(str(slow["duration_ms"])) > 1000

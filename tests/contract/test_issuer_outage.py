@@ -46,7 +46,9 @@ def test_during_an_issuer_outage_a_new_process_verifies_an_sos_with_stored_keys(
         with start() as api, httpx.Client(base_url=api.url, headers=anna) as client:
             sos = {"alert_id": str(uuid.uuid4()), "lon": -77, "lat": 38}
             assert client.post("/rpc/raise_sos", json=sos).status_code == 200
-            assert "cannot be fetched" not in api.log.read_text(), "it did not wait for the issuer"
+            assert "issuer.fetch_failed" not in api.log.read_text(), (
+                "it did not wait for the issuer"
+            )
             issuer.server_close()
             assert client.post("/rpc/my_places").status_code == 503
-            assert f"the keys of {ISSUER} cannot be fetched" in api.log.read_text()
+            assert f"Could not fetch the keys of the token issuer {ISSUER}" in api.log.read_text()

@@ -101,7 +101,7 @@ def test_no_secret_from_a_request_appears_in_a_log(
     texts += [api.log.read_text(), httpx.get(f"{api.admin}/metrics").text]
     assert "core.call" in texts[0]
     assert "core.call" in texts[1]
-    assert '"refused"' in texts[2]
+    assert '"request.refused"' in texts[2]
     secrets = [*PLANTED, SECRET, token["Authorization"].removeprefix("Bearer "), WALKER]
     for text in texts:
         for secret in secrets:

@@ -56,7 +56,7 @@ def test_wrong_urls_are_explained(able):
     redis = f"127.0.0.1:{able.redis_port}"
     for url, advice in {
         redis: "write redis://",
-        f"redis://hunter2@{redis}": "a colon comes before the password",
+        f"redis://hunter2@{redis}": "put a colon before the password",
         f"redis://:a/hunter2@{redis}": "percent-encode",
         f"redis://:hunter2@{redis}": "refuses the user or the password",
         f"redis://:hunter2@{nowhere}": "check the address",
@@ -169,7 +169,7 @@ def test_install_verifies_the_tls_certificates_of_postgresql_and_redis(
                 assert able.install("--check", redis_url=url).returncode == 0
             else:
                 line = refusal(able, redis_url=url)
-                assert "its certificate is refused" in line
+                assert "the server's TLS certificate was rejected" in line
                 assert advice in line
 
 

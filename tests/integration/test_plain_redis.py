@@ -49,6 +49,7 @@ def client_at(*ports):
 
 
 async def test_a_full_redis_is_named_in_the_log_and_as_an_obstacle_to_signing_in(tmp_path, caplog):
+    caplog.set_level("INFO", "common")
     with plain_redis(tmp_path, "--maxmemory", "4mb") as port, connect(port) as direct:
         async with client_at(port) as client:
             servers = SimpleNamespace(states=lambda: {"primary": 1})

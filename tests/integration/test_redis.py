@@ -152,7 +152,7 @@ async def test_a_hanging_master_delays_only_the_first_callers(
                 with pytest.raises(RedisGoneError, match="in time"):
                     await client.get("key")
                 assert clock() - begun < LONGEST_S + 2 * max(late)
-        assert list(client.troubles.values()) == ["does not answer in time"]
+        assert list(client.troubles.values()) == ["the server did not respond in time"]
         begun = clock()
         for _ in range(100):
             with pytest.raises(RedisGoneError):
@@ -171,7 +171,7 @@ async def test_calls_fail_fast_without_redis_and_recover_when_it_starts(
         redis_cluster.kill(node)
     async with client_of(redis_cluster) as client:
         assert not client.is_up
-        with pytest.raises(RedisGoneError, match="refuses"):
+        with pytest.raises(RedisGoneError, match="refused"):
             await client.get("key")
         await asyncio.to_thread(redis_cluster.heal)
         await wait_until_up(client)

@@ -195,7 +195,7 @@ async def test_urgent_calls_use_expired_cached_keys_while_new_keys_cannot_be_fet
     monkeypatch.setattr(key_sets, "TRUSTED", 0.0)
     token = signed(claims(provider, sub="bert"))
     assert (await tokens.caller(token, is_urgent=True)).role == "authenticated"
-    assert f"the keys of {provider.url}/a cannot be fetched: HTTP 403" in caplog.text
+    assert f"fetch the keys of the token issuer {provider.url}/a (HTTP 403" in caplog.text
     await refused(tokens, token, 503)
     for bad in (signed(claims(provider), OTHER), signed(claims(provider, exp=1))):
         with pytest.raises(RequestError) as raised:

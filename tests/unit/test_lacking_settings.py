@@ -11,7 +11,7 @@ from worker.channels import clients
 
 ACCOUNT = {"account_sid": "AC" + "5afe" * 8, "auth_token": "secret"}
 NUMBER, SHORT_CODE, SERVICE = "+15005550006", "12345", "MG" + "5afe" * 8
-NO_CALLS = "SAFEROUTE_TWILIO_VOICE_NUMBER is not set: there is no number to call from"
+NO_CALLS = "SAFEROUTE_TWILIO_VOICE_NUMBER is not set, so Twilio makes no calls"
 
 
 @pytest.mark.parametrize(
@@ -22,14 +22,17 @@ NO_CALLS = "SAFEROUTE_TWILIO_VOICE_NUMBER is not set: there is no number to call
         ({**ACCOUNT, "number": SHORT_CODE, "voice_number": NUMBER}, []),
         ({**ACCOUNT, "number": SHORT_CODE}, [NO_CALLS]),
         ({**ACCOUNT, "number": SERVICE}, [NO_CALLS]),
-        (ACCOUNT, ["SAFEROUTE_TWILIO_NUMBER is not set: no text about an alert is sent", NO_CALLS]),
+        (
+            ACCOUNT,
+            ["SAFEROUTE_TWILIO_NUMBER is not set, so Twilio sends no SMS about alerts", NO_CALLS],
+        ),
         (
             {**ACCOUNT, "auth_token": "", "number": NUMBER},
-            ["SAFEROUTE_TWILIO_AUTH_TOKEN is not set: no text is sent and nobody is called"],
+            ["SAFEROUTE_TWILIO_AUTH_TOKEN is not set, so Twilio sends no SMS and makes no calls"],
         ),
         (
             {"auth_token": "secret", "number": NUMBER},
-            ["SAFEROUTE_TWILIO_ACCOUNT_SID is not set: no text is sent and nobody is called"],
+            ["SAFEROUTE_TWILIO_ACCOUNT_SID is not set, so Twilio sends no SMS and makes no calls"],
         ),
     ],
 )
@@ -43,7 +46,7 @@ def test_a_worker_logs_the_missing_settings_at_start_up(
     monkeypatch.setattr(clients, "settings", lambda: values)
     with caplog.at_level(logging.WARNING, "saferoute.worker"):
         signals.worker_ready.send(sender=None)
-    assert [record.message for record in caplog.records] == said
+    assert caplog.messages == [f"[twilio.not_configured] {each}" for each in said]
 
 
 @pytest.mark.parametrize("number", ["+1 500 555 0006", "0015005550006", "MG123", ""])

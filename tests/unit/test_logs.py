@@ -1,10 +1,13 @@
+import ast
 import json
+import re
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
-from common.logs import REDACTED, redacted
+from common.logs import EVENT, REDACTED, redacted
 
 TOKEN = "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIwMTkyIn0.c2lnbmF0dXJlLW9mLXRoZS10b2tlbg"
 
@@ -65,7 +68,7 @@ logs.configure()
 fields = {{"request_id": "r" * 40 + "1", "status": 503, "duration_ms": 12.3456}}
 fields["note"] = "+447700900123"
 fields["task"] = {{"arguments": ["+447700900123", 7]}}
-logging.getLogger("saferoute.api").info("started", extra=fields)
+logging.getLogger("saferoute.api").info("[api.started] started", extra=fields)
 logging.getLogger("saferoute.api").debug("not for operators")
 logging.getLogger("uvicorn.error").error("bad request: %s", "{TOKEN}")
 logging.getLogger("somebody.else").info("chatter")
@@ -93,6 +96,7 @@ def test_every_logger_writes_json_lines_without_secrets() -> None:
     assert first == {
         "level": "INFO",
         "logger": "saferoute.api",
+        "event": "api.started",
         "message": "started",
         "request_id": "r" * 40 + "1",
         "status": 503,
@@ -103,3 +107,20 @@ def test_every_logger_writes_json_lines_without_secrets() -> None:
     assert "ValueError" in lines[2]["exc_info"]
     for secret in ("eyJ", "7.42051", "7700900123"):
         assert secret not in process.stderr
+
+
+def test_every_log_call_begins_with_an_event_name() -> None:
+    log_call = re.compile(
+        r"(\b_?log|logger|logging|getLogger\(.*\))\.(debug|info|warning|error|exception|critical|log)\b",
+        re.IGNORECASE,
+    )
+    messages = {
+        f"{path}:{node.lineno}": getattr(node.args[1 if found[2] == "log" else 0], "value", "")
+        for package in ("api", "common", "ops", "routing", "worker")
+        for path in (Path(__file__).parents[2] / package).rglob("*.py")
+        if "logging" in (source := path.read_text())
+        for node in ast.walk(ast.parse(source))
+        if isinstance(node, ast.Call) and (found := log_call.search(ast.unparse(node.func)))
+    }
+    assert len(messages) > 80
+    assert [place for place, message in messages.items() if not EVENT.match(str(message))] == []

@@ -105,7 +105,7 @@ def test_a_request_contains_only_the_prompt_and_its_options(
 @pytest.mark.parametrize(
     ("fault", "error", "reason"),
     [
-        ("limited", TryAgainError, "too many calls"),
+        ("limited", TryAgainError, "rate limit reached"),
         ("down", TryAgainError, "HTTP 503"),
         ("revoked", TryAgainError, "the key is not accepted: see SAFEROUTE_AI_KEY"),
         ("no_credit", AccountError, "no credit left: add credit"),
@@ -113,15 +113,15 @@ def test_a_request_contains_only_the_prompt_and_its_options(
         ("daily_quota", AccountError, "daily quota is used up: wait"),
         ("country", AccountError, "workers' country: enable billing"),
         ("refused", RefusedError, "HTTP 400"),
-        ("hang", UnknownEndError, "no answer in time"),
-        ("slow", UnknownEndError, "no answer in time"),
-        ("cut", UnknownEndError, "the connection broke"),
-        ("truncated", UnknownEndError, "an answer that is cut off"),
+        ("hang", UnknownEndError, "timed out"),
+        ("slow", UnknownEndError, "timed out"),
+        ("cut", UnknownEndError, "lost the connection"),
+        ("truncated", UnknownEndError, "truncated or malformed"),
         ("bad_json", UnusableAnswerError, "not JSON"),
-        ("max_tokens", UnusableAnswerError, "ended with (MAX_TOKENS|length)"),
-        ("safety", UnusableAnswerError, "ended with (SAFETY|content_filter)"),
-        ("recitation", UnusableAnswerError, "ended with (RECITATION|content_filter)"),
-        ("blocked", UnusableAnswerError, "no answer: SAFETY|ended with content_filter"),
+        ("max_tokens", UnusableAnswerError, "finishing: (MAX_TOKENS|length)"),
+        ("safety", UnusableAnswerError, "finishing: (SAFETY|content_filter)"),
+        ("recitation", UnusableAnswerError, "finishing: (RECITATION|content_filter)"),
+        ("blocked", UnusableAnswerError, "refused the request: SAFETY|finishing: content_filter"),
     ],
 )
 def test_each_fault_raises_its_own_error(
@@ -170,7 +170,7 @@ def test_an_unreachable_provider_counts_as_not_billed() -> None:
         settings = Settings(ai_provider=name, ai_key=KEY, ai_url=url, ai_light_model="light")
         nobody = provider_of(settings)
         assert nobody is not None
-        with pytest.raises(TryAgainError, match="no connection") as told:
+        with pytest.raises(TryAgainError, match="cannot connect") as told:
             nobody.write(ASK, within_s=30)
         assert not isinstance(told.value, UnknownEndError)
 
@@ -213,12 +213,12 @@ def test_an_expired_unknown_or_unsupported_batch_is_refused(
     ("known", "said"),
     [
         ({}, []),
-        ({"ai_provider": "gemini"}, ["SAFEROUTE_AI_KEY is not set: no model is asked"]),
+        ({"ai_provider": "gemini"}, ["SAFEROUTE_AI_KEY is not set"]),
         (
             {"ai_provider": "gemini", "ai_key": "AIza…"},
-            ["SAFEROUTE_AI_KEY has characters that no key has: no model is asked"],
+            ["SAFEROUTE_AI_KEY contains invalid characters"],
         ),
-        ({"ai_provider": "openai"}, ["SAFEROUTE_AI_LIGHT_MODEL is not set: no model is asked"]),
+        ({"ai_provider": "openai"}, ["SAFEROUTE_AI_LIGHT_MODEL is not set"]),
     ],
 )
 def test_incomplete_settings_disable_models_and_are_logged_once(
@@ -227,7 +227,9 @@ def test_incomplete_settings_disable_models_and_are_logged_once(
     _log_once.cache_clear()
     assert provider_of(Settings(**known)) is None
     assert provider_of(Settings(**known)) is None
-    assert [record.message for record in caplog.records] == said
+    assert caplog.messages == [
+        f"[model.not_configured] Language models are off: {each}." for each in said
+    ]
 
 
 def test_the_price_library_knows_the_default_gemini_models(providers: dict[str, Provider]) -> None:

@@ -84,7 +84,7 @@ def test_a_name_is_resolved_only_once(monkeypatch) -> None:
     """
     names = Names(["127.0.0.1"], ["10.0.0.1"])
     monkeypatch.setattr(socket, "getaddrinfo", names)
-    with pytest.raises(TryAgainError, match=r"^no connection$"):
+    with pytest.raises(TryAgainError, match=r"^cannot connect to the provider$"):
         Outgoing(allows_loopback=True).post_to_endpoint("http://rebind.example:1/", b"", {})
     assert names.answers == [["10.0.0.1"]]
 
@@ -94,7 +94,7 @@ def test_a_host_name_that_does_not_resolve_raises_a_retryable_error(monkeypatch)
         raise socket.gaierror
 
     monkeypatch.setattr(socket, "getaddrinfo", unknown)
-    with pytest.raises(TryAgainError, match="not known"):
+    with pytest.raises(TryAgainError, match="DNS lookup"):
         checked("https://nowhere.example/")
 
 

@@ -64,13 +64,18 @@ async def test_each_engine_is_called_in_its_own_protocol(name: str, engines: Sta
 @pytest.mark.parametrize(
     ("name", "status", "body", "reason"),
     [
-        ("osrm", 400, b'{"code": "InvalidOptions"}', "status 400, InvalidOptions"),
-        ("osrm", 400, b'{"code": "at 41.15,-8.64"}', "status 400"),
-        ("osrm", 404, b"{}", "status 404"),
-        ("osrm", 400, b'{"code": []}', "status 400"),
-        ("osrm", 200, b"<html>", "status 200, and no JSON object"),
-        ("valhalla", 400, b'{"error_code": 124}', "status 400, 124"),
-        ("valhalla", 200, b'{"trip": {"legs": []}}', "an answer of another shape"),
+        ("osrm", 400, b'{"code": "InvalidOptions"}', "HTTP 400, InvalidOptions"),
+        ("osrm", 400, b'{"code": "at 41.15,-8.64"}', "HTTP 400"),
+        ("osrm", 404, b"{}", "HTTP 404"),
+        ("osrm", 400, b'{"code": []}', "HTTP 400"),
+        ("osrm", 200, b"<html>", "HTTP 200 without a JSON object"),
+        ("valhalla", 400, b'{"error_code": 124}', "HTTP 400, 124"),
+        (
+            "valhalla",
+            200,
+            b'{"trip": {"legs": []}}',
+            "the routing engine's response has an unexpected format",
+        ),
     ],
 )
 async def test_an_unusable_response_raises_an_error_with_a_reason_for_operators(
@@ -79,7 +84,7 @@ async def test_an_unusable_response_raises_an_error_with_a_reason_for_operators(
     engines.instead = (status, {}, body)
     with pytest.raises(NoAnswerError) as raised:
         await ask(name, engines)
-    assert raised.value.reason == reason
+    assert raised.value.reason.removeprefix("the routing engine returned ") == reason
 
 
 async def test_a_429_carries_the_time_to_wait(engines: StandIn) -> None:
@@ -93,7 +98,7 @@ async def test_a_429_carries_the_time_to_wait(engines: StandIn) -> None:
 
 async def test_no_engine_is_called_while_the_primary_is_down(engines: StandIn) -> None:
     engine, outgoing = Engine("osrm", engines.url), Outgoing()
-    with pytest.raises(NoAnswerError, match="not called"):
+    with pytest.raises(NoAnswerError, match="skipped the routing engine"):
         await engine.walks(TRIP, Outbound(_NoPrimary()), outgoing, 5)
     assert engines.asked == []
     await outgoing.close()

@@ -76,7 +76,7 @@ def test_replies_and_receipts_need_a_way_back(tmp_path, text, replies, receipts)
     [
         (VONAGE + 'request.fields.text = "{txet}"', "use only {to}, {to_digits}, {text}"),
         (VONAGE + 'request.fields.text = "{text"', "write placeholders as {text}"),
-        (VONAGE + 'request.fields.text = "help"', "put {text}, and {to} or {to_digits}, into"),
+        (VONAGE + 'request.fields.text = "help"', "must contain {text}, and {to} or {to_digits}"),
         (VONAGE + 'request.headers.X = "{text}"', "move it to the fields"),
         (VONAGE + 'request.method = "GET"', 'set encoding = "query"'),
         (VONAGE + 'response.accepted = "("', "response.accepted: write a regular expression"),

@@ -77,17 +77,19 @@ def test_an_unusable_file_gives_a_one_line_error(folder: Path, capfd) -> None:
             tls_ca="/nowhere/ca.crt"
         ),
         f"SAFEROUTE_TLS_CA: {folder} cannot be read (Is a directory)": given(tls_ca=folder),
-        f"SAFEROUTE_TLS_CA: {folder}/a.key is no certificate (PEM)": given(tls_ca=folder / "a.key"),
-        f"SAFEROUTE_TLS_CA: {folder}/empty.crt is no certificate (PEM)": given(
+        f"SAFEROUTE_TLS_CA: {folder}/a.key is not a certificate in PEM format": given(
+            tls_ca=folder / "a.key"
+        ),
+        f"SAFEROUTE_TLS_CA: {folder}/empty.crt is not a certificate in PEM format": given(
             tls_ca=folder / "empty.crt"
         ),
-        f"SAFEROUTE_TLS_CERTIFICATE: {folder}/old.crt has expired": identity(folder, "old", "old"),
+        f"SAFEROUTE_TLS_CERTIFICATE: {folder}/old.crt expired on": identity(folder, "old", "old"),
         f"SAFEROUTE_TLS_KEY: {folder}/b.key is not the key of {folder}/a.crt": identity(
             folder, "a", "b"
         ),
         f"SAFEROUTE_TLS_KEY: {folder}/c.key cannot be read": identity(folder, "a", "c"),
         f"SAFEROUTE_TLS_KEY: {folder}/locked.key": identity(folder, "a", "locked"),
-        "one of them is not set": given(tls_certificate=folder / "a.crt", tls_key=folder / "a.key"),
+        "only partly configured": given(tls_certificate=folder / "a.crt", tls_key=folder / "a.key"),
     }
     for line, settings in wrong.items():
         with pytest.raises(SystemExit) as ended:

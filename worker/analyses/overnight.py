@@ -54,7 +54,7 @@ def prepare_texts() -> None:
     """Queue explanations for the busiest streets, and submit as many as today's budget allows."""
     if our_provider() is not None:
         queued = database.call("prepare_segment_texts", _TEXTS)
-        _LOG.info("%d texts are to be written overnight", queued)
+        _LOG.info("[batch.queued] Queued %d risk explanations for the overnight batch.", queued)
         fetch_texts()
 
 
@@ -85,11 +85,11 @@ def _claims(found: Provider) -> list[Mapping[str, Any]]:
         if claim is None or "wait_s" in claim:
             return claims
         if claim["provider"] != found.name:
-            put_back(claim, "another worker has its provider", _DAY_S)
+            put_back(claim, "this worker uses a different model provider", _DAY_S)
             continue
         claims.append(claim)
         if claim["model"] != claims[0]["model"]:
-            put_back(claims.pop(), "the next job has it", 0)
+            put_back(claims.pop(), "postponed to the batch of its own model", 0)
             return claims
 
 
@@ -117,11 +117,22 @@ def _begin(found: Provider, claims: Sequence[Mapping[str, Any]]) -> None:
         with turn(service_of(found), model, within_s=_CALL_S, patience_s=_CALL_S):
             job = found.begin_batch(asks, label)
     except UnknownEndError as error:
-        _LOG.warning("%s may or may not write overnight: %s", model, error.reason)
+        _LOG.warning(
+            "[batch.unconfirmed] The model %s did not confirm the overnight batch of risk "
+            "explanations (%s). Will check whether it arrived.",
+            model,
+            error.reason,
+        )
         return
     except (TryAgainError, RefusedError) as error:
         level = logging.ERROR if isinstance(error, AccountError) else logging.WARNING
-        _LOG.log(level, "%s writes nothing overnight: %s", model, error.reason)
+        _LOG.log(
+            level,
+            "[batch.submit_failed] Could not submit the overnight batch of risk explanations to "
+            "the model %s (%s). Will retry.",
+            model,
+            error.reason,
+        )
         _release(calls, error.reason, _SOON_S if isinstance(error, TryAgainError) else _DAY_S)
     else:
         _note_job(found, job, calls)
@@ -137,13 +148,16 @@ def _find_unconfirmed(
     try:
         job = found.find_batch(unconfirmed.removeprefix(_UNCONFIRMED))
     except TryAgainError as error:
-        _LOG.info("texts of the night: %s, again later", error.reason)
+        _LOG.warning(
+            "[batch.find_failed] Could not look up the model's overnight batch (%s). Will retry.",
+            error.reason,
+        )
         return
     except RefusedError as error:
         _fail(calls, error)
     else:
         if job is None:
-            _release(calls, "the provider has not taken the job", _SOON_S)
+            _release(calls, "the model provider did not receive the batch", _SOON_S)
         else:
             _note_job(found, job, calls)
     _note_job(found, unconfirmed, None)
@@ -169,7 +183,10 @@ def _fail(calls: Sequence[Mapping[str, str]], error: RefusedError) -> None:
     """Requeue the texts of a failed batch job for the next day. The reserved cost still counts as
     spent, because the provider may bill part of the job.
     """
-    _LOG.warning("texts of the night are lost: %s", error.reason)
+    _LOG.warning(
+        "[batch.failed] The overnight batch of risk explanations failed (%s). Will retry tomorrow.",
+        error.reason,
+    )
     for call in calls:
         put_back(call, error.reason, _DAY_S, counts=True)
 
@@ -178,14 +195,19 @@ def _fetch(found: Provider, job: str, calls: Sequence[Mapping[str, str]]) -> Non
     try:
         answers = found.batch(job)
     except TryAgainError as error:
-        _LOG.info("texts of the night: %s, again later", error.reason)
+        _LOG.warning(
+            "[batch.fetch_failed] Could not fetch the model's overnight batch (%s). Will retry.",
+            error.reason,
+        )
         return
     except RefusedError as error:
         _fail(calls, error)
     else:
         if answers is None:
             return
-        left_out = [UnusableAnswerError("left out of its batch")] * (len(calls) - len(answers))
+        left_out = [UnusableAnswerError("the model's batch has no result for this request")] * (
+            len(calls) - len(answers)
+        )
         for call, answer in zip(calls, [*answers, *left_out], strict=False):
             _store_answer(call, answer)
     _note_job(found, job, None)

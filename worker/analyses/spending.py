@@ -61,7 +61,11 @@ class Reservation:
             # The database is down, or the provider reported impossible token counts. Log the error
             # instead of raising it, so that the model's response is not lost. The reserved amount
             # still counts against the budget.
-            _LOG.exception("what call %s to a model has cost was not noted", self.call_id)
+            _LOG.exception(
+                "[model.cost_not_recorded] Could not record the cost of language model call %s. "
+                "Its estimate counts against the budget instead.",
+                self.call_id,
+            )
 
     def _settle_usage(self, usage: Usage) -> None:
         call = database.call_retrying("ai_call", self.call_id)
@@ -79,8 +83,10 @@ class Reservation:
             listed,
         )
         if cost is not None and float(cost) > call["reserved"]:
+            # After a space, an amount would be redacted as a coordinate.
             _LOG.error(
-                "a call to %s has cost %.6f US dollars, and at most %.6f were expected",
+                "[model.cost_exceeded] A call to the model %s cost USD%.6f, but only USD%.6f "
+                "were reserved, so the budget may be exceeded. See `saferoute ai cost`.",
                 call["model"],
                 cost,
                 call["reserved"],
@@ -97,7 +103,7 @@ def spend(
 ) -> Reservation:
     """Reserve the highest possible cost of a call. Call this before sending the request.
 
-    Raises TryAgainError with the reason "budget" if too little budget is left, RefusedError if the
+    Raises TryAgainError if too little budget is left, RefusedError if the
     model has no known price, or psycopg.Error.
     """
     usage = Usage(most_input_tokens, 0, most_output_tokens)
@@ -117,7 +123,7 @@ def spend(
             f"no price is known for {model} of {provider}: add a row to core.ai_prices"
         )
     if answer.get("refused") == "budget":
-        raise TryAgainError("budget", answer["retry_after_s"])
+        raise TryAgainError("the budget for language models is spent", answer["retry_after_s"])
     return Reservation(answer["call_id"])
 
 
@@ -200,8 +206,9 @@ def _log_nearly_spent(answer: dict[str, Any]) -> None:
     """
     for budget in answer.get("nearly_spent") or ():
         _LOG.error(
-            "%s may cost %s US dollars a %s, and now need %s: see `saferoute ai cost`",
-            "models" if budget["feature"] == "*" else f"models for {budget['feature']}",
+            "[model.budget_low] The budget of %s, USD%s a %s, is running out: USD%s are "
+            "needed so far. See `saferoute ai cost`.",
+            "language models" if budget["feature"] == "*" else f"models for {budget['feature']}",
             budget["of"],
             budget["period"],
             budget["needed"],

@@ -97,7 +97,7 @@ def our_provider() -> Provider | None:
     try:
         return provider(settings())
     except RefusedError as error:
-        _LOG.error("no model is asked: %s", error.reason)
+        _LOG.error("[model.not_configured] Language models are off: %s.", error.reason)
         return None
 
 
@@ -141,7 +141,11 @@ class _Writer:
             # The database failed, so sleep until woken. The periodic task `offer_models` wakes this
             # thread within 30 s.
             except psycopg.Error as error:
-                _LOG.warning("no text can be taken: %s", type(error).__name__)
+                _LOG.warning(
+                    "[model.claim_failed] Could not read the queue of risk explanations in "
+                    "PostgreSQL (%s). Will retry within 30 s.",
+                    type(error).__name__,
+                )
 
     def _begin(self) -> float | None:
         """Claim pending texts, if any are due, and start a thread that makes their model call.
@@ -170,7 +174,7 @@ class _Writer:
         # Log the error here, because nothing else in this thread would log it. The texts are
         # retried when their lease expires.
         except Exception:
-            _LOG.exception("texts of a model are lost")
+            _LOG.exception("[model.write_failed] Could not write risk explanations. Will retry.")
         finally:
             self._free.release()
 
@@ -187,7 +191,7 @@ def write(found: Provider, claim: Mapping[str, Any]) -> None:
     """Make one model call for the texts of a claim, and record the outcome in their rows."""
     model = claim["model"]
     if claim["provider"] != found.name or model not in (found.light_model, found.strong_model):
-        put_back(claim, "another worker has its provider", _RETRY_S)
+        put_back(claim, "this worker uses a different model provider", _RETRY_S)
         return
     within_s = _time_limit_s(is_review=claim["is_review"])
     ask = instructions.ask(claim, settings().ai_thinking_effort)
@@ -224,7 +228,7 @@ def note(claim_id: str, answer: Answer) -> None:
     found = database.call_retrying(
         "note_segment_texts", claim_id, Jsonb(answer.value), answer.written_by
     )
-    _LOG.info("texts by %s", answer.written_by, extra=found)
+    _LOG.info("[model.wrote] The model %s wrote risk explanations.", answer.written_by, extra=found)
 
 
 def put_back(
@@ -251,4 +255,6 @@ def _note_trouble(model: str, reason: str, closed_s: float = 0, *, is_logged: bo
     """
     is_news = database.call_retrying("note_ai_trouble", model, reason, timedelta(seconds=closed_s))
     if is_news and not is_logged:
-        _LOG.error("%s writes no texts: %s", model, reason)
+        _LOG.error(
+            "[model.failing] The model %s cannot explain risks (%s). Will retry.", model, reason
+        )

@@ -86,6 +86,6 @@ def channels() -> Channels:
 def _warn_about_settings(**_: object) -> None:
     """Warn about incomplete provider settings at start-up, before an alert fails on them."""
     for line in lacking(settings()):
-        _LOG.warning(line)
+        _LOG.warning("[twilio.not_configured] %s", line)
     if problem := key_file_problem(settings()):
-        _LOG.warning(problem)
+        _LOG.warning("[fcm.not_configured] Push to native apps is off: %s", problem)

@@ -116,7 +116,7 @@ def _send(provider: Provider, message: Message) -> Sent:
     """Send through one provider, and record a failure if it has only queued the message."""
     sent = provider.client.send(message)
     if sent.is_delayed:
-        reason = "it cannot send now, and has only queued the SMS: check its modem or SMS centre"
+        reason = "the gateway has only queued the SMS, not sent it: check its modem or SMS centre"
         _note_failure(message, provider, TryAgainError(reason))
     return sent
 
@@ -130,9 +130,9 @@ def _remaining(message: Message, serving: list[Provider]) -> list[Provider]:
     try:
         plan = database.call("plan_providers", message.claim_id, list(by_name), with_receipts)
     except psycopg.Error:
-        raise HeldBackError("the database does not answer", 1) from None
+        raise HeldBackError("sending is postponed, because PostgreSQL is unavailable", 1) from None
     if plan is None:
-        raise HeldBackError("the message is no longer ours to send", 1)
+        raise HeldBackError("the message was cancelled, or another worker has taken it over", 1)
     remaining = [by_name[name] for name in plan["providers"]]
     if (blocked := plan["blocked_sender"]) is not None:
         # Only the provider that holds the block is asked, because only it knows of a later START.
@@ -142,14 +142,19 @@ def _remaining(message: Message, serving: list[Provider]) -> list[Provider]:
         if not remaining:
             raise RefusedError("the recipient has blocked our SMS")
     if not remaining:
-        raise RefusedError("no provider has delivered it")
+        raise RefusedError("every configured provider has failed to deliver the message")
     return remaining
 
 
 def _note_failure(message: Message, provider: Provider, error: Failure) -> None:
     """Record one provider's failure in the ledger, and renew the lease for the next provider."""
     level = logging.INFO if isinstance(error, HeldBackError) else logging.WARNING
-    _LOG.log(level, "%s did not take a message: %s", provider.name, error.reason)
+    _LOG.log(
+        level,
+        "[provider.failed] %s did not send a message (%s). Any other provider is tried next.",
+        provider.name,
+        error.reason,
+    )
     if message.claim_id is None:
         return
     known = (message.claim_id, provider.name, error.reason, isinstance(error, RefusedError))
@@ -158,7 +163,10 @@ def _note_failure(message: Message, provider: Provider, error: Failure) -> None:
     # Go on without the record. At worst the lease expires, and the message is sent twice.
     except psycopg.Error as problem:
         _LOG.warning(
-            "Could not record the failure of %s: %s", provider.name, type(problem).__name__
+            "[provider.failure_not_recorded] Could not record in PostgreSQL that the provider %s "
+            "failed (%s). Sending continues, but the message may arrive twice.",
+            provider.name,
+            type(problem).__name__,
         )
 
 

@@ -68,7 +68,7 @@ class Fcm:
     def _token(self, until: float) -> str:
         """Return an OAuth access token, which all threads share. Raises TryAgainError."""
         if not self._lock.acquire(timeout=max(until - time.monotonic(), 0)):
-            raise TryAgainError("no access token in time")
+            raise TryAgainError("timed out waiting for Firebase's access token")
         try:
             if time.monotonic() >= self._renew_at:
                 self._renew_token(until)
@@ -89,7 +89,7 @@ class Fcm:
                 self._access_token = token
                 self._renew_at = time.monotonic() + seconds - _RENEW_BEFORE_S
             case _:
-                reason = f"Google gave no access token: HTTP {answer.status}"
+                reason = f"Firebase login failed, HTTP {answer.status}: check the service account"
                 raise TryAgainError(reason, answer.retry_after_s)
 
 

@@ -113,11 +113,13 @@ class GatewaySms:
             raise RefusedError(reason)
         if answer.status in (401, 402, 403) or (others and matches(rules.account_problem, status)):
             reason += ": check the account's credit, and its entry in SAFEROUTE_PROVIDERS_FILE"
-            _LOG.error("%s", reason)
+            _LOG.error("[sms.account_problem] An SMS gateway refused a message: %s", reason)
             raise TryAgainError(reason, _ACCOUNT_RETRY_S, is_account_problem=True)
         if 200 <= answer.status < 300:
             reason += ": if the SMS did arrive, correct response.accepted"
-            _LOG.warning("%s", reason)
+            _LOG.warning(
+                "[sms.unexpected_response] An SMS gateway did not confirm an SMS: %s", reason
+            )
         raise TryAgainError(reason, answer.retry_after_s, is_limit=answer.status == 429)
 
 

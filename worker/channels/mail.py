@@ -31,7 +31,7 @@ _NOT_AVAILABLE = 421
 _NOT_SIGNED_IN = (530, 534, 535, 538)
 _ACCOUNT_RETRY_S = 60
 _ENHANCED_CODE = re.compile(rb"[45]\.[0-9]{1,3}\.[0-9]{1,3}(?![.0-9])")
-_LOGIN = "not signed in: correct the user, the password and the scheme in the server's address"
+_LOGIN = "login failed: correct the user, the password and the scheme in the server's address"
 _QUOTA = "the account's quota is used up: wait, or have it raised"
 _SENDER = "the server rejects our sender: check SAFEROUTE_MAIL_FROM, the account, SPF and DKIM"
 _header_class = cache(HeaderRegistry().__getitem__)
@@ -67,14 +67,14 @@ class Mail:
         self._url = urlsplit(url.get_secret_value())
         # Reject an unknown scheme: treating it as smtp:// would send the password unencrypted.
         if self._url.scheme not in smtp.SCHEMES:
-            raise RefusedError(f"{self._setting} begins with none of {', '.join(smtp.SCHEMES)}")
+            raise RefusedError(f"{self._setting} must begin with one of {', '.join(smtp.SCHEMES)}")
         try:
             self._host = f"{self._url.hostname or 'localhost'}:{smtp.port(self._url)}"
         except ValueError:
             raise RefusedError(f"the port of {self._setting} is not a number") from None
         address = parseaddr(mail_from)[1]
         if "@" not in address:
-            raise RefusedError("SAFEROUTE_MAIL_FROM holds no address")
+            raise RefusedError("SAFEROUTE_MAIL_FROM must contain an e-mail address")
         self._sender = _deliverable(address)
         self._from = mail_from.replace(address, self._sender)
 
@@ -97,7 +97,11 @@ class Mail:
         except TryAgainError as error:
             if error.is_account_problem:
                 _LOG.error(
-                    "%s. The server is %s, set by %s.", error.reason, self._host, self._setting
+                    "[mail.account_problem] Could not send an e-mail (%s). The server is %s, set "
+                    "by %s.",
+                    error.reason,
+                    self._host,
+                    self._setting,
                 )
             raise
         return Sent(self._name, str(mail["Message-ID"]))
@@ -115,10 +119,14 @@ class Mail:
             raise RefusedError(f"smtp: {error}") from None
         except smtplib.SMTPResponseException as error:
             raise _error((error.smtp_code, b""), is_about_us=True) from None
+        except ConnectionRefusedError:
+            raise TryAgainError("cannot connect to the mail server: connection refused") from None
         except TimeoutError:
-            raise TryAgainError("no answer in time") from None
+            raise TryAgainError("the mail server timed out") from None
         except (OSError, smtplib.SMTPException) as error:
-            raise TryAgainError(f"the connection broke: {type(error).__name__}") from None
+            raise TryAgainError(
+                f"the mail server connection failed: {type(error).__name__}"
+            ) from None
 
     def _connect(self) -> smtp.Connection:
         try:
@@ -127,7 +135,7 @@ class Mail:
             raise _account_problem(f"smtp: {error.smtp_code}", _LOGIN) from None
         except OSError as error:
             _LOG.warning(
-                "Cannot connect to the mail server %s (%s). Check %s.",
+                "[mail.connect_failed] Cannot connect to the mail server %s (%s). Check %s.",
                 *(self._host, type(error).__name__, self._setting),
             )
             raise
@@ -164,7 +172,7 @@ def _deliverable(address: str) -> str:
     try:
         return f"{local}@{idna.encode(domain, uts46=True).decode()}"
     except idna.IDNAError:
-        raise RefusedError("the domain of the address cannot exist") from None
+        raise RefusedError("the e-mail address has an invalid domain name") from None
 
 
 def _transmit(
@@ -175,7 +183,7 @@ def _transmit(
     policy, options = _POLICY, []
     if not (sender + recipient).isascii():
         if not server.has_extn("smtputf8"):
-            raise RefusedError("smtp: without SMTPUTF8 the server takes only ASCII before the @")
+            raise RefusedError("smtp: the address is not ASCII, and the mail server lacks SMTPUTF8")
         policy, options = _POLICY.clone(utf8=True), ["SMTPUTF8", "BODY=8BITMIME"]
     _expect(250, server.mail(sender, options), is_about_us=True)
     _expect(250, server.rcpt(recipient))

@@ -70,5 +70,5 @@ def _error(answer: Answer) -> TryAgainError:
     if answer.status == 429 or answer.status >= 500:
         return TryAgainError(reason, answer.retry_after_s, is_limit=answer.status == 429)
     reason += " and took no message: check the address and the login in SAFEROUTE_NTFY_URL"
-    _LOG.error("%s", reason)
+    _LOG.error("[ntfy.account_problem] %s", reason)
     return TryAgainError(reason, is_account_problem=True)

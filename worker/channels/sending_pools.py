@@ -99,7 +99,8 @@ class _Attempts:
                     database.call("keep_claims", claims)
                 except psycopg.Error as error:
                     _LOG.warning(
-                        "Could not renew the leases of messages in PostgreSQL (%s). Will retry.",
+                        "[message.renewal_failed] Could not renew this worker's claims on messages "
+                        "in PostgreSQL (%s), so they may be sent twice. Will retry.",
                         type(error).__name__,
                     )
 
@@ -112,7 +113,9 @@ def _logged(work: Callable[[], None]) -> None:
     try:
         work()
     except Exception:
-        _LOG.exception("Could not send a message. It is retried when its lease has expired.")
+        _LOG.exception(
+            "[message.internal_error] Unexpected error in sending a message. Will retry."
+        )
 
 
 @signals.worker_shutdown.connect

@@ -77,13 +77,13 @@ def _error(method: str, answer: Answer) -> TryAgainError | RefusedError:
     reason = f"Telegram answered {method} with HTTP {answer.status} {description}".rstrip()
     if method == "sendMessage" and (code == 403 or "chat not found" in description):
         _LOG.warning(
-            "A contact has blocked the Telegram bot, so their chat is disconnected. Their other "
-            "channels go on, and they can connect again on the page of their invitation."
+            "[telegram.blocked] A contact has blocked the Telegram bot, and is disconnected. Their "
+            "other channels still work, and they can reconnect on the page of their invitation."
         )
         return RefusedError("endpoint gone")
     if code in (401, 404):
         reason += ": check SAFEROUTE_TELEGRAM_BOT_TOKEN"
-        _LOG.error("%s", reason)
+        _LOG.error("[telegram.account_problem] %s", reason)
         return TryAgainError(reason, is_account_problem=True)
     if code == 429:
         # The limit may be that of one chat, so it must not hold up the others.

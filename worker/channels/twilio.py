@@ -153,7 +153,7 @@ class Account:
             if answer.status not in (200, 201):
                 problem = twilio_codes.account_problem(answer.json().get("code"), message.address)
                 if problem is not None:
-                    _LOG.error("%s", problem)
+                    _LOG.error("[twilio.account_problem] Could not deliver a message: %s", problem)
                     # This problem with our account may affect only one country or sender. Raise an
                     # error that does not trip the circuit breaker, so that other messages are still
                     # sent.
@@ -164,7 +164,7 @@ class Account:
                 raise _error(answer)
             sid = answer.json().get("sid")
             if not isinstance(sid, str):
-                raise TryAgainError("twilio: an answer without a sid")
+                raise TryAgainError("twilio: the response lacks the message's id (sid)")
         return sid
 
     def made(self, resource: str, key: str, message: Message) -> list[Mapping[str, Any]]:
@@ -187,7 +187,7 @@ class Account:
                 raise _error(answer)
             entries = answer.json().get(key)
             if not isinstance(entries, list):
-                raise TryAgainError(f"twilio: an answer without {key}")
+                raise TryAgainError(f"twilio: the response lacks the list of {key}")
         since = message.queued_at - _CLOCK_SKEW
         return [
             entry
@@ -227,7 +227,7 @@ class Account:
                 page = answer.json()
                 entries = page.get("messages")
                 if answer.status != 200 or not isinstance(entries, list):
-                    reason = f"twilio: no list of messages, HTTP {answer.status}"
+                    reason = f"twilio: could not list the received SMS, HTTP {answer.status}"
                     raise TryAgainError(reason, is_limit=answer.status == 429)
             yield from (entry for entry in entries if isinstance(entry, dict))
             # Clear the query parameters, because `next_page_uri` already contains them.
@@ -281,14 +281,14 @@ def lacking(settings: Settings) -> list[str]:
     if not any([*account.values(), caller, settings.twilio_codes_number]):
         return []
     found = [
-        f"{name} is not set: no text is sent and nobody is called"
+        f"{name} is not set, so Twilio sends no SMS and makes no calls"
         for name, value in account.items()
         if not value
     ]
     if not settings.twilio_number:
-        found.append("SAFEROUTE_TWILIO_NUMBER is not set: no text about an alert is sent")
+        found.append("SAFEROUTE_TWILIO_NUMBER is not set, so Twilio sends no SMS about alerts")
     if not caller.startswith("+"):
-        found.append("SAFEROUTE_TWILIO_VOICE_NUMBER is not set: there is no number to call from")
+        found.append("SAFEROUTE_TWILIO_VOICE_NUMBER is not set, so Twilio makes no calls")
     return found
 
 
@@ -310,7 +310,9 @@ def _keep_number_free(parts: int) -> None:
         with turn(_PARTS, within_s=0, cost=parts):
             pass
     except HeldBackError as error:
-        raise HeldBackError("the number is kept free for alerts", error.retry_after_s) from None
+        raise HeldBackError(
+            "the SMS is postponed, to keep the Twilio number free for alerts", error.retry_after_s
+        ) from None
 
 
 def _error(answer: Answer) -> TryAgainError | RefusedError:

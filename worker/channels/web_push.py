@@ -132,4 +132,4 @@ def _encrypted(message: Message, content: bytes) -> bytes:
         pusher = WebPusher({"endpoint": message.address, "keys": keys})
         return bytes(pusher.encode(content, content_encoding="aes128gcm")["body"])
     except (WebPushException, ValueError, LookupError):
-        raise RefusedError("the keys of the browser are none") from None
+        raise RefusedError("the browser's push keys are invalid: it must subscribe again") from None

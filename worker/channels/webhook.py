@@ -68,7 +68,7 @@ def host_of(url: str) -> str:
         parts = urlsplit(url)
         host, port = parts.hostname or "", parts.port
     except ValueError:
-        raise RefusedError("not an address") from None
+        raise RefusedError("the recipient's URL is invalid") from None
     return host if port is None else f"{host}:{port}"
 
 
@@ -82,8 +82,9 @@ def raise_unless_taken(answer: Answer) -> None:
         return
     if status in (404, 410):
         raise RefusedError("endpoint gone")
+    reason = f"the recipient's server returned HTTP {status}"
     if status in (409, 425):
-        raise TakenLaterError(f"HTTP {status}", answer.retry_after_s)
+        raise TakenLaterError(reason, answer.retry_after_s)
     if status in (408, 429) or status >= 500:
-        raise TryAgainError(f"HTTP {status}", answer.retry_after_s, is_limit=status == 429)
-    raise RefusedError(f"HTTP {status}")
+        raise TryAgainError(reason, answer.retry_after_s, is_limit=status == 429)
+    raise RefusedError(reason)

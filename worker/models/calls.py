@@ -83,15 +83,19 @@ class Calls:
         try:
             return asyncio.run_coroutine_threadsafe(in_time(), self._loop).result()
         except httpx.ConnectTimeout:
-            raise TryAgainError("no connection in time") from None
+            raise TryAgainError("cannot connect to the model provider: timed out") from None
         except httpx.ConnectError:
-            raise TryAgainError("no connection") from None
+            raise TryAgainError(
+                "cannot connect to the model provider: check SAFEROUTE_AI_URL"
+            ) from None
         except (httpx.InvalidURL, httpx.UnsupportedProtocol, httpx.LocalProtocolError):
-            raise RefusedError("SAFEROUTE_AI_URL or SAFEROUTE_AI_KEY cannot be used") from None
+            raise RefusedError("SAFEROUTE_AI_URL or SAFEROUTE_AI_KEY is malformed") from None
         except TimeoutError:
-            raise UnknownEndError("no answer in time") from None
+            raise UnknownEndError("the request to the model timed out") from None
         except httpx.HTTPError as error:
-            raise UnknownEndError(f"the connection broke: {type(error).__name__}") from None
+            raise UnknownEndError(
+                f"lost the connection to the model: {type(error).__name__}"
+            ) from None
 
 
 async def _set_connect_timeout(request: httpx.Request) -> None:
@@ -117,7 +121,7 @@ def reason_of(
             if re.search(pattern, body):
                 return AccountError(f"{name}: {problem}")
     if status == 429:
-        return TryAgainError(f"{name}: too many calls", retry_after_s, is_limit=True)
+        return TryAgainError(f"{name}: rate limit reached (HTTP 429)", retry_after_s, is_limit=True)
     if status in (401, 403):
         # Retry instead of giving up, because an operator can fix the key.
         return TryAgainError(f"{name}: the key is not accepted: see SAFEROUTE_AI_KEY")
@@ -142,7 +146,7 @@ def parsed(text: str, usage: Usage | None) -> Any:
         if b"\\u0000" in json.dumps(value, ensure_ascii=False).encode():
             raise ValueError
     except (ValueError, RecursionError):
-        raise UnusableAnswerError("its answer is not JSON", usage) from None
+        raise UnusableAnswerError("the model's response is not JSON", usage) from None
     return value
 
 

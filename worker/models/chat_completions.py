@@ -61,7 +61,7 @@ class ChatCompletions:
         try:
             completion = _Completion.model_validate_json(response.content)
         except ValidationError:
-            raise UnknownEndError(f"{self.name}: an answer that is cut off or not theirs") from None
+            raise UnknownEndError(f"{self.name}: the response is truncated or malformed") from None
         return _answer(completion, most_usage(ask))
 
     async def _post(self, body: dict[str, Any], most_tokens: int) -> httpx.Response:
@@ -112,7 +112,7 @@ def _answer(completion: "_Completion", most: Usage) -> Answer:
         usage = Usage(reported.prompt_tokens, cached or 0, reported.output_tokens())
     reason = "a refusal" if choice.message.refusal else choice.finish_reason
     if reason not in (None, "stop"):
-        raise UnusableAnswerError(f"the answer ended with {reason}", usage)
+        raise UnusableAnswerError(f"the model stopped before finishing: {reason}", usage)
     return Answer(parsed(choice.message.content or "", usage), usage, completion.model)
 
 

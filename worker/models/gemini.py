@@ -118,7 +118,7 @@ class Gemini:
 
         job = self._run(call(), _BATCH_CALL_S)
         if not job.name:
-            raise UnknownEndError(f"{self.name}: a job without a name")
+            raise UnknownEndError(f"{self.name}: the response lacks the name of the new batch job")
         return job.name
 
     def find_batch(self, label: str) -> str | None:
@@ -130,7 +130,7 @@ class Gemini:
             if name is not None or not page.next_page:
                 return name
             query["pageToken"] = page.next_page
-        raise RefusedError(f"{self.name}: there are too many jobs to look through")
+        raise RefusedError(f"{self.name}: the account has too many batch jobs to find ours")
 
     def batch(self, job: str) -> Sequence[Answer | UnusableAnswerError | RefusedError] | None:
         """See `worker.models.Provider.batch`."""
@@ -139,7 +139,7 @@ class Gemini:
         if not found.done and state not in _ENDED:
             return None
         if not found.answers:
-            raise RefusedError(f"{self.name}: the job has ended as {state}, without answers")
+            raise RefusedError(f"{self.name}: the batch job ended as {state}, without results")
         by_number = {
             place if each.number is None else each.number: each
             for place, each in enumerate(found.answers)
@@ -163,7 +163,7 @@ class Gemini:
         except errors.APIError as error:
             raise _reason(self.name, error) from None
         except ValueError:  # The response is not JSON, or has an unexpected shape.
-            raise UnknownEndError(f"{self.name}: an answer that is cut off or not theirs") from None
+            raise UnknownEndError(f"{self.name}: the response is truncated or malformed") from None
 
 
 def _config(ask: Ask, effort: str | None) -> types.GenerateContentConfig:
@@ -202,16 +202,19 @@ def _answer(response: types.GenerateContentResponse, most: Usage | None) -> Answ
     if candidate is None:
         feedback = response.prompt_feedback
         blocked = feedback.block_reason if feedback else None
-        raise UnusableAnswerError(f"no answer: {blocked.name if blocked else 'no reason'}", usage)
+        raise UnusableAnswerError(
+            f"the model refused the request: {blocked.name if blocked else 'no reason given'}",
+            usage,
+        )
     reason = candidate.finish_reason
     # Check the finish reason ourselves, because Google's client does not raise if the output was
     # cut off or withheld.
     if reason not in (None, types.FinishReason.STOP):
-        raise UnusableAnswerError(f"the answer ended with {reason.name}", usage)
+        raise UnusableAnswerError(f"the model stopped before finishing: {reason.name}", usage)
     parts = (candidate.content.parts if candidate.content else None) or []
     value = parsed("".join(part.text or "" for part in parts if not part.thought), usage)
     if usage is None:
-        raise UnusableAnswerError("the answer does not tell its tokens")
+        raise UnusableAnswerError("the model's response lacks the token counts for billing")
     return Answer(value, usage, response.model_version or "")
 
 
@@ -225,14 +228,16 @@ def _usage(reported: types.GenerateContentResponseUsageMetadata | None) -> Usage
 
 def _of_batch(answer: _BatchAnswer | None) -> Answer | UnusableAnswerError | RefusedError:
     if answer is None:
-        return UnusableAnswerError("left out of its batch")
+        return UnusableAnswerError("the model's batch has no result for this request")
     if answer.response is None:
-        return RefusedError(f"refused in its batch: code {answer.error_code}")
+        return RefusedError(
+            f"the model refused a request of the batch with code {answer.error_code}"
+        )
     try:
         response = types.GenerateContentResponse.model_validate(answer.response, extra="ignore")
         return _answer(response, None)
     except ValueError:
-        return UnusableAnswerError("an answer in its batch cannot be read")
+        return UnusableAnswerError("a result in the model's batch is malformed")
     except UnusableAnswerError as error:
         return error
 

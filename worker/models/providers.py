@@ -33,16 +33,16 @@ def provider(settings: Settings) -> Provider | None:
 @cache
 def _log_once(problem: str) -> None:
     """Log a problem once per process."""
-    _LOG.warning(problem)
+    _LOG.warning("[model.not_configured] Language models are off: %s.", problem)
 
 
 def lacking(settings: Settings) -> str | None:
     """Return the problem with the provider's settings, or None if there is none."""
     key = settings.ai_key.get_secret_value().strip() if settings.ai_key else ""
     if settings.ai_provider == "gemini" and not key:
-        return "SAFEROUTE_AI_KEY is not set: no model is asked"
+        return "SAFEROUTE_AI_KEY is not set"
     if not (key.isascii() and key.isprintable()):
-        return "SAFEROUTE_AI_KEY has characters that no key has: no model is asked"
+        return "SAFEROUTE_AI_KEY contains invalid characters"
     if settings.ai_provider == "openai" and not settings.ai_light_model:
-        return "SAFEROUTE_AI_LIGHT_MODEL is not set: no model is asked"
+        return "SAFEROUTE_AI_LIGHT_MODEL is not set"
     return None

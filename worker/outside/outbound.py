@@ -124,7 +124,7 @@ def _outcome(error: BaseException) -> str | None:
 
 _REASONS = {
     "down": "{} is down",
-    "limit": "{} takes no more calls now",
+    "limit": "the rate limit of {} is reached",
     "busy": "too many calls to {} at once",
 }
 _UNRECORDED_TURN = {"call_id": None, "wait_s": 0, "is_noted": False}
@@ -156,10 +156,15 @@ def _begin(
         else:
             found = database.call(*asked)
     except (psycopg.Error, TimeoutError) as error:
-        _LOG.warning("%s: no turn from the database: %s", service.name, type(error).__name__)
+        _LOG.warning(
+            "[outbound.check_failed] Could not check the rate limit of %s in PostgreSQL (%s). "
+            "Alerts are sent anyway, and other requests wait.",
+            service.name,
+            type(error).__name__,
+        )
         if is_alarm:
             return _UNRECORDED_TURN
-        raise HeldBackError("the database does not answer", 1) from None
+        raise HeldBackError("sending is postponed, because PostgreSQL is unavailable", 1) from None
     return found
 
 
@@ -187,7 +192,13 @@ def _end(
     try:
         database.call("end_outbound", *known)
     except psycopg.Error as problem:
-        _LOG.warning("%s: not noted as %s: %s", service.name, outcome, type(problem).__name__)
+        _LOG.warning(
+            "[outbound.not_recorded] Could not record the outcome of a request to %s (%s) in "
+            "PostgreSQL (%s). The request itself is not affected.",
+            service.name,
+            outcome,
+            type(problem).__name__,
+        )
 
 
 @cache

@@ -120,15 +120,17 @@ class Outgoing:
         try:
             return asyncio.run_coroutine_threadsafe(in_time(), self._loop).result()
         except TimeoutError:
-            raise TryAgainError("no answer in time") from None
+            raise TryAgainError("the request timed out") from None
         except httpx.ConnectTimeout:
-            raise TryAgainError("no connection in time") from None
+            raise TryAgainError("cannot connect to the provider: timed out") from None
         except httpx.ConnectError:
-            raise TryAgainError("no connection") from None
+            raise TryAgainError("cannot connect to the provider") from None
         except httpx.InvalidURL:
-            raise RefusedError("not an address") from None
+            raise RefusedError("the provider's or recipient's URL is invalid") from None
         except httpx.HTTPError as error:
-            raise TryAgainError(f"the connection broke: {type(error).__name__}") from None
+            raise TryAgainError(
+                f"lost the connection to the provider: {type(error).__name__}"
+            ) from None
 
     async def _answer(
         self,
@@ -144,7 +146,7 @@ class Outgoing:
                 async for chunk in response.aiter_bytes():
                     body += chunk
                     if len(body) > _MOST_BYTES:
-                        raise TryAgainError("the answer is too long")
+                        raise TryAgainError("the provider's response exceeds 256 kB")
             return Answer(response.status_code, response.headers, body)
 
 

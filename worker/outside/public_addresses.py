@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from worker.channels import RefusedError, TryAgainError
 
-_NOT_PUBLIC = "the address is not on the public internet"
+_NOT_PUBLIC = "the recipient's URL is not on the public internet"
 # DNS lookups of users' URLs have their own threads, so that a hanging name server cannot delay
 # lookups for Twilio and our other providers.
 _LOOKUPS = ThreadPoolExecutor(8, thread_name_prefix="lookup")
@@ -28,20 +28,20 @@ async def checked(url: str, *, allows_loopback: bool = False) -> str:
         parts = urlsplit(url)
         host, port = parts.hostname, parts.port
     except ValueError:
-        raise RefusedError("not an address") from None
+        raise RefusedError("the recipient's URL is invalid") from None
     if not host or parts.scheme not in ("http", "https") or parts.username is not None:
-        raise RefusedError("not an https address")
+        raise RefusedError("the recipient's URL must use https, with a host and no user name")
     try:
         found = await asyncio.get_running_loop().run_in_executor(
             _LOOKUPS, partial(socket.getaddrinfo, host, port or 443, type=socket.SOCK_STREAM)
         )
     except (OSError, UnicodeError):
-        raise TryAgainError("the name of the host is not known") from None
+        raise TryAgainError("the DNS lookup of the recipient's URL failed") from None
     addresses = [ip_address(str(entry[4][0]).partition("%")[0]) for entry in found]
     if allows_loopback and all(address.is_loopback for address in addresses):
         return str(addresses[0])
     if parts.scheme != "https":
-        raise RefusedError("not an https address")
+        raise RefusedError("the recipient's URL must use https")
     if not addresses or not all(is_public(address) for address in addresses):
         raise RefusedError(_NOT_PUBLIC)
     # Prefer IPv4, because broken IPv6 is more common than broken IPv4.

@@ -130,7 +130,7 @@ async def _redis(settings: Settings) -> list[Finding]:
             try:
                 return await _examine(node, is_alone=len(nodes) == 1)
             except _REDIS_FAILURES as error:
-                failures.append(f"{node.name} {_redis_failure(error, settings)}")
+                failures.append(f"{node.name}: {_redis_failure(error, settings)}")
         return [Finding("Redis", "problem", failures[0])]
     finally:
         await client.aclose()
@@ -139,9 +139,9 @@ async def _redis(settings: Settings) -> list[Finding]:
 def _redis_failure(error: BaseException, settings: Settings) -> str:
     url = settings.parsed_redis_url
     if url and isinstance(error, exceptions.AuthenticationError):
-        return "refuses the user or the password of the URL"
+        return "the server refuses the user or the password of the URL"
     if isinstance(error, exceptions.ResponseError):
-        return f"refuses a command that Safe Route needs: {error}"
+        return f"the server refuses a command that Safe Route needs: {error}"
     if url and isinstance(error, exceptions.ConnectionError | exceptions.TimeoutError):
         scheme = "rediss:// if it wants TLS" if url.sslmode == "disable" else "redis:// for no TLS"
         return f"{describe(error)}: check the address, and use {scheme}"

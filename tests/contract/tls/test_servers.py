@@ -62,7 +62,8 @@ def test_a_server_with_a_bad_certificate_is_not_used(
     try:
         eventually(is_cut_off)
         expected = (
-            f"127.0.0.1:{town.primary.port} is not used: its certificate is refused: {reason}"
+            f"Cannot use PostgreSQL at 127.0.0.1:{town.primary.port}: "
+            f"the server's TLS certificate was rejected: {reason}"
         )
         eventually(lambda: [line["message"] for line in api.lines()].count(expected) == 1)
         told = town.command("alerts", "dead-letters")
@@ -81,7 +82,7 @@ def test_the_api_does_not_fall_back_to_plaintext(town: Town, client: httpx.Clien
     try:
         with town.serve() as api:
             assert status(client, api) == 503
-            assert api.messages().count(f"{town.address} is not used: has no TLS") == 1
+            assert str(api.messages()).count(f"{town.address}: the server does not offer TLS") == 1
     finally:
         town.database.execute("alter system set ssl = on")
         town.database.execute("select pg_reload_conf()")
@@ -125,6 +126,6 @@ def test_a_process_with_an_expired_certificate_does_not_start(town: Town) -> Non
             check=False,
         )
         assert process.returncode == 2
-        told = f"saferoute: SAFEROUTE_TLS_CERTIFICATE: {expired.path} has expired, on "
+        told = f"saferoute: SAFEROUTE_TLS_CERTIFICATE: {expired.path} expired on "
         assert process.stderr.startswith(told)
         assert len(process.stderr.splitlines()) == 1

@@ -78,7 +78,7 @@ def test_a_non_ascii_local_part_needs_smtputf8(stand_ins, channels) -> None:
     assert record["address"] == "zoë@xn--mnchen-3ya.example"
     assert record["subject"] == message.subject
     stand_ins.recorder.behave("old", service="email_server")
-    with pytest.raises(RefusedError, match="without SMTPUTF8"):
+    with pytest.raises(RefusedError, match="lacks SMTPUTF8"):
         channels.send(message)
     assert len(stand_ins.recorder.records("email")) == 1
 
@@ -101,8 +101,8 @@ def test_a_sender_without_an_address_is_rejected(stand_ins) -> None:
 @pytest.mark.parametrize(
     ("url", "said"),
     [
-        ("smtp+tls://zoe:secret@HOST", "SAFEROUTE_SMTP_URL begins with none of smtp+starttls, "),
-        ("HOST", "SAFEROUTE_SMTP_URL begins with none of smtp+starttls, "),
+        ("smtp+tls://zoe:secret@HOST", "SAFEROUTE_SMTP_URL must begin with one of smtp+starttls, "),
+        ("HOST", "SAFEROUTE_SMTP_URL must begin with one of smtp+starttls, "),
         ("smtp+starttls://HOST", "smtp: STARTTLS extension not supported"),
     ],
 )
@@ -198,12 +198,12 @@ def test_tls_is_used_if_the_server_requires_it(certificate: str, monkeypatch) ->
             values = settings_of(stand_ins, smtp_url=url.replace("HOST", where))
             return channels_of(values).send(a_message("email", MAILBOX))
 
-        with pytest.raises(TryAgainError, match=r"^smtp: 530, not signed in"):
+        with pytest.raises(TryAgainError, match=r"^smtp: 530, login failed"):
             send("smtp://HOST")
         with pytest.raises(TryAgainError, match="SSLCertVerificationError"):
             send(f"smtp+starttls://{USER}:{PASSWORD}@HOST")
         monkeypatch.setenv("SSL_CERT_FILE", f"{certificate}/cert")
-        with pytest.raises(TryAgainError, match=r"^smtp: 535, not signed in: correct"):
+        with pytest.raises(TryAgainError, match=r"^smtp: 535, login failed: correct"):
             send(f"smtp+starttls://{USER}:wrong@HOST")
         send(f"smtp+starttls://{USER}:{PASSWORD}@HOST")
         [record] = stand_ins.recorder.records("email")

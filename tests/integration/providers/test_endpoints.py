@@ -26,7 +26,7 @@ def test_a_webhook_gets_signed_json(stand_ins, channels) -> None:
 
 def test_a_signature_with_another_secret_is_rejected(stand_ins, channels) -> None:
     message = a_message("webhook", a_hook(stand_ins)["address"], keys={"secret": "guessed"})
-    with pytest.raises(RefusedError, match=r"^HTTP 401$"):
+    with pytest.raises(RefusedError, match=r"^the recipient's server returned HTTP 401$"):
         channels.send(message)
 
 
@@ -141,7 +141,7 @@ def test_a_push_omits_an_oversized_event_that_has_no_note_to_shorten(stand_ins, 
 def test_invalid_browser_keys_are_refused(stand_ins, channels) -> None:
     for keys in ({}, {"p256dh": "AAAA", "auth": "AAAA"}, {"p256dh": "é", "auth": "x"}):
         message = a_message("web_push", a_browser(stand_ins)["address"], keys=keys)
-        with pytest.raises(RefusedError, match="keys of the browser"):
+        with pytest.raises(RefusedError, match="push keys are invalid"):
             channels.send(message)
 
 
@@ -159,7 +159,7 @@ def test_invalid_browser_keys_are_refused(stand_ins, channels) -> None:
         (
             {"name": "drop"},
             TryAgainError,
-            "the connection broke: RemoteProtocolError",
+            "lost the connection to the provider: RemoteProtocolError",
             None,
         ),
     ],
@@ -169,7 +169,7 @@ def test_the_http_status_decides_whether_to_retry(
 ) -> None:
     message = to(stand_ins, channel)
     stand_ins.recorder.behave(**behaviour)
-    with pytest.raises(error, match=f"^{reason}$") as raised:
+    with pytest.raises(error, match=f"^(the recipient's server returned )?{reason}$") as raised:
         channels.send(message)
     assert getattr(raised.value, "retry_after_s", None) == after
     assert len(stand_ins.recorder.records(channel)) == 1, "nothing was tried again or followed"
@@ -181,7 +181,7 @@ def test_a_message_too_large_for_its_endpoint_fails_permanently(
 ) -> None:
     message = to(stand_ins, channel)
     stand_ins.recorder.behave("refuse", status=413)
-    with pytest.raises(RefusedError, match=r"^HTTP 413$"):
+    with pytest.raises(RefusedError, match=r"^the recipient's server returned HTTP 413$"):
         channels.send(message)
     assert len(stand_ins.recorder.records(channel)) == posts
 

@@ -82,7 +82,7 @@ def test_the_access_token_is_kept_until_google_refuses_it(stand_ins, fcm_of, mes
 
 def test_a_failure_of_the_token_endpoint_is_tried_again(stand_ins, fcm_of, message):
     stand_ins.recorder.behave("broken", service="google_token")
-    with pytest.raises(TryAgainError, match="no access token: HTTP 500"):
+    with pytest.raises(TryAgainError, match="login failed, HTTP 500"):
         fcm_of().send(message)
 
 

@@ -227,6 +227,7 @@ def test_a_second_mail_server_sends_while_the_first_is_down(stand_ins, listing, 
     assert (
         f"mail server {down} (ConnectionRefusedError). Check SAFEROUTE_SMTP_URL" in warning.message
     )
+    assert "cannot connect to the mail server: connection refused" in caplog.text
     assert "hunter2" not in caplog.text
 
 

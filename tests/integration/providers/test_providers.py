@@ -29,7 +29,7 @@ def test_a_hung_provider_times_out_within_seconds(stand_ins, tmp_path) -> None:
 
     began = time.monotonic()
     with ThreadPoolExecutor(len(messages)) as threads:
-        assert list(threads.map(outcome, messages)) == ["no answer in time"] * len(messages)
+        assert list(threads.map(outcome, messages)) == ["the request timed out"] * len(messages)
     assert time.monotonic() - began < 9
 
 

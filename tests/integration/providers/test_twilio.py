@@ -157,7 +157,7 @@ def test_a_burst_of_verification_codes_cannot_delay_alerts(stand_ins) -> None:
         ({"name": "broken"}, "twilio: error 20500", None),
         ({"name": "refuse", "status": 401, "code": 20003}, "twilio: error 20003: .*credit.*", None),
         ({"name": "refuse", "status": 400, "code": 21611}, "twilio: error 21611", None),
-        ({"name": "drop"}, "the connection broke: RemoteProtocolError", None),
+        ({"name": "drop"}, "lost the connection to the provider: RemoteProtocolError", None),
     ],
     ids=lambda value: value["name"] if isinstance(value, dict) else None,
 )
@@ -198,7 +198,7 @@ def test_a_problem_of_the_account_is_named_with_its_remedy(
     with pytest.raises(TryAgainError, match=told) as raised:
         channels.send(message)
     assert raised.value.retry_after_s == 60
-    assert raised.value.reason in caplog.messages
+    assert raised.value.reason in caplog.text
     assert "2079460018" not in raised.value.reason
     assert channels.send(message).provider_id, "it goes out once the account is mended"
 

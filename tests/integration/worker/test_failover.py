@@ -58,7 +58,7 @@ def test_the_next_provider_sends_after_a_refusal_or_silence_but_not_after_a_stop
     workers.enqueue("alarm", "sweep")
     wait_for(workers, silent, "sent", "vonage")
     assert ledger(workers, silent) == [("sent", "twilio"), ("failed", "twilio"), ("sent", "vonage")]
-    assert workers.logs().count("twilio accepted an alert's message, but has not confirmed") == 1
+    assert workers.logs().count("twilio has not confirmed the delivery") == 1
 
     workers.db.execute("select tasks.note_blocked_number(%s, %s)", [calls.MUM, NUMBER])
     stand_ins.recorder.behave("broken", service="sms", times=1)

@@ -64,7 +64,7 @@ def test_an_unsent_alert_shows_in_the_health_check_and_metrics(
     finally:
         workers.db.execute("alter role worker login")
     assert code == 1
-    assert "does not answer" in said
+    assert "Cannot read the queues" in said
 
 
 def test_the_health_check_names_a_gateway_that_is_down(

@@ -97,7 +97,7 @@ def test_a_forged_update_is_logged_with_its_remedy(workers, primary):
     sources.set_passwords(conninfo(workers.db), {"authenticator": primary.password})
     with serve([primary.port], workers.db.info.dbname, primary.password) as api:
         assert httpx.post(f"{api.url}/callbacks/telegram/update", json={}).status_code == 403
-        wait_until(lambda: "refused" in api.messages())
+        wait_until(lambda: "request.refused" in api.log.read_text())
         assert "SAFEROUTE_TELEGRAM_BOT_TOKEN" in str(api.messages())
 
 

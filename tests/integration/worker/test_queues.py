@@ -92,7 +92,7 @@ def test_a_worker_reconnects_when_the_primary_is_back(workers: Workers, primary:
 
     def is_cut_off() -> bool:
         end_sessions(workers.db)
-        return "does not answer" in workers.logs()
+        return "broker.unavailable" in workers.logs()
 
     workers.db.execute("alter role worker nologin")
     try:

@@ -132,7 +132,7 @@ def test_a_malformed_list_is_polled_again(workers: Workers, stand_ins: StandIns)
         look(workers)
         wait_until(lambda asked=asked: len(stand_ins.recorder.records("sms_list")) > asked)
         assert state(workers.db, alert_id) != "acknowledged"
-    assert "twilio: no list of messages, HTTP 200" in workers.logs()
+    assert "twilio: could not list the received SMS, HTTP 200" in workers.logs()
     look(workers)
     wait_until(lambda: state(workers.db, alert_id) == "acknowledged")
     assert "Traceback" not in workers.logs()

@@ -87,11 +87,12 @@ def test_operators_are_told_once_that_a_budget_is_nearly_spent(
             ask()
         with pytest.raises(TryAgainError) as refusal:
             ask()
-    assert refusal.value.reason == "budget"
+    assert refusal.value.reason == "the budget for language models is spent"
     assert refusal.value.retry_after_s is not None
     assert refusal.value.retry_after_s <= 86_400
     assert [record.getMessage() for record in caplog.records] == [
-        "models may cost 0.1 US dollars a day, and now need 0.091: see `saferoute ai cost`"
+        "[model.budget_low] The budget of language models, USD0.1 a day, is running out: USD0.091 "
+        "are needed so far. See `saferoute ai cost`."
     ]
     registry = CollectorRegistry()
     registry.register(metrics.State())
@@ -108,7 +109,7 @@ def test_a_cost_above_the_reservation_is_logged(
     reserved = spend("analysis", "gemini", "gemini-3.5-flash-lite", "standard", 10, 10)
     with caplog.at_level(logging.ERROR):
         reserved.settle(Usage(1_000, 0, 1_000))
-    assert "has cost 0.002800 US dollars, and at most 0.000028 were expected" in caplog.text
+    assert "cost USD0.002800, but only USD0.000028" in caplog.text
     assert spent(budget) == Decimal("0.0028")  # The actual cost is still counted.
 
 
