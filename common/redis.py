@@ -28,12 +28,12 @@ from redis import exceptions
 from redis.asyncio.cluster import ClusterNode, RedisCluster
 from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
-from redis.cluster import PRIMARY
 
 from common import tls
 from common.deadline import Deadline
+from common.redis_failures import CHECK_ERRORS, FAILURES, STALE, describe, means_gone
 from common.redis_memory import FullNodes
-from common.redis_nodes import OnlyNode, TlsConnection, ask_importing
+from common.redis_nodes import OnlyNode, TlsConnection, ask_importing, redirect_target
 from common.settings import Settings
 
 BUDGET_S = 0.05
@@ -234,7 +234,7 @@ class Redis(RedisCluster):
         except exceptions.MovedError:
             raise
         except exceptions.AskError as ask:
-            importer = self._redirect_target(ask)
+            importer = redirect_target(self.nodes_manager, ask)
         self._refuse_if_gone(importer)
         try:
             answer = self._run_limited(importer, args, options, is_asking=True)
@@ -243,16 +243,6 @@ class Redis(RedisCluster):
             raise
         except exceptions.AskError as ask:
             raise RedisGoneError("the key is moving to another node") from ask
-
-    def _redirect_target(self, ask: exceptions.AskError) -> ClusterNode:
-        """Return the node that an ASK redirect names, without changing the slot map."""
-        manager = self.nodes_manager
-        node = manager.get_node(host=ask.host, port=ask.port)
-        # Add the node to redis-py's cache if it is missing, as it is while it owns no slots.
-        if node is None:
-            node = ClusterNode(ask.host, ask.port, PRIMARY, **manager.connection_kwargs)
-            manager.set_nodes(manager.nodes_cache, {node.name: node})
-        return node
 
     async def _run_limited(
         self,
@@ -275,10 +265,10 @@ class Redis(RedisCluster):
                 return await answer
         except exceptions.AskError:
             raise
-        except _FAILURES as error:
-            if isinstance(error, exceptions.ResponseError) and not _means_gone(error):
+        except FAILURES as error:
+            if isinstance(error, exceptions.ResponseError) and not means_gone(error):
                 raise
-            is_stale = isinstance(error, _STALE) and not isinstance(error, TimeoutError)
+            is_stale = isinstance(error, STALE) and not isinstance(error, TimeoutError)
             if node is not None and is_stale:
                 self._needs_reconnect.add(node.name)
             self._check_requested.set()
@@ -317,7 +307,7 @@ class Redis(RedisCluster):
         """Refresh the topology and ping every master."""
         try:
             await self._refresh_topology()
-        except _CHECK_ERRORS as error:
+        except CHECK_ERRORS as error:
             self._record_trouble(_CLUSTER, describe(error.__cause__ or error))
         else:
             self._clear_trouble(_CLUSTER)
@@ -363,7 +353,7 @@ class Redis(RedisCluster):
         for node in nodes:
             try:
                 shards: list[Any] = await node.execute_command("CLUSTER SLOTS")
-            except _CHECK_ERRORS as error:
+            except CHECK_ERRORS as error:
                 failures.append(error)
             else:
                 if shards:
@@ -394,53 +384,10 @@ class Redis(RedisCluster):
                     await asyncio.gather(*pings)
             with Deadline(BUDGET_S):
                 await node.execute_command("PING")
-        except _CHECK_ERRORS as error:
+        except CHECK_ERRORS as error:
             self._record_trouble(node.name, describe(error))
             return
         self._clear_trouble(node.name)
         # Ignore a failure, because a hosted Redis may refuse INFO.
-        with contextlib.suppress(*_CHECK_ERRORS), Deadline(BUDGET_S):
+        with contextlib.suppress(*CHECK_ERRORS), Deadline(BUDGET_S):
             self.full.record(node.name, await node.execute_command("INFO", "memory"))
-
-
-_DISCONNECTS = (OSError, exceptions.ConnectionError, RuntimeError)
-"""The errors that mean that a connection is closed.
-
-RuntimeError is included because uvloop raises it on a write to a closed connection.
-"""
-_STALE = (*_DISCONNECTS, exceptions.ReadOnlyError)
-"""Errors after which we reconnect. ReadOnlyError is included because, after a hosted Redis fails
-over, the old connections lead to a read-only replica.
-"""
-_FAULTS = (*_DISCONNECTS, TimeoutError, exceptions.TimeoutError)
-_CHECK_ERRORS = (*_FAULTS, exceptions.RedisError, exceptions.RedisClusterException)
-_FAILURES = (*_FAULTS, exceptions.ResponseError, exceptions.SlotNotCoveredError)
-_REFUSALS = (
-    exceptions.ClusterError,
-    exceptions.TryAgainError,
-    exceptions.OutOfMemoryError,
-    exceptions.ReadOnlyError,
-)
-
-
-def _means_gone(error: exceptions.ResponseError) -> bool:
-    """Return whether the error means that the node is unavailable, not that the command is bad."""
-    return isinstance(error, _REFUSALS) or str(error).startswith("MISCONF")
-
-
-def describe(error: BaseException) -> str:
-    """Describe a Redis failure for an operator."""
-    if (untrusted := tls.refusal(error)) is not None:
-        return untrusted
-    match error:
-        case exceptions.AuthenticationError():
-            return "the password was rejected (check SAFEROUTE_REDIS_PASSWORD or the Redis URL)"
-        case exceptions.BusyLoadingError():
-            return "the server is still loading its data"
-        case TimeoutError() | exceptions.TimeoutError():
-            return "the server did not respond in time"
-        case OSError() | exceptions.ConnectionError() | RuntimeError():
-            return "the connection was refused or closed"
-        case exceptions.OutOfMemoryError():
-            return "the server is full (raise its maxmemory)"
-    return str(error)

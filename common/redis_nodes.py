@@ -4,8 +4,9 @@ import ssl
 from typing import Any
 
 from redis import exceptions
-from redis.asyncio.cluster import ClusterNode, PipelineCommand
+from redis.asyncio.cluster import ClusterNode, NodesManager, PipelineCommand
 from redis.asyncio.connection import Connection
+from redis.cluster import PRIMARY
 from redis.crc import REDIS_CLUSTER_HASH_SLOTS
 
 
@@ -61,6 +62,16 @@ def greeting(node: ClusterNode) -> list[tuple[Any, ...]]:
     if options.get("db"):
         commands.append(("SELECT", options["db"]))
     return commands
+
+
+def redirect_target(manager: NodesManager, ask: exceptions.AskError) -> ClusterNode:
+    """Return the node that an ASK redirect names, without changing the slot map."""
+    node = manager.get_node(host=ask.host, port=ask.port)
+    # Add the node to redis-py's cache if it is missing, as it is while it owns no slots.
+    if node is None:
+        node = ClusterNode(ask.host, ask.port, PRIMARY, **manager.connection_kwargs)
+        manager.set_nodes(manager.nodes_cache, {node.name: node})
+    return node
 
 
 async def ask_importing(node: ClusterNode, args: tuple[Any, ...], options: dict[str, Any]) -> Any:

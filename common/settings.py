@@ -20,9 +20,7 @@ from common.places import HOME, STATE
 from common.providers import Providers
 
 _MOST_POOLED = 16
-"""The maximum number of connections from one process to PgBouncer. The value matches the pool size
-that the default settings give without PgBouncer.
-"""
+"""The most connections from one process to PgBouncer. It equals the default pool size."""
 
 
 class Settings(OwnServers, Providers):
@@ -118,8 +116,7 @@ class Settings(OwnServers, Providers):
         "next port.",
     )
     gateway_port: int = Field(
-        default=18000,
-        description="Port of nginx in the local profile: the public address.",
+        default=18000, description="Port of nginx in the local profile: the public address."
     )
     admin_host: str = Field(
         default="127.0.0.1",
@@ -150,8 +147,7 @@ class Settings(OwnServers, Providers):
         "ready.",
     )
     max_read_lag_s: float = Field(
-        default=5,
-        description="Seconds that a replica may be behind before it is no longer read.",
+        default=5, description="Seconds that a replica may be behind before it is no longer read."
     )
     cors_origins: str = Field(
         default="",
@@ -164,8 +160,7 @@ class Settings(OwnServers, Providers):
         description="Clients that one API process serves at a time. Further ones get 503.",
     )
     live_host: str = Field(
-        default="127.0.0.1",
-        description="Address that the live gateway listens on.",
+        default="127.0.0.1", description="Address that the live gateway listens on."
     )
     live_port: int = Field(
         default=18020,
@@ -263,8 +258,7 @@ class Settings(OwnServers, Providers):
         "clients with a certificate of `SAFEROUTE_TLS_CA`, such as nginx.",
     )
     tls_key: Path | None = Field(
-        default=None,
-        description="Key (PEM, without a password) of that certificate.",
+        default=None, description="Key (PEM, without a password) of that certificate."
     )
     public_url: str | None = Field(
         default=None,

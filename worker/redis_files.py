@@ -13,7 +13,8 @@ from redis.asyncio.cluster import ClusterNode
 from redis.exceptions import RedisError
 
 from common.addresses import host_and_port
-from common.redis import Redis, RedisGoneError, describe
+from common.redis import Redis, RedisGoneError
+from common.redis_failures import describe
 from common.settings import Settings
 
 _TIMEOUT_S = 5

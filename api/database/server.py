@@ -5,8 +5,7 @@ import contextlib
 import logging
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
-from typing import Any, Literal, get_args
+from typing import Any, Literal
 
 import asyncpg
 
@@ -15,6 +14,13 @@ from api.database.consistency import Position
 from api.database.idle import IdleConnections
 from api.database.lanes import Lanes
 from api.database.monitor import UNREACHABLE, Monitor
+from api.database.states import (
+    NotOnStandbysError,
+    ReadCancelledError,
+    Report,
+    ServerGoneError,
+    State,
+)
 from api.errors import unavailable
 from common import tls
 from common.settings import Settings
@@ -43,47 +49,6 @@ _SETTLE_TIMEOUT = 1.0  # seconds for a cancelled statement to end
 _LIFETIME = 1800.0
 
 logger = logging.getLogger("saferoute.api")
-
-State = Literal["primary", "standby", "gone", "full"]
-"""The state of a server. `gone` means that it is unreachable. `full` means that it responds, but
-that it already serves the maximum number of API processes (see `api.database.monitor`).
-"""
-STATES: tuple[State, ...] = get_args(State)
-
-
-class ServerGoneError(Exception):
-    """The server cannot be used now. The statement may or may not have been committed."""
-
-
-class NotOnStandbysError(ServerGoneError):
-    """The write committed without waiting for the standbys, so a failover may undo it."""
-
-
-class ReadCancelledError(Exception):
-    """A standby cancelled the statement because it conflicted with WAL replay."""
-
-
-@dataclass(frozen=True, slots=True)
-class Report:
-    """A server's state, as shown to operators."""
-
-    server: str
-    state: State
-    position: str | None
-    lag_s: float
-    """Seconds behind the primary."""
-    reads: bool
-    """Whether reads are sent to this server as a standby. False for the primary and for a standby
-    that lags too much.
-    """
-    place: int | None
-    """The number of this process's advisory lock, from 1 to `api_processes`, or None."""
-    size: int
-    """The size of this process's pool, without the monitoring connection."""
-    open: int
-    busy: int
-    waiting: int
-    """Calls that wait for a connection."""
 
 
 class Server:

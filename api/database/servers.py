@@ -18,7 +18,8 @@ import asyncpg
 from api.database.consistency import History, Position
 from api.database.monitor import UNREACHABLE
 from api.database.outages import LATEST, PATIENCE, Outages
-from api.database.server import STATES, ReadCancelledError, Report, Server, ServerGoneError
+from api.database.server import Server
+from api.database.states import STATES, ReadCancelledError, Report, ServerGoneError
 from api.errors import unavailable
 from api.metrics import READS, REPLICA_WAITS, WRITE_WAITS
 from common.settings import Settings

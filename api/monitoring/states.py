@@ -8,8 +8,8 @@ from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.metrics_core import Metric
 from prometheus_client.registry import Collector
 
-from api.database.server import STATES
 from api.database.servers import Servers
+from api.database.states import STATES
 from api.rpc.catalogue import Catalogue
 from common.redis import Redis
 

@@ -6,7 +6,8 @@
 import asyncio
 import contextlib
 
-from api.database.server import Server, ServerGoneError
+from api.database.server import Server
+from api.database.states import ServerGoneError
 from common.settings import Settings
 from ops.database.schema import sources
 from ops.deployment.install import addresses

@@ -6,7 +6,8 @@ from typing import Any
 import psycopg
 import pytest
 
-from api.database.server import Server, ServerGoneError
+from api.database.server import Server
+from api.database.states import ServerGoneError
 from common.settings import Settings
 from ops.database.schema import sources
 from tests.support.postgres import Primary

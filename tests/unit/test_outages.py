@@ -8,7 +8,8 @@ import pytest
 
 from api.database.lanes import LONGEST
 from api.database.outages import Outages
-from api.database.server import NotOnStandbysError, Server
+from api.database.server import Server
+from api.database.states import NotOnStandbysError
 from common.settings import Settings
 
 

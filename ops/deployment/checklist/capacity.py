@@ -9,7 +9,8 @@ from typing import Any
 from redis.asyncio.cluster import ClusterNode
 from redis.exceptions import RedisError
 
-from common.redis import Redis, describe
+from common.redis import Redis
+from common.redis_failures import describe
 from common.settings import Settings, environment_file
 from ops.database.backups import health as backup_health
 from ops.database.backups import pgbackrest

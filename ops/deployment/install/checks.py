@@ -13,7 +13,8 @@ from redis import exceptions
 from redis.asyncio.cluster import ClusterNode
 
 from common import processor
-from common.redis import BUDGET_S, Redis, describe
+from common.redis import BUDGET_S, Redis
+from common.redis_failures import describe
 from common.settings import Settings
 from common.tls import TlsError
 from ops.database.partitions import client_programs

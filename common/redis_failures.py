@@ -1,0 +1,47 @@
+"""Classification and descriptions of Redis's errors."""
+
+from redis import exceptions
+
+from common import tls
+
+_DISCONNECTS = (OSError, exceptions.ConnectionError, RuntimeError)
+"""The errors that mean that a connection is closed.
+
+RuntimeError is included because uvloop raises it on a write to a closed connection.
+"""
+STALE = (*_DISCONNECTS, exceptions.ReadOnlyError)
+"""Errors after which we reconnect. ReadOnlyError is included because, after a hosted Redis fails
+over, the old connections lead to a read-only replica.
+"""
+_FAULTS = (*_DISCONNECTS, TimeoutError, exceptions.TimeoutError)
+CHECK_ERRORS = (*_FAULTS, exceptions.RedisError, exceptions.RedisClusterException)
+FAILURES = (*_FAULTS, exceptions.ResponseError, exceptions.SlotNotCoveredError)
+_REFUSALS = (
+    exceptions.ClusterError,
+    exceptions.TryAgainError,
+    exceptions.OutOfMemoryError,
+    exceptions.ReadOnlyError,
+)
+
+
+def means_gone(error: exceptions.ResponseError) -> bool:
+    """Return whether the error means that the node is unavailable, not that the command is bad."""
+    return isinstance(error, _REFUSALS) or str(error).startswith("MISCONF")
+
+
+def describe(error: BaseException) -> str:
+    """Describe a Redis failure for an operator."""
+    if (untrusted := tls.refusal(error)) is not None:
+        return untrusted
+    match error:
+        case exceptions.AuthenticationError():
+            return "the password was rejected (check SAFEROUTE_REDIS_PASSWORD or the Redis URL)"
+        case exceptions.BusyLoadingError():
+            return "the server is still loading its data"
+        case TimeoutError() | exceptions.TimeoutError():
+            return "the server did not respond in time"
+        case OSError() | exceptions.ConnectionError() | RuntimeError():
+            return "the connection was refused or closed"
+        case exceptions.OutOfMemoryError():
+            return "the server is full (raise its maxmemory)"
+    return str(error)
