@@ -33,7 +33,7 @@ _PLAN = "select routing.plan_walks(%s)::text"
 _FIND = """
 select to_json(core.find_walks(json_populate_record(null::core.trip, %s), '{0,3,12}', 0.5))::text
 """
-_TELL = "select routing.tell_walks(%s, %s)::text"
+_FORMAT = "select routing.format_walks(%s, %s)::text"
 
 
 def main() -> None:
@@ -69,7 +69,7 @@ def answer(
     """Run the two statements of a call. Returns PostgreSQL's CPU time in ms, and the answer."""
     clock = Path(f"/proc/{database.info.backend_pid}/schedstat")
     before = int(clock.read_text().split()[0])
-    body = one(database, _TELL, one(database, _PLAN, json.dumps(arguments)), walks)
+    body = one(database, _FORMAT, one(database, _PLAN, json.dumps(arguments)), walks)
     return (int(clock.read_text().split()[0]) - before) / 1e6, body
 
 

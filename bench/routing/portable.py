@@ -53,7 +53,7 @@ def main() -> None:
             def answer(trip: str) -> object:
                 question = ask(trip)
                 found = engine.answer(question.encode()).decode()
-                return connection.execute("select routing.tell_walks(%s, %s)", [question, found])
+                return connection.execute("select routing.format_walks(%s, %s)", [question, found])
 
             return answer
 

@@ -389,5 +389,5 @@ def test_the_command_prints_a_summary_or_a_one_line_error(
     refused = saferoute("import", "crime", path, "--city", "Washington", **environment)
     assert (refused.returncode, refused.stdout) == (2, "")
     assert refused.stderr == (
-        "saferoute: crimes.csv is cut off: its last line, 3, has 5 of 7 fields\n"
+        "saferoute: crimes.csv is cut off: its last line, 3, has 5 of 7 fields. Download it again\n"
     )
