@@ -9,6 +9,7 @@ import typer
 
 from common.tls import TlsError
 from ops.ai import command as ai
+from ops.cli import cities, partitions
 from ops.cli.command_groups import GroupedByTask
 from ops.cli.demo import analyze as demo_analyze
 from ops.cli.demo import walk as demo_walk
@@ -17,7 +18,6 @@ from ops.database import psql, quarantine, risk
 from ops.database.analysts import counts as analytics
 from ops.database.analysts import export
 from ops.database.backups import command as backup
-from ops.database.partitions import command as partitions
 from ops.database.schema import command as migrate
 from ops.deployment import (
     checklist,
@@ -33,7 +33,6 @@ from ops.deployment import stack_command as stack
 from ops.deployment.ha import command as ha
 from ops.deployment.install import command as install
 from ops.deployment.install import providers_job
-from ops.loading.cities import command as cities
 from ops.loading.crimes import command as crime
 from ops.loading.crimes import incidents
 from ops.loading.crimes import names as crime_names

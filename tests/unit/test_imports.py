@@ -6,7 +6,9 @@ Every import counts, including those inside functions and under `if TYPE_CHECKIN
 import ast
 from collections.abc import Iterator
 from graphlib import CycleError, TopologicalSorter
+from inspect import getsource
 from pathlib import Path
+from pkgutil import resolve_name
 
 import pytest
 
@@ -24,6 +26,11 @@ MAY_IMPORT = {
     "saferoute_client": set(),
     "worker": {"common"},
 }
+OPS_LAYERS = (
+    *("shared", "servers", "database", "people", "loading", "deployment"),
+    *("ai", "plan", "numbering", "cli", "command"),
+)
+"""The entries of ops/, from the bottom up. Each may import only those before it."""
 
 
 @pytest.fixture(scope="module")
@@ -66,6 +73,25 @@ def test_packages_import_only_what_they_may(graph: dict[str, set[str]]) -> None:
         if package_of(name) not in {package_of(module), *MAY_IMPORT[package_of(module)]}
     ]
     assert not forbidden
+
+
+def test_no_import_in_ops_points_upward(graph: dict[str, set[str]]) -> None:
+    layer = {name: OPS_LAYERS.index(name.split(".")[1]) for name in graph if name[:4] == "ops."}
+    imported = {module: graph[module] & layer.keys() for module in layer}
+    assert not [(low, high) for low in layer for high in imported[low] if layer[high] > layer[low]]
+    # Within a layer, the folders must not form a cycle either.
+    folder = {name: tuple(name.split(".")[:3]) for name in layer}
+    folders = TopologicalSorter[tuple[str, ...]]()
+    for module, names in imported.items():
+        folders.add(folder[module], *{folder[name] for name in names} - {folder[module]})
+    folders.prepare()
+
+
+def test_the_released_programs_of_ops_keep_their_names() -> None:
+    """Installed scripts, supervisord's configuration and running workers contain these names."""
+    assert callable(resolve_name("ops.command:main"))
+    for name in ("ops.ai.stand_in", "ops.numbering"):
+        assert 'if __name__ == "__main__":' in getsource(resolve_name(name))
 
 
 def package_of(module: str) -> str:

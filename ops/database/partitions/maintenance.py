@@ -1,14 +1,13 @@
-"""`saferoute partitions maintain`: the daily maintenance of all partitioned tables."""
+"""The daily maintenance of one partitioned table."""
 
 from collections.abc import Callable
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 
 import psycopg
 
-from ops.database import quarantine, risk
+from ops.database import quarantine
 from ops.database.partitions import adoption, detaching, regions, retention
-from ops.people import deletions, expiry
-from ops.shared import console, upkeep
+from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.upkeep import PartitionSet
 
@@ -22,50 +21,6 @@ class Run:
     replayed: int = 0
     retired: int = 0
     problem: str | None = None
-
-
-def maintain(
-    name: retention.SetName = None,
-    dry_run: console.DryRun = False,
-    as_json: console.AsJson = False,
-    patience: retention.Patience = detaching.PATIENCE,
-) -> None:
-    """Run the daily maintenance of partitions.
-
-    It creates the upcoming time partitions, stores the positions that were quarantined because
-    their partition did not exist, and retires expired partitions. It also finishes erasing the
-    accounts and walks that people have deleted, and deletes the archives and other personal data
-    whose retention has passed. Run it at least once a day. If maintenance fails for one partitioned
-    table, the others are still processed, and the exit code is 2.
-    """
-    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
-        entries = [upkeep.find_set(connection, name)] if name else None
-        entries = entries or upkeep.partition_sets(connection)
-        problems: list[str] = []
-        if dry_run:
-            runs = [_dry_run(connection, entry) for entry in entries]
-        else:
-            runs = [maintain_set(connection, entry, patience) for entry in entries]
-            steps = (
-                # The refresh gets its own session, which gives way to calls. This one must not,
-                # because calls wait for the locks that it takes.
-                ("risk", lambda _: risk.refresh_risk()),
-                ("archives", retention.delete_expired_archives),
-                ("deletions", deletions.finish),
-                ("retention", expiry.apply_rules),
-            )
-            for what, step in steps:
-                try:
-                    step(connection)
-                except (OperatorError, psycopg.Error) as error:
-                    problems.append(f"{what}: {str(error).splitlines()[0]}")
-    shown = [asdict(run) for run in runs]
-    if not as_json:
-        shown = [{**row, "problem": "yes, below" if row["problem"] else None} for row in shown]
-    console.show(shown, as_json)
-    problems += [f"{run.set}: {run.problem}" for run in runs if run.problem]
-    if problems:
-        raise OperatorError("; ".join(problems))
 
 
 def maintain_set(
@@ -151,7 +106,8 @@ def _premake(connection: psycopg.Connection, entry: PartitionSet) -> int:
     )
 
 
-def _dry_run(connection: psycopg.Connection, entry: PartitionSet) -> Run:
+def preview(connection: psycopg.Connection, entry: PartitionSet) -> Run:
+    """Return what `maintain_set` would do, without changing anything."""
     with connection.transaction(force_rollback=True):
         premade = _premake(connection, entry)
     return Run(entry.name, premade=premade, retired=len(retention.due_periods(connection, entry)))

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import psycopg
 
-from ops.loading.cities import adding
 from ops.loading.crimes import command as crime
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import command as demo
+from ops.loading.feeds import adding
 from ops.loading.first_route import City, newest_city
 from ops.loading.streets import command as osm
 from ops.shared.errors import OperatorError

@@ -13,8 +13,8 @@ from ops.database import risk
 from ops.database.partitions.regions import remove_regions_of
 from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
-from ops.loading.cities import adding
 from ops.loading.city_names import city_id_of, stored_name
+from ops.loading.feeds import adding
 from ops.shared import upkeep
 from ops.shared.console import AsJson, DryRun, show
 from ops.shared.errors import OperatorError

@@ -1,0 +1,101 @@
+"""`saferoute partitions`: `list` and `maintain`, and the subcommands of other modules."""
+
+from dataclasses import asdict
+from typing import Annotated
+
+import psycopg
+import typer
+from psycopg.rows import dict_row
+
+from ops.database import risk
+from ops.database.partitions import (
+    detaching,
+    health,
+    maintenance,
+    partman_tools,
+    regions,
+    restore,
+    retention,
+)
+from ops.people import deletions, expiry
+from ops.shared import console, upkeep
+from ops.shared.errors import OperatorError
+
+app = typer.Typer(help="Manage partitions and archives.", no_args_is_help=True)
+app.command()(health.health)
+app.command("tool", context_settings={"allow_extra_args": True, "ignore_unknown_options": True})(
+    partman_tools.tool
+)
+app.command()(regions.split)
+app.command()(regions.merge)
+app.add_typer(regions.app, name="regions")
+
+
+@app.command("list")
+def list_periods(
+    name: Annotated[str | None, typer.Argument(help="One partition set. Default: all.")] = None,
+    as_json: console.AsJson = False,
+) -> None:
+    """List the time partitions (periods) of every partitioned table.
+
+    For each period, it shows the time bounds (UTC), the state, the number of leaf partitions, the
+    estimated rows, the size in bytes and the archive.
+    """
+    with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+        parent = upkeep.find_set(connection, name).parent if name else None
+        cursor.execute(
+            "select parent::text, lower_bound, upper_bound, state, leaves, row_estimate, bytes,"
+            " archive, is_due from ops.partition_periods"
+            " where parent = coalesce(%s::regclass, parent) order by parent::text, lower_bound",
+            [parent],
+        )
+        console.show(cursor.fetchall(), as_json)
+
+
+@app.command()
+def maintain(
+    name: retention.SetName = None,
+    dry_run: console.DryRun = False,
+    as_json: console.AsJson = False,
+    patience: retention.Patience = detaching.PATIENCE,
+) -> None:
+    """Run the daily maintenance of partitions.
+
+    It creates the upcoming time partitions, stores the positions that were quarantined because
+    their partition did not exist, and retires expired partitions. It also finishes erasing the
+    accounts and walks that people have deleted, and deletes the archives and other personal data
+    whose retention has passed. Run it at least once a day. If maintenance fails for one partitioned
+    table, the others are still processed, and the exit code is 2.
+    """
+    with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
+        entries = [upkeep.find_set(connection, name)] if name else None
+        entries = entries or upkeep.partition_sets(connection)
+        problems: list[str] = []
+        if dry_run:
+            runs = [maintenance.preview(connection, entry) for entry in entries]
+        else:
+            runs = [maintenance.maintain_set(connection, entry, patience) for entry in entries]
+            steps = (
+                # The refresh gets its own session, which gives way to calls. This one must not,
+                # because calls wait for the locks that it takes.
+                ("risk", lambda _: risk.refresh_risk()),
+                ("archives", retention.delete_expired_archives),
+                ("deletions", deletions.finish),
+                ("retention", expiry.apply_rules),
+            )
+            for what, step in steps:
+                try:
+                    step(connection)
+                except (OperatorError, psycopg.Error) as error:
+                    problems.append(f"{what}: {str(error).splitlines()[0]}")
+    shown = [asdict(run) for run in runs]
+    if not as_json:
+        shown = [{**row, "problem": "yes, below" if row["problem"] else None} for row in shown]
+    console.show(shown, as_json)
+    problems += [f"{run.set}: {run.problem}" for run in runs if run.problem]
+    if problems:
+        raise OperatorError("; ".join(problems))
+
+
+app.command()(retention.retire)
+app.command()(restore.restore)

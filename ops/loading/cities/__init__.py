@@ -1,1 +1,0 @@
-"""Manage the imported cities: `saferoute cities`."""
