@@ -11,7 +11,7 @@ INSTALL := pip install --quiet --disable-pip-version-check
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
 
-.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-servers test-matrix test-machines bench migration lock
+.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-servers test-matrix test-machines bench migration lock units
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -135,3 +135,6 @@ bench: $(BENCH)/.installed ## run every benchmark, or one: make bench QUESTION=i
 
 lock: ## pin new Python packages with hashes (UPGRADE=1 upgrades all of them)
 	deploy/lock.sh $(if $(filter 1,$(UPGRADE)),--upgrade)
+
+units: ## write deploy/sandbox.conf into the units in deploy/systemd
+	sed -i -e '/^SystemCallFilter=@/r deploy/sandbox.conf' -e '/^# The sandbox/,/^SystemCallFilter=@/d' deploy/systemd/*.service

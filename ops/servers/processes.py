@@ -1,13 +1,16 @@
-"""The local installation's Python processes: route engine, API, live gateways and workers."""
+"""The platform's Python processes on a host: route engine, API, live gateways and workers."""
 
 import re
 import urllib.error
 import urllib.request
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from common.settings import Settings
 from ops.shared.errors import OperatorError
 
+_Ports = list[tuple[int, int]]
+"""The port and the admin port of each process of one kind."""
 _COUNT = 2
 """The number of API processes, of live gateways, and of alarm workers."""
 STAND_IN = "model-stand-in"
@@ -29,11 +32,12 @@ class Process:
     admin_port: int | None = None
     environment: dict[str, str] = field(default_factory=dict)
     """Environment variables that are set for this process only."""
+    host: str = "127.0.0.1"
 
     @property
     def admin_url(self) -> str | None:
         """The base URL of its admin port, if it has one."""
-        return None if self.admin_port is None else f"http://127.0.0.1:{self.admin_port}"
+        return None if self.admin_port is None else f"http://{self.host}:{self.admin_port}"
 
     @property
     def ready_url(self) -> str | None:
@@ -58,16 +62,27 @@ def processes(values: Settings, *, is_small: bool = False) -> tuple[Process, ...
     restart, because watchers reconnect and alarms wait in their queue. It still has two API
     processes, so that one can answer HTTP requests while the other restarts.
     """
-    count = 1 if is_small else _COUNT
+    count, admin = 1 if is_small else _COUNT, values.admin_port
+    ours = on_ports(
+        api=[(values.api_port + n, admin + n) for n in range(_COUNT)],
+        live=[(values.live_port + n, admin + _COUNT + n) for n in range(count)],
+        beat=admin + 2 * _COUNT,
+        routing=admin + 2 * _COUNT + 1,
+    )
+    return (*ours, _stand_in(values)) if values.ai_provider == "stand-in" else ours
+
+
+def on_ports(api: _Ports, live: _Ports, beat: int, routing: int) -> tuple[Process, ...]:
+    """Return a host's processes in start order, with one alarm worker for each live gateway."""
+    metrics = {"SAFEROUTE_WORKER_METRICS_PORT": str(beat)}
     return (
-        _routing(values),
-        *(_api(values, number) for number in range(_COUNT)),
-        *(_live(values, number) for number in range(count)),
-        *(Process(f"worker-alarm-{number + 1}", ("worker", "alarm")) for number in range(count)),
+        Process("routing", ("routing",), None, routing, {"SAFEROUTE_ADMIN_PORT": str(routing)}),
+        *_listeners("api", "api", "SAFEROUTE_API_PORT", api),
+        *_listeners("live", "api.live", "SAFEROUTE_LIVE_PORT", live),
+        *(Process(f"worker-alarm-{n + 1}", ("worker", "alarm")) for n in range(len(live))),
         Process("worker-default", ("worker", "default")),
         Process("worker-bulk", ("worker", "bulk")),
-        _beat(values),
-        *([_stand_in(values)] if values.ai_provider == "stand-in" else []),
+        Process("worker-beat", ("worker", "beat"), None, beat, metrics),
     )
 
 
@@ -79,29 +94,10 @@ def connected(*, is_small: bool) -> int:
     return _COUNT + (1 if is_small else _COUNT)
 
 
-def _api(values: Settings, number: int) -> Process:
-    port, admin_port = values.api_port + number, values.admin_port + number
-    ports = {"SAFEROUTE_API_PORT": str(port), "SAFEROUTE_ADMIN_PORT": str(admin_port)}
-    return Process(f"api-{number + 1}", ("api",), port, admin_port, ports)
-
-
-def _live(values: Settings, number: int) -> Process:
-    port, admin_port = values.live_port + number, values.admin_port + _COUNT + number
-    ports = {"SAFEROUTE_LIVE_PORT": str(port), "SAFEROUTE_ADMIN_PORT": str(admin_port)}
-    return Process(f"live-{number + 1}", ("api.live",), port, admin_port, ports)
-
-
-def _routing(values: Settings) -> Process:
-    port = values.admin_port + 2 * _COUNT + 1
-    return Process(
-        "routing", ("routing",), admin_port=port, environment={"SAFEROUTE_ADMIN_PORT": str(port)}
-    )
-
-
-def _beat(values: Settings) -> Process:
-    port = values.admin_port + 2 * _COUNT
-    ports = {"SAFEROUTE_WORKER_METRICS_PORT": str(port)}
-    return Process("worker-beat", ("worker", "beat"), admin_port=port, environment=ports)
+def _listeners(kind: str, module: str, setting: str, ports: _Ports) -> Iterator[Process]:
+    for number, (port, admin_port) in enumerate(ports, 1):
+        environment = {setting: str(port), "SAFEROUTE_ADMIN_PORT": str(admin_port)}
+        yield Process(f"{kind}-{number}", (module,), port, admin_port, environment)
 
 
 def _stand_in(values: Settings) -> Process:

@@ -4,10 +4,11 @@ Each installation has its own supervisord, whose socket is in the installation's
 """
 
 import contextlib
+import getpass
 import os
 import sys
-from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import partial
 from http.client import HTTPException
 from pathlib import Path
@@ -21,15 +22,47 @@ from ops.servers import programs, templates
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
 
-TEMPLATES = FILES / "deploy" / "local"
+_TEMPLATE = FILES / "deploy" / "supervisord.conf.j2"
 _SECONDS_TO_START = 60  # A worker that has run this long is assumed to be ready.
 _LOG_END = 2**16  # This many bytes at the end of a log are searched for the "ready" line.
 _SECONDS_TO_STOP = 90  # Must exceed every program's stopwaitsecs.
 
 
-def configuration(**values: object) -> str:
-    """Render supervisord's configuration."""
-    return templates.render(TEMPLATES / "supervisord.conf.j2", **values)
+@dataclass(frozen=True)
+class Program:
+    """A program that runs on a host: its name, its command line and the user that it runs as."""
+
+    name: str
+    command: tuple[str | Path, ...]
+    user: str | None = None
+    """The system user that runs the program, or None for Safe Route's own user."""
+    environment: dict[str, str] = field(default_factory=dict)
+    stop_signal: str = "TERM"
+    stop_s: int = 20
+    """Seconds between the stop signal and SIGKILL."""
+    directory: Path = Path("/")
+    priority: int | None = None
+    """supervisord stops the highest priority first. The default follows the start order."""
+
+    @property
+    def group(self) -> str:
+        """The kind of program: its name up to the first hyphen."""
+        return self.name.partition("-")[0]
+
+    @property
+    def is_ours(self) -> bool:
+        """Whether the program runs the platform's own code."""
+        return self.group in ("routing", "api", "live", "worker")
+
+
+def configuration(folder: Path, wanted: Sequence[Program], *, like_systemd: bool = False) -> str:
+    """Render supervisord's configuration. Simulated hosts of a cluster set `like_systemd`."""
+    groups: dict[str, list[str]] = {}
+    for program in wanted:
+        if like_systemd or "-" in program.name:
+            groups.setdefault(program.group, []).append(program.name)
+    values = {"folder": folder, "programs": wanted, "groups": groups, "like_systemd": like_systemd}
+    return templates.render(_TEMPLATE, caller=getpass.getuser(), **values)
 
 
 @dataclass(frozen=True)

@@ -4,6 +4,8 @@ from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
+from common.places import FILES
+
 
 def header(advice: str) -> str:
     """Return the comment that begins a generated file. `advice` says where changes belong."""
@@ -13,7 +15,7 @@ def header(advice: str) -> str:
 def render(template: Path, **values: object) -> str:
     """Render a template with these values. An undefined variable is an error."""
     templates = Environment(
-        loader=FileSystemLoader(template.parent),
+        loader=FileSystemLoader([template.parent, FILES / "deploy"]),
         undefined=StrictUndefined,
         keep_trailing_newline=True,
         autoescape=False,  # noqa: S701  # the output is not HTML

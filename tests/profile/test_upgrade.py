@@ -146,9 +146,9 @@ def test_a_terminal_is_asked_and_enter_puts_the_restart_off(server: Server) -> N
 
 def test_a_change_that_cannot_be_rolled_is_refused_without_a_terminal(server: Server) -> None:
     before, began = server.pids(), time.time()
-    template = server.clone / "deploy/local/supervisord.conf.j2"
+    template = server.clone / "deploy/supervisord.conf.j2"
     text = template.read_text()
-    template.write_text(text.replace("seconds_to_stop=20", "seconds_to_stop=21"))
+    template.write_text(text.replace("program.stop_s ", "program.stop_s | replace(20, 21) "))
     try:
         code, said = server.attempt("stack", "up")
     finally:

@@ -92,6 +92,14 @@ def test_nft_accepts_the_firewall_rules_rendered_for_a_cluster_host(
     assert (done.returncode, done.stderr) == (0, "")
 
 
+def test_every_service_has_the_common_sandbox() -> None:
+    sandbox = (REPOSITORY / "deploy" / "sandbox.conf").read_text()
+    stale = [
+        unit for unit in UNITS if unit.suffix == ".service" and sandbox not in unit.read_text()
+    ]
+    assert not stale, "run `make units`"
+
+
 def test_the_commands_of_the_units_exist() -> None:
     commands = [
         line.partition("/saferoute ")[2].split()

@@ -28,16 +28,16 @@ from ops.deployment.ha import checks, files, identities, inventory, namespaces, 
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.patroni import Member, Patroni
 from ops.deployment.ha.place import Place
-from ops.deployment.ha.programs import Program, programs
+from ops.deployment.ha.programs import programs
 from ops.deployment.ha.secrets import Secrets, known
-from ops.servers import redis_cluster
+from ops.servers import redis_cluster, supervision
 from ops.servers.identity import Identity
 from ops.servers.ports import listens
 from ops.servers.postgres import SYSTEM_STATE, make_parent, servers_folder
 from ops.servers.processes import answers
 from ops.servers.programs import run
 from ops.servers.redis_cluster import RedisNode
-from ops.servers.supervision import Supervisor
+from ops.servers.supervision import Program, Supervisor
 from ops.servers.waiting import wait
 from ops.shared import logins, settings_file
 from ops.shared.errors import OperatorError
@@ -149,9 +149,7 @@ class Cluster:
         """
         self.render(host)
         supervisor, wanted = self.supervisor(host), self.programs(host)
-        configuration = files.supervisors_configuration(
-            caller="root", root=supervisor.folder, programs=wanted, code=REPOSITORY
-        )
+        configuration = supervision.configuration(supervisor.folder, wanted, like_systemd=True)
         if supervisor.runs and supervisor.configuration != configuration:
             supervisor.stop()
         if not supervisor.runs:

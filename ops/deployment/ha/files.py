@@ -229,8 +229,3 @@ def text(template: str, values: Mapping[str, object]) -> str:
     """Render a template from `deploy/ha`."""
     body = templates.render(TEMPLATES / template, **values, ports=ports, database=DATABASE)
     return templates.header("Change the inventory instead: see deploy/README.md.") + body
-
-
-def supervisors_configuration(**values: object) -> str:
-    """Render the supervisord configuration of a simulated host."""
-    return text("supervisord.conf.j2", values)

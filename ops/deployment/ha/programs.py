@@ -1,38 +1,22 @@
 """The programs of each host. supervisord runs them on simulated hosts, systemd on real ones."""
 
-from dataclasses import dataclass, field
+from collections.abc import Iterator
 
 from ops.deployment.ha import files
 from ops.deployment.ha import inventory as ports
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.place import Place
+from ops.servers.processes import on_ports
+from ops.servers.supervision import Program
 
 ROUTING_FOLDER = "/run/saferoute-routing"
 """The folder of the route engine's socket on a real host."""
-
-
-@dataclass(frozen=True)
-class Program:
-    """A program that runs on a host: its name, its command line and the user that it runs as."""
-
-    name: str
-    command: tuple[str, ...]
-    user: str | None = None
-    """The system user that runs the program, or None for Safe Route's own user."""
-    environment: dict[str, str] = field(default_factory=dict)
-    stop_signal: str = "TERM"
-    stop_s: int = 20
-    """Seconds between the stop signal and SIGKILL."""
-
-    @property
-    def group(self) -> str:
-        """The kind of program: its name up to the first hyphen."""
-        return self.name.partition("-")[0]
-
-    @property
-    def is_ours(self) -> bool:
-        """Whether the program runs the platform's own code."""
-        return self.group in ("routing", "api", "live", "worker")
+PROCESSES = on_ports(
+    api=[(ports.API_PORT, ports.API_ADMIN_PORT)],
+    live=[(ports.LIVE_PORT, ports.LIVE_ADMIN_PORT)],
+    beat=ports.WORKER_METRICS_PORT,
+    routing=ports.ROUTING_METRICS_PORT,
+)
 
 
 def programs(inventory: Inventory, host: Host, place: Place) -> tuple[Program, ...]:
@@ -71,34 +55,22 @@ def _redis(place: Place, number: int) -> Program:
     return Program(f"redis-{number}", command, "redis")
 
 
-def _platform_programs(inventory: Inventory, place: Place) -> tuple[Program, ...]:
-    python = (str(place.python), "-m")
+def _platform_programs(inventory: Inventory, place: Place) -> Iterator[Program]:
     known = {"SAFEROUTE_ENV_FILE": f"{place.etc}/saferoute.env"}
     # The route engine's socket is local to each host. On a real host, systemd creates its folder
     # (see units.py).
     folder = place.data if place.is_simulated else ROUTING_FOLDER
     known["SAFEROUTE_ROUTING_SOCKET"] = f"{folder}/routing.sock"
-    routing = {**known, "SAFEROUTE_ADMIN_PORT": str(ports.ROUTING_METRICS_PORT)}
-    if inventory.url:
-        known["SAFEROUTE_PUBLIC_URL"] = inventory.url
-    api = {
-        "SAFEROUTE_API_PORT": str(ports.API_PORT),
-        "SAFEROUTE_ADMIN_PORT": str(ports.API_ADMIN_PORT),
-    }
-    live = {
-        "SAFEROUTE_LIVE_PORT": str(ports.LIVE_PORT),
-        "SAFEROUTE_ADMIN_PORT": str(ports.LIVE_ADMIN_PORT),
-    }
-    beat = {"SAFEROUTE_WORKER_METRICS_PORT": str(ports.WORKER_METRICS_PORT)}
-    return (
-        Program("routing", (*python, "routing"), environment=routing),
-        Program("api-1", (*python, "api"), environment={**known, **api}, stop_s=30),
-        Program("live-1", (*python, "api.live"), environment={**known, **live}),
-        Program("worker-alarm-1", (*python, "worker", "alarm"), environment=known, stop_s=30),
-        Program("worker-default", (*python, "worker", "default"), environment=known, stop_s=30),
-        Program("worker-bulk", (*python, "worker", "bulk"), environment=known, stop_s=30),
-        Program("worker-beat", (*python, "worker", "beat"), environment={**known, **beat}),
-    )
+    for process in PROCESSES:
+        has_url = inventory.url and process.name != "routing"
+        url = {"SAFEROUTE_PUBLIC_URL": str(inventory.url)} if has_url else {}
+        yield Program(
+            process.name,
+            (place.python, "-m", *process.words),
+            environment=known | url | process.environment,
+            stop_s=20 if process.name in ("routing", "live-1", "worker-beat") else 30,
+            directory=place.code,
+        )
 
 
 def _gateway(inventory: Inventory, place: Place) -> tuple[Program, ...]:

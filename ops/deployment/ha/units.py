@@ -7,7 +7,8 @@ from common.places import FILES
 from ops.deployment.ha.files import TEMPLATES, folders, text
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.place import File, Place
-from ops.deployment.ha.programs import ROUTING_FOLDER, Program, programs
+from ops.deployment.ha.programs import ROUTING_FOLDER, programs
+from ops.servers.supervision import Program
 
 SYSTEM = Path("/etc/systemd/system")
 _TARGET = """\

@@ -12,6 +12,7 @@ from typing import NoReturn
 import psycopg
 
 from ops.deployment.local.profile import Profile
+from ops.deployment.local.programs import supervisors_configuration
 from ops.servers.supervision import Supervisor
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
@@ -28,7 +29,7 @@ def serve(profile: Profile, variables: Mapping[str, str], start: Callable[[], No
     supervisor = profile.supervisor
     if supervisor.runs:
         raise OperatorError(f"the profile in {profile.folder} runs already")
-    configuration = profile.supervisors_configuration()
+    configuration = supervisors_configuration(profile)
     for node in profile.databases:
         remove_stale_lock(node.server.data)
     sys.stdout.flush()

@@ -6,24 +6,21 @@ too, unless the system user `postgres` cannot access the folder.
 """
 
 import fcntl
-import getpass
 import hashlib
 import os
-import sys
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from common import signing_keys
-from common.places import FILES, HOME, IS_CLONE, REPOSITORY, STATE
+from common.places import FILES, REPOSITORY, STATE
 from common.settings import Settings, environment_file, settings
 from ops.database.backups import archiving, destination
 from ops.database.backups.destination import Destination
 from ops.deployment.local import environment, public
 from ops.deployment.local.public import Public
-from ops.servers import nginx, redis_cluster, sizing, supervision
-from ops.servers import postgres as cluster
+from ops.servers import redis_cluster, sizing
 from ops.servers.nginx import Gateway
 from ops.servers.nodes import Node, analysts_standby, api_server
 from ops.servers.postgres import Server
@@ -124,41 +121,6 @@ class Profile:
                 found[f"{process.name}'s admin port"] = process.admin_port
         return found
 
-    def supervisors_configuration(self) -> str:
-        """Return supervisord's configuration, which lists the programs and their commands."""
-        servers = [node.server for node in self.databases]
-        mirror = {
-            "program": destination.MIRROR,
-            "folder": archiving.configuration(self.servers).parent,
-        }
-        return supervision.configuration(
-            caller=getpass.getuser(),
-            state=self.folder,
-            clone=self.folder if self.public and not IS_CLONE else HOME,
-            python=sys.executable,
-            postgres={server.data.name: server.data for server in servers},
-            postgres_bin=self._postgres_bin() if servers else None,
-            postgres_user=cluster.postgres_user(),
-            redis=self.redis,
-            redis_program=redis_cluster.program() if self.redis else None,
-            redis_user=redis_cluster.user(),
-            processes=self.processes,
-            groups=self._groups(),
-            gateway=self.gateway,
-            gateway_program=supervision.TEMPLATES / "gateway.sh",
-            gateway_user=nginx.user(),
-            mirror=mirror if self.destination.is_mirrored else None,
-        )
-
-    def _groups(self) -> dict[str, list[str]]:
-        """Group hyphenated program names by their prefix, such as `api` or `redis`."""
-        found: dict[str, list[str]] = {}
-        for name in self.programs:
-            group, _, number = name.partition("-")
-            if number:
-                found.setdefault(group, []).append(name)
-        return found
-
     @property
     def variables(self) -> dict[str, str]:
         """The environment variables that every program gets."""
@@ -215,19 +177,6 @@ class Profile:
                 with step("Waiting for the start of the service, or for another command"):
                     fcntl.flock(stream, fcntl.LOCK_EX)
             yield
-
-    def _postgres_bin(self) -> Path:
-        """Return the `bin` folder of the PostgreSQL version that created the data directory."""
-        version = self.nodes[0].server.data / "PG_VERSION"
-        if not version.exists():
-            return cluster.bin_directory()
-        path = Path("/usr/lib/postgresql") / version.read_text().strip() / "bin"
-        if not (path / "postgres").exists():
-            raise OperatorError(
-                f"the data were made by PostgreSQL {version.read_text().strip()}, "
-                "which is no longer installed: install it, or `saferoute stack clean`"
-            )
-        return path
 
 
 def open_profile() -> Profile:

@@ -12,6 +12,7 @@ from common.settings import settings
 from ops.database.backups import archiving
 from ops.deployment.local import databases, startup
 from ops.deployment.local.profile import Profile, change_nodes, find_profile
+from ops.deployment.local.programs import supervisors_configuration
 from ops.servers import ports
 from ops.servers.nodes import Node
 from ops.servers.postgres import Server, run
@@ -65,7 +66,7 @@ def add(profile: Profile, port: int | None) -> str:
         profile, node = _extend(profile, port)
     if node == profile.primary:
         raise OperatorError(f"port {port} is the primary's")
-    profile.supervisor.update(profile.supervisors_configuration())
+    profile.supervisor.update(supervisors_configuration(profile))
     databases.start_standby(profile, node)
     startup.start_ours(profile)
     return node.name
@@ -117,7 +118,7 @@ def remove(profile: Profile, node: Node) -> None:
     servers = {each.name: each.server.port for each in profile.nodes if each != node}
     rest = change_nodes(servers)
     startup.start_ours(rest)
-    rest.supervisor.update(rest.supervisors_configuration())
+    rest.supervisor.update(supervisors_configuration(rest))
     clear(rest, node.name)
 
 

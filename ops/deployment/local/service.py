@@ -222,8 +222,8 @@ def _is_running_with_another(unit: str) -> bool:
 
 
 def _lines(unit: str) -> list[str]:
-    """Return a unit's lines without comments, whose wording is no reason for a restart."""
-    return [line for line in unit.splitlines() if line and not line.startswith("#")]
+    """Return a unit's settings, sorted. Comments and order are no reason for a restart."""
+    return sorted(line for line in unit.splitlines() if line and not line.startswith("#"))
 
 
 def _install_units(units: Mapping[str, str]) -> None:

@@ -8,6 +8,7 @@ import typer
 from ops.database.schema import installation
 from ops.deployment.local import backups, databases, interruptions, unfinished
 from ops.deployment.local.profile import Profile, find_profile
+from ops.deployment.local.programs import supervisors_configuration
 from ops.servers import redis_cluster
 from ops.servers import roll as rolling
 from ops.servers.ports import listens, refuse_taken_ports
@@ -147,7 +148,7 @@ def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
     `restart` is explained in `interruptions.is_allowed`.
     """
     supervisor = profile.supervisor
-    configuration = profile.supervisors_configuration()
+    configuration = supervisors_configuration(profile)
     if supervisor.runs and supervisor.configuration != configuration:
         affected = supervisor.affected_by(configuration)
         if needed := [name for name in affected if not name.startswith(_CAN_WAIT)]:

@@ -1,0 +1,57 @@
+"""The programs that supervisord runs for a local installation."""
+
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from common.places import FILES, HOME, IS_CLONE
+from ops.database.backups import archiving, destination
+from ops.deployment.local.profile import Profile
+from ops.servers import nginx, postgres, redis_cluster, supervision
+from ops.servers.supervision import Program
+from ops.shared.errors import OperatorError
+
+_GATEWAY = FILES / "deploy" / "local" / "gateway.sh"
+
+
+def supervisors_configuration(profile: Profile) -> str:
+    """Return supervisord's configuration, which lists the programs and their commands."""
+    return supervision.configuration(profile.folder, list(_programs(profile)))
+
+
+def _programs(profile: Profile) -> Iterator[Program]:
+    command: tuple[str | Path, ...]
+    owner, gateway = postgres.postgres_user(), profile.gateway
+    for node in profile.databases:
+        # INT is PostgreSQL's fast shutdown. A primary sends all its WAL to the standbys before it
+        # exits, so the stop order does not matter.
+        command = (_postgres_bin(profile) / "postgres", "-D", node.server.data)
+        yield Program(node.name, command, owner, stop_signal="INT", stop_s=60, priority=10)
+    for redis in profile.redis:
+        command = (redis_cluster.program(), redis.configuration)
+        yield Program(redis.name, command, redis_cluster.user(), priority=20)
+    home = profile.folder if profile.public and not IS_CLONE else HOME
+    for priority, each in enumerate(profile.processes, 31):
+        command = (sys.executable, "-m", *each.words)
+        yield Program(each.name, command, None, each.environment, directory=home, priority=priority)
+    # QUIT lets running requests finish. The gateway starts last, so it stops first.
+    command = (*gateway.privilege, _GATEWAY, *gateway.command)
+    user = None if gateway.privilege else nginx.user()
+    yield Program("gateway", command, user, stop_signal="QUIT", directory=gateway.data, priority=90)
+    if profile.destination.is_mirrored:
+        home = archiving.configuration(profile.servers).parent
+        yield Program("mirror", (destination.MIRROR, "follow"), owner, directory=home, priority=15)
+
+
+def _postgres_bin(profile: Profile) -> Path:
+    """Return the `bin` folder of the PostgreSQL version that created the data directory."""
+    version = profile.nodes[0].server.data / "PG_VERSION"
+    if not version.exists():
+        return postgres.bin_directory()
+    path = Path("/usr/lib/postgresql") / version.read_text().strip() / "bin"
+    if not (path / "postgres").exists():
+        raise OperatorError(
+            f"the data were made by PostgreSQL {version.read_text().strip()}, "
+            "which is no longer installed: install it, or `saferoute stack clean`"
+        )
+    return path
