@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import startup
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import Inventory
 from tests.ha.scene import Scene
@@ -36,9 +36,9 @@ def platform() -> Iterator[Scene]:
     cluster = Cluster(INVENTORY, folder / "state")
     scene = Scene(cluster, folder / "histories")
     try:
-        clusters.up(cluster)
+        startup.up(cluster)
         scene.settle()
         yield scene
     finally:
-        clusters.down(cluster)
+        startup.down(cluster)
         shutil.rmtree(folder)

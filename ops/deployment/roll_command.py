@@ -10,6 +10,7 @@ from rich.console import Console
 from ops.deployment import target
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory, members
+from ops.deployment.ha.startup import held
 from ops.deployment.local import startup
 from ops.deployment.local.profile import find_profile
 from ops.servers import roll as rolling
@@ -52,7 +53,7 @@ def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
             simulated = clusters.of(inventory.DEFAULT)
             if not simulated.is_up:
                 raise OperatorError("the simulated cluster does not run: `make ha-up`")
-            with clusters.held(simulated):
+            with held(simulated):
                 yield members.of_cluster(simulated), []
         case target.Kind.LOCAL | target.Kind.SERVER:
             profile = find_profile()

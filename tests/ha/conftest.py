@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from common.settings import settings
-from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import startup
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import Inventory
 from tests.fixtures.stand_ins import StandIns
@@ -58,13 +58,13 @@ def cluster(request: pytest.FixtureRequest) -> Iterator[Cluster]:
         if any("disk" in item.fixturenames for item in request.session.items):
             small.attach()
         with own_settings():
-            clusters.up(found)
+            startup.up(found)
         yield found
     finally:
         for host in found.inventory.everyone:
             found.kill(host)
         small.detach()
-        clusters.down(found)
+        startup.down(found)
         shutil.rmtree(folder, ignore_errors=True)
         signal.signal(signal.SIGTERM, before)
 

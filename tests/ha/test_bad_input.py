@@ -15,8 +15,7 @@ from pathlib import Path
 import pytest
 
 from common.settings import settings
-from ops.deployment.ha import checks, namespaces, secrets
-from ops.deployment.ha import cluster as clusters
+from ops.deployment.ha import checks, namespaces, secrets, startup
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import PATRONI_PORT, Inventory, read
 from ops.shared.errors import OperatorError
@@ -94,7 +93,7 @@ def test_a_concurrent_command_is_rejected(tmp_path: Path) -> None:
     with (tmp_path / f"{cluster.inventory.name}.lock").open("w") as stream:
         fcntl.flock(stream, fcntl.LOCK_EX)
         with pytest.raises(OperatorError, match="another command is changing this cluster"):
-            clusters.up(cluster)
+            startup.up(cluster)
     assert not cluster.state.exists()
 
 
@@ -103,7 +102,7 @@ def test_too_little_memory_is_reported(tmp_path: Path, monkeypatch: pytest.Monke
     monkeypatch.setattr(checks, "LEAST_MEMORY", 2**50)
     cluster = Cluster(inventory(), tmp_path / "state")
     with pytest.raises(OperatorError, match=r"of memory, and [\d.]+ GB are free"):
-        clusters.up(cluster)
+        startup.up(cluster)
     assert list(tmp_path.iterdir()) == []
 
 
@@ -125,7 +124,7 @@ def test_a_port_in_use_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPat
             stranger.stdout.readline()
             said = r"port 15432 of host b is taken by another program \(\w+, process {}\)"
             with pytest.raises(OperatorError, match=said.replace("{}", str(stranger.pid))):
-                clusters.up(cluster)
+                startup.up(cluster)
             assert namespaces.processes(cluster.inventory, host) == [stranger.pid]
             stranger.kill()
     assert not cluster.state.exists()
@@ -149,7 +148,7 @@ def simulated(wanted: Inventory) -> Iterator[None]:
 
 @pytest.fixture
 def real(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
-    monkeypatch.setattr(clusters, "WHOLE_S", 0.1)
+    monkeypatch.setattr(startup, "WHOLE_S", 0.1)
     monkeypatch.setenv("SAFEROUTE_ENV_FILE", os.devnull)
     found = Cluster(Inventory.model_validate(tomllib.loads(WHOLE)), tmp_path)
     found.settings_file.touch()
@@ -159,7 +158,7 @@ def real(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
 
 def test_unreachable_patroni_is_reported(real: Cluster) -> None:
     with pytest.raises(OperatorError, match="Patroni does not answer: on each host, systemctl"):
-        clusters.finish(real)
+        startup.finish(real)
 
 
 def test_the_error_names_a_host_that_patroni_does_not_list(real: Cluster) -> None:
@@ -167,7 +166,7 @@ def test_the_error_names_a_host_that_patroni_does_not_list(real: Cluster) -> Non
         patroni(real, members=["a", "b"]),
         pytest.raises(OperatorError, match="b quorum_standby streaming; no word of c"),
     ):
-        clusters.finish(real)
+        startup.finish(real)
 
 
 def test_a_wrong_password_is_reported(real: Cluster) -> None:
@@ -175,7 +174,7 @@ def test_a_wrong_password_is_reported(real: Cluster) -> None:
         patroni(real, members=["a", "b", "c"]),
         pytest.raises(OperatorError, match=r"Patroni at 127\.78\.0\.11:8008 refuses: no auth"),
     ):
-        clusters.finish(real)
+        startup.finish(real)
 
 
 @contextmanager

@@ -14,8 +14,8 @@ from typing import Any
 import psycopg
 import pytest
 
-from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory as ports
+from ops.deployment.ha import startup
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import Host
 from tests.ha.conftest import inventory, own_settings, skip_where_impossible
@@ -33,12 +33,12 @@ def cluster() -> Iterator[Cluster]:
     found = Cluster(inventory().model_copy(update={"analysts": "c"}), folder / "state")
     try:
         with own_settings():
-            clusters.up(found)
+            startup.up(found)
         yield found
     finally:
         for host in found.inventory.everyone:
             found.kill(host)
-        clusters.down(found)
+        startup.down(found)
         shutil.rmtree(folder, ignore_errors=True)
 
 

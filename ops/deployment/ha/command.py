@@ -9,7 +9,7 @@ from rich.console import Console
 from rich.table import Table
 
 from common import signing_keys
-from ops.deployment.ha import cluster, files, identities, inventory, place, secrets, units
+from ops.deployment.ha import cluster, files, identities, inventory, place, secrets, startup, units
 from ops.deployment.ha.cluster import Cluster
 from ops.shared import public_address
 from ops.shared.errors import OperatorError
@@ -36,14 +36,14 @@ def up(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
     Missing hosts are created. Programs that are already running are left alone.
     """
     found = cluster.of(inventory_file)
-    cluster.up(found)
+    startup.up(found)
     _show(found)
 
 
 @app.command()
 def down(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
     """Remove the simulated cluster with its data."""
-    cluster.down(cluster.of(inventory_file))
+    startup.down(cluster.of(inventory_file))
 
 
 @app.command()
@@ -100,7 +100,7 @@ def install(
     found = Cluster(inventory.read(inventory_file), out.absolute())
     if not found.settings_file.exists():
         raise OperatorError(f"{out} has no saferoute.env: `saferoute ha render` first")
-    cluster.finish(found)
+    startup.finish(found)
 
 
 def _show(found: Cluster) -> None:
