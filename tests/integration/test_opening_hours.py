@@ -6,7 +6,7 @@ import psycopg
 import pytest
 
 from ops.loading.places.hours import PlaceHours
-from ops.loading.streets.schedule import Clock
+from ops.loading.schedule import Clock
 
 HOURS = PlaceHours(Clock("Europe/Helsinki", 24.94, 60.17, date(2026, 12, 1)))
 OPEN_FOR = """

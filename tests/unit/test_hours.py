@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
+from ops.loading.schedule import Clock
 from ops.loading.streets import walkable
 from ops.loading.streets.hours import Hours
-from ops.loading.streets.schedule import Clock
 from ops.loading.streets.walkable import Tags
 
 LONDON = Clock("Europe/London", -0.1, 51.5, date(2026, 12, 1))

@@ -8,7 +8,7 @@ import osmium
 import pytest
 from osmium.osm.mutable import Node, Way
 
-from ops.loading.streets import files as osm_files
+from ops.loading import osm_files
 from ops.loading.streets.network import Streets, cut, read
 from ops.shared.errors import OperatorError
 from tests.support.osm_text import node, saved_as, way, write_text

@@ -14,7 +14,7 @@ from shapely.geometry import shape
 from common.settings import settings
 from ops.loading.feeds.datasets import Box
 from ops.loading.feeds.web import FeedError, Web, downloads, not_data
-from ops.loading.streets.files import MOST_DEGREES
+from ops.loading.osm_files import MOST_DEGREES
 from ops.shared.progress import bar
 
 CREDIT, LICENCE = "© OpenStreetMap contributors", "ODbL 1.0"

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from ops.loading.streets.schedule import DAY, Calendar, Clock
+from ops.loading.schedule import DAY, Calendar, Clock
 
 _WEEKS = 366
 """Hours that depend on the date are stored for seven years, beginning with the year before the

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 import numpy as np
 
+from ops.loading.schedule import Clock
 from ops.loading.streets import walkable
 from ops.loading.streets.hours import Hours, Ranges
 from ops.loading.streets.network import Streets
-from ops.loading.streets.schedule import Clock
 from ops.loading.streets.squares import inside
 from ops.loading.streets.walkable import Tags, TimedTags
 

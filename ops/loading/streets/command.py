@@ -19,12 +19,12 @@ from common.settings import settings
 from ops.database.partitions.regions import fill_after_import, remove_regions_of
 from ops.loading.city_names import stored_name
 from ops.loading.importing import importing
+from ops.loading.osm_files import MOST_DEGREES, too_wide
 from ops.loading.places import loading as places
+from ops.loading.schedule import Clock
 from ops.loading.streets import replacing, tables
 from ops.loading.streets.closures import closures
-from ops.loading.streets.files import MOST_DEGREES, too_wide
 from ops.loading.streets.network import Streets, cut, read
-from ops.loading.streets.schedule import Clock
 from ops.shared.console import print_summary
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress

@@ -12,7 +12,7 @@ from functools import lru_cache
 import numpy as np
 from numpy.typing import NDArray
 
-from ops.loading.streets.schedule import DAY, Calendar, Clock
+from ops.loading.schedule import DAY, Calendar, Clock
 from ops.loading.streets.walkable import CONDITIONAL, Tags, clauses
 
 MOST_CLAUSES = 12

@@ -9,7 +9,7 @@ from typing import Any, cast
 import numpy as np
 from numpy.typing import NDArray
 
-from ops.loading.streets.files import not_whole, open_map
+from ops.loading.osm_files import not_whole, open_map
 from ops.loading.streets.reader import MapReader, Way
 from ops.loading.streets.squares import area_within
 from ops.loading.streets.squares import crossings as straight_lines
