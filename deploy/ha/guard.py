@@ -129,9 +129,13 @@ def check_etcd(etcd: Etcd) -> None:
     """Move etcd's leadership if necessary. Do nothing if etcd is unreachable."""
     try:
         if to := etcd.give_up_lead():
-            logger.info("etcd is led by %s now: this host is the primary's", to)
+            logger.info(
+                "[etcd.leader_moved] Moved etcd's leadership to %s, away from the primary "
+                "database's host, to keep failovers fast.",
+                to,
+            )
     except (urllib3.exceptions.HTTPError, ValueError, KeyError) as error:
-        logger.debug("etcd: %s", error)
+        logger.debug("[etcd.check_failed] Could not check etcd's leader: %s. Will retry.", error)
 
 
 def check_disk(folder: Path, settings: Path, name: str) -> None:
@@ -139,11 +143,23 @@ def check_disk(folder: Path, settings: Path, name: str) -> None:
     left = free(folder)
     if left >= LEAST:
         return
-    logger.warning("%d MB are left on the disk of PostgreSQL", left // 2**20)
+    logger.error(
+        "[disk.nearly_full] Only %d MB are left on PostgreSQL's disk. Free some space: see "
+        "docs/how-to/disk-nearly-full.md.",
+        left // 2**20,
+    )
     try:
-        logger.warning("switchover: %s", hand_over(settings, name))
+        logger.warning(
+            "[switchover.requested] Asked Patroni to move the primary database off this host, "
+            "whose disk is nearly full. It answered: %s",
+            hand_over(settings, name),
+        )
     except subprocess.TimeoutExpired:
-        logger.warning("switchover: no answer within %g s", PATIENCE_S)
+        logger.warning(
+            "[switchover.timed_out] Patroni did not answer the request to move the primary "
+            "database within %g s. Will retry.",
+            PATIENCE_S,
+        )
     time.sleep(PAUSE_S)
 
 

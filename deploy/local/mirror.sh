@@ -22,7 +22,7 @@ is_ours() {
 copy() (
     flock 9
     remote=mirror:$(cat mirror.path)/ # it may have changed since the start
-    is_ours || { echo "$remote cannot be reached, or holds the backups of another server" >&2; exit 1; }
+    is_ours || { echo "The backup folder $remote cannot be reached, or holds the backups of another server. Check the SSH access and the path." >&2; exit 1; }
     # Exit code 24 means that a file expired during the copy.
     transfer --delay-updates --delete-after repository/ "$remote" || [ $? = 24 ] || exit 1
     touch mirrored
@@ -34,7 +34,7 @@ claim)
     transfer --exclude='*' repository/ "$remote"
     entries=$(rsync --list-only "$remote")
     if [ "$(echo "$entries" | wc -l)" -gt 1 ] && ! is_ours 2>/dev/null; then
-        echo "the folder is not empty; choose an empty one, or restore from it with --from-backup" >&2
+        echo "The backup folder is not empty. Choose an empty one, or restore from it with --from-backup." >&2
         exit 1
     fi
     transfer repository/server.id "$remote"

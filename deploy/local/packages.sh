@@ -77,7 +77,7 @@ as_root() {
 # Debian creates and starts a server on port 5432 when PostgreSQL is first installed. Disable that for the duration
 # of this installation.
 without_main_cluster() {
-    echo "saferoute: Debian's own server (port 5432) is not created; the profile runs its own."
+    echo "saferoute: Skipping Debian's default PostgreSQL server (port 5432), because Safe Route runs its own."
     temporary+=("$no_cluster")
     as_root mkdir -p "${no_cluster%/*}"
     as_root tee "$no_cluster" >/dev/null <<<'create_main_cluster = false'
@@ -85,7 +85,7 @@ without_main_cluster() {
 
 # Keep Debian from starting Redis on port 6379 and nginx on port 80, both now and at boot.
 without_services() {
-    echo "saferoute: Debian's own $(joined "$@") is not started; the profile runs its own."
+    echo "saferoute: Not starting Debian's $(joined "$@"), because Safe Route runs its own."
     [ ! -e "$policy" ] || return 0
     temporary+=("$policy")
     as_root tee "$policy" >/dev/null <<'END'
@@ -112,9 +112,9 @@ add() {
     local package
     temporary=()
     if [ "$(id -u)" != 0 ] && ! command -v sudo >/dev/null; then
-        fail "packages are missing and neither root nor sudo is there to add them: ${packages[*]}"
+        fail "Cannot install packages without root or sudo. Ask an administrator to install: ${packages[*]}"
     fi
-    echo "saferoute: adding with apt-get: ${packages[*]}"
+    echo "saferoute: Installing with apt-get: ${packages[*]}"
     trap '[ ${#temporary[@]} = 0 ] || as_root rm -f "${temporary[@]}"' EXIT
     case " ${packages[*]} " in *" postgresql-$major "*) without_main_cluster ;; esac
     for package in redis-server nginx etcd-server haproxy keepalived prometheus kannel; do
@@ -123,13 +123,13 @@ add() {
     [ ${#services[@]} = 0 ] || without_services "${services[@]}"
     as_root env DEBIAN_FRONTEND=noninteractive apt-get install --yes --quiet --no-install-recommends \
         -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "${packages[@]}" \
-        || fail "apt-get could not add: ${packages[*]}"
+        || fail "apt-get failed with the error above while installing: ${packages[*]}"
     for package in "${services[@]}"; do as_root update-rc.d "${package/etcd-server/etcd}" disable; done
 }
 
-target=${1:?python, run, server, ha, test, test-servers, chaos or bench}
+target=${1:?Name a set of packages: python, run, server, ha, test, test-servers, chaos or bench}
 remove_leftovers
-command -v apt-get >/dev/null || fail "this system has no apt-get; docs/how-to/run-it-on-one-machine.md says what to install"
+command -v apt-get >/dev/null || fail "This system has no apt-get. Install the programs listed in docs/how-to/run-it-on-one-machine.md yourself."
 
 major=$(postgresql_major)
 mapfile -t needed < <(missing "$target" "${major:-NN}")
@@ -138,11 +138,11 @@ mapfile -t needed < <(missing "$target" "${major:-NN}")
 # The package lists may be absent or old on a fresh machine.
 if [ "$(id -u)" = 0 ] || command -v sudo >/dev/null; then
     as_root apt-get update --quiet -o DPkg::Lock::Timeout=300 \
-        || echo "saferoute: apt-get update failed; trying with the lists that are here" >&2
+        || echo "saferoute: apt-get update failed. Continuing with the existing package lists." >&2
     major=$(postgresql_major)
     mapfile -t needed < <(missing "$target" "${major:-NN}")
 fi
 if [ "$target" != python ] && [ "${major:-0}" -lt "$minimum" ]; then
-    fail "this system offers PostgreSQL ${major:-in no version}; $minimum or newer is needed"
+    fail "PostgreSQL $minimum or newer is needed, but apt offers ${major:+PostgreSQL }${major:-none}. Add the repository apt.postgresql.org."
 fi
 add "${needed[@]}"

@@ -72,20 +72,15 @@ def add(
     """
     if _is_managed():
         if name is None or port is not None:
-            raise OperatorError(
-                "in a cluster, name the member to add again, without --port: see "
-                "`saferoute replicas status`"
-            )
+            raise OperatorError("In a cluster, name the member to add, and omit --port.")
         typer.echo(members.add(name, lambda question: _confirm(question, yes)))
         return
     if name is not None:
-        raise OperatorError(
-            "on a single machine, replicas are named automatically: leave out the name"
-        )
+        raise OperatorError("A local installation names its replicas automatically. Omit the name.")
     profile = local_replicas.running()
     with profile.lock():
         made = local_replicas.add(profile, port)
-    typer.echo(f"The new replica {made} follows the primary, and the API reads from it.")
+    typer.echo(f"{made} now replicates from the primary, and the API reads from it.")
 
 
 @app.command()
@@ -107,7 +102,7 @@ def remove(
     profile = local_replicas.running()
     if local_replicas.is_leftover(profile, name):
         local_replicas.clear(profile, name)
-        typer.echo(f"The replica {name} was removed before. Its leftovers are now deleted.")
+        typer.echo(f"{name} was already removed. Its remaining files are now deleted too.")
         return
     node = local_replicas.find(profile, name)
     local_replicas.refuse_to_remove(profile, node)
@@ -145,7 +140,7 @@ def switchover(
     _confirm(f"Make {target.name} the primary instead of {profile.primary.name}?", yes)
     with profile.lock():
         seconds = local_replicas.switch_over(profile, target)
-    typer.echo(f"{target.name} is the primary. Writes were paused for {seconds:.1f} s.")
+    typer.echo(f"{target.name} is the primary. Writes were interrupted for {seconds:.1f} s.")
 
 
 def _is_managed() -> bool:

@@ -58,27 +58,28 @@ def restore(
     if discard_old:
         if to is not None:
             raise OperatorError(
-                "use --discard-old without --to, once you have looked at what was restored"
+                "Use --discard-old without --to, after you have checked the restored data."
             )
         local_recovery.discard(find_profile(), yes=yes)
         return
     if to is None:
-        raise OperatorError(f"--to says the moment, as in --to {EXAMPLE}")
+        raise OperatorError(f"Missing --to. Give a time, such as {EXAMPLE}, or `latest`.")
     way = recovery.find_way(pgbackrest.open_repository(), recovery.parse(to, datetime.now(UTC)))
     if target.current().kind not in (target.Kind.LOCAL, target.Kind.SERVER):
-        _show(way, "yours to keep")
+        _show(way, "not kept automatically")
         _show_command(way)
         if yes:
             raise OperatorError(
-                "this is a cluster: Patroni is stopped on all its hosts first, and this command is "
-                "one of the steps of docs/how-to/back-up-and-restore.md; nothing was changed"
+                "A cluster cannot be restored with --yes, so nothing was changed. Follow "
+                "docs/how-to/back-up-and-restore.md, which uses the command above after stopping "
+                "Patroni on all hosts."
             )
         return
     profile = find_profile()
     local_recovery.check(profile, way)
     _show(way, f"kept as {local_recovery.place_for_old(profile).name}")
     if not yes:
-        typer.echo("Nothing was changed: --yes does it.")
+        typer.echo("Nothing was changed. Add --yes to restore.")
         return
     local_recovery.restore(profile, way)
 
@@ -109,7 +110,8 @@ def _lost(moment: datetime) -> str:
         with upkeep.connect() as connection:
             rows = connection.execute(_LOST, {"moment": moment}).fetchall()
     except psycopg.Error:
-        return "all that was written since; the primary cannot be asked what"
-    return (
-        f"all that was written since: {', '.join(f'{n:,} {what}' for what, n in rows) or 'little'}"
-    )
+        return (
+            "everything written after that time (not counted, because the database does not answer)"
+        )
+    counts = ", ".join(f"{n:,} {what}" for what, n in rows)
+    return f"everything written after that time: {counts or 'no walks, alerts or accounts'}"

@@ -52,17 +52,21 @@ def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
         case target.Kind.CLUSTER:
             simulated = clusters.of(inventory.DEFAULT)
             if not simulated.is_up:
-                raise OperatorError("the simulated cluster does not run: `make ha-up`")
+                raise OperatorError(
+                    "The simulated cluster is not running. Start it with `make ha-up`."
+                )
             with held(simulated):
                 yield members.of_cluster(simulated), []
         case target.Kind.LOCAL | target.Kind.SERVER:
             profile = find_profile()
             with profile.lock():
                 if not profile.supervisor.runs:
-                    raise OperatorError("the local profile does not run: `saferoute stack up`")
+                    raise OperatorError(
+                        "The local installation is not running. Start it with `saferoute stack up`."
+                    )
                 yield startup.members(profile), []
         case None:
             raise OperatorError(
-                f"no process on this machine belongs to {platform}: run `saferoute roll` on each "
-                "of its hosts, or `saferoute stack up` for a local profile"
+                f"No process on this machine belongs to {platform}. Run `saferoute roll` on each "
+                "of its hosts, or `saferoute stack up` for a local installation."
             )

@@ -62,14 +62,14 @@ def run(
     """
     if (program is Program.WORKER) != (queue is not None):
         raise OperatorError(
-            f"`saferoute run worker` needs a queue ({', '.join(Queue)}), and the other programs "
-            "take none"
+            f"`saferoute run worker` needs a queue ({', '.join(Queue)}). The other programs take "
+            "none."
         )
     if program is not Program.ALL:
         if behind_proxy:
             raise OperatorError(
-                "--behind-proxy works only with `saferoute run all`: for a single program, name "
-                "your proxy in SAFEROUTE_TRUSTED_PROXIES"
+                "--behind-proxy works only with `run all`. For one program, set "
+                "SAFEROUTE_TRUSTED_PROXIES instead."
             )
         if listen:
             address = public.checked_address(listen)
@@ -84,8 +84,8 @@ def run(
         _run_programs(known.get(GATEWAY_HOST), behind_proxy)
     if behind_proxy:
         raise OperatorError(
-            "--behind-proxy cannot be set here for this installation: use "
-            "`saferoute stack up --behind-proxy`"
+            "This installation was created by `stack up`. Set its proxy with `saferoute stack up "
+            "--behind-proxy`."
         )
     _run_profile(known.get(GATEWAY_HOST))
 
@@ -109,7 +109,10 @@ def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
     try:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise OperatorError(f"cannot create the log folder {folder}: {error.strerror}") from error
+        raise OperatorError(
+            f"Cannot create the folder {folder} for logs: {error.strerror}. Create it for this "
+            "user."
+        ) from error
     ours = processes(values, is_small=True)
     gateway = gateway_of(folder, ours, f"{listen or '127.0.0.1'}:{values.gateway_port}")
     if proxies:

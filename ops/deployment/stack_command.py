@@ -172,10 +172,13 @@ def up(
     if settings_only:
         return
     if service.is_meant() and not profile.supervisor.runs:
-        raise OperatorError("the service does not run: start it with `sudo saferoute stack up`")
+        raise OperatorError(
+            "The Safe Route service is not running. Start it with `sudo saferoute stack up`."
+        )
     if not profile.servers.is_relative_to(profile.folder):
         _progress.print(
-            f"The user postgres cannot reach {profile.folder}: its data are in {profile.servers}."
+            f"The user postgres cannot access {profile.folder}, so the database is stored in "
+            f"{profile.servers}."
         )
     if from_backup and (not profile.primary.server.exists or unfinished.note(profile).exists()):
         archiving.configure(profile.servers, profile.primary.server, profile.destination)
@@ -189,7 +192,7 @@ def down() -> None:
     _select_platform(changes=True)
     profile = find_profile()
     if not profile.supervisor.runs:
-        _progress.print("Nothing runs.")
+        _progress.print("The platform is not running.")
         return
     with profile.lock():
         _stop(profile)
@@ -203,7 +206,7 @@ def status() -> None:
     """
     _select_platform(changes=False)
     if down := stack_status.show(find_profile()):
-        typer.echo(f"Down: {', '.join(down)}. `saferoute stack up` starts what is stopped.")
+        typer.echo(f"Down: {', '.join(down)}. Run `saferoute stack up` to start stopped programs.")
         raise typer.Exit(1)
 
 
@@ -282,23 +285,25 @@ def _select_platform(*, changes: bool, makes_server: bool = False) -> None:
     trial = environment_file()
     if trial.exists() and makes_server:
         _progress.print(
-            f"The local profile in {trial.parent} is separate, and its data are not moved. "
-            "`saferoute --on local stack clean` deletes it."
+            f"The data of the local installation in {trial.parent} are not moved to the public "
+            "server. To delete them, run `saferoute --on local stack clean`."
         )
     elif trial.exists():
         if changes:
             raise OperatorError(
-                "the local profile and a public server are on this machine: say which one is "
-                "meant, by --on local or --on server right after `saferoute`"
+                "This machine has both a local installation and a public server. Choose one with "
+                "--on local or --on server right after `saferoute`."
             )
         _progress.print("Acting on the public server; for the local profile: --on local")
     if changes and not makes_server and service.runs_other_code():
         raise OperatorError(
-            "this machine's public server runs another clone's code: use that clone, or name the "
-            "server with `saferoute --on server`"
+            "This machine's public server was installed from another clone. Run the command in "
+            "that clone, or use `saferoute --on server`."
         )
     if os.geteuid() != 0 and not os.access(service.SETTINGS, os.R_OK):
-        raise OperatorError("a public server is a service of this machine: use sudo")
+        raise OperatorError(
+            "Only root can manage a public server, because it is a system service. Use sudo."
+        )
     settings_file.read_from(service.SETTINGS)
 
 
@@ -318,10 +323,15 @@ def _start(profile: Profile, wish: first_city.Wish, restart: bool | None) -> Cit
 
 def _may_restart_service(restart: bool | None) -> bool:
     settings.cache_clear()  # Another process has just written the settings.
-    what = f"The unit {service.UNIT} has changed, so everything must restart, and calls will fail."
+    what = (
+        f"The unit {service.UNIT} has changed, so everything must restart, and requests will fail."
+    )
     if interruptions.is_allowed(find_profile(), what, restart):
         return True
-    _progress.print(f"The old unit stays. At a quiet moment, run `{interruptions.RESTART_NOW}`.")
+    _progress.print(
+        "The service keeps its old systemd unit until it restarts. At a quiet moment, run "
+        f"`{interruptions.RESTART_NOW}`."
+    )
     return False
 
 
@@ -334,10 +344,12 @@ def _report(profile: Profile, city: City | None) -> None:
         try:
             first_route.show(url, *first_route.ask(profile.url, settings().owner_conninfo, city))
         except (OperatorError, psycopg.Error) as error:
-            typer.echo(f"\nThe platform is up, but shows no sample walk: {error}")
+            typer.echo(f"\nThe platform is up, but the sample walk failed: {error}")
     typer.echo(f"\nConsole: {url}/walk")
     if _is_public(profile):
-        typer.echo("\nBefore people rely on it (saferoute check):")
+        typer.echo(
+            "\nResolve these findings of `saferoute check` before people rely on the platform:"
+        )
         checklist.show([each for each in checklist.findings() if each.level != "ok"])
     else:
         typer.echo(
@@ -354,11 +366,14 @@ def _add_debian_packages(target: str) -> None:
     """Install the missing Debian packages. Prints nothing if all are present."""
     script = FILES / "deploy" / "local" / "packages.sh"
     if subprocess.run(["bash", script, target], check=False).returncode:
-        raise OperatorError("programs that the platform needs are missing; nothing was started")
+        raise OperatorError(
+            "Required Debian packages are missing, so nothing was started. Correct the error "
+            "above, and try again."
+        )
 
 
 def _stop(profile: Profile) -> None:
-    with step("Stopping the gateway and all that is behind it"):
+    with step("Stopping all programs"):
         profile.supervisor.stop_process("gateway")
         if service.is_meant():
             service.stop()

@@ -89,7 +89,7 @@ def name(on: str, *, is_new: bool = False) -> None:
         if kind not in (found := _platforms_here()) and not is_new:
             there = _list(found) or "no platform"
             raise OperatorError(
-                f"{kind.words} is not on this machine, which has {there}: correct --on"
+                f"Cannot find {kind.words} on this machine, which has {there}. Check --on."
             )
         settings_file.read_from(_settings_of(kind))
         return
@@ -97,7 +97,7 @@ def name(on: str, *, is_new: bool = False) -> None:
     settings_file.read_from(file)
     if not is_new and not any(key.startswith("SAFEROUTE_") for key in settings_file.known(file)):
         raise OperatorError(
-            f"--on takes local, server, cluster, host or a file with settings, not {on}"
+            f"--on takes local, server, cluster, host or an existing settings file, not {on}."
         )
 
 
@@ -116,8 +116,8 @@ def settle(*, changes: bool) -> None:
         # machine.
         if not settings_file.is_anything_known():
             raise OperatorError(
-                f"SAFEROUTE_ENV_FILE names {environment_file()}, which does not exist: correct or "
-                "unset it"
+                f"SAFEROUTE_ENV_FILE names {environment_file()}, which does not exist. Correct or "
+                "unset it."
             )
         if settings_file.is_contradicted(environment_file()):
             settings_file.read_from(environment_file())
@@ -125,16 +125,16 @@ def settle(*, changes: bool) -> None:
         found = _platforms_here()
         if len(found) > 1 and changes:
             raise OperatorError(
-                f"{_list(found)} are on this machine: choose one with {_options(found)} "
-                "right after `saferoute`; nothing was changed"
+                f"This machine has {_list(found)}, so nothing was changed. Choose one with "
+                f"{_options(found)} right after `saferoute`."
             )
         if found:
             settings_file.read_from(_settings_of(found[0]))
             others = found[1:]
         elif not settings_file.is_anything_known():
             raise OperatorError(
-                "no installation of Safe Route was found on this machine: create one with "
-                "`saferoute stack up`, or name a settings file with `saferoute --on FILE`"
+                "Safe Route is not set up in this clone or on this machine. Run `saferoute stack "
+                "up`, or name a settings file with `saferoute --on FILE`."
             )
     if others or sys.stderr.isatty():
         more = f"; for {_list(others)}: {_options(others)}" if others else ""

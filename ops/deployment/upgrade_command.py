@@ -50,7 +50,7 @@ def upgrade(
         elif step is backup:
             _confirm_backup(step)
         else:
-            typer.echo("\nThe upgrade is not finished. These steps are yours:")
+            typer.echo("\nThe upgrade is not finished. Do these steps yourself:")
             _show(steps[number - 1 :], number)
             break
     typer.echo(f"\nAfterwards, follow the steps for your previous version in {_PAGE}.")
@@ -59,20 +59,22 @@ def upgrade(
 def _check(kind: Kind | None, *, needs_backup: bool) -> None:
     """Raise OperatorError if the upgrade cannot begin on this machine."""
     if kind is Kind.SERVER and service.runs_other_code():
-        raise OperatorError("the public server runs another clone's code: upgrade in that clone")
+        raise OperatorError(
+            "The public server was installed from another clone. Run the upgrade in that clone."
+        )
     if kind in (Kind.LOCAL, Kind.SERVER) and not find_profile().supervisor.runs:
         if needs_backup:
             raise OperatorError(
-                "the platform is stopped, so it cannot be backed up: start it with the previous "
-                "version first, or add --no-backup"
+                "The platform is stopped, so it cannot be backed up. Start it with the previous "
+                "version first, or add --no-backup."
             )
         return
     # Reading the state also refuses a database that is newer than the code.
     state = _schema_state()
     if not upgrade_plan.migrates_here(kind) and schema.due(state, "pre"):
         raise OperatorError(
-            "the database is not ready for this version: first run `saferoute upgrade` on the "
-            "machine whose settings have SAFEROUTE_ADMIN_PASSWORD"
+            "The database is not ready for this version. First run `saferoute upgrade` on the "
+            "machine whose settings have SAFEROUTE_ADMIN_PASSWORD."
         )
 
 
@@ -97,7 +99,7 @@ def _show_effects(kind: Kind | None) -> None:
         due = ", ".join(step.name for step in schema.due(_schema_state(), None))
         typer.echo(f"\nChanges to the database: {due or 'none'}.")
     if is_profile and (stake := interruptions.at_stake(find_profile())):
-        typer.echo(f"{stake} Nothing that would interrupt them is restarted unless you agree.")
+        typer.echo(f"{stake} The upgrade asks before any restart that would interrupt the service.")
     typer.echo("Nothing was changed.")
 
 
@@ -111,15 +113,18 @@ def _run(number: int, step: Step) -> None:
         has_failed = subprocess.run([program, *arguments], check=False).returncode != 0
     except KeyboardInterrupt:
         raise OperatorError(
-            f"step {number} was interrupted, and a program may be stopped: run `saferoute upgrade` "
-            "again"
+            f"Upgrade step {number} was interrupted, and a program may be stopped. Run `saferoute "
+            "upgrade` again."
         ) from None
     except OSError as error:
-        raise OperatorError(f"step {number} cannot run {program}: {error.strerror}") from error
+        raise OperatorError(
+            f"Upgrade step {number} cannot run {program}: {error.strerror}. Check that it is "
+            "installed."
+        ) from error
     if has_failed:
         raise OperatorError(
-            f"step {number} failed, and the upgrade has stopped there: correct the cause, and run "
-            f"`saferoute upgrade` again ({_PAGE})"
+            f"Upgrade step {number} failed. Correct the error above, and run `saferoute upgrade` "
+            f"again ({_PAGE})."
         )
 
 
@@ -127,5 +132,6 @@ def _confirm_backup(step: Step) -> None:
     _show([step])
     if not sys.stdin.isatty() or not typer.confirm("Has the backup finished?", err=True):
         raise OperatorError(
-            "nothing was changed: make the backup, and then run `saferoute upgrade --no-backup`"
+            "The upgrade needs a backup, so nothing was changed. Make one, and then run "
+            "`saferoute upgrade --no-backup`."
         )

@@ -180,5 +180,5 @@ def program() -> Path:
     """Return the path of the nginx executable."""
     found = shutil.which("nginx", path=f"/usr/sbin:{os.environ['PATH']}")
     if not found:
-        raise OperatorError("nginx (the package nginx) is not installed")
+        raise OperatorError("nginx is not installed. Install the package nginx.")
     return Path(found)

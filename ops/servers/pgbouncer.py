@@ -50,14 +50,21 @@ def pooler(
     known = settings()
     check(program)
     if known.pooler_port is None:
-        raise OperatorError("SAFEROUTE_POOLER_PORT is not set")
+        raise OperatorError(
+            "SAFEROUTE_POOLER_PORT is not set. Set it to the port on which PgBouncer should listen."
+        )
     place = host_and_port(server)
     if place not in known.hosts:
-        raise OperatorError(f"{server} is not in SAFEROUTE_DATABASE_HOSTS: {known.database_hosts}")
+        raise OperatorError(
+            f"{server} is not in SAFEROUTE_DATABASE_HOSTS. Choose one of {known.database_hosts}."
+        )
     folder.mkdir(parents=True, exist_ok=True)
     for name, text in render(known, place, folder.absolute()).items():
         private.write(folder / name, text, "postgres")  # Debian runs PgBouncer as postgres.
-    typer.echo(f"{folder}: start it with `pgbouncer {folder}/pgbouncer.ini`, as {postgres_user()}")
+    typer.echo(
+        f"Wrote the configuration. As the user {postgres_user()}, run `pgbouncer "
+        f"{folder}/pgbouncer.ini`."
+    )
 
 
 def check(program: str) -> None:
@@ -67,15 +74,19 @@ def check(program: str) -> None:
             [program, "--version"], capture_output=True, text=True, check=True
         )
     except (OSError, subprocess.CalledProcessError) as error:
-        raise OperatorError(f"PgBouncer ({program}) does not run here: {error}") from error
+        raise OperatorError(
+            f"Cannot run PgBouncer ({program}): {error}. Check that it is installed."
+        ) from error
     found = re.match(r"PgBouncer (\d+)\.(\d+)", answered.stdout)
     if found is None:
-        raise OperatorError(f"{program} does not say which PgBouncer it is")
+        raise OperatorError(
+            f"`{program} --version` printed no PgBouncer version. Check the program's path."
+        )
     version = int(found[1]), int(found[2])
     if version < _OLDEST:
         raise OperatorError(
-            f"PgBouncer {version[0]}.{version[1]} breaks prepared statements in transaction mode; "
-            f"it takes {_OLDEST[0]}.{_OLDEST[1]} or newer (Debian 13, or apt.postgresql.org)"
+            f"PgBouncer {version[0]}.{version[1]} breaks prepared statements in transaction mode. "
+            f"Install {_OLDEST[0]}.{_OLDEST[1]} or newer (Debian 13, or apt.postgresql.org)."
         )
 
 
@@ -85,12 +96,15 @@ def render(settings: Settings, server: tuple[str, int], folder: Path) -> dict[st
     The paths in the configuration assume that the files are written to `folder`.
     """
     if settings.authenticator_password is None:
-        raise OperatorError("SAFEROUTE_AUTHENTICATOR_PASSWORD is not set")
+        raise OperatorError(
+            "SAFEROUTE_AUTHENTICATOR_PASSWORD is not set. Copy it from the API's settings."
+        )
     connections = settings.pooled_connections
     if connections < 2:
         raise OperatorError(
-            f"{settings.database_connections} connections (SAFEROUTE_DATABASE_CONNECTIONS) are too "
-            f"few: each of {settings.api_processes} processes keeps one to watch the server"
+            f"{settings.database_connections} connections are too few for PgBouncer, because each "
+            f"of the {settings.api_processes} API processes reserves one for monitoring. Raise "
+            "SAFEROUTE_DATABASE_CONNECTIONS."
         )
     first = max(1, connections // _RESERVED)
     password = settings.authenticator_password.get_secret_value().replace('"', '""')

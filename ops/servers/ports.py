@@ -14,12 +14,12 @@ def refuse_taken_ports(ports: dict[str, int], patience: float) -> None:
     """
     for name, port in ports.items():
         if port < 1024 and not is_free(port) and not listens("127.0.0.1", port):
-            raise OperatorError(f"this user may not open port {port} ({name}): use sudo")
+            raise OperatorError(f"This user may not open port {port} ({name}). Use sudo.")
         wait(
             partial(is_free, port),
             patience,
-            f"port {port} ({name}) is taken by another program, perhaps by the profile of another "
-            "clone; nothing was started",
+            f"Port {port} ({name}) is taken by another program, perhaps another Safe Route, so "
+            "nothing was started. Stop that program, or choose another port.",
         )
 
 

@@ -87,7 +87,10 @@ def bin_directory() -> Path:
     ]
     usable = [path for version, path in sorted(found) if version >= MINIMUM_VERSION]
     if not usable:
-        raise OperatorError(f"PostgreSQL {MINIMUM_VERSION} or newer is not installed")
+        raise OperatorError(
+            f"PostgreSQL {MINIMUM_VERSION} or newer is not installed. Run "
+            "`deploy/local/packages.sh run` to install it."
+        )
     return usable[-1]
 
 

@@ -106,7 +106,8 @@ def _stand_in(values: Settings) -> Process:
     found = re.fullmatch(r"http://127\.0\.0\.1:([0-9]{4,5})", url)
     if found is None:
         raise OperatorError(
-            f"SAFEROUTE_AI_URL is {url}: say by SAFEROUTE_AI_PROVIDER whose it is, or remove it; "
-            f"the stand-in for models has a port on 127.0.0.1, as http://127.0.0.1:{_STAND_IN_PORT}"
+            f"SAFEROUTE_AI_URL is {url}, but the fake AI provider `stand-in` needs a local "
+            f"address such as http://127.0.0.1:{_STAND_IN_PORT}. Set SAFEROUTE_AI_PROVIDER to "
+            "your provider, or remove the URL."
         )
     return Process(STAND_IN, ("ops.ai.stand_in", "--port", found[1]), int(found[1]))

@@ -69,7 +69,7 @@ def program() -> Path:
     """Return the path of redis-server."""
     found = shutil.which("redis-server", path=f"/usr/bin:{os.environ['PATH']}")
     if not found:
-        raise OperatorError("Redis (the package redis-server) is not installed")
+        raise OperatorError("Redis is not installed. Install the package redis-server.")
     return Path(found)
 
 
@@ -174,7 +174,9 @@ class RedisNode:
         try:
             found = [shlex.split(line) for line in lines if not line.lstrip().startswith("#")]
         except ValueError as error:
-            raise OperatorError(f"{self.own_file} has an unbalanced quotation mark") from error
+            raise OperatorError(
+                f"{self.own_file} has an unbalanced quotation mark. Correct the file."
+            ) from error
         return {words[0].lower(): " ".join(words[1:]) for words in found if words}
 
     def render(self, password: str, options: Mapping[str, str] = OPTIONS) -> str:
@@ -265,7 +267,7 @@ def create(nodes: Sequence[RedisNode], password: str) -> None:
     create = ("--cluster-yes", "--cluster", "create", *addresses, "--cluster-replicas", "1")
     programs.run(
         ["redis-cli", *tls, *create],
-        "no Redis Cluster",
+        "Could not create the Redis Cluster",
         env={"PATH": os.environ["PATH"], "REDISCLI_AUTH": password},
     )
 
@@ -278,8 +280,8 @@ def wait_until_whole(nodes: Sequence[RedisNode], password: str, seconds: float =
         return state is not None and state.is_whole
 
     def why_not(node: RedisNode) -> str:
-        missing = "see every slot served" if node.answers(password) else "answer"
-        return f"{node.name} of the Redis Cluster does not {missing}"
+        missing = "reach a master for all keys" if node.answers(password) else "answer"
+        return f"The Redis node {node.name} does not {missing}. Check the logs of the Redis nodes."
 
     for node in nodes:
         wait(partial(is_whole, node), seconds, partial(why_not, node))

@@ -96,7 +96,9 @@ def look(names: Mapping[str, str]) -> list[ServerStatus]:
         except psycopg.OperationalError as error:
             gone = ServerStatus(name, "gone", address)
             reason = str(error).strip().splitlines()[0].rpartition(": ")[2]
-            gone.add_problem(f"It does not answer: {reason}", "yellow" if is_analysts else "red")
+            gone.add_problem(
+                f"The server does not answer: {reason}", "yellow" if is_analysts else "red"
+            )
             found.append(gone)
             continue
         answers.append(answer)
@@ -108,7 +110,9 @@ def look(names: Mapping[str, str]) -> list[ServerStatus]:
             answer.follows or {},
         )
         if is_analysts and not answer.is_standby:
-            seen.add_problem("Analysts reach a primary here: take it down.")
+            seen.add_problem(
+                "The analysts' address leads to a primary instead of a standby. Stop that server."
+            )
         for sentence in seen.here.get("problems", []):
             seen.add_problem(sentence, seen.here["state"])
         found.append(seen)
@@ -121,7 +125,9 @@ def _compare(found: list[ServerStatus], answers: list[_ServerReport]) -> None:
     primaries = [answer for answer in answers if not answer.is_standby]
     if not primaries:
         for seen in found:
-            seen.add_problem("There is no primary: nothing can be written.")
+            seen.add_problem(
+                "There is no primary, so all writes fail. See docs/how-to/look-after-replicas.md."
+            )
         return
     # If several servers claim to be the primary, trust the server with the newest timeline. The
     # others have not noticed a failover.
@@ -131,7 +137,10 @@ def _compare(found: list[ServerStatus], answers: list[_ServerReport]) -> None:
         if seen.address == primary.address:
             _check_primary(seen, primary)
         elif seen.role == "primary":
-            seen.add_problem(f"It is a second primary; {primary.address} has a newer timeline.")
+            seen.add_problem(
+                f"This server is a second primary, and {primary.address} was promoted more "
+                "recently. Stop this one."
+            )
         else:
             seen.there = followers.pop(seen.here.get("name", seen.name), {})
             _check_standby(seen, primary)
@@ -146,11 +155,13 @@ def _compare(found: list[ServerStatus], answers: list[_ServerReport]) -> None:
 def _check_primary(seen: ServerStatus, primary: _ServerReport) -> None:
     waited_for = any(row["sync_state"] in ("sync", "quorum") for row in primary.followers)
     if primary.needs_standby and not waited_for:
-        seen.add_problem("Commits wait for a standby, and there is none that they could wait for.")
+        seen.add_problem(
+            "Writes are blocked, because no synchronous standby is connected. Start a standby."
+        )
     able = [row for row in primary.followers if not row["is_lag_tolerant"]]
     if not any(row["link"] == "streaming" for row in able):
         seen.add_problem(
-            "No standby of the API follows it: if it dies, there is none to take over."
+            "No standby could take over if this primary failed. Run `saferoute replicas add`."
         )
 
 
@@ -159,8 +170,8 @@ def _check_standby(seen: ServerStatus, primary: _ServerReport) -> None:
         seen.add_problem(sentence, seen.there["state"])
     if seen.timeline is not None and seen.timeline < primary.timeline:
         seen.add_problem(
-            f"It is on timeline {seen.timeline}, the primary on {primary.timeline}: "
-            "it has not followed the last failover."
+            f"This standby has not followed the last failover: it is on timeline {seen.timeline}, "
+            f"and the primary on {primary.timeline}. See docs/how-to/look-after-replicas.md."
         )
 
 

@@ -119,7 +119,7 @@ def roll(
         start(member)
         ready = time.monotonic()
         on_progress(
-            f"{member.name}: ended in {stopped - begun:.1f} s, ready in {ready - stopped:.1f} s"
+            f"{member.name}: stopped in {stopped - begun:.1f} s, ready in {ready - stopped:.1f} s"
         )
 
 
@@ -140,10 +140,14 @@ def _check_others(member: Member, members: Sequence[Member]) -> None:
     missing = [each.name for each in others if not each.is_ready()]
     if missing:
         raise OperatorError(
-            f"{', '.join(missing)} is not ready: {member.name} has to go on serving"
+            f"Cannot restart {member.name} while {', '.join(missing)} is not ready to take over. "
+            "Check `saferoute status`, and try again."
         )
     # A worker or a route engine may be restarted without a peer: meanwhile, tasks wait in their
     # queue and PostgreSQL finds the routes. Other processes answer HTTP requests, which cannot
     # wait, so they need a peer unless `may_pause` is set.
     if not others and not member.may_pause and member.kind not in (Kind.WORKER, Kind.ROUTING):
-        raise OperatorError(f"{member.name} is the only one: nobody would serve meanwhile")
+        raise OperatorError(
+            f"Cannot restart {member.name} without an outage, because it is the only one of its "
+            "kind. Start a second one first."
+        )

@@ -165,7 +165,7 @@ class Supervisor:
             self.stop_process(name, wait=False)
         self._call("shutdown")
         pid = self.folder / "supervisor.pid"
-        why_not = f"supervisord does not stop; see {self.log('supervisor')}"
+        why_not = f"supervisord did not stop in time. See {self.log('supervisor')}."
         wait(lambda: not pid.exists(), _SECONDS_TO_STOP, why_not)
 
     def affected_by(self, configuration: str) -> list[str]:
@@ -204,7 +204,9 @@ class Supervisor:
         except Fault as fault:
             if fault.faultCode == Faults.ALREADY_STARTED:
                 return False
-            raise OperatorError(f"{name} does not start: {fault.faultString}") from fault
+            raise OperatorError(
+                f"Could not start the program {name}: {fault.faultString}"
+            ) from fault
         return True
 
     def stop_process(self, name: str, *, wait: bool = True) -> None:
@@ -247,7 +249,7 @@ class Supervisor:
         """Return a program's state and last log line, for an error message."""
         path = self.log(name)
         lines = path.read_text(errors="replace").splitlines() if path.exists() else []
-        last = lines[-1] if lines else "it said nothing"
+        last = lines[-1] if lines else "its log is empty"
         return f"{self.process(name).state.lower()}: {last} (see {path})"
 
     def _has_logged_ready(self, process: Process) -> bool:
@@ -263,7 +265,12 @@ class Supervisor:
         Raise OperatorError after `seconds`, or as soon as the program `name` has failed.
         """
         words = partial(self.last_words, name)
-        wait(is_there, seconds, lambda: f"{name} is {words()}", partial(self.has_failed, name))
+        wait(
+            is_there,
+            seconds,
+            lambda: f"The program {name} did not become ready. It is {words()}",
+            partial(self.has_failed, name),
+        )
 
     def log(self, name: str) -> Path:
         """Return the log file of a program, or of `supervisor`."""

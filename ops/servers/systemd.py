@@ -41,7 +41,7 @@ class Systemd:
         """Return a program's state and last log line, for an error message."""
         command = ["journalctl", "--unit", _unit(name), "--lines", "1", "--output", "cat"]
         said = subprocess.run(command, capture_output=True, text=True, check=False).stdout.strip()
-        return f"{self._query('is-active', name)}: {said or 'it said nothing'}"
+        return f"{self._query('is-active', name)}: {said or 'its log is empty'}"
 
     def _query(self, verb: str, name: str) -> str:
         command = ["systemctl", verb, _unit(name)]

@@ -50,7 +50,7 @@ def test_an_old_pgbouncer_is_rejected() -> None:
 
 
 def test_a_missing_pgbouncer_is_rejected() -> None:
-    with pytest.raises(OperatorError, match="does not run here"):
+    with pytest.raises(OperatorError, match="Cannot run PgBouncer"):
         pooler.check("/nonexistent/pgbouncer")
 
 

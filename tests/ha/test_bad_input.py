@@ -34,14 +34,14 @@ gateways = { g1 = "127.78.0.21", g2 = "127.78.0.22" }
 @pytest.mark.parametrize(
     ("before", "after", "said"),
     [
-        (WHOLE, 'name = "bad"\nnetw', "is not TOML"),
+        (WHOLE, 'name = "bad"\nnetw', "is not valid TOML"),
         ('name = "bad"', "", "name: Field required"),
         ("gateways", "gatways", "gateways: Field required"),
-        (', c = "127.78.0.13"', "", "three, or a larger odd number"),
+        (', c = "127.78.0.13"', "", "three or a larger odd number"),
         ("127.78.0.13", "127.78.0.12", "is given twice"),
         ("127.78.0.13", "10.1.1.1", "10.1.1.1: not in the network"),
         ("127.78.0.13", "here", "hosts.2.address: Input is not a valid IPv4 address"),
-        ("public", 'analysts = "d"\npublic', "analysts: d is none of the hosts"),
+        ("public", 'analysts = "d"\npublic', "analysts: d is not a listed host"),
         ('"bad"', '"Bad Name"', "name: "),
         ("public", 'url = "walks.example"\npublic', "url: String should match"),
     ],
@@ -92,7 +92,7 @@ def test_a_concurrent_command_is_rejected(tmp_path: Path) -> None:
     cluster = Cluster(inventory(), tmp_path / "state")
     with (tmp_path / f"{cluster.inventory.name}.lock").open("w") as stream:
         fcntl.flock(stream, fcntl.LOCK_EX)
-        with pytest.raises(OperatorError, match="another command is changing this cluster"):
+        with pytest.raises(OperatorError, match="Another command is changing this cluster"):
             startup.up(cluster)
     assert not cluster.state.exists()
 
@@ -101,7 +101,7 @@ def test_a_concurrent_command_is_rejected(tmp_path: Path) -> None:
 def test_too_little_memory_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(checks, "LEAST_MEMORY", 2**50)
     cluster = Cluster(inventory(), tmp_path / "state")
-    with pytest.raises(OperatorError, match=r"of memory, and [\d.]+ GB are free"):
+    with pytest.raises(OperatorError, match=r"of memory, but only [\d.]+ GB are free"):
         startup.up(cluster)
     assert list(tmp_path.iterdir()) == []
 
@@ -122,7 +122,7 @@ def test_a_port_in_use_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         with stranger:
             assert stranger.stdout is not None
             stranger.stdout.readline()
-            said = r"port 15432 of host b is taken by another program \(\w+, process {}\)"
+            said = r"Port 15432 of host b is taken by another program \(\w+, process {}\)"
             with pytest.raises(OperatorError, match=said.replace("{}", str(stranger.pid))):
                 startup.up(cluster)
             assert namespaces.processes(cluster.inventory, host) == [stranger.pid]
@@ -157,14 +157,14 @@ def real(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
 
 
 def test_unreachable_patroni_is_reported(real: Cluster) -> None:
-    with pytest.raises(OperatorError, match="Patroni does not answer: on each host, systemctl"):
+    with pytest.raises(OperatorError, match=r"Patroni does not answer\. Run `systemctl"):
         startup.finish(real)
 
 
 def test_the_error_names_a_host_that_patroni_does_not_list(real: Cluster) -> None:
     with (
         patroni(real, members=["a", "b"]),
-        pytest.raises(OperatorError, match="b quorum_standby streaming; no word of c"),
+        pytest.raises(OperatorError, match="b quorum_standby streaming; missing: c"),
     ):
         startup.finish(real)
 
@@ -172,7 +172,9 @@ def test_the_error_names_a_host_that_patroni_does_not_list(real: Cluster) -> Non
 def test_a_wrong_password_is_reported(real: Cluster) -> None:
     with (
         patroni(real, members=["a", "b", "c"]),
-        pytest.raises(OperatorError, match=r"Patroni at 127\.78\.0\.11:8008 refuses: no auth"),
+        pytest.raises(
+            OperatorError, match=r"Patroni at 127\.78\.0\.11:8008 refused the change: no auth"
+        ),
     ):
         startup.finish(real)
 

@@ -104,7 +104,7 @@ def test_after_a_switchover_all_members_follow_and_analysts_reach_no_primary(
     assert len({row["timeline"] for row in status(cluster).values()}) == 1
     assert_analysts_reach_standbys_only(cluster)
     refused = replicas(cluster, "switchover", "--to", "analysts", "--yes")
-    assert (refused.returncode, "never becomes the primary" in refused.stderr) == (2, True)
+    assert (refused.returncode, "cannot become the primary" in refused.stderr) == (2, True)
 
 
 def test_analysts_reach_no_primary_after_a_failover(cluster: Cluster) -> None:
@@ -125,7 +125,7 @@ def test_a_member_can_be_removed_and_added_again(cluster: Cluster) -> None:
     assert replicas(cluster, "remove", first, "--yes").returncode == 0
     assert roles(cluster)[first] == "red gone"
     assert "only standby" in replicas(cluster, "remove", second, "--yes").stderr
-    assert "follows the primary" in replicas(cluster, "add", first).stdout
+    assert "replicates from the primary" in replicas(cluster, "add", first).stdout
     # Repeating the command does nothing.
     assert replicas(cluster, "add", first).returncode == 0
     wait_for(lambda: is_well(cluster), "it follows")
@@ -150,6 +150,6 @@ def test_a_member_with_damaged_files_is_copied_again(cluster: Cluster) -> None:
     assert replicas(cluster, "remove", name, "--yes").returncode == 0
     data = cluster.place(cluster.inventory.host(name)).data / "patroni" / "pgdata"
     (data / "global" / "pg_control").unlink()
-    assert "once more the same copies it anew" in replicas(cluster, "add", name).stderr
-    assert "follows the primary" in replicas(cluster, "add", name, "--yes").stdout
+    assert "Run the command again to replace" in replicas(cluster, "add", name).stderr
+    assert "replicates from the primary" in replicas(cluster, "add", name, "--yes").stdout
     wait_for(lambda: is_well(cluster), "it follows")

@@ -234,7 +234,7 @@ def test_the_roll_stops_if_a_new_process_is_not_ready(stack: Stack) -> None:
         roll(all_of_them, print)
     # A second attempt must not restart the healthy process either, because it is the only one still
     # serving.
-    with pytest.raises(OperatorError, match="api-1 is not ready: api-2 has to go on serving"):
+    with pytest.raises(OperatorError, match="Cannot restart api-2 while api-1 is not ready"):
         roll(all_of_them[1::-1], print)
     assert {name: stack[name].pid for name in others} == others
     process.environment = environment
@@ -243,6 +243,6 @@ def test_the_roll_stops_if_a_new_process_is_not_ready(stack: Stack) -> None:
 
 def test_the_only_process_of_its_kind_is_not_restarted(stack: Stack) -> None:
     before = stack["live-1"].pid
-    with pytest.raises(OperatorError, match="live-1 is the only one"):
+    with pytest.raises(OperatorError, match="Cannot restart live-1 without an outage"):
         roll([member for member in members(stack) if member.program == "live-1"], print)
     assert stack["live-1"].pid == before

@@ -204,14 +204,16 @@ def test_a_certificate_with_ten_days_left(server: Server) -> None:
 
 def test_stopped_workers(server: Server) -> None:
     with server.stopped("worker-alarm-1", "worker-default", "worker-bulk"):
-        server.expect("availability: down: worker-alarm-1, worker-default, worker-bulk")
+        server.expect(
+            "availability: these programs are down: worker-alarm-1, worker-default, worker-bulk"
+        )
         # The queue shows it too, which an installation without our supervisord depends on.
         server.expect("workers: ", "queue alarm")
 
 
 def test_a_stopped_beat(server: Server) -> None:
     with server.stopped("worker-beat"):
-        server.expect("availability: down: worker-beat")
+        server.expect("availability: these programs are down: worker-beat")
         # The self-test shows it too, as it would if beat were frozen.
         server.expect("self-test: ", "worker-beat")
 
@@ -219,7 +221,7 @@ def test_a_stopped_beat(server: Server) -> None:
 def test_a_dead_gateway(server: Server) -> None:
     with server.stopped("gateway"):
         server.expect("public address: ", "does not answer")
-        server.expect("availability: down: gateway")
+        server.expect("availability: these programs are down: gateway")
 
 
 def test_a_frozen_api_process(server: Server) -> None:

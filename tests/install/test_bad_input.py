@@ -45,12 +45,12 @@ def test_wrong_urls_are_explained(able):
         "postgresql://dba:hunter2@127.0.0.1:99999/walks": "cannot be read",
         f"postgresql://dba:hunter2@{here}/walks": "password authentication failed",
         f"postgresql://dba:hunter2@{nowhere}/walks": "Connection refused",
-        able.url("postgres"): "the server's own",
-        able.url("walks?sslmode=yes"): "sslmode is one of",
+        able.url("postgres"): "a system database",
+        able.url("walks?sslmode=yes"): "unknown sslmode",
         able.url("walks?sslmode=require"): "does not support SSL",
         able.url("walks?sslrootcert=/nonexistent"): "cannot be read",
-        able.url("walks?sslcert=client.pem"): "the option sslcert",
-        able.url().replace(here, f"{here},{here}"): "each named once",
+        able.url("walks?sslcert=client.pem"): "unsupported option sslcert",
+        able.url().replace(here, f"{here},{here}"): "each only once",
     }.items():
         assert advice in refusal(able, database_url=url), url
     redis = f"127.0.0.1:{able.redis_port}"

@@ -63,7 +63,7 @@ def test_install_refuses_another_applications_role_and_works_once_it_is_renamed(
     saferoute_killed("deployment.install.command._finish", "--on", provider.file, "install", **urls)
     done = saferoute_here("--on", provider.file, "install", "--public-url", "https://walks.example")
     assert done.returncode == 0, done.stderr
-    assert "positions may reach it" in done.stdout, "only a superuser can change what is logged"
+    assert "may log people's" in done.stdout, "only a superuser can change what is logged"
     assert set(theirs) <= set(provider.outside())
     assert provider.run("select rolname from pg_roles where rolname = 'replicator'") == []
     assert provider.file.stat().st_mode & 0o777 == 0o600
@@ -118,12 +118,12 @@ def upgrade_from_an_outdated_function(provider):
     assert "not ready for this version" in saferoute_here("--on", further_host, "upgrade").stderr
     assert "raise_sos.sql" in saferoute_here("--on", provider.file, "upgrade", "--dry-run").stdout
     unsaved = saferoute_here("--on", provider.file, "upgrade")
-    assert (unsaved.returncode, "make the backup" in unsaved.stderr) == (2, True)
+    assert (unsaved.returncode, "needs a backup" in unsaved.stderr) == (2, True)
     assert is_outdated()
 
     done = saferoute_here("--on", provider.file, "upgrade", "--no-backup")
     assert (done.returncode, is_outdated()) == (0, False), done.stderr
-    remaining = done.stdout.partition("These steps are yours")[2]
+    remaining = done.stdout.partition("Do these steps yourself")[2]
     assert remaining.index("Restart") < remaining.index("saferoute migrate --phase post")
     assert saferoute_here("--on", further_host, "upgrade").returncode == 0
     assert "primary" in saferoute_here("--on", provider.file, "status").stdout
@@ -188,7 +188,7 @@ def test_missing_rights_are_listed_and_a_dba_can_run_the_script(provider):
     assert checked.returncode == 0, checked.stdout
     done = provider.install()
     assert done.returncode == 0, done.stderr
-    assert "positions may reach it" not in done.stdout
+    assert "may log people's" not in done.stdout
     # Simulate a later release that changes the SQL files that need elevated rights. The admin role
     # must be able to migrate without the DBA's help.
     provider.run("update core.installed_files set digest = '' where path like 'schema/0%'", "walks")

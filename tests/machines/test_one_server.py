@@ -166,7 +166,7 @@ def test_one_up_command_installs_a_server_on_which_a_user_can_sign_up(server: Ma
     said = up(server, ACME)
     print(said)
     assert "there is no city" in said
-    assert "only the cluster survives" in said
+    assert "To survive that, run a cluster" in said
     post(server, "/auth/codes", {"email": ROBIN["email"], "purpose": "sign_up"})
     mail = server.root / "root/mail"
     code = wait_for(lambda: _code(mail), "a code", 60)

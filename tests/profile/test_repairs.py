@@ -27,7 +27,9 @@ def test_roll_replaces_only_the_named_processes(stack: Stack) -> None:
     before = stack.processes()
     result = stack.run("roll", "--only", "live")
     assert result.returncode == 0, result.stderr
-    assert re.findall(r"^✓ (\S+): ended in [\d.]+ s, ready in [\d.]+ s$", result.stderr, re.M) == [
+    assert re.findall(
+        r"^✓ (\S+): stopped in [\d.]+ s, ready in [\d.]+ s$", result.stderr, re.M
+    ) == [
         "live-1",
         "live-2",
     ]
@@ -159,7 +161,7 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     killed.kill()
     killed.wait()
     refused = stack.run("up")
-    assert (refused.returncode, "was cut off" in refused.stderr) == (2, True)
+    assert (refused.returncode, "was interrupted" in refused.stderr) == (2, True)
 
     done = saferoute(*to, "--yes", **stack.environment)
     assert done.returncode == 0, done.stderr

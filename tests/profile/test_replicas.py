@@ -75,8 +75,8 @@ def test_status_reports_a_replica_that_is_down(stack: Stack) -> None:
     Supervisor(stack.folder).stop_process("replica")
     answer = replicas(stack, "status")
     assert answer.returncode == 1
-    assert "replica: It does not answer" in answer.stdout
-    assert "primary: No standby of the API follows it" in answer.stdout
+    assert "replica: The server does not answer" in answer.stdout
+    assert "primary: No standby could take over" in answer.stdout
     Supervisor(stack.folder).start_process("replica")
     until(lambda: replicas(stack, "status").returncode == 0)
 
@@ -84,7 +84,7 @@ def test_status_reports_a_replica_that_is_down(stack: Stack) -> None:
 def test_the_api_uses_an_added_replica(stack: Stack) -> None:
     end_workers(stack)
     before = stack.processes()
-    assert "replica2 follows the primary" in replicas(stack, "add").stdout
+    assert "replica2 now replicates from the primary" in replicas(stack, "add").stdout
     assert roles(stack)["replica2"] == "green standby"
     address = status(stack)["replica2"]["address"]
     assert address in stack.setting("SAFEROUTE_DATABASE_HOSTS").split(",")
@@ -166,7 +166,7 @@ def test_removing_a_replica_deletes_its_data_and_slot(stack: Stack) -> None:
 def test_an_interrupted_switchover_is_completed(stack: Stack) -> None:
     Supervisor(stack.folder).stop_process("replica")
     Server(Path(stack.setting("SAFEROUTE_SERVERS")) / "replica", 0).become_standby()
-    assert "no server is the primary" in stack.run("up").stderr
+    assert "There is no primary database" in stack.run("up").stderr
     answer = replicas(stack, "switchover")
     assert answer.returncode == 0, answer.stderr
     until(lambda: sorted(roles(stack).values()) == ["green primary", *["green standby"] * 2])

@@ -146,7 +146,7 @@ def test_logs_shows_one_program_or_one_kind(stack: Stack) -> None:
         return re.findall(r"^==> .*/(.*)\.log <==$", stack.run("logs", name).stdout, re.M)
 
     assert (shown("api-1"), shown("api")) == (["api-1"], ["api-1", "api-2"])
-    assert "there is no program ap: choose one of supervisor" in stack.run("logs", "ap").stderr
+    assert "There is no program ap. Choose one of supervisor" in stack.run("logs", "ap").stderr
 
 
 def test_logs_follows_a_log(stack: Stack, tmp_path: Path) -> None:
@@ -230,16 +230,16 @@ def test_an_analyst_reads_and_cannot_write(stack: Stack) -> None:
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        (("remove", "primary", "--yes"), "primary is the primary: first make another one"),
+        (("remove", "primary", "--yes"), "primary is the primary, so it cannot be removed"),
         (("remove", "replica", "--yes"), "replica is the last replica"),
-        (("remove", "analysts", "--yes"), "it stays"),
+        (("remove", "analysts", "--yes"), "standby cannot be removed"),
         (
             ("remove", "nobody", "--yes"),
-            "there is no server nobody here: primary, replica, analysts",
+            "There is no database server nobody. Choose one of primary, replica, analysts",
         ),
-        (("switchover", "--to", "analysts", "--yes"), "never becomes the primary"),
+        (("switchover", "--to", "analysts", "--yes"), "cannot become the primary"),
         (("switchover", "--to", "primary", "--yes"), "primary is the primary already"),
-        (("add", "third"), "replicas are named automatically"),
+        (("add", "third"), "names its replicas automatically"),
     ],
 )
 def test_harmful_replica_commands_are_refused(
@@ -265,7 +265,7 @@ def test_up_reports_a_port_that_is_in_use_and_starts_nothing(tmp_path) -> None:
     ("arguments", "said"),
     [
         (["--osm", "nowhere.osm.pbf"], "nowhere.osm.pbf is not a file"),
-        (["--crime", __file__], "of which city"),
+        (["--crime", __file__], "needs a city"),
     ],
 )
 def test_a_bad_option_gives_a_one_line_error(tmp_path, arguments, said) -> None:
@@ -312,7 +312,7 @@ def test_up_succeeds_if_no_sample_walk_can_be_found(stack: Stack, tmp_path: Path
             parts.append(way(first + n, list(row), {"highway": "residential"}))
             parts.append(way(first + 10 + n, list(column), {"highway": "residential"}))
     said = stack.up("--osm", write_text(tmp_path / "islands.osm", *parts))
-    assert "The platform is up, but shows no sample walk" in said
+    assert "The platform is up, but the sample walk failed" in said
 
 
 def test_status_fails_while_a_program_is_down(stack: Stack) -> None:

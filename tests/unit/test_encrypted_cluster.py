@@ -102,7 +102,7 @@ def test_without_tls_no_tls_files_are_rendered(inventory: Inventory, tmp_path: P
 
 
 def test_a_missing_certificate_is_reported(inventory: Inventory, tmp_path: Path) -> None:
-    with pytest.raises(OperatorError, match="there is no certificate"):
+    with pytest.raises(OperatorError, match=r"The certificate \S+ does not exist"):
         files.render(
             inventory, inventory.host("a"), place.real(15), secrets.known(tmp_path), tmp_path
         )

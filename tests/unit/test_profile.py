@@ -42,7 +42,7 @@ def test_a_port_assigned_to_two_processes_gives_an_error_that_names_both(
     earlier: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SAFEROUTE_LIVE_PORT", "28010")
-    with pytest.raises(OperatorError, match="port 28010 is given to both api-1 and live-1"):
+    with pytest.raises(OperatorError, match="Port 28010 is given to both api-1 and live-1"):
         open_profile()
 
 
@@ -62,7 +62,7 @@ def test_setting_ai_url_without_ai_provider_is_refused(
     earlier: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SAFEROUTE_AI_URL", "https://models.example/v1")
-    with pytest.raises(OperatorError, match="say by SAFEROUTE_AI_PROVIDER whose it is"):
+    with pytest.raises(OperatorError, match="Set SAFEROUTE_AI_PROVIDER to your provider"):
         open_profile()
 
 

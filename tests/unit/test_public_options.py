@@ -63,14 +63,14 @@ def test_the_public_url_is_normalised() -> None:
     [
         (["--behind-proxy", "proxy.example"], "IP addresses or networks"),
         (["--behind-proxy", "0.0.0.0/0"], "cannot be every address"),
-        (["--behind-proxy", "--certificate", "/nowhere"], "HTTPS has one source"),
+        (["--behind-proxy", "--certificate", "/nowhere"], "Use only one of"),
         (["--certificate", "/nowhere"], "/nowhere/fullchain.pem cannot be read"),
         (["--behind-proxy", "--backup-to", "backups"], "--backup-to takes"),
         (["--behind-proxy", "--backup-to", "ssh://-oX=y@host/a"], "--backup-to takes"),
         (["--behind-proxy", "--backup-to", "ssh://me@localhost/a"], "needs --backup-ssh-key"),
         (["--behind-proxy", "--backup-to", "/nowhere"], "/nowhere is not a folder"),
         (["--behind-proxy", "--backup-to", "s3://bucket/a"], "need --s3-endpoint"),
-        (["--from-backup", __file__], "is not the saferoute.env of a server"),
+        (["--from-backup", __file__], "needs the saferoute.env of a server"),
     ],
 )
 def test_an_invalid_option_is_refused_with_the_reason(

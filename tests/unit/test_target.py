@@ -110,8 +110,8 @@ def test_with_several_platforms_a_command_that_changes_data_must_name_one(machin
     refused = machine.run("keys", "rotate")
     assert (refused.returncode, refused.stdout) == (2, "")
     assert refused.stderr == (
-        "saferoute: the local profile and the simulated cluster are on this machine: choose one "
-        "with --on local or --on cluster right after `saferoute`; nothing was changed\n"
+        "saferoute: This machine has the local profile and the simulated cluster, so nothing was "
+        "changed. Choose one with --on local or --on cluster right after `saferoute`.\n"
     )
     assert [len(machine.key(kind)) for kind in ("local", "cluster")] == [1, 1]
     assert machine.run("--on", "cluster", "keys", "rotate").returncode == 0
@@ -183,17 +183,17 @@ def test_a_cluster_that_was_made_before_the_local_profile_is_still_found(machine
     machine.has("local", "cluster")
     (machine.files["cluster"].parent / "clone").write_text(str(REPOSITORY))
     assert machine.listed("--on", "cluster") == machine.key("cluster")
-    assert "choose one with --on" in machine.run("keys", "rotate").stderr
+    assert "Choose one with --on" in machine.run("keys", "rotate").stderr
 
 
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        (("--on", "cluster", "keys", "list"), "the simulated cluster is not on this machine"),
-        (("--on", "clutser", "keys", "list"), "--on takes local, server, cluster, host or a file"),
-        (("--on", os.devnull, "keys", "list"), "--on takes local, server, cluster, host or a file"),
+        (("--on", "cluster", "keys", "list"), "Cannot find the simulated cluster on this machine"),
+        (("--on", "clutser", "keys", "list"), "--on takes local, server, cluster, host or an"),
+        (("--on", os.devnull, "keys", "list"), "--on takes local, server, cluster, host or an"),
         (("--on", "local", "ha", "down"), "acts on the cluster of its --inventory"),
-        (("--on", "host", "stack", "status"), "is not of a local profile"),
+        (("--on", "host", "stack", "status"), "does not describe a local installation"),
     ],
 )
 def test_an_unusable_platform_name_gives_a_one_line_error(
@@ -208,8 +208,8 @@ def test_an_unusable_platform_name_gives_a_one_line_error(
 def test_missing_settings_give_a_one_line_error(machine: Machine) -> None:
     gone = machine.folder / "gone.env"
     for environment, said in {
-        (): "no installation of Safe Route was found on this machine: create one with ",
-        (("SAFEROUTE_ENV_FILE", str(gone)),): f"SAFEROUTE_ENV_FILE names {gone}, which does not ",
+        (): "is not set up in this clone or on this machine. Run `saferoute stack up`, ",
+        (("SAFEROUTE_ENV_FILE", str(gone)),): f"SAFEROUTE_ENV_FILE names {gone}, which does not",
     }.items():
         for command in (("migrate", "status"), ("keys", "list"), ("roll",)):
             refused = machine.run(*command, **dict(environment))
@@ -229,15 +229,15 @@ def test_the_roll_command_acts_on_the_chosen_platform(
     machine: Machine, command: tuple[str, ...]
 ) -> None:
     machine.has("local", "cluster")
-    assert "choose one with --on" in machine.run(*command).stderr
+    assert "Choose one with --on" in machine.run(*command).stderr
     machine.has("host")
     machine.write("local", elsewhere := machine.folder / "elsewhere.env")
     elsewhere.write_text("SAFEROUTE_DATABASE_HOSTS='192.0.2.1:5432'")
     answers = {
-        machine.files["cluster"]: "the simulated cluster does not run",
-        "cluster": "the simulated cluster does not run",
-        "host": "this machine has no address of the hosts of its inventory",
-        elsewhere: f"no process on this machine belongs to the platform ({elsewhere})",
+        machine.files["cluster"]: "The simulated cluster is not running",
+        "cluster": "The simulated cluster is not running",
+        "host": "This machine's IP address is not in the cluster's inventory",
+        elsewhere: f"No process on this machine belongs to the platform ({elsewhere})",
     }
     for on, said in answers.items():
         assert said in machine.run("--on", on, *command).stderr

@@ -135,5 +135,5 @@ def test_a_new_authority_renews_all_certificates(folder: Path) -> None:
 
 def test_a_damaged_certificate_is_reported(folder: Path) -> None:
     Certificate(folder, "a").path.write_text("nonsense")
-    with pytest.raises(OperatorError, match=r"a\.crt is not a certificate: remove it"):
+    with pytest.raises(OperatorError, match=r"a\.crt is not a certificate\. Remove it"):
         certificates.make(folder, NAMES)

@@ -29,7 +29,13 @@ def redis_memory(values: Settings) -> Verdicts:
     if not infos:  # The subject "Redis" says why.
         return
     for name in sorted(replies.keys() - infos.keys()):
-        yield "warning", f"{name} cannot be measured: {replies[name]}"
+        yield (
+            "warning",
+            (
+                f"the memory of {name} cannot be measured ({replies[name]}): check that this "
+                "Redis is running"
+            ),
+        )
     fills = [
         ((info["used_memory"] - info.get("mem_not_counted_for_evict", 0)) / limit, limit, name)
         for name, info in infos.items()
@@ -96,18 +102,30 @@ def disks(values: Settings) -> Verdicts:
 def backups(values: Settings) -> Verdicts:
     """Check that backups are recent and kept elsewhere, and that the next one fits."""
     if values.own_servers:
-        yield "warning", "they are your provider's job: turn them on, and restore one once"
+        yield "warning", "backups are your provider's job: turn them on there, and test a restore"
         return
     if values.backup_config is None and values.patroni_port is not None:
-        yield "warning", "only the hosts see them: run `saferoute backup health` on the primary's"
+        yield (
+            "warning",
+            (
+                "backups cannot be checked from here: run `saferoute backup health` on the "
+                "primary's host"
+            ),
+        )
         return
     health = backup_health.read(pgbackrest.open_repository())
     level: Level = "problem" if health.state == "red" else "warning"
     yield from ((level, sentence) for sentence in health.problems)
     profile = own_profile()
     if profile and profile.destination.url == "local":
-        yield "problem", "they are on this machine, and lost with it: use `stack up --backup-to`"
+        yield (
+            "problem",
+            (
+                "the backups are on this machine, and would be lost with it: run `saferoute stack "
+                "up --backup-to URL`"
+            ),
+        )
     elif not health.problems:
         newest = health.facts["newest backup ended"]
         place = f", at {profile.destination.url}" if profile else ""
-        yield "ok", f"the newest is of {newest:%Y-%m-%d %H:%M} UTC{place}"
+        yield "ok", f"the newest backup is from {newest:%Y-%m-%d %H:%M} UTC{place}"

@@ -27,12 +27,18 @@ def crime_data(_: Settings) -> Verdicts:
     with connect() as connection:
         cities = connection.execute(_CITIES).fetchall()
     if not cities:
-        yield "problem", "there is no city, so there are no routes: `saferoute import osm`"
+        yield "problem", "there is no city, so there are no routes: run `saferoute import osm`"
     for name, until in cities:
         if name == demo_city.NAME:
-            yield "problem", f"{name} is the made-up demo city"
+            yield (
+                "problem",
+                f"{name} is the made-up demo city: delete it with `saferoute cities remove`",
+            )
         elif until is None:
-            yield "warning", f"{name} has no crimes, so risk is unknown: `saferoute import crime`"
+            yield (
+                "warning",
+                f"{name} has no crimes, so risk is unknown: run `saferoute import crime`",
+            )
         else:
             age = datetime.now(UTC).date() - until
             text = f"{name} has crimes until {until:%Y-%m-%d}, {max(age.days, 0):,} days ago"

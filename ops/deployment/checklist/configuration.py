@@ -31,10 +31,11 @@ def secrets(values: Settings) -> Verdicts:
         "SAFEROUTE_LOOPBACK_ENDPOINTS lets webhooks reach this machine: remove it": (
             values.loopback_endpoints
         ),
-        "SAFEROUTE_AI_PROVIDER is the stand-in, which makes its texts up: remove it": (
+        "SAFEROUTE_AI_PROVIDER is the stand-in, a fake model for demos: remove the setting": (
             values.ai_provider == "stand-in"
         ),
-        "SAFEROUTE_SESSION_SECRET is not set, so nobody can sign in": values.session_secret is None,
+        "SAFEROUTE_SESSION_SECRET is not set, so nobody can sign in: "
+        "set it to a long random text": values.session_secret is None,
         f"every user of this machine can read {file}: chmod 600 it": (
             file.is_file() and bool(file.stat().st_mode & 0o004)
         ),
@@ -85,7 +86,7 @@ def server_settings(_: Settings) -> Verdicts:
         problems.append(f"Redis cannot restart until you correct {mistake}")
     yield from (("problem", text) for text in problems)
     if not problems:
-        yield "ok", "PostgreSQL and Redis accept their files of settings"
+        yield "ok", "PostgreSQL and Redis accept their configuration files"
 
 
 def retention(_: Settings) -> Verdicts:

@@ -57,7 +57,7 @@ def database(values: Settings) -> Verdicts:
         ((links, allows_local_webhooks),) = site.fetchall()
         ((pending,),) = connection.execute(_PENDING_RESTART).fetchall()
     faults = {
-        f"links in messages begin with {links}: run `saferoute migrate`": (
+        f"message links begin with {links}, not SAFEROUTE_PUBLIC_URL: run `saferoute migrate`": (
             values.public_url not in (None, links)
         ),
         "core.site.allows_local_webhooks lets webhooks reach this machine: set it to false": (
@@ -66,7 +66,7 @@ def database(values: Settings) -> Verdicts:
     }
     yield from (("problem", text) for text, applies in faults.items() if applies)
     if not any(faults.values()):
-        yield "ok", f"it takes writes, and links in messages begin with {links}"
+        yield "ok", f"the database accepts writes, and links in messages begin with {links}"
     if pending:
         yield "warning", f"PostgreSQL must restart to apply {pending}: see docs/how-to/upgrade.md"
 
@@ -89,7 +89,9 @@ def concerns(_: Settings) -> Iterator[Finding]:
             if failure:
                 yield Finding(subject, "warning", f"the last test failed. {failure}")
             elif passed_at is None:
-                yield Finding(subject, "warning", "none has passed yet: check again in two minutes")
+                yield Finding(
+                    subject, "warning", "no test alarm has arrived yet: check again in two minutes"
+                )
             else:
                 text = f"the last test alarm arrived {age_s:.0f} s ago, and took {duration_s:.1f} s"
                 yield Finding(subject, "ok", text)
@@ -100,7 +102,10 @@ def messages(_: Settings) -> Verdicts:
     with connect() as connection:
         rows = connection.execute(_MESSAGES).fetchall()
     for channel, tried, failed, in_a_row, error in rows:
-        text = f'{failed:,} of {tried:,} by {channel} failed in the last hour, last with "{error}"'
+        text = (
+            f"{failed:,} of {tried:,} messages by {channel} failed in the last hour, most "
+            f'recently with "{error}"'
+        )
         # A webhook is a user's own server, so its failures say nothing about ours.
         if in_a_row >= _FAILURES_IN_A_ROW and channel != "webhook":
             yield (
@@ -122,7 +127,13 @@ def availability(_: Settings) -> Verdicts:
     running = [each.name for each in supervisor.processes() if each.pid] if supervisor.runs else []
     if down := [name for name in profile.programs if name not in running]:
         names = ", ".join(down) if running else "everything"
-        yield "problem", f"down: {names}. See `saferoute stack logs`, and run `saferoute stack up`"
+        yield (
+            "problem",
+            (
+                f"these programs are down: {names}. See `saferoute stack logs`, and run "
+                "`saferoute stack up`"
+            ),
+        )
     urls = {
         each.name: each.ready_url
         for each in profile.processes
@@ -137,9 +148,20 @@ def availability(_: Settings) -> Verdicts:
     elif supervisor.is_in_foreground and not service.is_meant():
         yield "warning", "make sure that `saferoute run all` starts again after a reboot"
     else:
-        yield "problem", "nothing starts it after a reboot: that needs `--public` and systemd"
+        yield (
+            "problem",
+            (
+                "nothing starts the platform after a reboot: use `saferoute stack up --public` on "
+                "a machine with systemd"
+            ),
+        )
     if not profile.replicas:
-        text = "no standby: while PostgreSQL restarts or is restored, no call for help is taken"
-        yield "warning", f"{text} (`saferoute replicas add`)"
-    text = "one machine: if it dies, no walk is watched, and the last minutes of data may be lost"
-    yield "warning", f"{text}; only the cluster survives that"
+        text = (
+            "there is no standby database, so an SOS fails while PostgreSQL restarts or is restored"
+        )
+        yield "warning", f"{text}: run `saferoute replicas add`"
+    text = (
+        "everything runs on one machine: if it fails, no walk is watched, and the last minutes of "
+        "data may be lost"
+    )
+    yield "warning", f"{text}. To survive that, run a cluster (deploy/README.md)"

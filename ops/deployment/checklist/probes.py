@@ -148,7 +148,8 @@ def web_push(values: Settings) -> Verdicts:
         key = Vapid02.from_string(values.vapid_private_key.get_secret_value())
     except ValueError:
         raise ProbeError(
-            "SAFEROUTE_VAPID_PRIVATE_KEY is not a key of 32 bytes in base64url"
+            "SAFEROUTE_VAPID_PRIVATE_KEY is not a key of 32 bytes in base64url: see "
+            "docs/how-to/message-providers.md"
         ) from None
     key.sign({"aud": "https://push.example", "sub": values.vapid_contact})
     yield "ok", "the key signs notifications for browsers"
@@ -182,7 +183,10 @@ def models(values: Settings) -> Verdicts:
         return
     key = values.ai_key.get_secret_value().strip() if values.ai_key else ""
     if not (key.isascii() and key.isprintable()) or (values.ai_provider == "gemini" and not key):
-        raise ProbeError("SAFEROUTE_AI_KEY is missing, or has characters that no key has")
+        raise ProbeError(
+            "SAFEROUTE_AI_KEY is missing or contains invalid characters: copy the key from your "
+            "provider again"
+        )
     if values.ai_provider == "gemini":
         url = (values.ai_url or GEMINI_URL).rstrip("/").removesuffix("/v1beta") + "/v1beta"
         headers = {"x-goog-api-key": key}
@@ -191,7 +195,7 @@ def models(values: Settings) -> Verdicts:
     else:
         url = (values.ai_url or OPENAI_URL).rstrip("/")
         headers = {"Authorization": f"Bearer {key}"} if key else {}
-    name = "the provider of models"
+    name = "the AI provider"
     answer = _request(name, "SAFEROUTE_AI_URL", "GET", f"{url}/models", headers=headers)
     if answer.status_code in (HTTPStatus.NOT_FOUND, HTTPStatus.METHOD_NOT_ALLOWED):
         yield "warning", f"{name} lists no models, so SAFEROUTE_AI_URL and the key are untested"
@@ -217,11 +221,15 @@ def telegram_bot(values: Settings) -> Verdicts:
     wanted = f"{values.public_url or ''}{telegram.CALLBACK_PATH}"
     if not webhook.get("url", "").endswith(wanted):
         raise ProbeError(
-            "the bot's buttons do not lead here: restart the workers, and read their log"
+            "the Telegram bot's webhook does not point to this platform: restart the workers, "
+            "which register it, and read their log"
         )
     if webhook.get("pending_update_count") and webhook.get("last_error_message"):
-        raise ProbeError(f"Telegram cannot reach {wanted}: give the API the bot's token too")
-    yield "ok", "Telegram accepts the bot's token, and calls us back"
+        raise ProbeError(
+            f"Telegram cannot reach {wanted}: check that the API's settings also contain the "
+            "bot's token"
+        )
+    yield "ok", "Telegram accepts the bot's token, and its webhook points to this platform"
 
 
 def routing_engine(values: Settings) -> Verdicts:

@@ -26,9 +26,11 @@ def public_address(values: Settings) -> Iterator[Finding]:
             ((url,),) = connection.execute("select public_url from core.site").fetchall()
     if not public.is_reached_by_others(url):
         how = "SAFEROUTE_PUBLIC_URL" if own_profile() is None else "`stack up --public`"
-        yield _problem(f"{url} opens on this machine only: give your domain to {how}")
+        yield _problem(f"{url} is reachable from this machine only: set your domain with {how}")
     elif not url.startswith("https://"):
-        yield _problem(f"{url} has no HTTPS, so positions travel unencrypted")
+        yield _problem(
+            f"{url} has no HTTPS, so positions travel unencrypted: use an https:// address"
+        )
     else:
         yield from examine_site(url, key_ids(values))
 
@@ -46,7 +48,10 @@ def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding]:
             certificate: dict[str, Any] = (tls and tls.getpeercert()) or {}
         shown = {key["kid"] for key in answer.raise_for_status().json()["keys"]}
     except httpx.HTTPStatusError as error:
-        yield _problem(f"{url} answers {error.response.status_code}: does it lead here?")
+        yield _problem(
+            f"{url} answers {error.response.status_code}: check that the DNS record and your "
+            "proxy point to this platform"
+        )
     except httpx.HTTPError as error:
         yield _problem(_why_unreached(url, error))
     except (ValueError, KeyError, TypeError):
@@ -55,7 +60,7 @@ def examine_site(url: str, our_keys: set[str]) -> Iterator[Finding]:
         if our_keys and not our_keys & shown:
             yield _problem(f"{url} is another Safe Route: point {host} at this platform")
             return
-        yield Finding("public address", "ok", f"{url} leads here")
+        yield Finding("public address", "ok", f"{url} reaches this platform")
         if certificate:
             end = datetime.fromtimestamp(ssl.cert_time_to_seconds(certificate["notAfter"]), UTC)
             yield _certificate(end)
@@ -65,8 +70,8 @@ def _certificate(end: datetime) -> Finding:
     left = end - datetime.now(UTC)
     days = f"{end:%Y-%m-%d}, in {round(left / timedelta(days=1))} days"
     if left < _RENEW_BEFORE:
-        return Finding("certificate", "problem", f"it expires on {days}: renew it")
-    return Finding("certificate", "ok", f"it is valid until {days}")
+        return Finding("certificate", "problem", f"the certificate expires on {days}: renew it")
+    return Finding("certificate", "ok", f"the certificate is valid until {days}")
 
 
 def _problem(text: str) -> Finding:
@@ -79,6 +84,6 @@ def _why_unreached(url: str, error: BaseException) -> str:
         if isinstance(cause, ssl.SSLCertVerificationError):
             return f"browsers refuse the certificate of {url}: {cause.verify_message}"
         if isinstance(cause, socket.gaierror):
-            return f"{urlsplit(url).hostname} has no address in the DNS"
+            return f"{urlsplit(url).hostname} has no address in the DNS: add an A or AAAA record"
         cause = cause.__cause__ or cause.__context__
     return f"{url} does not answer ({error}): check the gateway, DNS and the firewall"

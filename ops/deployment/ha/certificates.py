@@ -56,7 +56,10 @@ class Certificate:
         try:
             return x509.load_pem_x509_certificate(self.path.read_bytes())
         except (OSError, ValueError) as error:
-            raise OperatorError(f"{self.path} is not a certificate: remove it") from error
+            raise OperatorError(
+                f"{self.path} is not a certificate. Remove it, and run the command again to issue "
+                "a new one."
+            ) from error
 
     @property
     def key(self) -> ec.EllipticCurvePrivateKey:
@@ -66,7 +69,8 @@ class Certificate:
             assert isinstance(found, ec.EllipticCurvePrivateKey)
         except (OSError, ValueError, TypeError, AssertionError) as error:
             raise OperatorError(
-                f"{self.key_path} is not a key that saferoute made: remove it"
+                f"{self.key_path} is not a key that saferoute generated. Remove it, and run the "
+                "command again."
             ) from error
         return found
 
@@ -94,7 +98,10 @@ def make(folder: Path, hosts: Mapping[str, Collection[str]]) -> list[str]:
     if not issuer.exists:
         _make_authority(issuer)
     elif issuer.days_left < 0:
-        raise OperatorError(f"{issuer.path} has expired: remove {folder}, and restart every host")
+        raise OperatorError(
+            f"The cluster's CA certificate {issuer.path} has expired. Remove {folder}, run the "
+            "command again, and restart every host."
+        )
     due = [name for name in hosts if not _is_valid(Certificate(folder, name), issuer, hosts[name])]
     for name in due:
         _make_host(Certificate(folder, name), issuer, hosts[name])

@@ -26,9 +26,9 @@ def refuse_too_little_memory(inventory: Inventory) -> None:
             available = int(line.split()[1]) * 1024
             if available < LEAST_MEMORY:
                 raise OperatorError(
-                    f"a cluster of {len(inventory.hosts)} hosts takes about "
-                    f"{LEAST_MEMORY / 2**30:.0f} GB of memory, and {available / 2**30:.1f} GB "
-                    "are free"
+                    f"A simulated cluster of {len(inventory.hosts)} hosts needs about "
+                    f"{LEAST_MEMORY / 2**30:.0f} GB of memory, but only {available / 2**30:.1f} "
+                    "GB are free. Stop other programs first."
                 )
 
 
@@ -42,8 +42,8 @@ def refuse_taken_ports(inventory: Inventory, is_running: Callable[[Host], bool])
         while taken := _taken(inventory, host):
             if time.monotonic() > deadline:
                 raise OperatorError(
-                    f"port {taken[0]} of host {host.name} is taken by another program "
-                    f"({taken[1]}); nothing was started"
+                    f"Port {taken[0]} of host {host.name} is taken by another program "
+                    f"({taken[1]}), so nothing was started. Stop that program first."
                 )
             time.sleep(0.2)
 
@@ -66,7 +66,7 @@ def _taken(inventory: Inventory, host: Host) -> tuple[int, str] | None:
         port = int(line.split()[3].rpartition(":")[2])
         if port in _ours(host in inventory.gateways):
             who = re.search(r'"([^"]+)",pid=(\d+)', line)
-            return port, f"{who[1]}, process {who[2]}" if who else "of whom nothing is known"
+            return port, f"{who[1]}, process {who[2]}" if who else "name unknown"
     return None
 
 

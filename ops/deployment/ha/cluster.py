@@ -28,7 +28,6 @@ CLONE = "clone"
 """The name of the file that records which Git clone created a simulated cluster."""
 
 
-
 @dataclass(frozen=True)
 class Cluster:
     """A cluster's inventory and files. The hosts are simulated or real, and need not be running.

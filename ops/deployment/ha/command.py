@@ -19,7 +19,7 @@ app = typer.Typer(
     "for each of three hosts and two gateways, or made of real hosts: see deploy/README.md.",
     no_args_is_help=True,
 )
-_INVENTORY_HELP = "Which hosts there are: a TOML file."
+_INVENTORY_HELP = "The TOML file that lists the cluster's hosts."
 InventoryFile = Annotated[Path, typer.Option("--inventory", help=_INVENTORY_HELP)]
 InventoryOfClone = Annotated[
     Path,
@@ -84,7 +84,9 @@ def render(
                 content[there.shared / "keys" / key.name] = known
         files.pack(content, out / f"{host.name}.tar")
         typer.echo(f"{out}/{host.name}.tar: {len(content)} files for {host.address}")
-    typer.echo(f"{found.settings_file}: settings of whoever operates it")
+    typer.echo(
+        f"{found.settings_file}: the settings for running `saferoute` commands on this cluster"
+    )
 
 
 @app.command()
@@ -99,7 +101,7 @@ def install(
     """
     found = Cluster(inventory.read(inventory_file), out.absolute())
     if not found.settings_file.exists():
-        raise OperatorError(f"{out} has no saferoute.env: `saferoute ha render` first")
+        raise OperatorError(f"{out} has no saferoute.env. Run `saferoute ha render` first.")
     startup.finish(found)
 
 
@@ -112,7 +114,10 @@ def _show(found: Cluster) -> None:
         missing = [each.name for each in found.programs(host) if each.name not in running]
         table.add_row(host.name, str(host.address), " ".join(running), " ".join(missing))
     Console(soft_wrap=True).print(table)
-    typer.echo(f"Public address {found.url}, settings and passwords {found.state}/saferoute.env")
+    typer.echo(
+        f"The public address is {found.url}. Settings and passwords are in "
+        f"{found.state}/saferoute.env"
+    )
     primary = found.patroni.primary() if found.is_up else None
     if primary:
         cluster.use(found)
@@ -121,5 +126,6 @@ def _show(found: Cluster) -> None:
     if found.inventory.tls and found.issued.exists():
         days = identities.days_left(found.inventory, found.issued)
         typer.echo(
-            f"Certificates are good for {days} days; `up` renews those that have less than 30"
+            f"The certificates are valid for {days} days. `saferoute ha up` renews them in their "
+            "last 30 days."
         )

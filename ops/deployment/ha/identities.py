@@ -49,7 +49,8 @@ def render(inventory: Inventory, host: Host | None, place: Place, issued: Path) 
     own = Certificate(issued, host.name if host else OPERATOR)
     if not own.exists:
         raise OperatorError(
-            f"there is no certificate {own.path}: `saferoute ha up` or `ha render` makes it"
+            f"The certificate {own.path} does not exist. Create it with `saferoute ha up` or "
+            "`saferoute ha render`."
         )
     return dict(_files(own, place, _readers(inventory, host, place)))
 

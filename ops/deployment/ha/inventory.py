@@ -97,18 +97,25 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     @model_validator(mode="after")
     def _consistent(self) -> Self:
         if len(self.hosts) < 3 or len(self.hosts) % 2 == 0:
-            raise ValueError("hosts: three, or a larger odd number, so that most of them agree")
+            raise ValueError(
+                "hosts: list three or a larger odd number, because a failover needs a majority"
+            )
         if len(self.gateways) != 2:
-            raise ValueError("gateways: two, so that one of them may die")
+            raise ValueError("gateways: list two, so that one can take over if the other fails")
         names = [host.name for host in self.everyone]
         addresses = [self.public, *(host.address for host in self.everyone)]
         if len(set(names)) < len(names) or len(set(addresses)) < len(addresses):
-            raise ValueError("a name or an address is given twice")
+            raise ValueError("a name or an address is given twice: give each host its own")
         strangers = [str(address) for address in addresses if address not in self.network]
         if strangers:
-            raise ValueError(f"{', '.join(strangers)}: not in the network {self.network}")
+            raise ValueError(
+                f"{', '.join(strangers)}: not in the network {self.network}. Correct the address "
+                "or `network`."
+            )
         if self.analysts is not None and self.analysts not in [host.name for host in self.hosts]:
-            raise ValueError(f"analysts: {self.analysts} is none of the hosts")
+            raise ValueError(
+                f"analysts: {self.analysts} is not a listed host. Use a name from `hosts`."
+            )
         return self
 
     @property
@@ -137,7 +144,7 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
             if host.name == name:
                 return host
         known = ", ".join(host.name for host in self.everyone)
-        raise OperatorError(f"there is no host {name}: {known}")
+        raise OperatorError(f"The inventory has no host {name}. Choose one of {known}.")
 
 
 def read(path: Path) -> Inventory:
@@ -145,9 +152,11 @@ def read(path: Path) -> Inventory:
     try:
         return Inventory.model_validate(tomllib.loads(path.read_text()))
     except OSError as error:
-        raise OperatorError(f"{path} cannot be read: {error.strerror}") from error
+        raise OperatorError(
+            f"The inventory {path} cannot be read: {error.strerror}. Check --inventory."
+        ) from error
     except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
-        raise OperatorError(f"{path} is not TOML: {error}") from error
+        raise OperatorError(f"The inventory {path} is not valid TOML: {error}") from error
     except ValidationError as error:
         first = error.errors()[0]
         where = ".".join(str(part) for part in first["loc"])

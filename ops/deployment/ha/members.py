@@ -21,7 +21,10 @@ def of_this_host(inventory: Inventory) -> tuple[list[Member], list[Member]]:
     """Return two lists for a real cluster: this host's processes, and those of the other hosts."""
     here = next((host for host in inventory.hosts if _is_here(host)), None)
     if here is None:
-        raise OperatorError("this machine has no address of the hosts of its inventory")
+        raise OperatorError(
+            "This machine's IP address is not in the cluster's inventory. Run the command on one "
+            "of the cluster's database hosts."
+        )
     found = _ordered(inventory, lambda host: Systemd() if host == here else _RemoteHost())
     mine = [member for member in found if member.host == here.name]
     # Omit other hosts' processes that have no URL, such as workers: we cannot check their state.
@@ -55,10 +58,12 @@ class _RemoteHost:
     """
 
     def start_process(self, name: str) -> bool:
-        raise OperatorError(f"{name} is on another host")
+        raise OperatorError(
+            f"Cannot start {name}, which is on another host. Run the command there."
+        )
 
     def stop_process(self, name: str) -> None:
-        raise OperatorError(f"{name} is on another host")
+        raise OperatorError(f"Cannot stop {name}, which is on another host. Run the command there.")
 
     def is_working(self, name: str) -> bool:
         return True
@@ -67,4 +72,4 @@ class _RemoteHost:
         return False
 
     def last_words(self, name: str) -> str:
-        return "see its own host"
+        return "see the log on its host"

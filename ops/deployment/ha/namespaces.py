@@ -51,7 +51,9 @@ def existing(inventory: Inventory) -> set[str]:
 def create(inventory: Inventory) -> None:
     """Create the bridge and each host's network namespace, unless they exist already."""
     if os.geteuid() != 0:
-        raise OperatorError("simulated hosts are network namespaces, which only root can make")
+        raise OperatorError(
+            "Only root can create the network namespaces of a simulated cluster. Use sudo."
+        )
     switch, width = bridge(inventory), inventory.network.prefixlen
     if not _exists(switch):
         _refuse_overlap(inventory.network)
@@ -120,8 +122,8 @@ def _refuse_overlap(network: IPv4Network) -> None:
         target = line.split()[0]
         if target != "default" and network.overlaps(IPv4Network(target, strict=False)):
             raise OperatorError(
-                f"the network {network} is in use on this machine ({line.strip()}): "
-                "write another one into the inventory"
+                f"The network {network} is in use on this machine ({line.strip()}). Choose "
+                "another `network` in the inventory."
             )
 
 

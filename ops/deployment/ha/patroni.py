@@ -97,17 +97,26 @@ class Patroni:
         return alone._send_change("POST", "/reinitialize", {"force": True}, _TIMEOUT_S)
 
     def _send_change(self, method: str, path: str, body: dict[str, Any], timeout: float) -> str:
-        said = "no member of the cluster answers"
+        said = (
+            "Patroni, the failover manager, answers on no host. Check `saferoute status` on the "
+            "hosts."
+        )
         for address in self.addresses:
             try:
                 answer = self._request(method, address, path, timeout, body)
             except httpx.ConnectError:
                 continue
             except httpx.HTTPError as error:
-                raise OperatorError(f"Patroni at {address}: {error}") from error
+                raise OperatorError(
+                    f"The request to Patroni at {address} failed: {error}. Check `saferoute "
+                    "replicas status` before you try again."
+                ) from error
             if answer.is_success:
                 return answer.text
-            said = f"Patroni at {address} refuses: {answer.text.strip() or answer.status_code}"
+            said = (
+                f"Patroni at {address} refused the change: "
+                f"{answer.text.strip() or answer.status_code}"
+            )
             break
         raise OperatorError(said)
 

@@ -29,14 +29,18 @@ def judge(found: list[ServerStatus]) -> None:
     members = _patroni().members()
     if not members:
         for seen in found[:1]:
-            seen.add_problem("Patroni does not answer: nobody would take over.")
+            seen.add_problem(
+                "Patroni does not answer, so there is no automatic failover. Check `systemctl "
+                "status saferoute-patroni` on the hosts."
+            )
     known = {member.name: member for member in members}
     for seen in found:
         member = known.get(seen.name)
         if member is not None and member.state not in _HEALTHY_STATES:
             seen.add_problem(
-                f"Patroni says: {member.state}. `saferoute replicas add {seen.name}` starts it; "
-                "where it cannot follow then, once more the same copies it anew.",
+                f"Patroni reports this server as {member.state}. Start it with `saferoute "
+                f"replicas add {seen.name}`. If it still does not replicate, repeat that command "
+                "to copy the primary's data again.",
                 "yellow" if _is_passive(member) else "red",
             )
 
@@ -51,17 +55,24 @@ def candidate(name: str | None) -> tuple[str, str | None]:
     leader = next((member for member in members if member.is_primary), None)
     if leader is None:
         raise OperatorError(
-            "there is no primary; Patroni makes one by itself: `saferoute replicas status`"
+            "The cluster has no primary database. Wait for the automatic failover, and check "
+            "`saferoute replicas status`."
         )
     if name is None:
         return leader.name, None
     member = _find(members, name)
     if member == leader:
-        raise OperatorError(f"{name} is the primary already")
+        raise OperatorError(f"{name} is the primary already. Name a standby instead.")
     if member.tags.get("nofailover"):
-        raise OperatorError(f"{name} never becomes the primary (its tag nofailover)")
+        raise OperatorError(
+            f"{name} cannot become the primary, because it has Patroni's tag `nofailover`. Name "
+            "another standby."
+        )
     if member.state != "streaming":
-        raise OperatorError(f"{name} is {member.state}: `saferoute replicas status` says more")
+        raise OperatorError(
+            f"{name} is {member.state}, so it cannot become the primary. See `saferoute replicas "
+            "status`."
+        )
     return leader.name, name
 
 
@@ -71,12 +82,13 @@ def switch_over(leader: str, next_one: str | None) -> str:
     Return a message for the operator.
     """
     patroni = _patroni()
-    with step("Switching over"):
+    with step("Switching to the new primary"):
         if next_one:
             wait(
                 lambda: _find(patroni.members(), next_one).may_take_over,
                 _STREAMING_TIMEOUT_S,
-                f"commits do not count on {next_one}: `saferoute replicas status` says more",
+                f"{next_one} is not a synchronous standby, so promoting it could lose data. See "
+                "`saferoute replicas status`.",
             )
         began = time.monotonic()
         patroni.switch_over(leader, next_one)
@@ -86,9 +98,12 @@ def switch_over(leader: str, next_one: str | None) -> str:
         now = {member.name: member for member in patroni.members()}
         return leader in now and now[leader].state == "streaming"
 
-    with step(f"{leader} follows the new primary"):
+    with step(f"Waiting for {leader} to replicate from the new primary"):
         wait(
-            follows, _STREAMING_TIMEOUT_S, f"{leader} does not follow: `saferoute replicas status`"
+            follows,
+            _STREAMING_TIMEOUT_S,
+            f"The former primary {leader} does not replicate from the new one. See `saferoute "
+            "replicas status`.",
         )
     primary = patroni.primary()
     return f"{primary.name if primary else 'Nobody'} is the primary, after {seconds:.1f} s."
@@ -100,7 +115,8 @@ def refuse_to_remove(name: str) -> None:
     member = _find(members, name)
     if member.role == "leader":
         raise OperatorError(
-            f"{name} is the primary: first make another one, `saferoute replicas switchover`"
+            f"{name} is the primary, so it cannot be removed. Run `saferoute replicas switchover` "
+            "first."
         )
     others = [
         each.name
@@ -109,7 +125,8 @@ def refuse_to_remove(name: str) -> None:
     ]
     if not _is_passive(member) and not others:
         raise OperatorError(
-            f"{name} is the only standby that commits wait for and that could take over"
+            f"{name} is the only standby that could replace the primary. Add another with "
+            "`saferoute replicas add` before you remove it."
         )
 
 
@@ -121,8 +138,8 @@ def remove(name: str) -> str:
     host = _supervisor(name)
     if host is None:
         raise OperatorError(
-            f"this machine does not run the programs of {name}: on its host, "
-            f"systemctl disable --now {_unit(name)}"
+            f"{name} runs on another machine. To remove it, run `systemctl disable --now "
+            f"{_unit(name)}` there."
         )
     with step(f"Stopping {name}"):
         host.stop_process(_program(name))
@@ -131,11 +148,11 @@ def remove(name: str) -> str:
                 each.name != name for each in _patroni().members() if each.state in _HEALTHY_STATES
             ),
             _STREAMING_TIMEOUT_S,
-            f"{name} does not end",
+            f"The database server {name} did not stop in time. See Patroni's log on its host.",
         )
     return (
-        f"{name} is out. Patroni forgets its slot half an hour from now; until then the primary "
-        f"keeps WAL for it. `saferoute replicas add {name}` has it follow again."
+        f"{name} was removed from the cluster. The primary keeps WAL for it for another 30 "
+        f"minutes. To bring it back, run `saferoute replicas add {name}`."
     )
 
 
@@ -156,11 +173,11 @@ def add(name: str, ask: Callable[[str], None]) -> str:
                 _STREAMING_TIMEOUT_S,
                 _not_streaming_message(name),
             )
-        return f"{name} follows the primary."
+        return f"{name} now replicates from the primary."
     if member is None:
         raise OperatorError(
-            f"Patroni knows of no member {name}: systemctl enable --now {_unit(name)} on its host; "
-            "a further host is put into the inventory, see deploy/README.md"
+            f"The cluster has no running member {name}. Run `systemctl enable --now "
+            f"{_unit(name)}` on its host. To add a new host, see deploy/README.md."
         )
     if member.state in _HEALTHY_STATES:
         return f"{name} is {member.state}: there is nothing to do."
@@ -170,9 +187,10 @@ def add(name: str, ask: Callable[[str], None]) -> str:
         wait(
             lambda: _state(name) == "streaming",
             _COPY_TIMEOUT_S,
-            f"{name} is not copied yet; see its log",
+            f"Copying the primary's data to {name} has not finished in time. See Patroni's log on "
+            "that host.",
         )
-    return f"{name} follows the primary."
+    return f"{name} now replicates from the primary."
 
 
 def _patroni() -> Patroni:
@@ -182,8 +200,8 @@ def _patroni() -> Patroni:
     if any(files) and not all(files):
         # Reject partial TLS settings: falling back to HTTP would send the password in clear text.
         raise OperatorError(
-            "Patroni is asked by TLS: SAFEROUTE_TLS_CA, SAFEROUTE_TLS_CERTIFICATE and "
-            "SAFEROUTE_TLS_KEY are needed, and one of them is not set"
+            "The connection to Patroni needs TLS. Set all of SAFEROUTE_TLS_CA, "
+            "SAFEROUTE_TLS_CERTIFICATE and SAFEROUTE_TLS_KEY."
         )
     return Patroni(
         [f"{host}:{values.patroni_port}" for host, _ in values.hosts],
@@ -197,9 +215,12 @@ def _find(members: list[Member], name: str) -> Member:
         if member.name == name:
             return member
     if not members:
-        raise OperatorError("no Patroni answers: is the cluster up?")
+        raise OperatorError(
+            "Patroni, the failover manager, answers on no host. Check `saferoute status` on the "
+            "hosts."
+        )
     known = ", ".join(member.name for member in members)
-    raise OperatorError(f"Patroni knows of no member {name}: {known}")
+    raise OperatorError(f"The cluster has no member {name}. Choose one of {known}.")
 
 
 def _is_passive(member: Member) -> bool:
@@ -215,7 +236,10 @@ def _state(name: str) -> str | None:
 
 
 def _not_streaming_message(name: str) -> str:
-    return f"{name} was started and does not follow: once more the same copies it anew"
+    return (
+        f"{name} was started, but does not replicate. Run the command again to replace its data "
+        "with a new copy of the primary."
+    )
 
 
 def _program(name: str) -> str:

@@ -38,7 +38,9 @@ def known(folder: Path) -> Secrets:
         given = json.loads(path.read_text()) if path.exists() else {}
         found = {name: str(given[name]) for name in _names() if name in given}
     except (ValueError, TypeError) as error:
-        raise OperatorError(f"{path} is damaged: {error}") from error
+        raise OperatorError(
+            f"The cluster's password file {path} is damaged: {error}. Restore it from your copy."
+        ) from error
     made = {name: token_urlsafe(32) for name in _names()}
     secrets = Secrets(**{**made, **found})
     if asdict(secrets) != given:

@@ -41,7 +41,9 @@ def up(cluster: Cluster) -> None:
     with held(cluster):
         checks.refuse_taken_ports(cluster.inventory, lambda host: cluster.supervisor(host).runs)
         _prepare(cluster)
-        with step(f"Hosts {', '.join(host.name for host in cluster.inventory.everyone)}"):
+        with step(
+            f"Starting the hosts {', '.join(host.name for host in cluster.inventory.everyone)}"
+        ):
             namespaces.create(cluster.inventory)
             for host in cluster.inventory.everyone:
                 cluster.start(host)
@@ -53,18 +55,25 @@ def finish(cluster: Cluster) -> None:
 
     The hosts, simulated or real, must already be running.
     """
-    with step("PostgreSQL: a primary, and standbys that follow it"):
+    with step("Waiting for PostgreSQL's primary and standbys"):
         wait(partial(is_whole, cluster), WHOLE_S, partial(_diagnosis, cluster))
     use(cluster)
     _bring_up_to_date(cluster)
     _join_redis(cluster)
-    with step("API, live gateways and workers"):
+    with step("Waiting for the API, live gateways and workers"):
         for host in cluster.inventory.hosts:
             for port in (inventory.API_ADMIN_PORT, inventory.LIVE_ADMIN_PORT):
                 url = f"http://{host.at(port)}/ready"
-                wait(partial(answers, url), 60, f"{url} does not say that it is ready")
-    with step(f"Gateways, one of them at {cluster.inventory.public}"):
-        silent = f"nobody answers at {cluster.url}"
+                wait(
+                    partial(answers, url),
+                    60,
+                    f"The process at {url} did not become ready. See its log on that host.",
+                )
+    with step(f"Waiting for a gateway at {cluster.inventory.public}"):
+        silent = (
+            f"No gateway answers at {cluster.url}. See the logs of nginx and keepalived on the "
+            "gateway hosts."
+        )
         wait(partial(listens, str(cluster.inventory.public), 80), 30, silent)
 
 
@@ -94,8 +103,9 @@ def _refuse_foreign_cluster(cluster: Cluster) -> None:
     for host in cluster.inventory.everyone:
         if namespaces.processes(cluster.inventory, host):
             raise OperatorError(
-                f"the hosts {name}-... run, and their files are not in {cluster.state}: they are "
-                "of another clone, or of another SAFEROUTE_ENV_FILE; remove them from there"
+                f"The simulated hosts {name}-... are running, but their files are not in "
+                f"{cluster.state}. They were started from another clone or with another "
+                "SAFEROUTE_ENV_FILE. Run `saferoute ha down` there."
             )
 
 
@@ -137,7 +147,7 @@ def _install_patroni(folder: Path) -> None:
     with step("Patroni"):
         pip = (folder / "bin" / "pip", "install", "--quiet", "--disable-pip-version-check")
         for command in (("/usr/bin/python3", "-m", "venv", folder), (*pip, "-r", _LOCK)):
-            run(command, "Patroni cannot be installed")
+            run(command, "Could not install Patroni with pip")
         mark.write_text(wanted)
 
 
@@ -169,7 +179,7 @@ def _prepare_backups(cluster: Cluster) -> None:
     # repository instead.
     if not config.exists():
         return
-    with step("Repository of backups"):
+    with step("Preparing the backup repository"):
         variables = {"PGHOST": str(host.address), "PGPASSWORD": cluster.secrets.admin}
         Repository(config, variables, cluster.inside(host)).prepare()
         mark.touch()
@@ -184,7 +194,10 @@ def _join_redis(cluster: Cluster) -> None:
     mark = cluster.state / "redis.ready"
     with step("Redis Cluster"):
         for node in nodes:
-            silent = f"{node.name} at {node.host} does not answer"
+            silent = (
+                f"The Redis node {node.name} at {node.host} does not answer. Check its log and "
+                "the firewall."
+            )
             wait(partial(node.answers, password), 30, silent)
             node.apply(password)
         if not mark.exists():
@@ -214,7 +227,9 @@ def held(cluster: Cluster) -> Iterator[None]:
         try:
             fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError as error:
-            raise OperatorError("another command is changing this cluster") from error
+            raise OperatorError(
+                "Another command is changing this cluster. Try again when it has finished."
+            ) from error
         try:
             yield
         finally:
@@ -229,12 +244,15 @@ def _diagnosis(cluster: Cluster) -> str:
         host = cluster.inventory.hosts[0]
         # If supervisord is not running, assume that the hosts are real ones, which use systemd.
         if not cluster.supervisor(host).runs:
-            return "Patroni does not answer: on each host, systemctl status saferoute-patroni"
+            return "Patroni does not answer. Run `systemctl status saferoute-patroni` on each host."
         log = cluster.supervisor(host).log("patroni")
         last = log.read_text(errors="replace").splitlines()[-1:] if log.exists() else []
-        return f"Patroni does not answer: {last[0] if last else 'it said nothing'} (see {log})"
+        return f"Patroni does not answer: {last[0] if last else 'its log is empty'} (see {log})"
     told = ", ".join(f"{member.name} {member.role} {member.state}" for member in found)
     wanted = [host.name for host in cluster.inventory.hosts]
     wanted += ["analysts"] if cluster.inventory.analysts else []
     silent = ", ".join(name for name in wanted if name not in [each.name for each in found])
-    return f"PostgreSQL is not whole: {told}{f'; no word of {silent}' if silent else ''}"
+    return (
+        f"Not all PostgreSQL servers are ready: {told}{f'; missing: {silent}' if silent else ''}. "
+        "See Patroni's log on those hosts."
+    )

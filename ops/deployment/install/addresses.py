@@ -72,7 +72,10 @@ def check(settings: Settings) -> Iterator[Finding]:
             text = f"the connection to {name} {lack}: add ?sslmode=verify-full to the URL"
             yield Finding("PostgreSQL", "warning", text)
     if len(systems) > 1 or len(primaries) > 1:
-        text = "the addresses are not one primary and its replicas, each named once"
+        text = (
+            "the database URL must list one primary and its replicas, each only once: correct its "
+            "addresses"
+        )
         yield Finding("PostgreSQL", "problem", text)
     elif is_complete and not primaries:
         text = f"{settings.database_hosts} is read-only: add the address of the primary"

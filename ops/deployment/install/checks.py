@@ -45,7 +45,13 @@ def pg_dump(settings: Settings) -> list[Finding]:
         with psycopg.connect(settings.owner_conninfo) as connection:
             return pg_dump_for(connection.info.server_version // 10000)
     except psycopg.Error:
-        return [Finding("pg_dump", "warning", "not compared: the database does not answer")]
+        return [
+            Finding(
+                "pg_dump",
+                "warning",
+                "its version was not checked, because the database does not answer",
+            )
+        ]
 
 
 def pg_dump_for(major: int) -> list[Finding]:
@@ -58,8 +64,8 @@ def pg_dump_for(major: int) -> list[Finding]:
         return [Finding("pg_dump", "ok", f"version {found}, for PostgreSQL {major}")]
     text = (
         f"{f'version {found} cannot read PostgreSQL {major}' if found else 'it is not installed'}, "
-        f"so positions would outlive their retention: install postgresql-client-{major} on the "
-        "host of the worker `bulk`"
+        f"so expired positions cannot be archived and deleted: install postgresql-client-{major} "
+        "on the host of the worker `bulk`"
     )
     return [Finding("pg_dump", "problem", text)]
 
@@ -68,7 +74,11 @@ def route_engine() -> list[Finding]:
     """Report whether the route engine can use RoutingKit on this CPU, or must use slower SciPy."""
     if notice := processor.notice():
         return [Finding("route engine", "warning", notice)]
-    return [Finding("route engine", "ok", "this processor runs RoutingKit")]
+    return [
+        Finding(
+            "route engine", "ok", "this processor supports the route engine's library, RoutingKit"
+        )
+    ]
 
 
 def server_log(settings: Settings) -> list[Finding]:
@@ -109,11 +119,11 @@ def log_findings(unset: dict[str, str]) -> list[Finding]:
     The warning says that walkers' positions may reach the server's log until these are set.
     """
     if not unset:
-        return [Finding("server log", "ok", "it keeps no positions")]
+        return [Finding("server log", "ok", "PostgreSQL does not log people's positions")]
     wanted = ", ".join(f"{name} = {value}" for name, value in unset.items())
     text = (
-        f"positions may reach it: set {wanted} in the server's parameters, or have a superuser run "
-        "the output of `saferoute install --sql`"
+        f"PostgreSQL may log people's positions: set {wanted} in the server's parameters, or have "
+        "a superuser run the output of `saferoute install --sql`"
     )
     return [Finding("server log", "warning", text)]
 
@@ -161,7 +171,10 @@ async def _examine(node: ClusterNode, *, is_alone: bool) -> list[Finding]:
     if info.get("cluster_enabled"):
         kind = "a cluster"
         if (await node.execute_command("CLUSTER INFO"))["cluster_slots_ok"] != "16384":
-            return problem("belongs to a cluster in which some slots have no working master")
+            return problem(
+                "belongs to a cluster in which some slots have no working master: check it with "
+                "`redis-cli --cluster check`"
+            )
     else:
         kind = "one server"
         if not is_alone:
@@ -176,7 +189,7 @@ async def _examine(node: ClusterNode, *, is_alone: bool) -> list[Finding]:
     quickest = min([await _round_trip(node) for _ in range(_PINGS)])
     if quickest > BUDGET_S / 2:
         text = (
-            f"it answers in {quickest * 1000:.0f} ms, and sign-in fails after "
+            f"Redis answers in {quickest * 1000:.0f} ms, and sign-in fails after "
             f"{BUDGET_S * 1000:.0f} ms: use a Redis in the same region"
         )
         found.append(Finding("Redis", "warning", text))

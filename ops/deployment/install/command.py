@@ -70,7 +70,7 @@ def install(
     Prefer the environment variables to the options: other users can see a command's arguments.
     """
     if check and print_sql:
-        raise OperatorError("use --check or --sql, not both")
+        raise OperatorError("Use either --check or --sql, not both.")
     file = environment_file()
     chosen = configuration.choose(file, database_url, redis_url, public_url)
     wanted = configuration.as_settings(file, chosen)
@@ -88,10 +88,13 @@ def install(
     try:
         with _database(wanted, file, chosen):
             list(migrate.apply(wanted.admin_conninfo))
-        with step("Passwords, partitions and signing key"):
+        with step("Creating passwords, partitions and the signing key"):
             _finish(wanted, sets_passwords=not shares_roles)
     except psycopg.Error as error:
-        raise OperatorError(f"{addresses.reason(error)}; run `saferoute install` again") from error
+        raise OperatorError(
+            f"The installation failed: {addresses.reason(error)}. Correct the cause, and run "
+            "`saferoute install` again."
+        ) from error
     except OSError as error:
         raise OperatorError(f"{error.filename} cannot be written: {error.strerror}") from error
     _show([finding for finding in findings if finding.level == "warning"])
@@ -130,7 +133,12 @@ def _examine(wanted: Settings, file: Path) -> tuple[list[Finding], bool]:
         found += checks.redis(wanted)
     folders = (file.parent, HOME / wanted.signing_keys_directory, HOME / wanted.archive_directory)
     found += [
-        Finding("files", "problem", f"this user cannot write to {folder}")
+        Finding(
+            "files",
+            "problem",
+            f"this user cannot write to {folder}: change its permissions, or name another "
+            "settings file with --on",
+        )
         for folder in folders
         if not configuration.is_writable(folder)
     ]
@@ -195,8 +203,9 @@ def _finish(wanted: Settings, *, sets_passwords: bool) -> None:
             psycopg.connect(wanted.admin_conninfo, user=role, password=passwords[role]).close()
         except psycopg.OperationalError as error:
             raise OperatorError(
-                f"the schema is installed, but {role} cannot sign in: {addresses.reason(error)}; "
-                "let it in (pg_hba.conf), and run `saferoute install` again"
+                f"The schema is installed, but the role {role} cannot sign in: "
+                f"{addresses.reason(error)}. Allow it in pg_hba.conf, and run `saferoute install` "
+                "again."
             ) from error
     with psycopg.connect(wanted.owner_conninfo) as connection:
         connection.execute("select core.ensure_partitions()")

@@ -39,8 +39,8 @@ def choose(
     known = settings()
     if "SAFEROUTE_SERVERS" in settings_file.known(file) or known.patroni_port is not None:
         raise OperatorError(
-            f"{file} belongs to a platform that runs its own servers: name a new file, as in "
-            "`saferoute --on FILE install`"
+            f"{file} belongs to a platform that runs its own servers. Name a new settings file, "
+            "as in `saferoute --on FILE install`."
         )
     chosen = {"own_servers": "true"}
     if not database_url and known.admin_url is not None:
@@ -48,7 +48,10 @@ def choose(
     if database_url:
         chosen |= _from_database_url(database_url)
     elif not known.own_servers:
-        raise OperatorError(f"set SAFEROUTE_ADMIN_URL or --database-url, as in {_EXAMPLE}")
+        raise OperatorError(
+            "The database URL is missing. Set SAFEROUTE_ADMIN_URL or --database-url, as in "
+            f"{_EXAMPLE}"
+        )
     if redis_url:
         chosen["redis_url"] = _checked_redis_url(redis_url)
     if public_url:
@@ -121,7 +124,8 @@ def _line(name: str, value: str) -> str:
     line = f'{key}="{escaped}"\n' if {"'", "\\"} & set(value) else f"{key}='{value}'\n"
     if dotenv_values(stream=io.StringIO(line)) != {key: value} or "\n" in value:
         raise OperatorError(
-            f"{key} has ${{...}} or a line break, which a settings file cannot hold"
+            f"{key} contains ${{...}} or a line break, which a settings file cannot hold. Choose "
+            "another value."
         )
     return line
 
@@ -137,17 +141,18 @@ def _from_database_url(url: str) -> dict[str, str]:
     is_valid &= len(ports) == len(hosts) and all(host and "@" not in host for host in hosts)
     if not is_valid or "user" not in parts or "@" in parts.get("dbname", ""):
         raise OperatorError(
-            f"the database URL cannot be read: write {_EXAMPLE}, and percent-encode @ / ? % in the "
-            "password"
+            f"The database URL cannot be read. Write it as {_EXAMPLE}, and percent-encode @ / ? % "
+            "in the password."
         )
     if unknown := sorted(parts.keys() - _OPTIONS):
         raise OperatorError(
-            f"the database URL has the option {unknown[0]}: use only sslmode and sslrootcert"
+            f"The database URL has the unsupported option {unknown[0]}. Use only sslmode and "
+            "sslrootcert."
         )
     name = parts.get("dbname", "saferoute")
     if name in _SERVERS_DATABASES:
         raise OperatorError(
-            f"the database {name} is the server's own: end the URL with /saferoute instead"
+            f"{name} is a system database of PostgreSQL. End the URL with /saferoute instead."
         )
     return {
         "database_hosts": ",".join(f"{h}:{p}" for h, p in zip(hosts, ports, strict=True)),
@@ -166,7 +171,9 @@ def _tls(mode: str | None, authorities: str | None) -> dict[str, str]:
         # Follow libpq, which treats `require` as `verify-ca` if there is a CA file.
         mode = "verify-ca"
     if mode not in get_args(SslMode):
-        raise OperatorError(f"sslmode is one of {', '.join(get_args(SslMode))}")
+        raise OperatorError(
+            f"The database URL has an unknown sslmode. Use one of {', '.join(get_args(SslMode))}."
+        )
     is_file = authorities not in (None, "system")
     path = str(Path(str(authorities)).expanduser().absolute()) if is_file else ""
     return {"database_sslmode": mode, "database_ca": path}
@@ -176,7 +183,7 @@ def _checked_redis_url(url: str) -> str:
     try:
         authority = RedisUrl.parse(url).authority
     except ValueError as error:
-        raise OperatorError(f"the Redis URL cannot be read: {error}") from None
+        raise OperatorError(f"The Redis URL cannot be read: {error}") from None
     if authority is not None and not authority.is_absolute():
-        raise OperatorError("ssl_ca_certs in the Redis URL must be an absolute path")
+        raise OperatorError("ssl_ca_certs in the Redis URL must be an absolute path.")
     return url

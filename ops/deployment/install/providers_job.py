@@ -12,10 +12,14 @@ from ops.shared.errors import OperatorError
 _PAGE = "docs/how-to/use-your-own-database.md"
 _ADVICE = {
     "backup": "backups are the job of your provider or DBA: switch on point-in-time recovery there",
-    "restore": "a restore is the job of your provider or DBA, but people who were erased since "
-    f"must be erased again: follow {_PAGE} before you start it",
-    "replicas": "replicas and failover are the job of your provider or DBA: /ready of the API "
-    "shows each server, and `saferoute install` takes a new list of them",
+    "restore": (
+        "a restore is the job of your provider or DBA. It brings back people who were erased "
+        f"after the backup, so follow {_PAGE} before you start it"
+    ),
+    "replicas": (
+        "replicas and failover are the job of your provider or DBA. The API's /ready shows each "
+        "server. To change the list of servers, run `saferoute install` again"
+    ),
 }
 
 
@@ -44,7 +48,7 @@ def _guarded(function: Callable[..., Any], advice: str) -> Callable[..., Any]:
         # has not been selected at that point, and the subcommand has its own check.
         is_final = getattr(given.get("context"), "invoked_subcommand", None) is None
         if is_final and settings().own_servers:
-            raise OperatorError(f"on your own database, {advice}")
+            raise OperatorError(f"You use your own database, so {advice}.")
         return function(**given)
 
     return guarded

@@ -80,7 +80,7 @@ class Primary:
         yield from self._server()
         for subject, problems, fine in (
             ("database", self._database(), self._state()),
-            ("roles", self._roles(), f"{len(self._needs.roles)} of our own"),
+            ("roles", self._roles(), f"Safe Route uses {len(self._needs.roles)} roles"),
             ("extensions", self._extensions(), ", ".join(self._needs.extensions)),
         ):
             found = [Finding(subject, "problem", text) for text in problems]
@@ -102,7 +102,9 @@ class Primary:
         try:
             self._value("select pg_walfile_name(pg_current_wal_flush_lsn())")
         except psycopg.Error as error:
-            text = f"it does not tell its WAL position, which the API needs: {reason(error)}"
+            text = (
+                f"the server does not report its WAL position, which the API needs: {reason(error)}"
+            )
             yield Finding("PostgreSQL", "problem", text)
         most = int(self._value("select current_setting('max_connections')"))
         wanted = self._settings.database_connections + _OTHER_CONNECTIONS
@@ -151,7 +153,10 @@ class Primary:
                     "another server"
                 )
         if not self._has_attribute("rolinherit"):
-            yield f"{admin} must inherit rights: alter role {admin} inherit"
+            yield (
+                f"the role {admin} does not inherit the rights of its groups: run `alter role "
+                f"{admin} inherit`"
+            )
         if wanted.keys() - present.keys():
             if not self._is_allowed(None):
                 yield f"{admin} may not create roles: give it CREATEROLE, {_DBA}"
@@ -160,16 +165,19 @@ class Primary:
                 for role in ("pg_read_all_stats", "pg_monitor")
             ):
                 yield (
-                    f"{admin} may not pass on the right to see replication: grant "
-                    f"pg_read_all_stats to {admin} with admin option, {_DBA}"
+                    f"{admin} may not grant the right to monitor replication: run `grant "
+                    f"pg_read_all_stats to {admin} with admin option`, {_DBA}"
                 )
         elif unusable := [name for name in needs.PASSWORDS if name in ours and self._lacks(name)]:
-            yield f"{admin} has no rights over {', '.join(unusable)}: grant them to it, {_DBA}"
+            yield (
+                f"{admin} has no rights over the roles {', '.join(unusable)}: grant it these "
+                f"roles, {_DBA}"
+            )
         if self.other_installation and not self._has_shared_passwords():
             yield (
-                f"the Safe Route in database {self.other_installation} uses them with other "
-                "passwords, and new ones would lock it out: copy the passwords from its settings, "
-                "or use another server"
+                f"the Safe Route in database {self.other_installation} uses the same roles with "
+                "other passwords, and new ones would lock it out: copy the passwords from its "
+                "settings, or use another server"
             )
 
     def _lacks(self, role: str) -> bool:

@@ -36,14 +36,14 @@ def try_destination(profile: Profile, ssh_key: Path | None, *, restores: bool) -
     if profile.remembered("destination") == _digest(profile) and not ssh_key and not restores:
         return
     if destination.url != "local":
-        with step(f"Backups to {destination.url}"):
+        with step(f"Checking the backup destination {destination.url}"):
             archiving.make_folders(profile.servers)
             if destination.is_mirrored:
                 mirror(profile).connect(destination.url, ssh_key, fetch=restores)
             elif _holds_foreign_backups(profile) and not restores:
                 raise OperatorError(
-                    f"{destination.url} holds the backups of another server: choose an empty "
-                    "path, or restore from them with --from-backup"
+                    f"{destination.url} holds the backups of another server. Choose an empty "
+                    "path, or restore from them with --from-backup."
                 )
     if not destination.is_mirrored:
         mirror(profile).disconnect()
@@ -61,7 +61,8 @@ def refuse_to_start_empty(profile: Profile) -> None:
     archiving.configure(profile.servers, primary, profile.destination)
     if pgbackrest.open_repository().backups():
         raise OperatorError(
-            "the database is gone, but its backups are there: `saferoute restore --to latest`"
+            "The database's files are missing, but its backups exist. Run `saferoute restore --to "
+            "latest`."
         )
 
 
@@ -73,7 +74,7 @@ def prepare(profile: Profile) -> None:
         wanted = f"{connection.execute(query).fetchone()} {profile.destination.url}"
     if profile.remembered("backups") == wanted:
         return
-    with step("Repository of backups"):
+    with step("Preparing the backup repository"):
         pgbackrest.open_repository().prepare()
         profile.remember("backups", wanted)
 
@@ -91,7 +92,7 @@ def make_first(profile: Profile) -> None:
                 backup.make(repository)
         if profile.destination.is_mirrored:
             with step(f"Copying the backups to {profile.destination.url}"):
-                mirror(profile).run("copy", "the backups were not copied")
+                mirror(profile).run("copy", "Could not copy the backups to the other machine")
 
 
 def _holds_foreign_backups(profile: Profile) -> bool:
@@ -102,9 +103,14 @@ def _holds_foreign_backups(profile: Profile) -> bool:
     """
     destination, primary = profile.destination, profile.primary.server
     if not destination.options and not (destination.path and destination.path.is_dir()):
-        raise OperatorError(f"{destination.url} is not a folder: mount or create it first")
+        raise OperatorError(
+            f"The backup destination {destination.url} is not a folder. Mount or create it first."
+        )
     if not destination.options and os.geteuid() != 0 and not os.access(destination.url, os.W_OK):
-        raise OperatorError(f"{destination.url} must belong to the user {os.environ.get('USER')}")
+        raise OperatorError(
+            f"The backup folder {destination.url} must belong to the user "
+            f"{os.environ.get('USER')}. Change its owner with chown."
+        )
     draft = archiving.configuration(profile.servers).with_name("draft.conf")
     archiving.configure(profile.servers, primary, destination, draft)
     try:
@@ -114,7 +120,7 @@ def _holds_foreign_backups(profile: Profile) -> bool:
         # Compare system identifiers, because two servers may well have the same passphrase.
         return not (primary.exists and repository.knows_database())
     except BackupError as error:
-        raise OperatorError(f"backups cannot use {destination.url}: {error}") from error
+        raise OperatorError(f"Cannot store backups at {destination.url}: {error}") from error
     finally:
         draft.unlink()
 

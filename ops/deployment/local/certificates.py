@@ -65,22 +65,35 @@ def read(folder: Path, host: str) -> tuple[str, str]:
         leaf = x509.load_pem_x509_certificates(chain.encode())[0]
         public_key = load_pem_private_key(key.encode(), None).public_key()
     except OSError as error:
-        raise OperatorError(f"{error.filename} cannot be read: {error.strerror}") from error
+        raise OperatorError(
+            f"The certificate file {error.filename} cannot be read: {error.strerror}. Check "
+            "--certificate."
+        ) from error
     except (ValueError, TypeError) as error:
         raise OperatorError(
-            f"{folder} must hold {' and '.join(FILES)} in PEM format, the key without a password"
+            f"The certificate folder {folder} must hold {' and '.join(FILES)} in PEM format, and "
+            "the key must have no password."
         ) from error
     now, names = datetime.now(UTC), _names(leaf)
     if leaf.not_valid_after_utc < now:
-        raise OperatorError(f"{chain_file} expired on {leaf.not_valid_after_utc:%Y-%m-%d}")
+        raise OperatorError(
+            f"The certificate {chain_file} expired on {leaf.not_valid_after_utc:%Y-%m-%d}. Renew "
+            "it."
+        )
     if leaf.not_valid_before_utc > now:
         raise OperatorError(
-            f"{chain_file} is not valid before {leaf.not_valid_before_utc:%Y-%m-%d %H:%M} UTC"
+            f"The certificate {chain_file} is not valid before "
+            f"{leaf.not_valid_before_utc:%Y-%m-%d %H:%M} UTC. Check this machine's clock."
         )
     if not {host, f"*.{host.partition('.')[2]}"} & set(names):
-        raise OperatorError(f"{chain_file} is for {', '.join(names) or 'no name'}, not for {host}")
+        raise OperatorError(
+            f"The certificate {chain_file} is for {', '.join(names) or 'no name'}, not for "
+            f"{host}. Check --certificate and --public."
+        )
     if public_key != leaf.public_key():
-        raise OperatorError(f"{key_file} is not the key of {chain_file}")
+        raise OperatorError(
+            f"{key_file} is not the key of {chain_file}. Copy both files of the same certificate."
+        )
     return chain, key
 
 
@@ -103,7 +116,9 @@ def _order_certificate(profile: Profile, site: Public, *, renew: bool) -> tuple[
             return read(live, site.host)
     addresses = _resolve(site.host)
     if shutil.which("certbot") is None:
-        raise OperatorError("certbot is not installed: deploy/local/packages.sh server adds it")
+        raise OperatorError(
+            "certbot is not installed. Run `deploy/local/packages.sh server` to install it."
+        )
     challenges = profile.gateway.challenges
     assert challenges is not None
     challenges.mkdir(parents=True, exist_ok=True)
@@ -117,7 +132,7 @@ def _order_certificate(profile: Profile, site: Public, *, renew: bool) -> tuple[
         *(("--webroot", "-w", str(challenges)) if listens("127.0.0.1", 80) else ("--standalone",)),
     ]
     trust = {"REQUESTS_CA_BUNDLE": site.acme_ca} if site.acme_ca else {}
-    with step(f"Certificate for {site.host}"):
+    with step(f"Requesting a certificate for {site.host}"):
         done = subprocess.run(
             command, capture_output=True, text=True, check=False, cwd="/", env=os.environ | trust
         )
@@ -129,12 +144,15 @@ def _order_certificate(profile: Profile, site: Public, *, renew: bool) -> tuple[
 def _resolve(host: str) -> list[str]:
     with suppress(ValueError):
         ipaddress.ip_address(host)
-        raise OperatorError(f"ACME needs a domain, not the address {host}: or use --certificate")
+        raise OperatorError(
+            f"An automatic certificate needs a domain, not the address {host}. Give --public a "
+            "domain, or use --certificate."
+        )
     try:
         return sorted({str(entry[4][0]) for entry in socket.getaddrinfo(host, 80)})
     except OSError as error:
         raise OperatorError(
-            f"{host} has no address in the DNS: point its A or AAAA record at this machine"
+            f"{host} has no address in the DNS. Point its A or AAAA record at this machine."
         ) from error
 
 
@@ -144,9 +162,13 @@ def _why_refused(site: Public, addresses: list[str], done: subprocess.CompletedP
         # cannot verify them beforehand, because a machine behind NAT does not know its public
         # address.
         return (
-            f"{site.host} points to {', '.join(addresses)}, and the authority did not reach this "
-            f"machine there on port 80; check the DNS record and the firewall ({detail[1]})"
+            f"{site.host} points to {', '.join(addresses)}, but the certificate authority did not "
+            "reach this machine there on port 80. Check the DNS record and the firewall. "
+            f"({detail[1]})"
         )
     noise = ("Saving debug log", "Ask for help", "An unexpected error")
     lines = [line for line in done.stderr.splitlines() if line and not line.startswith(noise)]
-    return f"{site.acme_url} gave no certificate for {site.host}: {' '.join(lines)[:300]}"
+    return (
+        f"The certificate authority {site.acme_url} issued no certificate for {site.host}: "
+        f"{' '.join(lines)[:300]}"
+    )

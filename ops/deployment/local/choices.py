@@ -42,11 +42,12 @@ class Choices:
             destination.Destination(self.backup_to)
         for path in (self.ssh_key, self.from_backup):
             if path and not path.is_file():
-                raise OperatorError(f"{path} is not a file")
+                raise OperatorError(f"{path} is not a file. Check the path.")
         line = f"\n{destination.SETTING}=".encode()
         if self.from_backup and line not in b"\n" + self.from_backup.read_bytes():
             raise OperatorError(
-                f"{self.from_backup} is not the saferoute.env of a server with --backup-to"
+                f"{self.from_backup} names no backup destination. --from-backup needs the "
+                "saferoute.env of a server that was set up with --backup-to."
             )
 
     @property
@@ -119,7 +120,10 @@ def _settings(choices: Choices, known: dict[str, str]) -> dict[str, str]:
         if is_new:
             known = {key: value for key, value in old.items() if key not in _MACHINE_SPECIFIC}
         elif known[name] != old.get(name):
-            raise OperatorError("--from-backup needs a new server, and this one has its own data")
+            raise OperatorError(
+                "--from-backup needs a new server, but this one already has data. To restore this "
+                "server, use `saferoute restore`."
+            )
     wanted = choices.site.applied(known) | _backup_settings(choices)
     if public.read(wanted) is not None:
         # Copy the SAFEROUTE_ environment variables into the settings file, because the systemd
@@ -130,7 +134,8 @@ def _settings(choices: Choices, known: dict[str, str]) -> dict[str, str]:
             wanted = _small(settings()) | wanted
         elif choices.full_size and "," not in wanted.get(_REDIS, ","):
             raise OperatorError(
-                "--full-size is for a new server: use `saferoute replicas add` and --analysts here"
+                "--full-size works only for a new server. To extend this one, use `saferoute "
+                "replicas add` and --analysts."
             )
     if choices.analysts and wanted.get(_ANALYSTS) in wanted.get(_HOSTS, "").split(","):
         ports = [int(address.rpartition(":")[2]) for address in wanted[_HOSTS].split(",")]

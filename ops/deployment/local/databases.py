@@ -26,7 +26,7 @@ def start_primary(profile: Profile) -> None:
         configure(profile, node)
     else:
         supervisor.stop_process(node.name)
-        with step("Creating the primary"):
+        with step("Creating the primary database"):
             node.server.create_primary(logins.password("admin_password"), node.options, node.hba)
             node.server.check_settings()
     with step(f"Primary on 127.0.0.1:{node.server.port}"):
@@ -41,7 +41,7 @@ def start_standby(profile: Profile, node: Node) -> None:
         configure(profile, node)
     else:
         supervisor.stop_process(node.name)
-        with step(f"Copying the primary: {node.name}"):
+        with step(f"Copying the primary database to {node.name}"):
             node.drop_slot(primary)
             node.copy(profile.primary.server, logins.password("replicator_password"))
     with step(f"{node.name.capitalize()} on 127.0.0.1:{node.server.port}, streaming"):

@@ -78,7 +78,11 @@ def _without_development(path: Path, known: dict[str, str]) -> dict[str, str]:
         removed |= {name for name in names if place.pop(name, None) is not None}
     if removed:
         write(path, kept)
-        typer.echo(f"A public server does not use {', '.join(sorted(removed))}: removed.", err=True)
+        typer.echo(
+            "Removed development settings that a public server must not use: "
+            f"{', '.join(sorted(removed))}.",
+            err=True,
+        )
     return kept
 
 
@@ -93,8 +97,9 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
     for key, value in addresses.items():
         if known.get(key, value) != value:
             raise OperatorError(
-                f"{key} is {value}, but this profile was made with {known[key]}: "
-                "leave it, or `saferoute stack clean` first"
+                f"{key} is {value}, but this installation was created with {known[key]}, and that "
+                "cannot change. Unset the variable, or delete the installation and its data with "
+                "`saferoute stack clean`."
             )
     passwords = {f"SAFEROUTE_{name}": secrets.token_urlsafe(32) for name in _SECRETS}
     # Unlike `addresses` above, these settings may change between runs. That is safe because no

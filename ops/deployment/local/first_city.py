@@ -26,9 +26,11 @@ class Wish:
         """Reject a missing file, or a crime file without a city."""
         for path in (self.map_file, self.crime_file):
             if path and not path.is_file():
-                raise OperatorError(f"{path} is not a file")
+                raise OperatorError(f"{path} is not a file. Check the path.")
         if self.crime_file and not self.name:
-            raise OperatorError(f"{self.crime_file} is of which city? Add OSM=file or CITY=name")
+            raise OperatorError(
+                f"The crime file {self.crime_file} needs a city. Add OSM=file or CITY=name."
+            )
 
     @property
     def name(self) -> str | None:

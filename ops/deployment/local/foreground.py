@@ -28,7 +28,10 @@ def serve(profile: Profile, variables: Mapping[str, str], start: Callable[[], No
     """
     supervisor = profile.supervisor
     if supervisor.runs:
-        raise OperatorError(f"the profile in {profile.folder} runs already")
+        raise OperatorError(
+            f"The installation in {profile.folder} is already running. Stop it first with "
+            "`saferoute stack down`."
+        )
     configuration = supervisors_configuration(profile)
     for node in profile.databases:
         remove_stale_lock(node.server.data)
@@ -45,13 +48,20 @@ def serve(profile: Profile, variables: Mapping[str, str], start: Callable[[], No
 
 
 def _start_with_retries(supervisor: Supervisor, start: Callable[[], None]) -> None:
-    wait(lambda: supervisor.runs, 60, "supervisord does not answer")
+    wait(
+        lambda: supervisor.runs,
+        60,
+        "supervisord does not answer. See `saferoute stack logs supervisor`.",
+    )
     while supervisor.runs:
         try:
             start()
         except (OperatorError, psycopg.Error, OSError) as error:
             reason = str(error).partition("\n")[0]
-            print(f"saferoute: {reason}; trying again in {_RETRY_S} s", file=sys.stderr)
+            print(
+                f"saferoute: The platform did not start, and will retry in {_RETRY_S} s. {reason}",
+                file=sys.stderr,
+            )
             time.sleep(_RETRY_S)
         else:
             return

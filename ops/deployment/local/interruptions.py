@@ -31,7 +31,7 @@ def at_stake(profile: Profile) -> str | None:
     except psycopg.errors.UndefinedTable:
         return None
     except psycopg.Error:
-        return "The database does not say whether alerts are open or walks are watched."
+        return "Could not ask the database whether alerts are open or walks are watched."
     return f"Open alerts: {alerts}. Watched walks: {walks}." if alerts or walks else None
 
 
@@ -49,5 +49,8 @@ def is_allowed(profile: Profile, what: str, restart: bool | None) -> bool:
     if sys.stdin is not None and sys.stdin.isatty() and (stake or profile.public):
         return typer.confirm("Restart now?", default=False, err=True)
     if stake:
-        typer.echo("There is no terminal on which to ask, so this restart is put off.", err=True)
+        typer.echo(
+            "The restart was postponed, because there is no terminal on which to confirm it.",
+            err=True,
+        )
     return stake is None

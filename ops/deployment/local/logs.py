@@ -14,7 +14,7 @@ def show(profile: Profile, name: str | None, lines: int, *, follow: bool) -> Non
     known = ("supervisor", *profile.programs)
     wanted = [each for each in known if name is None or f"{each}-".startswith(f"{name}-")]
     if not wanted:
-        raise OperatorError(f"there is no program {name}: choose one of {', '.join(known)}")
+        raise OperatorError(f"There is no program {name}. Choose one of {', '.join(known)}.")
     paths = [profile.supervisor.log(each) for each in wanted]
     if follow:
         # -F follows the file's name, so it goes on after supervisord has rotated a log.

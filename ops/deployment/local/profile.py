@@ -78,8 +78,8 @@ class Profile:
         made = [node for node in found if node.server.exists]
         if not found:
             raise OperatorError(
-                "no server is the primary, as a switchover was interrupted: "
-                "`saferoute replicas switchover` brings it to its end"
+                "There is no primary database, because a switchover was interrupted. Run "
+                "`saferoute replicas switchover` to finish it."
             )
         return (made or found)[0]
 
@@ -172,9 +172,12 @@ class Profile:
                 fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError as error:
                 if not self.supervisor.is_in_foreground:
-                    message = "another `saferoute stack` command is at work here"
+                    message = (
+                        "Another `saferoute stack` command is changing this installation. Try "
+                        "again when it has finished."
+                    )
                     raise OperatorError(message) from error
-                with step("Waiting for the start of the service, or for another command"):
+                with step("Waiting for the service to start, or for another command to finish"):
                     fcntl.flock(stream, fcntl.LOCK_EX)
             yield
 
@@ -203,17 +206,19 @@ def refuse_anothers_folder(env_file: Path) -> None:
     """
     if env_file.name != "saferoute.env":
         raise OperatorError(
-            f"the settings of a local profile are in a saferoute.env: not {env_file}"
+            "The settings file of a local installation must be named saferoute.env, but it is "
+            f"{env_file}. Check --on and SAFEROUTE_ENV_FILE."
         )
     if environment.read(env_file).get("SAFEROUTE_OWN_SERVERS", "").lower() == "true":
         raise OperatorError(
-            f"{env_file} is for your own PostgreSQL and Redis: `saferoute run all` starts the rest"
+            f"{env_file} is for your own PostgreSQL and Redis, which `saferoute stack` does not "
+            "manage. Start the platform with `saferoute run all`."
         )
     folder = env_file.parent
     if not env_file.exists() and folder != STATE and folder.exists() and any(folder.iterdir()):
         raise OperatorError(
-            f"{folder} has other files, and a local profile needs a folder of its own: let "
-            f"SAFEROUTE_ENV_FILE name {folder / 'saferoute' / 'saferoute.env'}"
+            f"{folder} contains other files, but a local installation needs a folder of its own. "
+            f"Set SAFEROUTE_ENV_FILE to {folder / 'saferoute' / 'saferoute.env'}."
         )
 
 
@@ -222,7 +227,10 @@ def find_profile() -> Profile:
     env_file = environment_file()
     servers = environment.read(env_file).get("SAFEROUTE_SERVERS")
     if not servers:
-        raise OperatorError(f"{env_file} is not of a local profile: `saferoute stack up` makes one")
+        raise OperatorError(
+            f"{env_file} does not describe a local installation. Create one with `saferoute stack "
+            "up`."
+        )
     _check_addresses(settings())
     return _profile(env_file.parent, Path(servers), settings())
 
@@ -234,8 +242,8 @@ def change_nodes(ports: Mapping[str, int]) -> Profile:
     """
     if "SAFEROUTE_DATABASE_HOSTS" in os.environ:
         raise OperatorError(
-            "SAFEROUTE_DATABASE_HOSTS is set in the environment, which goes before "
-            f"{environment_file()}, where it has to change: unset it"
+            f"This command must change SAFEROUTE_DATABASE_HOSTS in {environment_file()}, but an "
+            "environment variable overrides it. Unset the variable."
         )
     known = environment.read(environment_file())
     addresses = [f"127.0.0.1:{port}" for port in ports.values()]
@@ -321,27 +329,27 @@ def _check_addresses(values: Settings) -> None:
         hosts, analysts, redis = values.hosts, values.analyst_host, values.redis_nodes
     except ValueError as error:
         raise OperatorError(
-            "SAFEROUTE_DATABASE_HOSTS, SAFEROUTE_ANALYST_ADDRESS and SAFEROUTE_REDIS_HOSTS are "
-            f"written host:port, but they are {values.database_hosts}, {values.analyst_address} "
-            f"and {values.redis_hosts}"
+            "Write SAFEROUTE_DATABASE_HOSTS, SAFEROUTE_ANALYST_ADDRESS and SAFEROUTE_REDIS_HOSTS "
+            f"as host:port. They are now {values.database_hosts}, {values.analyst_address} and "
+            f"{values.redis_hosts}."
         ) from error
     if len(hosts) != len(_names(values)) or any(host != "127.0.0.1" for host, _ in hosts):
         raise OperatorError(
-            "the local profile is a primary and a replica on 127.0.0.1, and those that "
-            "`saferoute replicas add` has made, "
-            f"but SAFEROUTE_DATABASE_HOSTS is {values.database_hosts}"
+            f"SAFEROUTE_DATABASE_HOSTS is {values.database_hosts}, but a local installation needs "
+            f"one address on 127.0.0.1 for each of its servers ({', '.join(_names(values))}). "
+            "Correct it, or use `saferoute install` for your own database."
         )
     is_public = public.read(environment.read(environment_file())) is not None
     if analysts[0] != "127.0.0.1" or (analysts in hosts and not is_public):
         raise OperatorError(
-            "the analysts' standby of the local profile has a port of its own on 127.0.0.1, "
-            f"but SAFEROUTE_ANALYST_ADDRESS is {values.analyst_address}"
+            f"SAFEROUTE_ANALYST_ADDRESS is {values.analyst_address}, but the analysts' standby "
+            "needs a port of its own on 127.0.0.1. Correct or unset it."
         )
     sizes = (1, _REDIS_NODES) if is_public else (_REDIS_NODES,)
     if len(set(redis)) not in sizes or any(host != "127.0.0.1" for host, _ in redis):
         raise OperatorError(
-            f"the Redis Cluster of the local profile is {_REDIS_NODES} nodes on 127.0.0.1, "
-            f"but SAFEROUTE_REDIS_HOSTS is {values.redis_hosts}"
+            f"SAFEROUTE_REDIS_HOSTS is {values.redis_hosts}, but a local Redis Cluster needs "
+            f"{_REDIS_NODES} nodes on 127.0.0.1. Correct or unset it."
         )
 
 
@@ -349,7 +357,10 @@ def _check_ports(profile: Profile) -> None:
     takers: dict[int, str] = {}
     for name, port in profile.ports_of(profile.programs).items():
         if port in takers:
-            raise OperatorError(f"port {port} is given to both {takers[port]} and {name}")
+            raise OperatorError(
+                f"Port {port} is given to both {takers[port]} and {name}. Change one of them in "
+                "the settings."
+            )
         takers[port] = name
 
 

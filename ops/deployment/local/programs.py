@@ -51,7 +51,8 @@ def _postgres_bin(profile: Profile) -> Path:
     path = Path("/usr/lib/postgresql") / version.read_text().strip() / "bin"
     if not (path / "postgres").exists():
         raise OperatorError(
-            f"the data were made by PostgreSQL {version.read_text().strip()}, "
-            "which is no longer installed: install it, or `saferoute stack clean`"
+            f"The database was created by PostgreSQL {version.read_text().strip()}, which is no "
+            "longer installed. Install that version, or delete all data with `saferoute stack "
+            "clean`."
         )
     return path

@@ -87,7 +87,7 @@ def read(known: Mapping[str, str]) -> Public | None:
     if _HTTPS not in known:
         return None
     if known[_HTTPS] not in list(Https):
-        raise OperatorError(f"{_HTTPS} is {known[_HTTPS]}, but must be one of {', '.join(Https)}")
+        raise OperatorError(f"{_HTTPS} is {known[_HTTPS]}, but must be one of {', '.join(Https)}.")
     return Public(
         url=checked_url(known.get(URL, "")),
         https=Https(known[_HTTPS]),
@@ -127,18 +127,24 @@ class Options:
             checked_proxies(self.proxies)
         if len(self._sources()) > 1:
             raise OperatorError(
-                "HTTPS has one source: use only one of --certificate, --behind-proxy and --acme-..."
+                "Use only one of --certificate, --behind-proxy and --acme-..., because each sets "
+                "up HTTPS in a different way."
             )
         if self.acme_url is not None and not re.fullmatch(r"https://\S+", self.acme_url):
-            raise OperatorError(f"--acme-url is the address of a directory, such as {LETS_ENCRYPT}")
+            raise OperatorError(
+                f"--acme-url must be the URL of an ACME directory, such as {LETS_ENCRYPT}"
+            )
         if self.acme_ca is not None and not self.acme_ca.is_file():
-            raise OperatorError(f"{self.acme_ca} is not a file")
+            raise OperatorError(f"{self.acme_ca} is not a file. Check --acme-ca.")
 
     def applied(self, known: Mapping[str, str]) -> dict[str, str]:
         """Return a copy of the saved settings (`known`), updated with these options."""
         if self.url is None and _HTTPS not in known:
             if self._sources():
-                raise OperatorError("say which address people use: --public https://walks.example")
+                raise OperatorError(
+                    "These options need a public address. Add it, as in --public "
+                    "https://walks.example"
+                )
             return dict(known)
         given = {
             URL: self.url and checked_url(self.url),
@@ -174,8 +180,8 @@ def checked_url(text: str) -> str:
     except ValueError:
         pass
     raise OperatorError(
-        f"{text!r} cannot be the public address: write https:// and a domain, without a path, "
-        "as in https://walks.example"
+        f"{text!r} cannot be the public address. Write https:// and a domain, without a path, as "
+        "in https://walks.example"
     )
 
 
@@ -189,7 +195,8 @@ def checked_proxies(text: str) -> tuple[str, ...]:
         ) from error
     if any(network.prefixlen == 0 for network in networks):
         raise OperatorError(
-            "--behind-proxy cannot be every address: any client could then choose its own address"
+            "--behind-proxy cannot be every address, because any client could then forge its IP "
+            "address. List only your proxies."
         )
     return tuple(str(each if each.num_addresses > 1 else each[0]) for each in networks)
 

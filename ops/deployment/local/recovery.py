@@ -41,8 +41,9 @@ def check(profile: Profile, way: Way) -> None:
     # space, because they replace the old standbys.
     if free < 1.2 * size:
         raise OperatorError(
-            f"the restored data need {size / 1e6:,.0f} MB and {profile.servers} has "
-            f"{free / 1e6:,.0f} MB: make room, or delete older data with --discard-old"
+            f"The restored data need {size / 1e6:,.0f} MB plus a margin of 20 %, but "
+            f"{profile.servers} has only {free / 1e6:,.0f} MB free. Make room, or delete the data "
+            "kept by earlier restores with --discard-old."
         )
     if (
         way.moment is not None
@@ -50,9 +51,9 @@ def check(profile: Profile, way: Way) -> None:
         and not note(profile).exists()
     ):
         raise OperatorError(
-            "no server answers, so nobody can say who was erased since: start them with "
-            "`saferoute stack up`. "
-            "If they are lost, `saferoute restore --to latest` brings back the newest first"
+            "No database server answers, so the restore cannot find out which people it must "
+            "erase again. Start the servers with `saferoute stack up`. If their data are lost, "
+            "run `saferoute restore --to latest` first."
         )
 
 
@@ -67,9 +68,12 @@ def discard(profile: Profile, *, yes: bool) -> None:
     """Delete the old data kept by earlier restores, after confirmation."""
     kept = sorted(profile.servers.glob("primary.before-*"))
     if note(profile).exists():
-        raise OperatorError("a restore was cut off and needs them: run it again first")
+        raise OperatorError(
+            "An interrupted restore still needs the old data. Run that restore again before you "
+            "use --discard-old."
+        )
     if not kept:
-        typer.echo("There is nothing to delete.")
+        typer.echo("No data from earlier restores are kept, so there is nothing to delete.")
         return
     names = ", ".join(str(path) for path in kept)
     if not yes:
@@ -91,7 +95,7 @@ def restore(profile: Profile, way: Way) -> None:
         if logins.answers(primary):
             with step("Archiving the newest WAL"):
                 recovery.archive_everything(primary)
-        with step("Stopping all that writes"):
+        with step("Stopping the programs that write to the database"):
             startup.stop_services(profile)
         kept = _surviving_changes(profile, way) or kept or {}
         old = place_for_old(profile) if profile.primary.server.data.exists() else None
@@ -102,14 +106,14 @@ def restore(profile: Profile, way: Way) -> None:
             _put_back(profile)
             note(profile).unlink()
             raise OperatorError(
-                f"{error}. The data are as they were; `saferoute stack up` starts the platform "
-                "again"
+                f"{str(error).rstrip('.')}. The restore failed, and the data are unchanged. Start "
+                "the platform again with `saferoute stack up`."
             ) from error
         _finish(profile)
     if old:
         typer.echo(
-            f"The old data are in {old}. Once you need them no more: saferoute restore "
-            "--discard-old"
+            f"The old data are in {old}. When you no longer need them, run `saferoute restore "
+            "--discard-old`."
         )
 
 
@@ -122,7 +126,7 @@ def _replace(profile: Profile, old: Path | None, way: Way) -> None:
     with step(f"Restoring {way.backup.label}"):
         recovery.fetch(pgbackrest.open_repository(), primary, way)
         primary.adopt()
-    with step("Recovering to the moment"):
+    with step("Replaying the WAL up to the requested time"):
         databases.configure(profile, profile.primary)
         log = supervisor.log(name)
         begin = log.stat().st_size if log.exists() else 0
@@ -142,13 +146,13 @@ def _finish(profile: Profile) -> None:
     kept = read_note(profile)["kept"]
     digests: list[str] = []
     if kept:
-        with step("Keeping what must not be undone"), upkeep.exclusive() as connection:
+        with step("Reapplying later revocations and opt-outs"), upkeep.exclusive() as connection:
             row = connection.execute("select core.carry_over(%s)", [Jsonb(kept)]).fetchone()
             assert row is not None
             digests = row[0]
     startup.start_followers(profile)
     if digests:
-        with step("Erasing again who was erased since"), upkeep.exclusive() as connection:
+        with step("Repeating later erasures of people"), upkeep.exclusive() as connection:
             for digest in digests:
                 user_id = erasure.find(connection, digest)
                 if user_id is not None:
@@ -157,7 +161,7 @@ def _finish(profile: Profile) -> None:
     # this point, `saferoute stack up` is enough to start the remaining programs.
     note(profile).unlink()
     startup.start_services(profile, changed)
-    with step("A backup of the new timeline"):
+    with step("Backing up the restored database"):
         backup.make(pgbackrest.open_repository())
 
 
@@ -167,7 +171,7 @@ def _put_back(profile: Profile) -> dict[str, Any]:
     Return the changes, such as erasures, that the restore had saved in its note file.
     """
     found = read_note(profile)
-    with step("Putting back the data that a restore has replaced"):
+    with step("Putting back the data from before the restore"):
         if profile.supervisor.runs:
             startup.stop_services(profile)
             _stop_servers(profile)
@@ -216,6 +220,7 @@ def _surviving_changes(profile: Profile, way: Way) -> dict[str, Any] | None:
             continue
         except psycopg.errors.UndefinedFunction as error:
             raise OperatorError(
-                "the database lacks migrations: `saferoute stack up` first"
+                "The database lacks migrations that a restore needs. Run `saferoute stack up` "
+                "first."
             ) from error
     return None

@@ -34,7 +34,9 @@ def running() -> Profile:
     """Return the local installation's `Profile`. Raise OperatorError if it is not running."""
     profile = find_profile()
     if not profile.supervisor.runs:
-        raise OperatorError("the local profile does not run: `saferoute stack up`")
+        raise OperatorError(
+            "The local installation is not running. Start it with `saferoute stack up`."
+        )
     return profile
 
 
@@ -50,7 +52,7 @@ def find(profile: Profile, name: str) -> Node:
         if node.name == name:
             return node
     known = ", ".join(node.name for node in profile.databases)
-    raise OperatorError(f"there is no server {name} here: {known}")
+    raise OperatorError(f"There is no database server {name}. Choose one of {known}.")
 
 
 def add(profile: Profile, port: int | None) -> str:
@@ -65,7 +67,7 @@ def add(profile: Profile, port: int | None) -> str:
     else:
         profile, node = _extend(profile, port)
     if node == profile.primary:
-        raise OperatorError(f"port {port} is the primary's")
+        raise OperatorError(f"Port {port} belongs to the primary database. Choose another --port.")
     profile.supervisor.update(supervisors_configuration(profile))
     databases.start_standby(profile, node)
     startup.start_ours(profile)
@@ -84,7 +86,9 @@ def _extend(profile: Profile, port: int | None) -> tuple[Profile, Node]:
         while port in taken or not ports.is_free(port):
             port += 1
     elif port in taken:
-        raise OperatorError(f"port {port} belongs to another program of this profile")
+        raise OperatorError(
+            f"Port {port} belongs to another program of this installation. Choose another --port."
+        )
     else:
         ports.refuse_taken_ports({"the new replica": port}, patience=0)
     numbers = [int(found) for name in servers if (found := name.removeprefix("replica")).isdigit()]
@@ -96,20 +100,26 @@ def _extend(profile: Profile, port: int | None) -> tuple[Profile, Node]:
 def refuse_to_remove(profile: Profile, node: Node) -> None:
     """Raise OperatorError if this server must not be removed."""
     if node == profile.analysts:
-        raise OperatorError("the analysts' standby is not a replica of the API: it stays")
+        raise OperatorError(
+            "The analysts' standby cannot be removed. Name another replica from `saferoute "
+            "replicas status`."
+        )
     if node == profile.primary:
         raise OperatorError(
-            f"{node.name} is the primary: first make another one, `saferoute replicas switchover`"
+            f"{node.name} is the primary, so it cannot be removed. Run `saferoute replicas "
+            "switchover` first."
         )
     if len(profile.replicas) == 1 and profile.public is None:
         raise OperatorError(
-            f"{node.name} is the last replica: if the primary died, none could take over"
+            f"{node.name} is the last replica that could replace the primary. Add another with "
+            "`saferoute replicas add` before you remove it."
         )
     with psycopg.connect(_admin(profile.primary)) as connection:
         row = connection.execute("show synchronous_standby_names").fetchone()
     if row and re.search(rf"(?<!\w){re.escape(node.name)}(?!\w)", row[0]):
         raise OperatorError(
-            f"commits wait for {node.name}: synchronous_standby_names is {row[0]}, change it first"
+            f"Removing {node.name} would block all writes, because PostgreSQL's "
+            f"synchronous_standby_names is {row[0]}. Change that setting first."
         )
 
 
@@ -145,21 +155,32 @@ def candidate(profile: Profile, name: str | None) -> Node:
     """Choose the next primary: `name`, or the replica with the least lag."""
     primary = profile.primary
     if name == primary.name:
-        raise OperatorError(f"{name} is the primary already")
+        raise OperatorError(f"{name} is the primary already. Name a replica instead.")
     able = [name for name, may_be_behind in _streaming(profile) if not may_be_behind]
     if name is None:
         name = next((each for each in able if each in _names(profile.replicas)), None)
         if name is None:
-            raise OperatorError("no replica of the API streams: `saferoute replicas status`")
+            raise OperatorError(
+                "No replica is replicating, so none can become the primary. See `saferoute "
+                "replicas status`."
+            )
     node = find(profile, name)
     if node == profile.analysts:
-        raise OperatorError("the analysts' standby never becomes the primary")
+        raise OperatorError(
+            "The analysts' standby cannot become the primary. Name another replica."
+        )
     if name not in able:
-        raise OperatorError(f"{name} does not stream: `saferoute replicas status` says why")
+        raise OperatorError(
+            f"{name} is not replicating, so it cannot become the primary. See `saferoute replicas "
+            "status`."
+        )
     with psycopg.connect(_admin(node)) as connection:
         row = connection.execute("select pg_get_wal_replay_pause_state()").fetchone()
     if row != ("not paused",):
-        raise OperatorError(f"replay is paused on {name}: select pg_wal_replay_resume() there")
+        raise OperatorError(
+            f"WAL replay is paused on {name}. Run `select pg_wal_replay_resume()` there, and try "
+            "again."
+        )
     return node
 
 
@@ -175,7 +196,7 @@ def switch_over(profile: Profile, target: Node) -> float:
     # it next starts.
     there = [name for name, _ in _streaming(profile)]
     others = [node for node in profile.standbys if node != target and node.name in there]
-    with step("Preparing: a checkpoint, and slots for those that follow"):
+    with step("Writing a checkpoint, and creating replication slots"):
         with psycopg.connect(_admin(old), autocommit=True) as connection:
             connection.execute("checkpoint")
         _make_slots(target, [old, *others])
@@ -240,7 +261,10 @@ def _wait_for_final_replay(old: Node, target: Node) -> None:
     """Wait until `target` has replayed the stopped primary's last WAL record."""
     said = run("pg_controldata", "-D", old.server.data)
     if not _SHUT_DOWN.search(said) or not (found := _CHECKPOINT.search(said)):
-        raise OperatorError(f"{old.name} did not shut down cleanly; it stays the primary")
+        raise OperatorError(
+            f"The switchover was cancelled, because {old.name} did not shut down cleanly. It "
+            f"stays the primary. See `saferoute stack logs {old.name}`."
+        )
     deadline = time.monotonic() + _CATCH_UP_S
     with psycopg.connect(_admin(target), autocommit=True) as connection:
         # The old primary's last WAL record is its shutdown checkpoint, so wait until replay has
@@ -249,8 +273,9 @@ def _wait_for_final_replay(old: Node, target: Node) -> None:
         while connection.execute(query, [found[1]]).fetchone() != (True,):
             if time.monotonic() > deadline:
                 raise OperatorError(
-                    f"{target.name} did not get all of it within {_CATCH_UP_S} s; "
-                    f"{old.name} stays the primary"
+                    f"The switchover was cancelled, because {target.name} did not catch up within "
+                    f"{_CATCH_UP_S} s. {old.name} stays the primary. See `saferoute replicas "
+                    "status`."
                 )
             time.sleep(0.01)
 
@@ -260,7 +285,10 @@ def _promote(profile: Profile, target: Node) -> None:
         archiving.configure(profile.servers, target.server, profile.destination)
         with psycopg.connect(_admin(target), autocommit=True) as connection:
             if connection.execute("select pg_promote(true, 60)").fetchone() != (True,):
-                raise OperatorError(f"{target.name} was not promoted within 60 s; see its log")
+                raise OperatorError(
+                    f"{target.name} did not become the primary within 60 s. See `saferoute stack "
+                    f"logs {target.name}`."
+                )
 
 
 def _repoint_standbys(profile: Profile, others: Sequence[Node]) -> None:

@@ -22,8 +22,8 @@ def wait_for_streets(profile: Profile) -> None:
     url = next(process.ready_url for process in profile.processes if process.name == "routing")
     if url is None or _cities(url):
         return
-    with step("Route engine reads the streets"), suppress(OperatorError):
-        wait(lambda: _cities(url) > 0, _TIMEOUT_S, "it has not read them yet")
+    with step("Loading the streets into the route engine"), suppress(OperatorError):
+        wait(lambda: _cities(url) > 0, _TIMEOUT_S, "The route engine has loaded no city yet.")
 
 
 def _cities(url: str) -> float:

@@ -62,7 +62,10 @@ def runs_other_code() -> bool:
 def refuse_hidden(path: Path) -> None:
     """Raise OperatorError if the service could not see this path from its systemd sandbox."""
     if _is_in_a_home(path) or any(map(path.is_relative_to, _PRIVATE)):
-        raise OperatorError(f"the service cannot see {path}: use a place in /mnt or /srv")
+        raise OperatorError(
+            f"The service cannot see {path}, because systemd hides home and temporary folders "
+            "from it. Use a folder in /mnt or /srv."
+        )
 
 
 def set_up(arguments: Sequence[str], may_restart: Callable[[], bool]) -> None:
@@ -77,7 +80,7 @@ def set_up(arguments: Sequence[str], may_restart: Callable[[], bool]) -> None:
     if is_new_user:
         home = ("--home-dir", str(FOLDER), "--shell", "/usr/sbin/nologin")
         command = ["/usr/sbin/useradd", "--system", "--user-group", *home, USER]
-        programs.run(command, f"the user {USER} cannot be created")
+        programs.run(command, f"Could not create the system user {USER}")
     SYSTEM_STATE.mkdir(exist_ok=True)
     SYSTEM_STATE.chmod(0o755)
     FOLDER.mkdir(exist_ok=True)
@@ -86,7 +89,7 @@ def set_up(arguments: Sequence[str], may_restart: Callable[[], bool]) -> None:
         if is_new_folder:
             shutil.rmtree(FOLDER)
         if is_new_user:
-            programs.run(["/usr/sbin/userdel", USER], f"the user {USER} cannot be removed")
+            programs.run(["/usr/sbin/userdel", USER], f"Could not remove the system user {USER}")
         raise typer.Exit(code)
     if _LINK.is_symlink() or not _LINK.exists():
         _LINK.unlink(missing_ok=True)
@@ -96,7 +99,7 @@ def set_up(arguments: Sequence[str], may_restart: Callable[[], bool]) -> None:
         if _is_running_with_another(units[UNIT]) and not may_restart():
             # Keep the old unit, so that the next run notices the change and asks again.
             del units[UNIT]
-        with step(f"Service {UNIT}"):
+        with step(f"Installing {UNIT}"):
             _install_units(units)
     start()
 
@@ -123,7 +126,7 @@ def start() -> None:
                 start_new_session=True,
             )
         where = str(log)
-    wait(lambda: supervisor.runs, 90, f"the service did not start: see {where}")
+    wait(lambda: supervisor.runs, 90, f"The Safe Route service did not start. See `{where}`.")
 
 
 def stop() -> None:
@@ -189,14 +192,18 @@ def _is_in_a_home(path: Path) -> bool:
 
 def _refuse_unreachable_code() -> None:
     for folder in _code_folders():
+        action, advice = f"read the code in {folder}", "Clone into /opt/saferoute, with umask 022."
+        if folder == Path(sys.base_prefix):
+            action = f"run the Python at {folder}"
+            advice = "Create `.venv` with the system's Python."
         # If the code is in a home folder, the permissions of its parent folders do not matter:
         # systemd hides the home folders and bind-mounts only the code's folder into the service.
         above = [] if has_systemd() and _is_in_a_home(folder) else folder.parents
         for path in (folder, *above):
             if not path.stat().st_mode & 0o001:
                 raise OperatorError(
-                    f"the user {USER} could not read the code, because {path} is closed to "
-                    "others: clone into /opt/saferoute, with umask 022"
+                    f"The user {USER} cannot {action}, because {path} is closed to other users. "
+                    f"{advice}"
                 )
 
 
@@ -234,7 +241,10 @@ def _install_units(units: Mapping[str, str]) -> None:
     # Precompile, because the service cannot write bytecode and would compile at every start.
     if IS_CLONE:
         packages = [REPOSITORY / name for name in ("api", "common", "ops", "routing", "worker")]
-        programs.run([sys.executable, "-m", "compileall", "-q", *packages], "the code is damaged")
+        programs.run(
+            [sys.executable, "-m", "compileall", "-q", *packages],
+            "Could not compile Safe Route's Python files",
+        )
     _systemctl("daemon-reload")
     _systemctl("enable", UNIT, _TIMER)
     _systemctl("start", _TIMER)

@@ -51,7 +51,10 @@ def start_or_update(profile: Profile, restart: bool | None) -> None:
     `restart` is explained in `interruptions.is_allowed`.
     """
     if databases.must_stop(profile):
-        what = "PostgreSQL must restart to apply its new settings, so calls will fail."
+        what = (
+            "PostgreSQL must restart to apply its new settings. Meanwhile requests fail, even an "
+            "SOS."
+        )
         _require_consent(profile, what, restart)
     start_supervisor(profile, restart)
     # The phase `post` drops what the previous code uses, so it waits until that code has stopped.
@@ -73,11 +76,11 @@ def _restart_databases(profile: Profile, restart: bool | None) -> None:
     if not pending:
         return
     changed = ", ".join(sorted({name for _, names in pending for name in names}))
-    what = f"PostgreSQL must restart to apply {changed}. Meanwhile calls fail, even an SOS."
+    what = f"PostgreSQL must restart to apply {changed}. Meanwhile requests fail, even an SOS."
     if not interruptions.is_allowed(profile, what, restart):
         typer.echo(
-            "PostgreSQL keeps its old values, and everything else is up to date. At a quiet "
-            f"moment, run `{interruptions.RESTART_NOW}`.",
+            "PostgreSQL keeps its old settings until it restarts. Everything else is up to date. "
+            f"At a quiet moment, run `{interruptions.RESTART_NOW}`.",
             err=True,
         )
         return
@@ -152,7 +155,9 @@ def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
     if supervisor.runs and supervisor.configuration != configuration:
         affected = supervisor.affected_by(configuration)
         if needed := [name for name in affected if not name.startswith(_CAN_WAIT)]:
-            what = f"These programs must restart together, so calls will fail: {', '.join(needed)}."
+            what = (
+                f"These programs must restart together, so requests will fail: {', '.join(needed)}."
+            )
             _require_consent(profile, what, restart)
         with step("Applying the new list of programs"):
             supervisor.update(configuration)
@@ -172,8 +177,8 @@ def _require_consent(profile: Profile, what: str, restart: bool | None) -> None:
     """Raise OperatorError unless the operator allows a restart without which we cannot go on."""
     if not interruptions.is_allowed(profile, what, restart):
         raise OperatorError(
-            "this change cannot be made one process at a time, so everything runs as before: at a "
-            f"quiet moment, run `{interruptions.RESTART_NOW}`"
+            "The change was not applied, because it needs a restart that interrupts the service. "
+            f"At a quiet moment, run `{interruptions.RESTART_NOW}`."
         )
 
 
@@ -197,7 +202,7 @@ def _start_redis(profile: Profile) -> None:
         try:
             redis_cluster.wait_until_whole(profile.redis, password)
         except OperatorError as error:
-            raise OperatorError(f"{error}: see docs/how-to/redis-cluster.md") from error
+            raise OperatorError(f"{error} See docs/how-to/redis-cluster.md.") from error
 
 
 def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:

@@ -45,8 +45,11 @@ def show(profile: Profile) -> list[str]:
         if process.admin_port
     )
     typer.echo(f"Admin ports (/ready, /metrics): {admin}")
-    typer.echo(f"Calls, one line each: {profile.gateway.access_log}")
-    typer.echo(f"Data {profile.servers}, settings and passwords {profile.folder}/saferoute.env")
+    typer.echo(f"Access log: {profile.gateway.access_log}")
+    typer.echo(
+        f"The data are in {profile.servers}. Settings and passwords are in "
+        f"{profile.folder}/saferoute.env"
+    )
     if behind and (sentence := public_address.warning(("127.0.0.1", profile.primary.server.port))):
         typer.echo(sentence)
     return [

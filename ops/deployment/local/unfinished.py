@@ -45,5 +45,5 @@ def refuse_unfinished(profile: Profile) -> None:
     if note(profile).exists():
         to = read_note(profile)["to"]
         raise OperatorError(
-            f"a restore was cut off. Run it again: saferoute restore --to {to} --yes"
+            f"A restore was interrupted. Finish it with `saferoute restore --to {to} --yes`."
         )

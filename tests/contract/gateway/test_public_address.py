@@ -33,7 +33,7 @@ def site(days: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
 @pytest.mark.parametrize(
     ("days", "key", "level", "said"),
     [
-        (60, "ours", "ok", "it is valid until"),
+        (60, "ours", "ok", "the certificate is valid until"),
         (5, "ours", "problem", "in 5 days: renew it"),
         (-1, "ours", "problem", "certificate has expired"),
         (60, "other", "problem", "is another Safe Route"),

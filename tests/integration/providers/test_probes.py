@@ -38,7 +38,7 @@ def test_working_providers_are_ok_and_get_no_message(stand_ins: StandIns, tmp_pa
 def test_a_telegram_bot_must_call_us_back(stand_ins: StandIns) -> None:
     bot = {"telegram_url": stand_ins.url, "public_url": "https://walks.example"}
     values = settings_of(stand_ins, telegram_bot_token=telegram.TOKEN, **bot)
-    assert "buttons do not lead here" in verdict("Telegram", values)
+    assert "webhook does not point to this platform" in verdict("Telegram", values)
     stand_ins.telegram.webhook = {"url": "https://walks.example/callbacks/telegram/update"}
     assert verdict("Telegram", values).startswith("ok: ")
     wrong = settings_of(stand_ins, telegram_bot_token="1:wrong", **bot)
