@@ -61,8 +61,8 @@ class TelegramCallbacks(Callbacks):
         given = request.headers.get("x-telegram-bot-api-secret-token", "")
         if self._secret is None or not hmac.compare_digest(given.encode(), self._secret.encode()):
             _LOG.warning(
-                "[telegram.callback_refused] Refused a callback for Telegram. If it was genuine, "
-                "give the API the same SAFEROUTE_TELEGRAM_BOT_TOKEN as the workers."
+                "[telegram.callback_refused] Refused a callback for Telegram with a wrong secret. "
+                "Give the API the same SAFEROUTE_TELEGRAM_BOT_TOKEN as the workers."
             )
             raise self._refusal("SR099")
         try:

@@ -244,7 +244,7 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
         noted = database.call_retrying(failed, claim["claim_id"], *details)
     except RefusedError as error:
         _LOG.warning(
-            "[message.given_up] Gave up a message by %s (%s). If it is about an alert, see "
+            "[message.given_up] Gave up sending a message by %s (%s). If it is about an alert, see "
             "`saferoute alerts dead-letters`.",
             claim["channel"],
             error.reason,

@@ -114,7 +114,11 @@ class RequestLog:
         elif status in _REFUSED:
             logger.warning("[request.refused] Refused an unauthorized request.", extra=fields)
         else:
-            logger.warning("[request.slow] A request took more than a second.", extra=fields)
+            logger.warning(
+                "[request.slow] A request took more than a second. If this recurs, "
+                "check the load on PostgreSQL.",
+                extra=fields,
+            )
 
 
 def _error(body: bytes) -> dict[str, Any]:

@@ -119,7 +119,8 @@ class Ledger:
                 READINGS.labels("failed").inc()
                 if not isinstance(error, RequestError):
                     logger.exception(
-                        "[live.read_failed] Could not read watchers' missed events. Will retry."
+                        "[live.read_failed] Could not read updates from PostgreSQL for people who "
+                        "follow a walk live, so their view may be out of date. Will retry."
                     )
                 self._wanted.update(dict.fromkeys(wanted))
                 await asyncio.sleep(_RETRY_S)

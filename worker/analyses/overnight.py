@@ -149,7 +149,8 @@ def _find_unconfirmed(
         job = found.find_batch(unconfirmed.removeprefix(_UNCONFIRMED))
     except TryAgainError as error:
         _LOG.warning(
-            "[batch.find_failed] Could not look up the model's overnight batch (%s). Will retry.",
+            "[batch.find_failed] Could not look up the overnight batch of risk explanations from "
+            "the language model (%s). Will retry.",
             error.reason,
         )
         return

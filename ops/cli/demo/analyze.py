@@ -37,7 +37,7 @@ def analyze() -> None:
         )
     city = first_route.newest_city(values.owner_conninfo)
     if city is None:
-        raise OperatorError("there is no city: run `saferoute stack up`, or `saferoute demo`")
+        raise OperatorError("no city is loaded: load the demo city with `saferoute demo`")
     _, answer = first_route.ask(profile.url, values.owner_conninfo, city)
     walk = answer["features"][0]
     began = datetime.now(UTC)

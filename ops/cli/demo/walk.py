@@ -49,7 +49,7 @@ def walk(
         )
     city = first_route.newest_city(values.owner_conninfo)
     if city is None:
-        raise OperatorError("there is no city: run `saferoute stack up`, or `saferoute demo`")
+        raise OperatorError("no city is loaded: load the demo city with `saferoute demo`")
     mail = Mail(values.outbox_directory)
     with (
         Person("Robin", "+442079460101", profile.url, mail) as robin,
