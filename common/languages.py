@@ -38,6 +38,8 @@ def read(name: str, folder: Path = FOLDER) -> dict[str, Texts]:
         file = f"{code}/{name}.toml"
         try:
             found[code] = tomllib.loads((folder / file).read_text(encoding="utf-8-sig"))
+        except UnicodeDecodeError as error:
+            raise LanguageError(f"Cannot read languages/{file}: save it as UTF-8.") from error
         except (OSError, ValueError) as error:
             raise LanguageError(f"Cannot read languages/{file}: {error}") from error
         if problem := next(_problems(name, "", found[code], found["en"]), None):

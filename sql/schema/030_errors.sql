@@ -24,7 +24,7 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR015', 422, 'The time is too far from what the data covers.', 'Send a time between the years 2000 and 2100.'),
 ('SR016', 400, 'The route cannot be read.', 'Send a GeoJSON LineString or an encoded polyline.'),
 ('SR017', 413, 'Too many points in one call.', 'Send at most 5,000 points in a call.'),
-('SR018', 400, 'An argument is missing or has an invalid value.', 'Correct the argument that the details name.'),
+('SR018', 400, 'An argument is missing or has an invalid value.', 'Correct that argument.'),
 ('SR019', 400, 'The points cannot be read.', 'Send a JSON array of objects with recorded_at, lon and lat.'),
 ('SR020', 400, 'There are no points in the call.', 'Send at least one point.'),
 ('SR021', 409, 'This journey has no points.', 'Send some with record_points; they are kept for 30 days.'),

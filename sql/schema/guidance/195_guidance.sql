@@ -98,6 +98,6 @@ comment on column core.maneuver.notes_before is 'What the walker crosses or pass
 comment on column core.maneuver.notes_after is 'The same for just after the maneuver. A notification consists only of these.';
 
 insert into core.error_codes (code, http_status, message, hint) values
-('SR179', 400, 'An option of the guidance is unknown or has a wrong value.', 'Correct the option that the details name.')
+('SR179', 400, 'An option of the guidance is unknown or has a wrong value.', 'Correct that option.')
 on conflict (code) do update set
     http_status = excluded.http_status, message = excluded.message, hint = excluded.hint;

@@ -59,7 +59,7 @@ grant execute on function pg_temp.refuse() to public;
 set local session authorization authenticator;
 select is(
     pg_temp.request('web_anon', 'select pg_temp.refuse()'),
-    '{"code" : "SR018", "message" : "An argument is missing or has an invalid value.", "details" : "why", "hint" : "Correct the argument that the details name."} 400',
+    '{"code" : "SR018", "message" : "An argument is missing or has an invalid value.", "details" : "why", "hint" : "Correct that argument."} 400',
     'core.refuse returns an error body with its HTTP status'
 );
 reset role;
