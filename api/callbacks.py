@@ -108,7 +108,7 @@ class CallbackRoutes:
             statement, arguments, _TIMEOUT, is_priority=True, is_repeatable=True
         )
         answer = rows[0]["answer"]
-        return None if answer is None else orjson.loads(answer)
+        return orjson.loads(answer) if answer else None  # The text of `void` is empty.
 
     def _refusal(self, code: str) -> RequestError:
         return self._catalogue.contents.error(code)
