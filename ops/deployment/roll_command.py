@@ -7,6 +7,8 @@ from typing import Annotated
 import typer
 from rich.console import Console
 
+from common import languages
+from ops.database.schema import language_rows
 from ops.deployment import target
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory, members
@@ -33,6 +35,7 @@ def roll(
     ready before it restarts the next process. If a replacement does not become ready, the command
     stops, and the remaining processes keep running.
     """
+    language_rows.scripts(languages.FOLDER)  # A process cannot start with a mistake in these files.
     with _locked_members() as (found, others):
         wanted = [member for member in found if only in (None, member.kind)]
         rolling.roll(wanted, lambda text: _progress.print(f"[green]✓[/] {text}"), others)

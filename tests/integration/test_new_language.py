@@ -11,6 +11,7 @@ import psycopg
 
 from common import languages
 from common.places import REPOSITORY
+from ops.database.schema.language_rows import scripts
 from ops.database.schema.reply_conflicts import words
 from tests.support.postgres import conninfo
 
@@ -94,3 +95,24 @@ def test_the_conflict_check_normalises_replies_as_sql_does(db: psycopg.Connectio
         [["¡HEEELP!", "I’m O.K.👍🏽", "ＯＫ? ठीक।"]],
     )
     assert not [(text, normal) for text, normal in rows if words(text) != normal]
+
+
+def test_a_corrected_reply_loses_its_old_meaning(db: psycopg.Connection, tmp_path: Path) -> None:
+    db.execute("insert into core.reply_phrases values ('nostro', 'zz', 'yes', 'anybody')")
+    for number, changes in enumerate(
+        (
+            {'"okay"': '"soccorso", "okay"', '"optout"': '"Basta"'},
+            {'"mayday"': '"soccorso"', '"okay"': '"bene"'},
+        )
+    ):
+        folder = shutil.copytree(languages.FOLDER, tmp_path / str(number))
+        file = shutil.copytree(folder / "en", folder / "zz") / "replies.toml"
+        for old, new in changes.items():
+            assert old in file.read_text()
+            file.write_text(file.read_text().replace(old, new))
+        db.execute(scripts(folder)[file])
+    meanings = (
+        "select core.reply_meaning(w, 'walker') from unnest('{soccorso,okay,nostro}'::text[]) as w"
+    )
+    assert db.execute(meanings).fetchall() == [("help",), ("yes",), ("yes",)]
+    assert not db.execute("select from core.opt_out_words where word = 'basta'").fetchall()

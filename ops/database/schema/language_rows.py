@@ -12,6 +12,19 @@ from ops.database.schema import reply_conflicts
 from ops.shared.errors import OperatorError
 
 _REPLACE = "(language, phrase) do update set words = excluded.words"
+# Delete the replies that only this language's file has installed. A word that was moved
+# from "yes" to "help" would otherwise still check a walker in.
+_REMOVE_REPLIES = """
+with earlier as (
+    delete from core.installed_replies where language = {code} returning meaning, sender, phrase
+), own as (
+    table earlier
+    except select meaning, sender, phrase from core.installed_replies where language <> {code}
+), stops as (
+    delete from core.opt_out_words where ('stop', word) in (select meaning, phrase from own)
+)
+delete from core.reply_phrases where (meaning, sender, phrase) in (table own);
+"""
 _FINAL_LINK = re.compile(r" ?: \{link\}$")
 _Template = tuple[str, str, str | None, str]
 """A message's name, channel, subject and body."""
@@ -62,6 +75,9 @@ def _analyses(code: str, texts: Texts) -> Iterator[str]:
 
 def _replies(code: str, texts: Texts) -> Iterator[str]:
     rows = [(code, *each) for each in reply_conflicts.phrases(texts) if each[0] != "stop"]
+    stops = [(code, "stop", "contact", word.lower()) for word in texts["stop"]]
+    yield _REMOVE_REPLIES.format(code=sql.quote(code))
+    yield _insert("installed_replies (language, meaning, sender, phrase)", rows + stops)
     yield _insert("reply_phrases (language, meaning, sender, phrase)", rows)
     yield _insert("opt_out_words (language, word)", ((code, w.lower()) for w in texts["stop"]))
 

@@ -21,3 +21,12 @@ comment on table core.opt_out_words is 'The SMS replies, such as STOP, by which 
 comment on column core.opt_out_words.word is 'The whole reply, in lower case.';
 comment on column core.opt_out_words.language is 'The language of the word. It applies to contacts of every language.';
 grant select on core.opt_out_words to saferoute_tasks;
+
+create table if not exists core.installed_replies (
+    language text not null,
+    meaning text not null,
+    sender text not null,
+    phrase text not null,
+    primary key (language, meaning, sender, phrase)
+);
+comment on table core.installed_replies is 'The replies that each language''s file has installed, so that a migration can remove them and keep the operator''s own.';
