@@ -217,7 +217,7 @@ def test_partman_bookkeeping_never_detaches_a_partition(owner: psycopg.Connectio
     and does not touch partitions that are on hold.
     """
     owner.execute("update partman.part_config set retention = '10 days'")
-    with pytest.raises(psycopg.errors.ObjectNotInPrerequisiteState, match="19 due periods"):
+    with pytest.raises(psycopg.errors.ObjectNotInPrerequisiteState, match="19 expired partitions"):
         owner.execute("select core.partman_bookkeeping('core.journey_points')")
     owner.execute(
         "insert into core.partition_archives (parent, lower_bound, upper_bound, file_name,"

@@ -230,7 +230,7 @@ def test_an_invoice_higher_than_the_recorded_costs_is_reported(
     assert code == 1
     # The invoice is 1.0 US dollar higher than our records. One call that was reserved but never
     # settled can explain 0.5 of that.
-    assert "0.5 US dollars are not explained" in said
+    assert "0.5 US dollars of the invoice are not explained" in said
 
 
 def test_an_invoice_in_another_currency_needs_a_rate(
@@ -282,7 +282,7 @@ def test_openais_exports_are_reconciled(
         "difference": 0,
         "explained": 0,
     }
-    assert "it has proj_A, proj_B" in operator("reconcile", costs, "--project", "C")[1]
+    assert "one of proj_A, proj_B" in operator("reconcile", costs, "--project", "C")[1]
     usage = tmp_path / "completions_usage_2026-11-01_2026-11-04.csv"
     usage.write_text(
         "start_time_iso,end_time_iso,project_id,num_model_requests,model,input_tokens,output_tokens\n"

@@ -170,7 +170,7 @@ def test_removing_a_city_keeps_a_region_that_still_has_rows_of_another_source(ru
 def test_a_source_is_removed_and_can_be_imported_again(run, own_db, folder):
     risk = "select sum(street_density) from core.edge_risk"
     [before] = column(own_db, risk)
-    assert "it has county, town" in run("cities", "remove-source", "Here", "people", code=2)
+    assert "sources are: county, town" in run("cities", "remove-source", "Here", "people", code=2)
     run("cities", "remove-source", "Here", "town", "--dry-run")
     assert crimes_by_source(own_db) == {"county": 50, "town": 1140}
 

@@ -140,7 +140,7 @@ def test_a_broken_file_does_not_stop_the_other_files_from_loading(
     assert done.returncode == 2
     assert done.stdout.splitlines()[:2] == ["a.csv: 1 loaded", "c.csv: 1 loaded"]
     assert done.stderr.splitlines() == [
-        "b.csv is cut off: its last line, 2, has 4 of 6 fields",
+        "b.csv is cut off: its last line, 2, has 4 of 6 fields. Download it again",
         "saferoute: 1 of 3 files could not be loaded: b.csv",
     ]
     assert len(stored(london)) == 2

@@ -96,6 +96,6 @@ def test_a_full_disk_gives_a_one_line_error(city: psycopg.Connection, path: Path
         crime_import.load(conninfo(city), path, REQUEST)
     assert str(refused.value) == (
         "the disk of the database server is full, and nothing was loaded "
-        '(could not extend file "base/1")'
+        '(could not extend file "base/1"): free some space, then import again'
     )
     assert count(city) == 0

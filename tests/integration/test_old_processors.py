@@ -57,7 +57,7 @@ def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(monaco_db, 
         socket.socket(socket.AF_UNIX) as client,
     ):
         try:
-            eventually(lambda: process.poll() is not None or "links" in log.read_text())
+            eventually(lambda: process.poll() is not None or "city_loaded" in log.read_text())
             assert process.poll() is None, log.read_text()
             client.connect(str(tmp_path / "routing.sock"))
             client.sendall(question + b"\n")
@@ -66,4 +66,4 @@ def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(monaco_db, 
         finally:
             process.kill()
     assert log.read_text().count("this processor has no AVX2") == 1
-    assert log.read_text().count("links") == 1, "the city is read once"
+    assert log.read_text().count("city_loaded") == 1, "the city is read once"

@@ -70,7 +70,7 @@ def test_a_failing_migration_is_rolled_back_and_can_be_corrected(new_checkout: C
     result = new_checkout.run()
     assert result.returncode == 2
     assert result.stderr.splitlines()[-1].startswith(
-        f'saferoute: migrations/{bad.name} line 5: column "wide" does not exist; '
+        f'saferoute: migrations/{bad.name} line 5: column "wide" does not exist. '
     )
     assert "Traceback" not in result.stderr
     kept = "select to_regclass('core.paint')::text, to_regclass('core.brush')::text"
@@ -85,7 +85,7 @@ def test_an_error_without_a_position_is_reported_with_the_line_of_its_statement(
     new_checkout: Checkout,
 ) -> None:
     bad = new_checkout.add("halves", "-- ; '\nselect 1;\n/* ; */ select\n1 / 0;")
-    assert f"migrations/{bad.name} line 4: division by zero;" in new_checkout.refused()
+    assert f"migrations/{bad.name} line 4: division by zero." in new_checkout.refused()
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_an_error_without_a_position_is_reported_with_the_line_of_its_statement(
     [
         ("before", "select 1;", "line 1"),
         ("pre notransaction", "select 1;", "notransaction"),
-        ("pre", "select 1;\ncommit;", "line 3: commit"),
+        ("pre", "select 1;\ncommit;", "line 3: remove `commit`"),
         ("pre", "start  transaction;", "line 2"),
     ],
 )

@@ -7,6 +7,7 @@ import uuid
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import httpx
@@ -20,7 +21,7 @@ from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import Api, bearer, database_to_serve, serve
 from tests.support.waiting import PATIENCE_S
-from tests.support.walks import Walk, at, point, start
+from tests.support.walks import Walk, point, start
 
 # Adds an inbox entry, as the last step of raise_sos does. The entry is published only if the
 # statement runs through the API.
@@ -212,7 +213,9 @@ def join(town: Town) -> Iterator[Callable[..., Client]]:
 
 def recent(**back: float) -> dict[str, object]:
     """Return a point that was recorded this long ago."""
-    return point(at(**back))
+    # `walks.at` runs ahead by a millisecond for each earlier call, and can pass for a fast clock.
+    moment = datetime.now(UTC) - timedelta(**back)
+    return point(moment.isoformat(timespec="milliseconds").replace("+00:00", "Z"))
 
 
 def token(person: str, **claims: object) -> str:

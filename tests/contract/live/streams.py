@@ -1,6 +1,7 @@
 """A reader of Server-Sent Events, like a browser's."""
 
 import json
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
@@ -8,6 +9,7 @@ from typing import Any
 import httpx
 
 from tests.support.serving import Api
+from tests.support.waiting import PATIENCE_S
 
 
 class Events:
@@ -19,7 +21,9 @@ class Events:
     def next(self) -> dict[str, str]:
         """Return the fields of the next event."""
         fields: dict[str, str] = {}
+        deadline = time.monotonic() + PATIENCE_S
         for line in self._lines:
+            assert time.monotonic() < deadline, "The stream has sent only keep-alive comments."
             name, _, value = line.partition(": ")
             if name:
                 fields[name] = value
