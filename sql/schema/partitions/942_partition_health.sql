@@ -315,12 +315,12 @@ from facts as f
 -- Measuring every leaf is slow. The planner removes this join if a query needs no size, which it cannot do with a CTE.
 left join (
     select
-        p.parent,
-        sum(p.leaves) filter (where p.state = 'attached')::bigint as leaves,
-        sum(p.row_estimate) filter (where p.state = 'attached')::bigint as row_estimate,
-        sum(p.bytes)::bigint as bytes
-    from ops.partition_periods as p
-    group by p.parent
+        y.parent,
+        sum(y.leaves) filter (where y.state = 'attached')::bigint as leaves,
+        sum(y.row_estimate) filter (where y.state = 'attached')::bigint as row_estimate,
+        sum(y.bytes)::bigint as bytes
+    from ops.partition_periods as y
+    group by y.parent
 ) as z on f.parent = z.parent
 left join (
     select
