@@ -3,7 +3,6 @@
 import asyncio
 import contextlib
 import gc
-import resource
 import time
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass
@@ -22,6 +21,7 @@ from bench.capacity.client import Record
 from bench.capacity.crowd import Crowd
 from bench.capacity.server import OneServer
 from bench.capacity.ways import ways
+from bench.harness.processes import allow_open_files
 from ops.deployment.local import route_engine
 from ops.plan import usage
 
@@ -293,8 +293,7 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
     """Start the server and an empty crowd. On exit, end all walks and stop the server."""
     contents = data.contents(server)
     assert contents is not None, "the data has not been built"
-    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    allow_open_files()
     with server.running() as provider, server.connect() as db:
         db.execute(_END_ALL)  # End any walks and alerts that a killed run has left open.
         data.renew(server)

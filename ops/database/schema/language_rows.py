@@ -79,7 +79,7 @@ def _replies(code: str, texts: Texts) -> Iterator[str]:
     yield _REMOVE_REPLIES.format(code=sql.quote(code))
     yield _insert("installed_replies (language, meaning, sender, phrase)", rows + stops)
     yield _insert("reply_phrases (language, meaning, sender, phrase)", rows)
-    yield _insert("opt_out_words (language, word)", ((code, w.lower()) for w in texts["stop"]))
+    yield _insert("opt_out_words (language, word)", ((code, word) for *_, word in stops))
 
 
 def _messages(code: str, texts: Texts) -> Iterator[str]:
