@@ -102,7 +102,7 @@ def new(
         typer.Option(help="Redraft the newest migration, and keep the lines written by hand."),
     ] = False,
 ) -> None:
-    """Write the next migration.
+    """Draft a migration file for the changed tables.
 
     This command is for developers. It drafts the migration from the changed tables in sql/.
     Functions, views, policies and triggers need no migration.
