@@ -8,7 +8,7 @@ from starlette.types import ASGIApp
 
 from api.app import Application
 from api.http.connection import Connection
-from api.http.process import AdminServer, allow_files, check_connections
+from api.http.process import AdminServer, allow_files, check_connections, check_ports
 from api.http.server import HttpServer
 from common import logs, providers_file, tls
 from common.settings import Settings, settings
@@ -62,6 +62,7 @@ def main() -> None:
     check_connections(known)
     tls.check(known)
     providers_file.check(known)
+    check_ports(known, "api")
     uvloop.run(_serve(known))
 
 

@@ -2,8 +2,10 @@
 
 import contextlib
 import resource
+import socket
 import sys
 from collections.abc import Iterator
+from typing import Literal
 
 import uvicorn
 from starlette.types import ASGIApp
@@ -43,6 +45,24 @@ def allow_files(connections: int) -> None:
     wanted = 2 * connections
     if soft != resource.RLIM_INFINITY and soft < wanted:
         resource.setrlimit(resource.RLIMIT_NOFILE, (min(wanted, hard), hard))
+
+
+def check_ports(settings: Settings, program: Literal["api", "live"]) -> None:
+    """Exit if the program cannot listen on its ports. uvicorn's own error names no port."""
+    for name in (program, "admin"):
+        host, port = getattr(settings, f"{name}_host"), getattr(settings, f"{name}_port")
+        with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as probe:
+            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            try:
+                probe.bind((host, port))
+            except OSError as error:
+                prefix = f"SAFEROUTE_{name.upper()}"
+                print(
+                    f"saferoute: Cannot listen on {host}:{port}: {error.strerror}. Stop the "
+                    f"program that uses the port, or change {prefix}_HOST or {prefix}_PORT.",
+                    file=sys.stderr,
+                )
+                raise SystemExit(3) from None  # uvicorn uses this code for a failed start.
 
 
 def check_connections(settings: Settings) -> None:

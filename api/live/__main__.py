@@ -5,7 +5,7 @@ import signal
 
 import uvloop
 
-from api.http.process import AdminServer, allow_files, check_connections
+from api.http.process import AdminServer, allow_files, check_connections, check_ports
 from api.live.gateway import Gateway
 from api.monitoring.admin import Admin
 from common import logs, tls
@@ -38,6 +38,7 @@ def main() -> None:
     known = settings()
     check_connections(known)
     tls.check(known)
+    check_ports(known, "live")
     uvloop.run(_serve(known))
 
 

@@ -185,7 +185,8 @@ def due(state: State, phase: str | None) -> list[Step]:
 
 
 def _files_label(names: Sequence[str]) -> str:
-    return names[0] if len(names) == 1 else f"{len(names)} files of sql/"
+    folders = dict.fromkeys("languages/" if name.startswith("../") else "sql/" for name in names)
+    return names[0] if len(names) == 1 else f"{len(names)} files of {' and '.join(folders)}"
 
 
 @contextmanager
