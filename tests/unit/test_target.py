@@ -6,6 +6,7 @@ Each installation has its own signing key, so the output of `keys list` shows wh
 import json
 import os
 import pty
+import shutil
 import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -14,7 +15,7 @@ from pathlib import Path
 import pytest
 from typer.main import get_command
 
-from common import signing_keys
+from common import languages, signing_keys
 from common.places import REPOSITORY
 from common.settings import settings
 from ops.command import OWN, READS, app, main
@@ -222,6 +223,14 @@ def test_settings_from_environment_variables_work_without_a_settings_file(machin
     machine.write("host", machine.folder / "unused.env")
     gone = {"SAFEROUTE_ENV_FILE": str(machine.folder / "gone.env")}
     assert machine.listed(**alone) == machine.listed(**alone, **gone) == machine.key("host")
+
+
+def test_roll_refuses_a_broken_language_file(machine: Machine, monkeypatch) -> None:
+    machine.has("local")
+    folder = shutil.copytree(languages.FOLDER, machine.folder / "languages")
+    (folder / "es" / "pages.toml").write_text("retry = Reintentar")
+    monkeypatch.setattr(languages, "FOLDER", folder)
+    assert "es/pages.toml" in machine.run("roll").stderr
 
 
 @pytest.mark.parametrize("command", [("roll",), ("stack", "roll")])
