@@ -102,7 +102,8 @@ quick-tests:
 test: ## run the main test suite on temporary servers (PROCESSES=3)
 	@deploy/local/packages.sh test
 	@$(MAKE) -s venv
-	$(BIN)/pytest --numprocesses $(or $(PROCESSES),3) --dist loadgroup --no-loadscope-reorder
+	$(BIN)/pytest --numprocesses $(or $(PROCESSES),3) --dist loadgroup --no-loadscope-reorder \
+		-o faulthandler_timeout=600 -o faulthandler_exit_on_timeout=true
 
 test-servers: ## run the tests that kill, stop or promote servers, have a time limit, or need WebKit (root, idle machine)
 	@deploy/local/packages.sh test-servers

@@ -52,7 +52,10 @@ from tests.support.waiting import PATIENCE_S
 
 PREFIX = "saferoute-test-"
 TESTS = Path(__file__).parent
-LONG = ("contract", "contract/pages", "washington", "life_cycle", "releases", "profile", "install")
+LONG = (
+    *("contract", "contract/pages", "washington", "life_cycle", "releases", "profile", "install"),
+    "sql/test_pgtap.py",
+)
 """The xdist groups that take longest."""
 MEMORY = Path("/dev/shm")
 MEMORY_NEEDED = 8 * 2**30
@@ -115,6 +118,8 @@ def pytest_configure(config: pytest.Config) -> None:
     """
     if not hasattr(config, "workerinput"):
         end_killed_runs()
+        # OpenBLAS would stop and restart its threads at every fork, and they spin while they wait.
+        os.environ["OPENBLAS_NUM_THREADS"] = "1"
         room = min(shutil.disk_usage(MEMORY).free, psutil.virtual_memory().available)
         parent = MEMORY if room >= MEMORY_NEEDED else None
         folder = Path(tempfile.mkdtemp(prefix=f"{PREFIX}{os.getpid()}-", dir=parent))

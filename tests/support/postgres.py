@@ -1,10 +1,13 @@
 """The tests' PostgreSQL server, its template database, and connection helpers."""
 
 import fcntl
+import hashlib
+import hmac
 import os
 import secrets
 import shutil
 import subprocess
+from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -156,7 +159,17 @@ def _make_installed_server(primary: Primary) -> None:
     janitor = template_of(primary)
     janitor.init()
     janitor.load(install)
+    with psycopg.connect(primary.conninfo("postgres")) as connection:
+        connection.execute(f"alter role postgres password '{_quick_verifier(primary.password)}'")
     primary.server.stop()
+
+
+def _quick_verifier(password: str) -> str:
+    """Return a SCRAM verifier with one round instead of 4,096, as tests log in very often."""
+    key = hashlib.pbkdf2_hmac("sha256", password.encode(), b"salt", 1)
+    client, server = (hmac.digest(key, name, "sha256") for name in (b"Client Key", b"Server Key"))
+    parts = (b"salt", hashlib.sha256(client).digest(), server)
+    return "SCRAM-SHA-256$1:{}${}:{}".format(*(b64encode(part).decode() for part in parts))
 
 
 def template_of(primary: Primary) -> DatabaseJanitor:
