@@ -27,6 +27,11 @@ order by m.message_id desc
 limit 1
 $$;
 
+-- Return the token of the link in that message, such as an invitation.
+create function tests.sent_token(p_address text) returns text language sql as $$
+select split_part(tests.sent(p_address) ->> 'link', '#', 2)
+$$;
+
 create function tests.count_sent() returns bigint
 language sql volatile security definer
 set search_path = core, public
@@ -91,6 +96,22 @@ from core.call(
 ) as c
 $$;
 
+-- Run a statement that should fail with this SQLSTATE, and return the error's detail, which throws_ok cannot check.
+create function tests.error_detail(p_statement text, p_sqlstate text) returns text language plpgsql as $$
+declare
+    v_detail text;
+begin
+    execute p_statement;
+    return null;
+exception when sqlstate 'SR000' then -- This matches the whole class of our own errors.
+    if sqlstate <> p_sqlstate then
+        raise;
+    end if;
+    get stacked diagnostics v_detail = pg_exception_detail;
+    return v_detail;
+end
+$$;
+
 grant usage on schema tests to public;
 
 -- The people in the tests. Zoë is the walker. Her contacts are Mum (reached by phone, and with an account of her own),
@@ -110,7 +131,7 @@ begin
             ('00000000-0000-7000-8000-00000000001' || n)::uuid, (array['Mum', 'Ben', 'Joe'])[n],
             case n when 2 then 'email' else 'sms' end, v_addresses[n], 'Zoë'
         );
-        v_token := split_part(tests.sent(v_addresses[n]) ->> 'link', '#', 2);
+        v_token := tests.sent_token(v_addresses[n]);
         perform tests.mum();
         perform api.accept_contact(v_token);
         if n = 1 then
@@ -118,6 +139,16 @@ begin
         end if;
     end loop;
 end
+$$;
+-- Give Zoë one contact, who accepts without an account, and raise her SOS. The role is reset afterwards.
+create function tests.raise_sos_to(p_name text, p_channel text, p_address text) returns void language sql as $$
+select tests.zoe();
+select api.add_contact('00000000-0000-7000-8000-000000000011', p_name, p_channel, p_address, 'Zoë');
+select tests.call_anonymously();
+select api.accept_contact(tests.sent_token(p_address));
+select tests.zoe();
+select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9);
+reset role;
 $$;
 -- Simulate that this much time has passed, by moving the times of all alerts and deliveries into the past.
 create function tests.pass(p_time interval) returns void language sql security definer set search_path = core, public as $$
@@ -269,6 +300,12 @@ select tests.add_street(6, 'Mill Lane', 400, 100, 400, 0);
 select tests.add_street(7, 'One Way', 400, 100, 600, 0, 0, -1);
 select tests.add_street(8, 'West Road', -400, 0, 0, 0, null);
 select tests.add_street(9, 'Exit Lane', 0, -300, 0, 0, 0, 1);
+$$;
+
+-- Record that a source of crime data covers a whole city during a period.
+create function tests.add_coverage(p_city text, p_source text, p_period tstzmultirange) returns void language sql as $$
+insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
+select p_source, city_id, st_multi(walkable_bounds), 'given', p_period from core.cities where name = p_city
 $$;
 
 -- Return the response of safe_routes from (x1, y1) to (x2, y2), on a Monday at 22:30.

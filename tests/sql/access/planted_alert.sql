@@ -3,7 +3,7 @@ begin;
 select plan(9);
 create function pg_temp.invites(p_name text, p_address text) returns void language sql as $$
 select api.add_contact(gen_random_uuid(), p_name, 'sms', p_address, 'Zoë');
-select api.accept_contact(split_part(tests.sent(p_address) ->> 'link', '#', 2));
+select api.accept_contact(tests.sent_token(p_address));
 $$;
 create function pg_temp.ends_all() returns void language sql security definer as $$
 select auth.end_all_access('00000000-0000-4000-8000-000000000001', null, '$argon2id$', null, null, '{}')

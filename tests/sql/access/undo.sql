@@ -15,7 +15,7 @@ create function pg_temp.account() returns text language sql as $$
 select concat_ws(' ', right(phone, 2), split_part(email, '@', 1), substr(password_hash, 11)) from core.users where user_id = pg_temp.zoe()
 $$;
 create function pg_temp.link(p_address text) returns text language sql as $$
-select nullif(split_part(tests.sent(p_address) ->> 'link', '#', 2), '')
+select nullif(tests.sent_token(p_address), '')
 $$;
 create function pg_temp.adds(p_address text) returns text language sql as $$
 select auth.request_code('verify', case when p_address like '%@%' then 'email' else 'sms' end, p_address, 'en', pg_temp.zoe());

@@ -5,8 +5,6 @@ select plan(40);
 create function pg_temp.id(n integer) returns uuid language sql as $$
 select ('00000000-0000-7000-8000-0000000000' || lpad(n::text, 2, '0'))::uuid
 $$;
-create temporary table sent (number serial, claim json);
-grant all on sent to public;
 -- Sends the due deliveries as a worker would. Returns the messages as "address template", with phone numbers cut to
 -- their last two digits.
 create function pg_temp.work() returns text[] language plpgsql security definer set search_path = core, public as $$
@@ -17,20 +15,11 @@ begin
     perform tasks.escalate();
     for v_claim in select c from core.due_deliveries(100) as d, tasks.claim_delivery(d) as c where c is not null loop
         perform tasks.note_sent((v_claim ->> 'claim_id')::uuid, 'test', v_claim ->> 'claim_id');
-        insert into sent (claim) values (v_claim);
+        insert into tests.claims (claim) values (v_claim);
         v_sent := v_sent || concat_ws(' ', replace(v_claim ->> 'address', '+4420794601', ''), v_claim ->> 'template');
     end loop;
     return array(select s from unnest(v_sent) as s order by s);
 end
-$$;
-create function pg_temp.last(p_address text) returns json language sql as $$
-select claim from sent where claim ->> 'address' = p_address order by number desc limit 1
-$$;
-create function pg_temp.link(p_address text) returns text language sql as $$
-select split_part(pg_temp.last(p_address) #>> '{parameters,link}', '#', 2)
-$$;
-create function pg_temp.invitation(p_address text) returns text language sql as $$
-select split_part(tests.sent(p_address) ->> 'link', '#', 2)
 $$;
 create function pg_temp.mum_watches() returns boolean language sql security definer as $$
 select live.may_watch('00000000-0000-4000-8000-000000000002', pg_temp.id(99))
@@ -55,24 +44,24 @@ select throws_ok($$select api.alert_status(pg_temp.id(1))$$, 'SR090', null, 'a r
 select throws_ok($$select api.acknowledge_alert(pg_temp.id(1))$$, 'SR090', null, 'a removed contact cannot acknowledge the alert');
 select throws_ok($$select api.resolve_alert(pg_temp.id(1))$$, 'SR090', null, 'a removed contact cannot resolve the alert');
 select tests.call_anonymously();
-select throws_ok($$select api.alert_by_link(pg_temp.link('+442079460123'))$$, 'SR054', null, 'a removed contact''s link shows nothing');
-select throws_ok($$select api.acknowledge_by_link(pg_temp.link('+442079460123'))$$, 'SR054', null, 'a removed contact''s link cannot acknowledge the alert');
+select throws_ok($$select api.alert_by_link(tests.link('+442079460123'))$$, 'SR054', null, 'a removed contact''s link shows nothing');
+select throws_ok($$select api.acknowledge_by_link(tests.link('+442079460123'))$$, 'SR054', null, 'a removed contact''s link cannot acknowledge the alert');
 select is(pg_temp.reply('+442079460123', 'OK'), 'unknown', 'a removed contact''s SMS reply cannot acknowledge the alert');
 
 select tests.zoe();
 select api.update_contact(pg_temp.id(12), address => 'kim@mail.example');
 select tests.call_anonymously();
-select api.accept_contact(pg_temp.invitation('kim@mail.example'));
+select api.accept_contact(tests.sent_token('kim@mail.example'));
 select throws_ok(
-    $$select api.alert_by_link(pg_temp.link('ben@mail.example'))$$, 'SR054', null,
+    $$select api.alert_by_link(tests.link('ben@mail.example'))$$, 'SR054', null,
     'the link sent to a contact''s old address stays invalid after the new address accepts'
 );
 select tests.pass('61 seconds');
 select is(pg_temp.work(), '{25 alert_sos}', 'only the remaining contact is called');
-select api.withdraw_contact(pg_temp.invitation('+442079460125'));
+select api.withdraw_contact(tests.sent_token('+442079460125'));
 reset role;
 select is(
-    tasks.note_keypress((pg_temp.last('+442079460125') ->> 'delivery_id')::uuid, '1') ->> 'result', 'unknown',
+    tasks.note_keypress((tests.last_message('+442079460125') ->> 'delivery_id')::uuid, '1') ->> 'result', 'unknown',
     'a key press after a withdrawal acknowledges nothing'
 );
 select is((select a.state from core.alerts as a), 'active', 'the alert stays active after attempts by former contacts');
@@ -87,17 +76,17 @@ select tests.zoe();
 select api.set_alert_settings(countdown_s => 5);
 select api.raise_sos(pg_temp.id(2));
 select tests.call_anonymously();
-select api.withdraw_contact(pg_temp.invitation('+442079460123'));
+select api.withdraw_contact(tests.sent_token('+442079460123'));
 select tests.pass('6 seconds');
 select is(pg_temp.work(), '{25 alert_sos,ben@mail.example alert_sos}', 'a contact who withdraws in the countdown gets no message');
 select is(tests.told('00000000-0000-4000-8000-000000000002'), '{raised}', 'a contact who withdraws in the countdown gets no new inbox entry');
-select api.accept_contact(pg_temp.invitation('+442079460123'));
+select api.accept_contact(tests.sent_token('+442079460123'));
 select tests.zoe();
 select api.resolve_alert(pg_temp.id(2));
 select tests.escalate();
 select pg_temp.reply('+442079460125', 'STOP');
 select is(pg_temp.work(), '{ben@mail.example resolved}', 'a queued message is dropped if its recipient withdraws before a worker sends it');
-select api.accept_contact(pg_temp.invitation('+442079460125'));
+select api.accept_contact(tests.sent_token('+442079460125'));
 
 -- The all-clear.
 select api.set_alert_settings(countdown_s => 0, cancel_code => '2580', duress_code => '1470');
@@ -109,9 +98,9 @@ select is(
     'a contact who resolves the alert is not shown the name under which the walker saved them'
 );
 select is(pg_temp.work(), '{25 resolved_by_name,ben@mail.example resolved_by_name}', 'the other contacts get an all-clear when one contact resolves the alert');
-select is(pg_temp.last('+442079460125') #>> '{parameters,ended_by}', 'Mum', 'the all-clear names the contact who ended the alert');
+select is(tests.last_message('+442079460125') #>> '{parameters,ended_by}', 'Mum', 'the all-clear names the contact who ended the alert');
 select tests.call_anonymously();
-select is(api.alert_by_link(pg_temp.link('+442079460125')) ->> 'ended_by_name', 'Mum', 'the alert link names the contact who ended the alert');
+select is(api.alert_by_link(tests.link('+442079460125')) ->> 'ended_by_name', 'Mum', 'the alert link names the contact who ended the alert');
 
 -- An attacker holds the phone, and changes the contacts during an alert without knowing the cancel code.
 select tests.zoe();
@@ -120,7 +109,7 @@ select pg_temp.work();
 select lives_ok($$select api.remove_contact(pg_temp.id(11))$$, 'removing a contact without the cancel code appears to succeed');
 select is(api.update_contact(pg_temp.id(13), address => '+442079460166', code => '1470') ->> 'state', 'invited', 'changing a contact with the duress code appears to succeed');
 select api.add_contact(pg_temp.id(14), 'Thief', 'sms', '+442079460167', 'Zoë');
-select api.accept_contact(pg_temp.invitation(n)) from unnest('{+442079460166,+442079460167}'::text[]) as n;
+select api.accept_contact(tests.sent_token(n)) from unnest('{+442079460166,+442079460167}'::text[]) as n;
 select is(
     array(select c ->> 'address' from json_array_elements(api.my_contacts()) as c),
     '{ben@mail.example,+442079460166,+442079460167}', 'the contact list shows changes made without the cancel code'
@@ -139,11 +128,11 @@ select is(
     'a further SOS reaches the old contacts, and the new ones get an alert of their own'
 );
 select tests.call_anonymously();
-select is(api.withdraw_contact(pg_temp.invitation('+442079460125')) ->> 'state', 'withdrawn', 'a contact changed without the cancel code can still withdraw');
-select throws_ok($$select api.alert_by_link(pg_temp.link('+442079460125'))$$, 'SR054', null, 'a withdrawal invalidates the contact''s link at once');
+select is(api.withdraw_contact(tests.sent_token('+442079460125')) ->> 'state', 'withdrawn', 'a contact changed without the cancel code can still withdraw');
+select throws_ok($$select api.alert_by_link(tests.link('+442079460125'))$$, 'SR054', null, 'a withdrawal invalidates the contact''s link at once');
 select tests.zoe();
 select api.remove_contact(pg_temp.id(12), '2580');
-select throws_ok($$select api.alert_by_link(pg_temp.link('ben@mail.example'))$$, 'SR054', null, 'a removal with the cancel code invalidates the contact''s link at once');
+select throws_ok($$select api.alert_by_link(tests.link('ben@mail.example'))$$, 'SR054', null, 'a removal with the cancel code invalidates the contact''s link at once');
 reset role;
 select is_empty(
     $$select core.export_user_data('core.held_contacts', 'user_id', '00000000-0000-4000-8000-000000000001')$$,
@@ -160,7 +149,7 @@ select is(pg_temp.work(), '{66 alert_sos,67 alert_sos}', 'the next alert is sent
 select api.remove_contact(pg_temp.id(14));
 select api.remove_contact(pg_temp.id(14), '2580');
 select throws_ok(
-    $$select api.alert_by_link(pg_temp.link('+442079460167'))$$, 'SR054', null, 'repeating a removal with the cancel code invalidates the contact''s link at once'
+    $$select api.alert_by_link(tests.link('+442079460167'))$$, 'SR054', null, 'repeating a removal with the cancel code invalidates the contact''s link at once'
 );
 select api.cancel_sos(pg_temp.id(5), '1470');
 select is(api.who_can_see_me() ->> 'alerts', '[]', '"who can see me" does not reveal an alert that was cancelled under duress');

@@ -21,7 +21,7 @@ $$;
 
 select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000011', 'Mum', 'sms', '+442079460123', 'Zoë');
-select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
+select set_config('tests.mum', tests.sent_token('+442079460123'), true);
 select tests.mum();
 select api.accept_contact(current_setting('tests.mum'));
 select api.connect_contact(current_setting('tests.mum'));

@@ -113,7 +113,7 @@ delete from core.escalation_steps
 where cause = 'sos';
 select tests.zoe();
 select api.raise_sos(pg_temp.alert(7));
-select api.withdraw_contact(split_part(tests.sent('+442079460125') ->> 'link', '#', 2));
+select api.withdraw_contact(tests.sent_token('+442079460125'));
 select tests.pass('61 seconds');
 select tests.escalate();
 select set_eq(
@@ -128,7 +128,7 @@ insert into core.escalation_steps (cause, tier, after, who, channels) values
 select tests.zoe();
 select api.raise_sos(pg_temp.alert(6));
 select api.add_contact('00000000-0000-7000-8000-000000000014', 'Amy', 'sms', '+442079460126', 'Zoë');
-select set_config('tests.amy', split_part(tests.sent('+442079460126') ->> 'link', '#', 2), true);
+select set_config('tests.amy', tests.sent_token('+442079460126'), true);
 select api.accept_contact(current_setting('tests.amy'));
 select tests.pass('11 seconds');
 select tests.escalate();

@@ -12,9 +12,6 @@ from core.alert_deliveries as d inner join core.alerts as a using (alert_id)
 where d.alert_id = p_alert_id order by d.tier, d.channel, d.address
 $$;
 create function pg_temp.tasks() returns bigint language sql security definer as $$select count(*) from pgmq.q_alarm$$;
-create function pg_temp.events(p_alert_id uuid) returns text[] language sql security definer set search_path = core, public as $$
-select array_agg(e.event order by e.number) from core.alert_events as e where e.alert_id = p_alert_id
-$$;
 
 -- The walker has no accepted contact.
 select tests.zoe();
@@ -23,13 +20,13 @@ grant all on answers to public;
 insert into answers values ('nobody', api.raise_sos('00000000-0000-7000-8000-000000000001'));
 select is(answer ->> 'told', '0', 'without an accepted contact the response says that nobody was notified') from answers;
 select is(answer ->> 'state', 'active', 'an alert is raised even without contacts') from answers;
-select is(pg_temp.events('00000000-0000-7000-8000-000000000001'), '{raised}', 'an alert without contacts is recorded in the ledger');
+select is(tests.events('00000000-0000-7000-8000-000000000001'), '{raised}', 'an alert without contacts is recorded in the ledger');
 
 select api.add_contact('00000000-0000-7000-8000-000000000011', 'Mum', 'sms', '+442079460123', 'Zoë');
 select api.add_contact('00000000-0000-7000-8000-000000000012', 'Ben', 'email', 'ben@mail.example', 'Zoë');
 select api.add_contact('00000000-0000-7000-8000-000000000013', 'Joe', 'sms', '+442079460125', 'Zoë');
-select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
-select set_config('tests.ben', split_part(tests.sent('ben@mail.example') ->> 'link', '#', 2), true);
+select set_config('tests.mum', tests.sent_token('+442079460123'), true);
+select set_config('tests.ben', tests.sent_token('ben@mail.example'), true);
 select throws_ok(
     $$select api.connect_contact(current_setting('tests.mum'))$$, 'SR018', null, 'a walker cannot connect their own account to an invitation that they sent'
 );
@@ -64,7 +61,7 @@ select results_eq(
 );
 select is(pg_temp.tasks(), 2::bigint, 'a task is queued for each message that is due');
 select is(
-    pg_temp.events('00000000-0000-7000-8000-000000000002'), '{raised,queued}', 'the ledger records that the alert was raised and queued'
+    tests.events('00000000-0000-7000-8000-000000000002'), '{raised,queued}', 'the ledger records that the alert was raised and queued'
 );
 select is(
     (

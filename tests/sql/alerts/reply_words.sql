@@ -49,7 +49,7 @@ select is_empty(
 
 select tests.zoe();
 select api.add_contact(gen_random_uuid(), 'Kim', 'sms', '+52 55 5555 0100', 'Zoë');
-select api.accept_contact(split_part(tests.sent('+525555550100') ->> 'link', '#', 2));
+select api.accept_contact(tests.sent_token('+525555550100'));
 select api.raise_sos();
 select tests.send_due();
 reset role;

@@ -20,7 +20,7 @@ $$;
 select tests.name_contacts();
 select tests.authenticate_as(tests.id(99));
 select api.add_contact(tests.id(98), 'Joe', 'sms', '+442079460125', 'Bea');
-select api.accept_contact(split_part(tests.sent('+442079460125') ->> 'link', '#', 2));
+select api.accept_contact(tests.sent_token('+442079460125'));
 
 select pg_temp.both_call(1);
 select is(tests.reply('+442079460125', 'OK', 'SM1'), 'which', 'a plain OK with two open alerts gets a question');

@@ -7,15 +7,7 @@ values
 ('Belfast', 'Europe/London', 32630, st_makeenvelope(-5.98, 54.57, -5.88, 54.62, 4326)),
 ('Washington', 'America/New_York', 32618, st_makeenvelope(-77.1, 38.8, -77.0, 38.9, 4326));
 insert into core.crime_categories values ('test', 3, 'property', false), ('other test', 3, 'property', false);
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    lower(name),
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2015-01-01 00:00+00, 2017-01-01 00:00+00)}'
-from core.cities
-where name in ('Belfast', 'Washington');
+select tests.add_coverage(name, lower(name), '{[2015-01-01 00:00+00, 2017-01-01 00:00+00)}') from core.cities;
 -- May 2016 needs a partition only because the first midnight of June in Belfast is still 31 May in UTC.
 select core.make_period('core.crime_data', m, '{dqcj,gcey}')
 from unnest('{2016-01-01 00:00+00,2016-02-01 00:00+00,2016-05-01 00:00+00}'::timestamptz[]) as m;

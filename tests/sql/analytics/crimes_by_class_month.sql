@@ -5,15 +5,7 @@ select plan(6);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Washington', 'America/New_York', 32618, st_makeenvelope(-77.1, 38.8, -77.0, 38.9, 4326));
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'washington',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2016-01-01 05:00+00, 2016-02-01 05:00+00), [2016-03-01 05:00+00, 2016-04-01 04:00+00)}'
-from core.cities
-where name = 'Washington';
+select tests.add_coverage('Washington', 'washington', '{[2016-01-01 05:00+00, 2016-02-01 05:00+00), [2016-03-01 05:00+00, 2016-04-01 04:00+00)}');
 insert into core.crime_precision values ('washington', '*', 'hidden'), ('washington', 'arson', 'exact');
 select core.make_period('core.crime_data', m) from unnest('{2016-01-01 00:00+00,2016-02-01 00:00+00}'::timestamptz[]) as m;
 insert into core.crime_data (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)

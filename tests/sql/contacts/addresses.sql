@@ -64,19 +64,9 @@ from unnest(array[
     E'+49 30 123456\n57', '+44 20 7946 0018 +44 20 7946 0019', '+1 800 FLOWERS', '0011 64 21 123 456',
     '+44 20 7946 001²', '+49 (0)030 123456', '+999 1234 5678', '++44 20 7946 0018', '+', ''
 ]) as a (written);
-create function pg_temp.detail(p_address text) returns text language plpgsql as $$
-declare
-    v_detail text;
-begin
-    perform pg_temp.added('sms', p_address);
-    return null;
-exception when sqlstate 'SR045' then
-    get stacked diagnostics v_detail = pg_exception_detail;
-    return v_detail;
-end
-$$;
 select is(
-    pg_temp.detail('020 7946 0018'), 'Write a phone number with + and its country, as +44 20 7946 0018.',
+    tests.error_detail($$select pg_temp.added('sms', '020 7946 0018')$$, 'SR045'),
+    'Write a phone number with + and its country, as +44 20 7946 0018.',
     'a number without a country code is rejected with a hint on how to write it'
 );
 

@@ -27,7 +27,7 @@ $$;
 select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000001', 'Mum', 'sms', '+442079460123', 'Zoë');
 select api.add_contact('00000000-0000-7000-8000-000000000002', 'Ben', 'sms', '+442079460124', 'Zoë');
-select set_config('tests.token', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
+select set_config('tests.token', tests.sent_token('+442079460123'), true);
 select tests.call_anonymously();
 select api.accept_contact(current_setting('tests.token'));
 

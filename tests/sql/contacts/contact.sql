@@ -2,9 +2,6 @@
 begin;
 select plan(34);
 
-create function pg_temp.token(p_address text) returns text language sql as $$
-select split_part(tests.sent(p_address) ->> 'link', '#', 2)
-$$;
 create function pg_temp.state() returns text language sql as $$
 select c ->> 'state' from json_array_elements(api.my_contacts()) as c where c ->> 'name' = 'Mum'
 $$;
@@ -15,7 +12,7 @@ $$;
 select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000001', 'Mum', 'sms', '+442079460123', 'Zoë', language => 'fr');
 select api.add_contact('00000000-0000-7000-8000-000000000002', 'Ben', 'email', 'ben@mail.example', 'Zoë');
-select set_config('tests.token', pg_temp.token('+442079460123'), true);
+select set_config('tests.token', tests.sent_token('+442079460123'), true);
 select set_config('tests.code', tests.sent('+442079460123') ->> 'code', true);
 
 select tests.call_anonymously();
@@ -73,7 +70,7 @@ select is(
     api.add_contact('00000000-0000-7000-8000-000000000003', 'Mum', 'sms', '+442079460123', 'Zoë') ->> 'state', 'invited',
     'a contact who withdrew can be invited again after a month'
 );
-select set_config('tests.token', pg_temp.token('+442079460123'), true);
+select set_config('tests.token', tests.sent_token('+442079460123'), true);
 select tests.call_anonymously();
 select is(api.withdraw_contact(current_setting('tests.token')) ->> 'state', 'declined', 'withdrawing before accepting counts as declining');
 reset role;
@@ -108,14 +105,14 @@ select throws_ok(
 select is((tests.count_sent()), 6::bigint, 'a rejected invitation sends no message');
 
 -- A changed address may belong to another person, so it needs its own consent.
-select set_config('tests.token', pg_temp.token('ben@mail.example'), true);
+select set_config('tests.token', tests.sent_token('ben@mail.example'), true);
 select api.update_contact('00000000-0000-7000-8000-000000000002', address => 'new@mail.example');
 select tests.call_anonymously();
 select throws_ok(
     $$select api.accept_contact(current_setting('tests.token'))$$, 'SR054', null, 'the old address''s link cannot accept for the new address'
 );
 select is(
-    api.accept_contact(pg_temp.token('new@mail.example')) ->> 'state', 'accepted', 'the new address''s link can accept'
+    api.accept_contact(tests.sent_token('new@mail.example')) ->> 'state', 'accepted', 'the new address''s link can accept'
 );
 
 select throws_ok(format('select api.contact_invitation(%L)', t), 'SR054', null, format('%L opens nothing', left(t, 20)))

@@ -5,7 +5,7 @@ select plan(34);
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select api.add_contact('00000000-0000-7000-8000-000000000001', 'Mum', 'sms', '+442079460123', 'Zoë');
 select set_config('tests.code', tests.sent('+442079460123') ->> 'code', true);
-select set_config('tests.token', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
+select set_config('tests.token', tests.sent_token('+442079460123'), true);
 
 create temporary view own_calls as
 select

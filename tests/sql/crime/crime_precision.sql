@@ -5,15 +5,7 @@ select plan(17);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Test', 'America/New_York', 32618, st_makeenvelope(-77.1, 38.8, -77.0, 38.9, 4326));
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'police/north',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2016-01-01 05:00+00, 2017-01-01 05:00+00)}'
-from core.cities
-where name = 'Test';
+select tests.add_coverage('Test', 'police/north', '{[2016-01-01 05:00+00, 2017-01-01 05:00+00)}');
 select core.make_period('core.crime_data', '2016-06-01 00:00+00');
 insert into core.crime_data (source, source_id, occurred_at, cell, time_precision, category, published_category, geom)
 select

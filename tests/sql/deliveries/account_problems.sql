@@ -26,14 +26,7 @@ select tasks.note_message_failed((tasks.claim_message(m.message_id) ->> 'claim_i
 from core.outbound_messages as m
 $$;
 
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.add_contact('00000000-0000-7000-8000-000000000011', 'Mum', 'sms', '+442079460123', 'Zoë');
-select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
-select tests.call_anonymously();
-select api.accept_contact(current_setting('tests.mum'));
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9);
-reset role;
+select tests.raise_sos_to('Mum', 'sms', '+442079460123');
 
 select is(max(pg_temp.reject_after('0')), 1, 'a new message is retried after a minute') from generate_series(1, 20);
 select is(((pg_temp.sms()).state, (pg_temp.sms()).attempts)::text, '(queued,0)', 'after 20 rejections for an account problem the delivery is still queued, with no attempt counted');

@@ -20,16 +20,17 @@ $$;
 select tests.zoe();
 select api.add_contact('00000000-0000-7000-8000-000000000011', 'Mum', 'sms', '+442079460123', 'Zoë');
 select api.add_contact('00000000-0000-7000-8000-000000000012', 'Ben', 'email', 'ben@mail.example', 'Zoë');
-select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
-select set_config('tests.ben', split_part(tests.sent('ben@mail.example') ->> 'link', '#', 2), true);
 select tests.call_anonymously();
-select api.accept_contact(current_setting('tests.mum'));
-select api.accept_contact(current_setting('tests.ben'));
+select api.accept_contact(tests.sent_token('+442079460123'));
+select api.accept_contact(tests.sent_token('ben@mail.example'));
 select tests.zoe();
 select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9, message => 'by the river');
 reset role;
 create temporary table claims (name text, claim json);
 grant all on claims to public;
+create function pg_temp.claim_id(p_name text) returns uuid language sql as $$
+select (claim ->> 'claim_id')::uuid from claims where name = p_name
+$$;
 
 select core.enqueue_task(q, 'sweep', '[]', '-5 s') from unnest('{alarm,default}'::text[]) as q;
 select is(tasks.nudge(100), 0, 'the sweep does not repeat the tasks that still wait for a worker');
@@ -83,25 +84,16 @@ insert into claims values ('sms again', tasks.claim_delivery((pg_temp.delivery('
 select is(claim ->> 'attempts', '2', 'after the lease another worker claims it, as the second attempt') from claims
 where name = 'sms again';
 select is(
-    tasks.note_sent((
-        select (claim ->> 'claim_id')::uuid from claims
-        where name = 'sms'
-    ), 'twilio', 'SM1'), false,
+    tasks.note_sent(pg_temp.claim_id('sms'), 'twilio', 'SM1'), false,
     'note_sent returns false to the first worker, which has lost the lease'
 );
 select is((pg_temp.delivery('sms')).state, 'queued', 'a report from the worker that lost the lease changes nothing');
 select is(
-    tasks.note_sent((
-        select (claim ->> 'claim_id')::uuid from claims
-        where name = 'sms again'
-    ), 'twilio', 'SM1'), true,
+    tasks.note_sent(pg_temp.claim_id('sms again'), 'twilio', 'SM1'), true,
     'the second worker can record the delivery as sent'
 );
 select is(
-    tasks.note_sent((
-        select (claim ->> 'claim_id')::uuid from claims
-        where name = 'sms again'
-    ), 'twilio', 'SM1'), true,
+    tasks.note_sent(pg_temp.claim_id('sms again'), 'twilio', 'SM1'), true,
     'recording the delivery as sent a second time also succeeds'
 );
 select is((pg_temp.delivery('sms')).state, 'sent', 'the state is "sent" after note_sent');
@@ -127,10 +119,7 @@ select set_config('tests.queued', tests.queued('alarm')::text, true);
 set local role worker;
 insert into claims values ('email', tasks.claim_delivery((pg_temp.delivery('email')).delivery_id));
 select is(
-    tasks.note_failed((
-        select (claim ->> 'claim_id')::uuid from claims
-        where name = 'email'
-    ), 'HTTP 429', 30, false), true,
+    tasks.note_failed(pg_temp.claim_id('email'), 'HTTP 429', 30, false), true,
     'a failure is recorded'
 );
 select is((pg_temp.delivery('email')).state, 'queued', 'a failed delivery is queued again');
@@ -139,10 +128,7 @@ select cmp_ok(
 );
 select is(tests.queued('alarm'), current_setting('tests.queued')::bigint + 1, 'a task is queued for the retry');
 select is(
-    tasks.note_failed((
-        select (claim ->> 'claim_id')::uuid from claims
-        where name = 'email'
-    ), 'again', null, false), false,
+    tasks.note_failed(pg_temp.claim_id('email'), 'again', null, false), false,
     'a second failure cannot be recorded under the same claim'
 );
 select is(tasks.claim_delivery((pg_temp.delivery('email')).delivery_id)::text, null, 'the retry cannot be claimed early');
@@ -186,10 +172,7 @@ reset role;
 set local role worker;
 select is((pg_temp.delivery('email')).state, 'delivered', 'the message is delivered before its worker has recorded it as sent');
 select is(
-    tasks.note_sent((
-        select (claim ->> 'claim_id')::uuid from claims
-        where name = 'faster'
-    ), 'mail', 'M1'), true,
+    tasks.note_sent(pg_temp.claim_id('faster'), 'mail', 'M1'), true,
     'note_sent still succeeds when it comes after the callback'
 );
 select is(

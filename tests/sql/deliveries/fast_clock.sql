@@ -3,14 +3,7 @@
 begin;
 select plan(8);
 
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.add_contact('00000000-0000-7000-8000-000000000011', 'Mum', 'sms', '+442079460123', 'Zoë');
-select set_config('tests.mum', split_part(tests.sent('+442079460123') ->> 'link', '#', 2), true);
-select tests.call_anonymously();
-select api.accept_contact(current_setting('tests.mum'));
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9);
-reset role;
+select tests.raise_sos_to('Mum', 'sms', '+442079460123');
 
 create function pg_temp.due() returns setof uuid language sql security definer set search_path = core, public as $$
 select core.due_deliveries(10)

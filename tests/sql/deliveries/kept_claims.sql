@@ -8,14 +8,7 @@ update core.alert_deliveries set claimed_until = clock_timestamp() - interval '1
 update core.outbound_messages set claimed_until = clock_timestamp() - interval '1 s'
 $$;
 
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.add_contact('00000000-0000-7000-8000-000000000012', 'Ben', 'email', 'ben@mail.example', 'Zoë');
-select set_config('tests.ben', split_part(tests.sent('ben@mail.example') ->> 'link', '#', 2), true);
-select tests.call_anonymously();
-select api.accept_contact(current_setting('tests.ben'));
-select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.raise_sos('00000000-0000-7000-8000-000000000001', lon => -77.03, lat => 38.9);
-reset role;
+select tests.raise_sos_to('Ben', 'email', 'ben@mail.example');
 
 set local role worker;
 select set_config('tests.claims', array[

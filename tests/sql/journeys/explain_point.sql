@@ -55,10 +55,7 @@ create temporary table odd as select pg_temp.at('"2026-11-22T11:00:00Z"') as id;
 update core.point_quarantine set point = json_build_object('recorded_at', now() - interval '3 days', 'lon', -77.03, 'lat', 38.9), received_at = now()
 where quarantine_id = (select id from odd);
 select is((select pg_temp.said(id) from odd), 'It can be stored now.');
-do $$ begin
-    execute format('drop table %s', (
-        select p.period from core.periods('core.journey_points') as p where p.lower_bound = date_trunc('day', now(), 'UTC') - interval '3 days'));
-end $$;
+select tests.remove_period(3);
 select matches((select pg_temp.said(id) from odd), '^period \| Its day, [-\d]{10}, has no partition: `saferoute partitions maintain` makes it');
 update partman.part_config set retention = '2 days'
 where parent_table = 'core.journey_points';

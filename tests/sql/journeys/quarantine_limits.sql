@@ -38,18 +38,10 @@ select is(
 reset role;
 select is(count(*), 20000::bigint, 'at most 20,000 points of one person are kept in the quarantine') from core.point_quarantine;
 
-create function pg_temp.detail_of_failure(p_detail text) returns text language plpgsql as $$
-declare
-    v_detail text;
-begin
-    perform core.fail('SR018', p_detail);
-    return null;
-exception when sqlstate 'SR018' then
-    get stacked diagnostics v_detail = pg_exception_detail;
-    return v_detail;
-end
-$$;
-select is(length(pg_temp.detail_of_failure(repeat('x', 100000))), 500, 'the details of an error are cut to 500 characters');
+select is(
+    length(tests.error_detail($$select core.fail('SR018', repeat('x', 100000))$$, 'SR018')), 500,
+    'the details of an error are cut to 500 characters'
+);
 
 select * from finish();
 rollback;

@@ -21,10 +21,7 @@ $$;
 create function pg_temp.stored() returns bigint language sql as $$ select count(*) from core.journey_points $$;
 
 -- Drop the partition of three days ago, for the tests of a missing partition below.
-do $$ begin
-    execute format('drop table %s', (
-        select p.period from core.periods('core.journey_points') as p where p.lower_bound = date_trunc('day', now(), 'UTC') - interval '3 days'));
-end $$;
+select tests.remove_period(3);
 insert into core.journeys (journey_id, user_id, cell, started_at, origin, ended_at, erasing_since)
 select
     format('00000000-0000-7000-8000-%s', lpad(n::text, 12, '0'))::uuid,

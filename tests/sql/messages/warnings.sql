@@ -15,7 +15,7 @@ begin
     return array(select concat_ws(' ', m.channel, m.template, m.language) from core.outbound_messages as m order by m.channel);
 end
 $$;
-create function pg_temp.token() returns text language sql as $$select split_part(tests.sent('+442079460100') ->> 'link', '#', 2)$$;
+create function pg_temp.token() returns text language sql as $$select tests.sent_token('+442079460100')$$;
 create function pg_temp.reply(p_text text) returns text language sql as $$
 select tasks.note_reply('twilio', '+442079460100', p_text) ->> 'result'
 $$;

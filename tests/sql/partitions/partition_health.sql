@@ -8,18 +8,8 @@ select concat_ws(': ', state, nullif(array_to_string(problems, ' '), '')) from o
 $$;
 -- Drop the partitions of a range of days.
 create procedure pg_temp.drop_days(p_from integer, p_to integer)
-language plpgsql as $$
-declare
-    v_period regclass;
-begin
-    for v_period in
-        select p.period from core.periods('core.journey_points') as p
-        where p.lower_bound > now() + make_interval(days => p_from - 1)
-            and p.lower_bound <= now() + make_interval(days => p_to)
-    loop
-        execute format('drop table %s', v_period);
-    end loop;
-end
+language sql as $$
+select tests.remove_period(-d) from generate_series(p_from, p_to) as d
 $$;
 
 select results_eq(

@@ -67,15 +67,7 @@ where name = 'High Street' and city_id = (
 );
 select is(pg_temp.walk(300, 0, 400, 0), 'Gridton 100', 'if the smaller map lacks the street, the walk uses the larger map');
 
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'here',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2019-01-01 UTC, 2020-01-01 UTC)}'
-from core.cities
-where name = 'Gridton';
+select tests.add_coverage('Gridton', 'here', '{[2019-01-01 UTC, 2020-01-01 UTC)}');
 select is(pg_temp.town(300, 100), 'Gridton', 'a map with crime data is preferred to one without');
 
 -- Shrink the bounds of the two maps so that they do not overlap.

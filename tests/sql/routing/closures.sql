@@ -74,17 +74,10 @@ select is(
 );
 select is(pg_temp.walk(600, 290, 750, 100, '23:00'), 'Lake Path 140, Lake Path 150, Lake Path 50', 'a walk within the park ignores its closed gates');
 select throws_ok($$select pg_temp.walk(400, 0, 600, 290, '23:00')$$, 'SR012', null, 'a walk into the park through a closed gate is refused');
-do $$
-declare
-    v_detail text;
-begin
-    perform pg_temp.walk(400, 0, 600, 290, '23:00');
-exception when sqlstate 'SR012' then
-    get stacked diagnostics v_detail = pg_exception_detail;
-    create temporary table told as select v_detail as detail;
-end
-$$;
-select is(detail, 'The only way there is closed at that hour.', 'the error says that the only way is closed') from told;
+select is(
+    tests.error_detail($$select pg_temp.walk(400, 0, 600, 290, '23:00')$$, 'SR012'),
+    'The only way there is closed at that hour.', 'the error says that the only way is closed'
+);
 
 select * from finish();
 rollback;

@@ -28,14 +28,7 @@ from (
     ('old', '2018-11-06 UTC', 'mugging', tests.town_point(300, 0))
 ) as c (id, at, category, geom);
 
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'here',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2018-01-01 UTC, 2020-01-01 UTC)}'
-from core.cities;
+select tests.add_coverage('Gridton', 'here', '{[2018-01-01 UTC, 2020-01-01 UTC)}');
 
 create function pg_temp.counted(p_line geometry) returns json
 language sql stable

@@ -68,15 +68,7 @@ select is(api.risk_at(-77.045, 38.86) ->> 'is_known', 'false', 'a street without
 select is(api.risk_at(-77.045, 38.86) ->> 'risk', null, 'the risk of an unknown street is null, not 0');
 select is(api.risk_at(-77.045, 38.858) ->> 'street', 'Unknown Street', 'the nearest street is used even if its risk is unknown');
 reset role;
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'test',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2015-01-01 00:00+00, 2017-01-01 00:00+00)}'
-from core.cities
-where name = 'Test';
+select tests.add_coverage('Test', 'test', '{[2015-01-01 00:00+00, 2017-01-01 00:00+00)}');
 select tests.call_anonymously();
 select is(
     api.risk_at(-77.045, 38.86) ->> 'data_until', '2017-01-01T00:00:00+00:00', 'the period of the data is stated'

@@ -3,14 +3,7 @@ begin;
 select plan(38);
 
 select tests.add_streets();
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'here',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2019-01-01 UTC, 2020-01-01 UTC)}'
-from core.cities;
+select tests.add_coverage('Gridton', 'here', '{[2019-01-01 UTC, 2020-01-01 UTC)}');
 
 create temporary table answers as select tests.routes(0, 0, 600, 0) as answer;
 create temporary view features as

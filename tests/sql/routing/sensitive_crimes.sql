@@ -4,14 +4,7 @@ select plan(10);
 
 select tests.add_streets();
 select core.make_period('core.crime_data', '2019-11-01 UTC');
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'police/north',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2019-01-01 UTC, 2020-01-01 UTC)}'
-from core.cities;
+select tests.add_coverage('Gridton', 'police/north', '{[2019-01-01 UTC, 2020-01-01 UTC)}');
 select core.refresh_risk();
 
 -- The crime's position is shown coarsened. Pick a real position that is over 40 m from the shown one and in a different

@@ -23,14 +23,7 @@ select tasks.outside_routes(p_ours::json, json_build_array(json_build_object('du
     st_makeline(array[tests.town_point(0, 0), tests.town_point(300, -200), tests.town_point(600, 0)]), 6))), 'osrm', '') ->> 'notice'
 $$;
 
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'here',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2019-01-01 UTC, 2020-01-01 UTC)}'
-from core.cities;
+select tests.add_coverage('Gridton', 'here', '{[2019-01-01 UTC, 2020-01-01 UTC)}');
 select is_empty('select * from pg_temp.notices() where notice is not null', 'there is no notice if the data includes usable violent crimes');
 
 insert into core.source_violence select

@@ -3,14 +3,7 @@ begin;
 select plan(27);
 
 select tests.add_streets();
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'here',
-    city_id,
-    st_multi(walkable_bounds),
-    'given',
-    '{[2019-01-01 UTC, 2020-01-01 UTC)}'
-from core.cities;
+select tests.add_coverage('Gridton', 'here', '{[2019-01-01 UTC, 2020-01-01 UTC)}');
 
 -- Requests routes from one end of High Street to the other. The direct route is 580 m long, and a third of it is risky.
 -- The route around the risky part is 780 m long.
@@ -88,17 +81,10 @@ select is(
     'High Street 190, Hill Lane 100, Park Road 200, Mill Lane 100, High Street 190', 'a street to avoid is still used where the walk starts or ends on it'
 );
 select throws_ok($$select pg_temp.ask(null, null, null, '{Broadway}')$$, 'SR170', null, 'an unknown street to avoid is rejected');
-do $$
-declare
-    v_detail text;
-begin
-    perform pg_temp.ask(null, null, null, '{High Street,Park Road}');
-exception when sqlstate 'SR012' then
-    get stacked diagnostics v_detail = pg_exception_detail;
-    create temporary table told as select v_detail as detail;
-end
-$$;
-select is(detail, 'The only way there is along a street to avoid.', 'the error says that only an avoided street leads there') from told;
+select is(
+    tests.error_detail($$select pg_temp.ask(null, null, null, '{High Street,Park Road}')$$, 'SR012'),
+    'The only way there is along a street to avoid.', 'the error says that only an avoided street leads there'
+);
 
 -- Avoiding unlit streets.
 select is(

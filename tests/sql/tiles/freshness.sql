@@ -4,14 +4,7 @@ begin;
 select plan(10);
 
 select tests.add_streets();
-insert into core.crime_coverage (source, city_id, area, area_method, covered_period)
-select
-    'police',
-    c.city_id,
-    st_multi(c.walkable_bounds),
-    'given',
-    tstzmultirange(tstzrange(now() - interval '1 year', now()))
-from core.cities as c;
+select tests.add_coverage('Gridton', 'police', tstzmultirange(tstzrange(now() - interval '1 year', now())));
 select core.refresh_risk();
 
 select ok(not tasks.has_new_crimes(), 'has_new_crimes is false at first');

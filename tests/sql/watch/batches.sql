@@ -3,7 +3,6 @@ begin;
 select plan(12);
 set local client_min_messages = error;
 
-create function pg_temp.walk(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-00000000000' || n)::uuid$$;
 create function pg_temp.states() returns text language sql as $$
 select string_agg(core.watch_stage(w), ' ' order by w.journey_id) from core.watches as w
 $$;
@@ -13,8 +12,8 @@ select exists (select from generate_series(1, 10) where tasks.sweep_journeys(now
 $$;
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select count(api.start_journey(pg_temp.walk(n), -77.03, 38.9)) from generate_series(1, 5) as n;
-select count(api.watch_journey(pg_temp.walk(n), check_in_every => '10 minutes')) from generate_series(1, 5) as n;
+select count(api.start_journey(tests.walk_id(n), -77.03, 38.9)) from generate_series(1, 5) as n;
+select count(api.watch_journey(tests.walk_id(n), check_in_every => '10 minutes')) from generate_series(1, 5) as n;
 reset role;
 
 update core.watches set next_look_at = now() + right(journey_id::text, 1)::integer * interval '3 seconds';

@@ -100,7 +100,7 @@ select
     api.withdraw_contact(t),
     api.accept_contact(t),
     api.withdraw_contact(t)
-from split_part(tests.sent('ben@mail.example') ->> 'link', '#', 2) as t;
+from tests.sent_token('ben@mail.example') as t;
 select is(tests.work(), '{00 contact_withdrew}', 'a contact who withdraws by link again and again causes one message');
 select tests.reply('+442079460123', 'CANCEL');
 select is(tests.work(), '{00 contact_blocked}', 'the walker is told that a contact has blocked our SMS');

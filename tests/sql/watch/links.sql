@@ -6,7 +6,6 @@ select plan(14);
 -- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
 
-create function pg_temp.walk(n integer) returns uuid language sql immutable as $$select format('00000000-0000-7000-8000-00000000000%s', n)::uuid$$;
 create function pg_temp.alert(n integer) returns uuid language sql immutable as $$select format('00000000-0000-7000-9000-00000000000%s', n)::uuid$$;
 create function pg_temp.ended(p_link json) returns text language plpgsql as $$
 declare
@@ -23,35 +22,35 @@ declare
     v_cause text;
 begin
     set local session authorization authenticator;
-    v_cause := live.journey_snapshot(pg_temp.walk(1), 0, 'exact') ->> 'alert';
+    v_cause := live.journey_snapshot(tests.walk_id(1), 0, 'exact') ->> 'alert';
     reset session authorization;
     return v_cause;
 end
 $$;
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.start_journey(pg_temp.walk(1), -77.03, 38.9, -77.02, 38.91);
-select api.start_journey(pg_temp.walk(2), -77.03, 38.9, -77.02, 38.91);
+select api.start_journey(tests.walk_id(1), -77.03, 38.9, -77.02, 38.91);
+select api.start_journey(tests.walk_id(2), -77.03, 38.9, -77.02, 38.91);
 create temporary table links as
 select
-    api.share_journey(pg_temp.walk(1)) as first,
-    api.share_journey(pg_temp.walk(1)) as second,
-    api.share_journey(pg_temp.walk(2)) as other;
+    api.share_journey(tests.walk_id(1)) as first,
+    api.share_journey(tests.walk_id(1)) as second,
+    api.share_journey(tests.walk_id(2)) as other;
 grant select on links to public;
 select api.set_alert_settings(countdown_s => 0, cancel_code => '2580', duress_code => '1470');
 reset role;
 
 select ok(pg_temp.alerted() is null, 'the link shows no alert at first');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.raise_drill(pg_temp.alert(1), journey_id => pg_temp.walk(1));
+select api.raise_drill(pg_temp.alert(1), journey_id => tests.walk_id(1));
 reset role;
 select ok(pg_temp.alerted() is null, 'the link does not show a drill');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.raise_sos(pg_temp.alert(2), journey_id => pg_temp.walk(1), silent => true);
+select api.raise_sos(pg_temp.alert(2), journey_id => tests.walk_id(1), silent => true);
 reset role;
 select ok(pg_temp.alerted() is null, 'the link does not show a silent SOS');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
-select api.raise_sos(pg_temp.alert(3), journey_id => pg_temp.walk(1));
+select api.raise_sos(pg_temp.alert(3), journey_id => tests.walk_id(1));
 reset role;
 select is(pg_temp.alerted(), 'sos', 'an ordinary SOS is shown');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
