@@ -7,18 +7,19 @@ when each call arrives. `python -m bench.ai.quota` prints the result of `run`.
 import json
 import subprocess
 import sys
-import threading
 import time
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from typing import Any
 
 from bench.cluster import bench_server
 from bench.harness.processes import PYTHON
 from bench.harness.servers import settings_for
 from ops.database.schema import sources
+from tests.support.http_server import respond, serve_http
+from tests.support.threads import run_together
 from worker.channels import HeldBackError
 from worker.outside.outbound import Service, turn
 from worker.outside.outgoing import Outgoing
@@ -65,16 +66,10 @@ def _provider() -> Iterator[tuple[str, list[float]]]:
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             came.append(time.monotonic())
-            self.send_response(204)
-            self.end_headers()
+            respond(self, 204)
 
-        def log_message(self, *_: object) -> None:
-            """Suppress the request log."""
-
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}/", came
-        server.shutdown()
+    with serve_http(Handler) as url:
+        yield f"{url}/", came
 
 
 def _call(url: str, seconds: float) -> None:
@@ -90,11 +85,7 @@ def _call(url: str, seconds: float) -> None:
                 left = until - time.monotonic()
                 time.sleep(max(0, min(error.retry_after_s or 0, left)))
 
-    threads = [threading.Thread(target=call) for _ in range(THREADS)]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join()
+    run_together([call] * THREADS)
 
 
 if __name__ == "__main__":

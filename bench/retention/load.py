@@ -13,6 +13,7 @@ from threading import Event, Thread
 import psycopg
 
 from ops.loading.demo import city as demo_city
+from tests.support.threads import in_background
 
 WRITERS = 3
 POINTS = 20
@@ -54,23 +55,13 @@ def load(primary: str, replica: str) -> Iterator[Window]:
     Both arguments are connection strings of a superuser.
     """
     window, stop = Window(), Event()
-    failures: list[BaseException] = []
     tasks: list[Callable[[], None]] = [
         *[lambda: _insert(primary, window, stop)] * WRITERS,
         lambda: _read(replica, window, stop),
         lambda: _watch_lag(primary, replica, window, stop),
     ]
-    threads = [Thread(target=_guarded, args=(task, failures)) for task in tasks]
-    for thread in threads:
-        thread.start()
-    try:
+    with in_background(tasks, stop):
         yield window
-    finally:
-        stop.set()
-        for thread in threads:
-            thread.join()
-    if failures:
-        raise failures[0]
 
 
 @contextmanager
@@ -103,13 +94,6 @@ def long_transaction(conninfo: str, query: str, seconds: float) -> Iterator[Call
         yield lambda: outcome[0]
     finally:
         thread.join()
-
-
-def _guarded(task: Callable[[], None], failures: list[BaseException]) -> None:
-    try:
-        task()
-    except BaseException as failure:
-        failures.append(failure)
 
 
 def _insert(conninfo: str, window: Window, stop: Event) -> None:

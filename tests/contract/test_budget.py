@@ -4,6 +4,7 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack
+from functools import partial
 
 import httpx
 import psycopg
@@ -12,6 +13,7 @@ import pytest
 from tests.support.answers import assert_error
 from tests.support.postgres import Primary, wait_for_replay
 from tests.support.serving import FUNCTIONS, Api, database_to_serve, serve
+from tests.support.threads import in_background
 from tests.support.waiting import PATIENCE_S, eventually
 
 BUDGET = 13
@@ -73,22 +75,13 @@ def test_processes_never_have_more_than_the_budget(
                 while not stop.is_set():
                     client.post(api.rpc(path), json={"seconds": 0.01})
 
-        threads = [
-            threading.Thread(target=load, args=(api, path))
-            for api in (*apis, late)
-            for path in ("wait", "wait_writing", "look_at_help", "call_for_help") * 4
-        ]
-        for thread in threads:
-            thread.start()
-        try:
+        paths = ("wait", "wait_writing", "look_at_help", "call_for_help") * 4
+        callers = [partial(load, api, path) for api in (*apis, late) for path in paths]
+        with in_background(callers, stop):
             counts: list[int] = []
             deadline = time.monotonic() + PATIENCE_S
             while len(counts) < 120 or (max(counts) < BUDGET - 1 and time.monotonic() < deadline):
                 counts += (open.execute(OURS).fetchone()[0] for open in open_on.values())
-        finally:
-            stop.set()
-            for thread in threads:
-                thread.join()
         assert BUDGET - 1 <= max(counts) <= BUDGET
 
         ends_early.close()

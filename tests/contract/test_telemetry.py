@@ -3,17 +3,16 @@
 import json
 import subprocess
 import sys
-import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from http.server import BaseHTTPRequestHandler
 
 import httpx
 import psycopg
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 from opentelemetry.proto.trace.v1.trace_pb2 import Span
 
-from tests.support.ports import free_port
+from tests.support.http_server import respond, serve_http
 from tests.support.postgres import Primary
 from tests.support.serving import serve
 
@@ -34,21 +33,10 @@ def collector() -> Iterator[tuple[str, list[Span]]]:
             for resource in request.resource_spans:
                 for scope in resource.scope_spans:
                     spans.extend(scope.spans)
-            self.send_response(200)
-            self.end_headers()
+            respond(self, 200)
 
-        def log_message(self, *_arguments: object) -> None:
-            pass
-
-    server = HTTPServer(("127.0.0.1", free_port()), Handler)
-    thread = threading.Thread(target=server.serve_forever)
-    thread.start()
-    try:
-        yield f"http://127.0.0.1:{server.server_port}", spans
-    finally:
-        server.shutdown()
-        thread.join()
-        server.server_close()
+    with serve_http(Handler) as url:
+        yield url, spans
 
 
 def attributes(span: Span) -> dict[str, object]:

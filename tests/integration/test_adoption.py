@@ -6,6 +6,7 @@ import itertools
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 
 import psycopg
 import pytest
@@ -15,6 +16,7 @@ from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment
 from tests.support.postgres import conninfo
+from tests.support.threads import in_background
 from tests.support.upkeep import interrupted_detach, keep_archives
 
 INSERT = """
@@ -81,15 +83,8 @@ def ingest(db: psycopg.Connection, day: int) -> Iterator[list[int]]:
                 session.execute(INSERT, [f"{day} days", 1])
                 stored[n] += 1
 
-    threads = [threading.Thread(target=insert, args=[n]) for n in range(4)]
-    for thread in threads:
-        thread.start()
-    try:
+    with in_background([partial(insert, n) for n in range(4)], stop):
         yield stored
-    finally:
-        stop.set()
-        for thread in threads:
-            thread.join()
 
 
 def test_partman_partitions_get_subpartitions_during_inserts_without_being_rewritten(

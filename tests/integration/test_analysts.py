@@ -17,6 +17,7 @@ from ops.servers.postgres import Server
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
 from tests.support.postgres import Primary, wait_for_replay
+from tests.support.threads import in_background
 from tests.support.waiting import eventually as until
 from tests.support.waiting import wait_for
 
@@ -221,15 +222,8 @@ def phones(primary: Primary, standby: Primary, database: str) -> Iterator[Phones
             wait_for_replay(primary, standby)
             seen.max_lag_s = max(seen.max_lag_s, time.monotonic() - begun)
 
-    threads = [threading.Thread(target=call), threading.Thread(target=measure)]
-    for thread in threads:
-        thread.start()
-    try:
+    with in_background([call, measure], stop):
         yield seen
-    finally:
-        stop.set()
-        for thread in threads:
-            thread.join()
 
 
 def has_partition(server: Primary, database: str, month: str) -> bool:

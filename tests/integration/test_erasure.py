@@ -3,6 +3,7 @@
 import json
 import shutil
 import threading
+from functools import partial
 from pathlib import Path
 
 import psycopg
@@ -24,6 +25,7 @@ from tests.support.people import (
 from tests.support.ports import free_port
 from tests.support.postgres import Primary, conninfo, wait_for_replay
 from tests.support.redis_cluster import TestCluster
+from tests.support.threads import in_background
 from tests.support.upkeep import day
 from tests.support.waiting import PATIENCE_S
 
@@ -173,13 +175,9 @@ def test_erasure_stops_the_persons_concurrent_uploads_and_leaves_no_points(town:
                 if batch == 3:
                     under_way.wait()
 
-    threads = [threading.Thread(target=upload, args=[number]) for number in range(4)]
-    for thread in threads:
-        thread.start()
-    under_way.wait()
-    receipt = town.erase()
-    for thread in threads:
-        thread.join()
+    with in_background([partial(upload, number) for number in range(4)]):
+        under_way.wait()
+        receipt = town.erase()
     assert ends == ["SR002"] * 4
     assert town.left() == 0
     assert receipt["removed"]["journey_points"] >= EVERYWHERE["journey_points"] + 4 * 4 * 50

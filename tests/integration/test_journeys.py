@@ -7,7 +7,7 @@ import itertools
 import json
 import threading
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import psycopg
@@ -16,6 +16,7 @@ from geographiclib.geodesic import Geodesic
 
 from tests.support.postgres import Primary
 from tests.support.shared import shared
+from tests.support.threads import run_together
 from tests.support.traces import Position, gpx, point
 from tests.support.waiting import PATIENCE_S
 from tests.support.walks import record
@@ -207,11 +208,3 @@ def test_positions_do_not_wait_for_an_absent_standby(
         finally:
             wait_for("")
             thread.join()
-
-
-def run_together(tasks: list[Callable[[], None]]) -> None:
-    threads = [threading.Thread(target=task) for task in tasks]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join()

@@ -5,15 +5,18 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from functools import partial
+from http.server import BaseHTTPRequestHandler
 from typing import Any
 
 import psycopg
 import pytest
 from pytest_postgresql.executors import NoopExecutor
 
+from tests.support.http_server import respond, serve_http
 from tests.support.outbound import as_worker, forget_calls
 from tests.support.postgres import Primary
+from tests.support.threads import in_background
 from worker.channels import HeldBackError, TakenLaterError, TryAgainError
 from worker.outside.outbound import Service, turn
 from worker.outside.outgoing import Outgoing
@@ -127,34 +130,6 @@ def test_an_alarm_goes_out_though_the_database_hangs(
     assert went == ["alarm"]
 
 
-class Provider(ThreadingHTTPServer):
-    """A server that responds with the text `well` on every path, unless a fault is set."""
-
-    daemon_threads = True
-
-    def __init__(self) -> None:
-        self.is_out = threading.Event()
-        self.back = threading.Event()
-        provider = self
-
-        class Handler(BaseHTTPRequestHandler):
-            def do_GET(self) -> None:
-                status, text = 200, b"well"
-                if provider.is_out.is_set():
-                    if self.path == "/hung":
-                        provider.back.wait(60)
-                        return
-                    status, text = (503, b"") if self.path == "/down" else (200, b"<html>")
-                self.send_response(status)
-                self.end_headers()
-                self.wfile.write(text)
-
-            def log_message(self, *_: object) -> None:
-                pass
-
-        super().__init__(("127.0.0.1", 0), Handler)
-
-
 @pytest.mark.servers
 def test_calls_resume_within_ten_seconds_after_an_outage() -> None:
     """Under load, the provider is down, hangs and sends invalid responses in turn. No call may
@@ -163,6 +138,20 @@ def test_calls_resume_within_ten_seconds_after_an_outage() -> None:
     deadline_s, outage_s = 2.0, 12.0
     outgoing, stop = Outgoing(), threading.Event()
     calls: list[tuple[str, float, float, str]] = []
+    is_out, is_back = threading.Event(), threading.Event()
+
+    class Provider(BaseHTTPRequestHandler):
+        """Responds with the text `well`. During the outage, the path selects a fault."""
+
+        def do_GET(self) -> None:
+            if not is_out.is_set():
+                respond(self, 200, b"well")
+            elif self.path == "/hung":
+                is_back.wait(60)
+            elif self.path == "/down":
+                respond(self, 503)
+            else:
+                respond(self, 200, b"<html>")
 
     def load(kind: str) -> None:
         service = Service(kind)
@@ -170,7 +159,7 @@ def test_calls_resume_within_ten_seconds_after_an_outage() -> None:
             begun, outcome = time.monotonic(), "answered"
             try:
                 with turn(service, within_s=deadline_s):
-                    url = f"http://127.0.0.1:{provider.server_port}/{kind}"
+                    url = f"{origin}/{kind}"
                     if outgoing.request("GET", url, within_s=deadline_s).body != b"well":
                         raise TryAgainError("nonsense")
             except HeldBackError:
@@ -180,20 +169,15 @@ def test_calls_resume_within_ten_seconds_after_an_outage() -> None:
             calls.append((kind, begun, time.monotonic() - begun, outcome))
 
     kinds = ("down", "hung", "lying")
-    with Provider() as provider:
-        threading.Thread(target=provider.serve_forever, daemon=True).start()
-        with ThreadPoolExecutor(12) as threads:
-            provider.is_out.set()
-            out_at = time.monotonic()
-            for kind in kinds * 4:
-                threads.submit(load, kind)
-            time.sleep(outage_s)
-            provider.is_out.clear()
-            provider.back.set()
-            back_at = time.monotonic()
-            time.sleep(13)
-            stop.set()
-        provider.shutdown()
+    is_out.set()
+    callers = [partial(load, kind) for kind in kinds * 4]
+    with serve_http(Provider) as origin, in_background(callers, stop):
+        out_at = time.monotonic()
+        time.sleep(outage_s)
+        is_out.clear()
+        is_back.set()
+        back_at = time.monotonic()
+        time.sleep(13)
     assert max(took for _, _, took, _ in calls) < deadline_s + 1
     for kind in kinds:
         during = [call for call in calls if call[0] == kind and out_at < call[1] < back_at]

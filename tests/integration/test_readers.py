@@ -14,6 +14,7 @@ from tests.support.command import owners_environment, saferoute_here
 from tests.support.locks import locked_against_readers
 from tests.support.postgres import conninfo
 from tests.support.small_map import GRID, write_map
+from tests.support.threads import in_background
 
 WALK = (
     "select json_array_length(api.safe_routes(7.4001, 43.7001, 7.4059, 43.7059) -> 'features') > 0"
@@ -66,13 +67,8 @@ def people_walk(db: psycopg.Connection) -> Iterator[None]:
                     except psycopg.Error as error:
                         answers.append(str(error))
 
-    walker = threading.Thread(target=ask)
-    walker.start()
-    try:
+    with in_background([ask], ended):
         yield
-    finally:
-        ended.set()
-        walker.join()
     assert set(answers) == {True}
 
 

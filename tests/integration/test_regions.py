@@ -22,6 +22,7 @@ from tests.support.command import (
     start_saferoute,
 )
 from tests.support.postgres import conninfo
+from tests.support.threads import in_background
 
 REGIONS = ("ez3f", "ez3g", "ez3u", "ez3c", "ez39")
 WALKER = "00000000-0000-4000-8000-00000000000a"
@@ -62,26 +63,18 @@ class Walkers:
         self.stored: set[tuple[uuid.UUID, datetime]] = set()
         self.slowest = 0.0
         self._stop = threading.Event()
-        self._problems: list[BaseException] = []
-        self._threads = [threading.Thread(target=self._guard) for _ in range(sessions)]
+        self._running = in_background([self._connect_and_walk] * sessions, self._stop)
 
     def __enter__(self) -> "Walkers":
-        for thread in self._threads:
-            thread.start()
+        self._running.__enter__()
         return self
 
-    def __exit__(self, *_: object) -> None:
-        self._stop.set()
-        for thread in self._threads:
-            thread.join()
-        assert not self._problems, self._problems
+    def __exit__(self, *error: object) -> None:
+        self._running.__exit__(*error)
 
-    def _guard(self) -> None:
-        try:
-            with psycopg.connect(conninfo(self.db), autocommit=True) as session:
-                self._walk(session)
-        except BaseException as problem:
-            self._problems.append(problem)
+    def _connect_and_walk(self) -> None:
+        with psycopg.connect(conninfo(self.db), autocommit=True) as session:
+            self._walk(session)
 
     def _walk(self, session: psycopg.Connection) -> None:
         claims = json.dumps({"role": "authenticated", "sub": WALKER})

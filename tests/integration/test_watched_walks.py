@@ -7,7 +7,7 @@ import json
 import math
 import threading
 import uuid
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 import psycopg
@@ -15,6 +15,7 @@ import pytest
 
 from tests.support.postgres import Primary
 from tests.support.shared import shared
+from tests.support.threads import run_together
 from tests.support.traces import Position, gpx, point
 from tests.support.waiting import PATIENCE_S
 
@@ -204,7 +205,7 @@ def test_concurrent_sweeps_handle_each_walk_once(
             failed.append(error)
             together.abort()
 
-    in_threads([sweeper] * 4)
+    run_together([sweeper] * 4)
     assert not failed
     assert worker.execute(
         """select state, count(*), count(distinct journey_id) from core.journey_events
@@ -219,11 +220,3 @@ def test_concurrent_sweeps_handle_each_walk_once(
     assert worker.execute(
         "select event, count(*) from core.inbox_entries group by event order by event"
     ).fetchall() == [("late", 200), ("overdue", 200), ("raised", 200)]
-
-
-def in_threads(functions: list[Callable[[], None]]) -> None:
-    threads = [threading.Thread(target=function) for function in functions]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join()

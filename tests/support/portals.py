@@ -9,18 +9,17 @@ import io
 import json
 import operator
 import re
-import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from urllib.parse import parse_qsl, urlsplit
 from zoneinfo import ZoneInfo
 
 from shapely.geometry import box, mapping
 
-from tests.support.ports import free_port
+from tests.support.http_server import respond, serve_http
 
 ADDRESSES = {
     "arcgis": "/arcgis/rest/services/Crime/FeatureServer/0",
@@ -278,23 +277,13 @@ def serving(port=None) -> Iterator[Portals]:
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self):
             answer = portals.answer(self.path, self.headers)
-            self.send_response(answer.status)
-            for name, value in {"Content-Length": len(answer.body), **answer.headers}.items():
-                self.send_header(name, str(value))
-            self.end_headers()
-            if self.command == "GET":
-                self.wfile.write(answer.body[: len(answer.body) // 2 if answer.is_cut else None])
+            headers = {"Content-Length": len(answer.body), **answer.headers}
+            body = answer.body[: len(answer.body) // 2 if answer.is_cut else None]
+            respond(self, answer.status, body if self.command == "GET" else b"", headers)
 
         def do_HEAD(self):
             self.do_GET()
 
-        def log_message(self, *_):
-            pass
-
-    with ThreadingHTTPServer(("127.0.0.1", port or free_port()), Handler) as server:
-        portals = Portals(f"http://127.0.0.1:{server.server_port}")
-        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
-        try:
-            yield portals
-        finally:
-            server.shutdown()
+    with serve_http(Handler, port) as url:
+        portals = Portals(url)
+        yield portals

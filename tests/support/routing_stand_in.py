@@ -8,14 +8,14 @@
 import json
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from threading import Event, Thread
+from http.server import BaseHTTPRequestHandler
+from threading import Event
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
-from tests.support.ports import free_port
+from tests.support.http_server import respond, serve_http
 
 GOOGLE_KEY = "AIza-the-key-of-the-tests-0123456789"
 _OSRM = re.compile(r"/route/v1/\w+/([-\d.]+),([-\d.]+);([-\d.]+),([-\d.]+)")
@@ -166,29 +166,14 @@ def standing_in() -> Iterator[StandIn]:
         def do_GET(self) -> None:
             body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
             status, headers, answer = engines.answer(self.command, self.path, self.headers, body)
-            self.send_response(status)
-            for name, value in headers.items():
-                self.send_header(name, value)
-            self.send_header("Content-Length", str(len(answer)))
-            self.end_headers()
-            self.wfile.write(answer)
+            with suppress(ConnectionError):  # Some tests disconnect on purpose.
+                respond(self, status, answer, {**headers, "Content-Length": len(answer)})
 
         do_POST = do_GET  # noqa: N815
 
-        def log_message(self, *_arguments: object) -> None:
-            pass
-
-    class Server(ThreadingHTTPServer):
-        def handle_error(self, *_arguments: object) -> None:
-            """Ignore clients that have disconnected, which some tests do on purpose."""
-
-    with Server(("127.0.0.1", free_port()), Handler) as server:
-        engines.url = f"http://127.0.0.1:{server.server_port}"
-        thread = Thread(target=server.serve_forever, args=(0.01,), daemon=True)
-        thread.start()
+    with serve_http(Handler) as url:
+        engines.url = url
         try:
             yield engines
         finally:
             engines.ended.set()
-            server.shutdown()
-            thread.join()

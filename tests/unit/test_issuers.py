@@ -1,12 +1,11 @@
 """A token from an external issuer proves the caller's identity there, and grants nothing else."""
 
 import json
-import threading
 import time
 import uuid
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from typing import Any
 
 import jwt
@@ -17,6 +16,7 @@ from api.callers import key_sets
 from api.callers.tokens import Caller, Tokens
 from api.errors import RequestError
 from common.settings import Settings
+from tests.support.http_server import respond, serve_http
 
 KEY = ec.generate_private_key(ec.SECP256R1())
 OTHER = ec.generate_private_key(ec.SECP256R1())
@@ -49,22 +49,12 @@ def provider() -> Iterator[Provider]:
                 self.send_error(403, "error code: 1010")
                 return
             if isinstance(found, str):
-                self.send_response(302)
-                self.send_header("location", found)
-                self.end_headers()
+                respond(self, 302, headers={"location": found})
                 return
-            self.send_response(200 if found else 500)
-            self.end_headers()
-            self.wfile.write(json.dumps(found).encode())
+            respond(self, 200 if found else 500, json.dumps(found).encode())
 
-        def log_message(self, *_arguments: object) -> None:
-            pass
-
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        # A short poll interval, for a quick shutdown.
-        thread = threading.Thread(target=server.serve_forever, args=[0.01])
-        thread.start()
-        known.url = f"http://127.0.0.1:{server.server_port}"
+    with serve_http(Handler) as url:
+        known.url = url
         known.documents = {
             "/a/.well-known/openid-configuration": {
                 "issuer": f"{known.url}/a",
@@ -75,8 +65,6 @@ def provider() -> Iterator[Provider]:
             "/roles": {"keys": [public(OWN_ROLES, "1")]},
         }
         yield known
-        server.shutdown()
-        thread.join()
 
 
 @pytest.fixture

@@ -1,8 +1,7 @@
 import base64
 import json
-import threading
 from collections.abc import Iterator
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from http.server import BaseHTTPRequestHandler
 from typing import Any
 
 import jwt
@@ -14,6 +13,7 @@ from api.callers import tokens
 from api.callers.tokens import ANONYMOUS, Caller, Tokens
 from api.errors import RequestError
 from common.settings import Settings
+from tests.support.http_server import respond, serve_http
 
 SECRET = "a-secret-of-more-than-thirty-two-characters"
 CLAIMS = {"role": "authenticated", "sub": "0192f0c1-0000-7000-8000-000000000001"}
@@ -58,20 +58,10 @@ def key_set() -> Iterator[str]:
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(json.dumps({"keys": keys}).encode())
+            respond(self, 200, json.dumps({"keys": keys}).encode())
 
-        def log_message(self, *_arguments: object) -> None:
-            pass
-
-    with HTTPServer(("127.0.0.1", 0), Handler) as server:
-        # A short poll interval, for a quick shutdown.
-        thread = threading.Thread(target=server.serve_forever, args=[0.01])
-        thread.start()
-        yield f"http://127.0.0.1:{server.server_port}/keys"
-        server.shutdown()
-        thread.join()
+    with serve_http(Handler) as url:
+        yield f"{url}/keys"
 
 
 async def test_without_a_bearer_token_the_caller_is_anonymous() -> None:

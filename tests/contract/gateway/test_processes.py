@@ -2,6 +2,7 @@
 
 import contextlib
 import threading
+from functools import partial
 from uuid import uuid4
 
 import httpx
@@ -11,6 +12,7 @@ import pytest
 from tests.contract.gateway.conftest import ME, Apis, wait_for_more
 from tests.support.nginx import Front
 from tests.support.serving import bearer
+from tests.support.threads import in_background
 from tests.support.waiting import eventually
 
 
@@ -40,20 +42,13 @@ def test_reads_and_idempotent_writes_survive_a_killed_process(front: Front, apis
                         answer = client.post("/rpc/count_call", json={}, headers=headers)
                     answers.append((answer.status_code, answer.text if answer.is_error else ""))
 
-    callers = [threading.Thread(target=call, args=[number], daemon=True) for number in range(8)]
-    for thread in callers:
-        thread.start()
-    try:
+    with in_background([partial(call, number) for number in range(8)], ends):
         for port in apis.ports:  # Kill and restart each process in turn.
             wait_for_more(answers)
             apis.kill(port)
             wait_for_more(answers)
             apis.start(port)
         wait_for_more(answers)
-    finally:
-        ends.set()
-        for thread in callers:
-            thread.join()
     assert set(answers) == {(200, ""), (204, "")}
 
 
@@ -69,12 +64,10 @@ def test_a_write_without_an_idempotency_key_is_never_sent_twice(
         found.append(httpx.post(f"{front.url}/rpc/write_note", json=body))
 
     running = "select from pg_stat_activity where wait_event = 'PgSleep'"
-    thread = threading.Thread(target=write, daemon=True)
-    thread.start()
-    eventually(lambda: database.execute(running).rowcount == 1)
-    for port in apis.ports:
-        apis.kill(port)
-    thread.join()
+    with in_background([write]):
+        eventually(lambda: database.execute(running).rowcount == 1)
+        for port in apis.ports:
+            apis.kill(port)
     assert found[0].status_code == 503
     assert found[0].json()["code"] == "PGRST000"
     eventually(lambda: database.execute(running).rowcount == 0)

@@ -2,6 +2,7 @@
 
 import signal
 import threading
+from functools import partial
 
 import httpx
 import psycopg
@@ -10,6 +11,7 @@ import pytest
 from tests.contract.gateway.conftest import ME, Apis, wait_for_more
 from tests.support.nginx import Front, running_gateway
 from tests.support.serving import bearer
+from tests.support.threads import in_background
 from tests.support.waiting import eventually
 
 RELOADS = 4
@@ -48,20 +50,11 @@ def test_a_reload_under_load_loses_and_repeats_no_request(
     limits = {"calls_per_s": 10_000, "burst": 10_000}
     with running_gateway(api=started.ports, **limits) as front:
         before = next_counter_value(database)
-        callers = [
-            threading.Thread(target=call, args=[front, number], daemon=True) for number in range(8)
-        ]
-        for thread in callers:
-            thread.start()
-        try:
+        with in_background([partial(call, front, number) for number in range(8)], ends):
             for _ in range(RELOADS):
                 wait_for_more(answers)
                 reload(front)
             wait_for_more(answers)
-        finally:
-            ends.set()
-            for thread in callers:
-                thread.join()
         after = next_counter_value(database)
     assert set(answers) <= {200, 204}
     assert after - before - 1 == len(counted)

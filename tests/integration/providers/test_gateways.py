@@ -1,9 +1,8 @@
 """SMS through HTTP gateways, and the order of providers within one attempt."""
 
 import json
-import threading
 from collections.abc import Callable
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from http.server import BaseHTTPRequestHandler
 from typing import Any
 
 import pytest
@@ -11,6 +10,7 @@ import pytest
 from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.providers.messages import MAILBOX, PHONE, a_message, settings_of
+from tests.support.http_server import respond, serve_http
 from tests.support.ports import free_port
 from worker.channels import BlockedError, Channels, RefusedError, Sent, TryAgainError
 from worker.channels.clients import channels_of
@@ -92,14 +92,12 @@ def test_a_json_gateway_gets_nested_fields_and_its_id_is_kept(listing) -> None:
         def do_POST(self) -> None:
             body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
             received.append((self.headers["X-Key"], body))
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(b'{"ok": true, "sms": [{"id": 7}]}')
+            respond(self, 200, b'{"ok": true, "sms": [{"id": 7}]}')
 
     entry = """
     [[sms]]
     name = "own"
-    url = "http://127.0.0.1:PORT/send"
+    url = "URL/send"
     sender = "SafeRoute"
     password = "hunter2"
     request.encoding = "json"
@@ -108,9 +106,8 @@ def test_a_json_gateway_gets_nested_fields_and_its_id_is_kept(listing) -> None:
     response = { status_field = "ok", accepted = "true", id_field = "sms.id" }
     """
     text = '", "flash": true, "x": "\\\n{password}'
-    with HTTPServer(("127.0.0.1", port := free_port()), Handler) as server:
-        threading.Thread(target=server.handle_request, daemon=True).start()
-        channels = listing(entry.replace("PORT", str(port)), **NO_TWILIO)
+    with serve_http(Handler) as url:
+        channels = listing(entry.replace("URL", url), **NO_TWILIO)
         assert channels.send(a_message("sms", PHONE, text=text)) == Sent("own", "7")
     assert received == [("hunter2", {"to": [PHONE], "sms": {"text": text, "flash": False}})]
 
@@ -147,22 +144,19 @@ def test_a_gateway_that_only_queues_the_sms_does_not_hold_it_up(stand_ins, listi
     class KannelWithoutModem(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             requests.append(self.path)
-            self.send_response(202)
-            self.end_headers()
-            self.wfile.write(b"3: Queued for later delivery")
+            respond(self, 202, b"3: Queued for later delivery")
 
-    with HTTPServer(("127.0.0.1", port := free_port()), KannelWithoutModem) as server:
+    with serve_http(KannelWithoutModem) as url:
         kannel = f"""
         [[sms]]
         preset = "kannel"
-        url = "http://127.0.0.1:{port}/"
+        url = "{url}/"
         user = "saferoute"
         password = "hunter2"
         sender = "+447700900000"
         """
 
         def provider_of(text: str) -> str:
-            threading.Thread(target=server.handle_request, daemon=True).start()
             return listing(text, **NO_TWILIO).send(a_message("sms", PHONE)).provider
 
         both = kannel + vonage.entry(stand_ins.url)

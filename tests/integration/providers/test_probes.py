@@ -2,8 +2,7 @@
 
 import socket
 import ssl
-import threading
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +15,7 @@ from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.providers.messages import settings_of
 from tests.support.certificates import write_certificate
+from tests.support.http_server import respond, serve_http
 from tests.support.ports import free_port
 
 NO_TWILIO = dict.fromkeys(("twilio_account_sid", "twilio_auth_token", "twilio_number"))
@@ -148,14 +148,11 @@ def test_the_key_for_models_is_tried_by_listing_them(provider: str, path: str) -
         def do_GET(self) -> None:
             key = self.headers["x-goog-api-key" if provider == "gemini" else "Authorization"]
             is_right = self.path == f"{path}/models" and key.endswith("right")
-            self.send_response(200 if is_right else 401)
-            self.end_headers()
-            self.wfile.write(b"{}")
+            respond(self, 200 if is_right else 401, b"{}")
 
-    with HTTPServer(("127.0.0.1", free_port()), Models) as server:
-        url = f"http://127.0.0.1:{server.server_port}{path}"
+    with serve_http(Models) as origin:
+        url = origin + path
         for key, said in (("right", "accepts the login"), ("wrong", "check SAFEROUTE_AI_KEY")):
-            threading.Thread(target=server.handle_request, daemon=True).start()
             values = Settings(ai_provider=provider, ai_url=url, ai_key=key, ai_light_model="small")
             assert said in verdict("models", values)
 

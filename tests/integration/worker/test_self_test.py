@@ -1,8 +1,7 @@
 """Tests the self-test of the alarm with nginx, the API, Celery beat and the workers."""
 
-import threading
 from collections.abc import Iterator
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from typing import Any
 
@@ -12,6 +11,7 @@ import pytest
 from common import signing_keys
 from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
+from tests.support.http_server import respond, serve_http
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
 from tests.support.postgres import Primary, conninfo
@@ -26,13 +26,10 @@ def heartbeats() -> Iterator[tuple[str, list[str]]]:
     class Monitor(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             calls.append(self.path)
-            self.send_response(200)
-            self.end_headers()
+            respond(self, 200)
 
-    with HTTPServer(("127.0.0.1", free_port()), Monitor) as server:
-        threading.Thread(target=server.serve_forever, args=[0.02]).start()
-        yield f"http://127.0.0.1:{server.server_port}/ping/secret", calls
-        server.shutdown()
+    with serve_http(Monitor) as url:
+        yield f"{url}/ping/secret", calls
 
 
 @pytest.fixture
