@@ -45,16 +45,14 @@ def delay_replay(pair: Pair, milliseconds: int) -> None:
 def write(pair: Pair, value: int) -> str:
     answer = pair.client.post("/rpc/write_note", json={"value": value})
     assert answer.status_code == 204
-    token: str = answer.headers[TOKEN]
-    return token
+    return answer.headers[TOKEN]
 
 
 def read(pair: Pair, token: str | None) -> dict[str, object]:
     headers = {TOKEN: token} if token else {}
     answer = pair.client.get("/rpc/read_note", headers=headers)
     assert answer.status_code == 200, answer.text
-    seen: dict[str, object] = answer.json()
-    return seen
+    return answer.json()
 
 
 @pytest.mark.parametrize("delay", [20, 1000])

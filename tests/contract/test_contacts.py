@@ -18,7 +18,6 @@ from tests.support.redis_cluster import TestCluster
 from tests.support.serving import bearer, no_texts_to, serve
 from tests.support.waiting import eventually
 
-WALKER = str(uuid.uuid4())
 TOKEN = "A" * 43
 
 

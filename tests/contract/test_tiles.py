@@ -86,8 +86,7 @@ def features(answer: httpx.Response, layer: str) -> list[Tile]:
     assert answer.headers["content-type"] == "application/vnd.mapbox-vector-tile"
     tile = mapbox_vector_tile.decode(answer.content)
     assert set(tile) <= {layer}
-    found: list[Tile] = tile[layer]["features"] if tile else []
-    return found
+    return tile[layer]["features"] if tile else []
 
 
 def risks(client: httpx.Client, place: tuple[float, float], hour: int | None) -> set[float | None]:
@@ -199,8 +198,7 @@ def test_a_versioned_url_is_immutable(
 
 def test_hours_with_the_same_risk_share_a_url(client: httpx.Client, town: None) -> None:
     def tiles(day: int) -> list[str]:
-        found: list[str] = client.get(f"/tiles/risk.json?hour={24 * day + 3}").json()["tiles"]
-        return found
+        return client.get(f"/tiles/risk.json?hour={24 * day + 3}").json()["tiles"]
 
     friday, saturday, sunday = 4, 5, 6
     assert tiles(friday) == tiles(0) != tiles(saturday) == tiles(sunday)

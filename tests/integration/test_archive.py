@@ -2,8 +2,6 @@
 and that standard tools can read it.
 """
 
-import resource
-import signal
 import stat
 import subprocess
 from collections.abc import Iterator
@@ -17,7 +15,15 @@ from ops.servers.postgres import bin_directory
 from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_killed
-from tests.support.upkeep import POINTS, add_points, day, fingerprint, make_day, upkeep_of
+from tests.support.upkeep import (
+    POINTS,
+    add_points,
+    day,
+    fingerprint,
+    full_disk,
+    make_day,
+    upkeep_of,
+)
 
 START, END = day(40), day(39)
 FOLDER_IS_PRIVATE, FILE_IS_PRIVATE = 0o700, 0o600
@@ -127,17 +133,9 @@ def test_a_damaged_file_is_not_read(
 def test_a_full_disk_gives_a_one_line_error(
     db: psycopg.Connection, owner: psycopg.Connection, folder: Path
 ) -> None:
-    """A file size limit makes a write fail halfway, as a full disk would."""
     period = make_day(db, START, 30_000)
-    handler = signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-    limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (50_000, limits[1]))
-    try:
-        with pytest.raises(OperatorError, match="cannot be written: File too large"):
-            archive.write(owner, POINTS, START, END, period)
-    finally:
-        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
-        signal.signal(signal.SIGXFSZ, handler)
+    with full_disk(), pytest.raises(OperatorError, match="cannot be written: File too large"):
+        archive.write(owner, POINTS, START, END, period)
     assert entries(db) == []
     assert list(folder.iterdir()) == []
 

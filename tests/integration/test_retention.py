@@ -3,8 +3,6 @@ partition.
 """
 
 import json
-import resource
-import signal
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
@@ -21,6 +19,7 @@ from tests.support.upkeep import (
     POINTS,
     day,
     fingerprint,
+    full_disk,
     interrupted_detach,
     make_day,
     state,
@@ -267,15 +266,8 @@ def test_a_full_disk_changes_nothing(
     db: psycopg.Connection, owner: psycopg.Connection, points: upkeep.PartitionSet
 ) -> None:
     make_day(db, START, 30_000)
-    handler = signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-    limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (50_000, limits[1]))
-    try:
-        with pytest.raises(OperatorError, match="cannot be written: File too large"):
-            retire(owner, points)
-    finally:
-        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
-        signal.signal(signal.SIGXFSZ, handler)
+    with full_disk(), pytest.raises(OperatorError, match="cannot be written: File too large"):
+        retire(owner, points)
     assert state(db, START) == "attached"
     assert fingerprint(db, POINTS)[0] == 30_000
     assert fingerprint(db, "core.partition_archives")[0] == 0

@@ -2,6 +2,8 @@
 test's own process.
 """
 
+import resource
+import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -119,3 +121,16 @@ def interrupted_detach(db: psycopg.Connection) -> Iterator[None]:
         interruption = thread.submit(interrupt)
         yield
         interruption.result()
+
+
+@contextmanager
+def full_disk() -> Iterator[None]:
+    """Limit the size of files, so that a write fails halfway, as it would on a full disk."""
+    handler = signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+    limits = resource.getrlimit(resource.RLIMIT_FSIZE)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (50_000, limits[1]))
+    try:
+        yield
+    finally:
+        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
+        signal.signal(signal.SIGXFSZ, handler)

@@ -76,55 +76,43 @@ async def is_valid(keys: ApiKeys, key: bytes = KEY) -> bool:
         return False
 
 
-def test_a_revocation_without_notification_applies_after_30_seconds(clock: Clock) -> None:
-    async def story() -> None:
-        keys = known(servers := Servers())
-        assert await is_valid(keys)
-        servers.valid = []
-        clock.now += 29
-        assert await is_valid(keys)
-        clock.now += 1
-        assert not await is_valid(keys)
-        assert servers.readings == 2
-
-    asyncio.run(story())
+async def test_a_revocation_without_notification_applies_after_30_seconds(clock: Clock) -> None:
+    keys = known(servers := Servers())
+    assert await is_valid(keys)
+    servers.valid = []
+    clock.now += 29
+    assert await is_valid(keys)
+    clock.now += 1
+    assert not await is_valid(keys)
+    assert servers.readings == 2
 
 
-def test_unknown_keys_cause_no_extra_queries(clock: Clock) -> None:
-    async def story() -> None:
-        keys = known(servers := Servers())
-        for number in range(100):
-            assert not await is_valid(keys, b"sr_%d" % number)
-        assert servers.readings == 1
-
-    asyncio.run(story())
+async def test_unknown_keys_cause_no_extra_queries(clock: Clock) -> None:
+    keys = known(servers := Servers())
+    for number in range(100):
+        assert not await is_valid(keys, b"sr_%d" % number)
+    assert servers.readings == 1
 
 
-def test_concurrent_callers_share_one_query_which_is_repeated_if_keys_change_meanwhile(
+async def test_concurrent_callers_share_one_query_which_is_repeated_if_keys_change_meanwhile(
     clock: Clock,
 ) -> None:
-    async def story() -> None:
-        keys = known(servers := Servers())
-        servers.answers.clear()
-        calls = [asyncio.create_task(is_valid(keys)) for _ in range(9)]
+    keys = known(servers := Servers())
+    servers.answers.clear()
+    calls = [asyncio.create_task(is_valid(keys)) for _ in range(9)]
+    await asyncio.sleep(0)
+    await asyncio.sleep(0)
+    servers.valid = []
+    keys.forget()
+    servers.answers.set()
+    assert await asyncio.gather(*calls) == [False] * 9
+    assert servers.readings == 2
+
+
+async def test_the_last_use_is_recorded_once_an_hour(clock: Clock) -> None:
+    keys = known(servers := Servers())
+    for seconds in (0, 1, 3598, 1):
+        clock.now += seconds
+        assert await is_valid(keys)
         await asyncio.sleep(0)
-        await asyncio.sleep(0)
-        servers.valid = []
-        keys.forget()
-        servers.answers.set()
-        assert await asyncio.gather(*calls) == [False] * 9
-        assert servers.readings == 2
-
-    asyncio.run(story())
-
-
-def test_the_last_use_is_recorded_once_an_hour(clock: Clock) -> None:
-    async def story() -> None:
-        keys = known(servers := Servers())
-        for seconds in (0, 1, 3598, 1):
-            clock.now += seconds
-            assert await is_valid(keys)
-            await asyncio.sleep(0)
-        assert servers.notes == [KEY.decode()] * 2
-
-    asyncio.run(story())
+    assert servers.notes == [KEY.decode()] * 2

@@ -28,8 +28,7 @@ def stand_ins(running: StandIns) -> StandIns:
 def reply(stand_ins: StandIns, text: str, fragment: str = "", **others: str) -> dict[str, Any]:
     url = f"{stand_ins.url}/hooks/sms{fragment}"
     given = {"from": MUM, "text": text, "url": url, **others}
-    answer: dict[str, Any] = httpx.post(f"{stand_ins.url}/people/reply", json=given).json()
-    return answer
+    return httpx.post(f"{stand_ins.url}/people/reply", json=given).json()
 
 
 @pytest.mark.parametrize(
@@ -77,8 +76,7 @@ def test_an_opt_out_blocks_texts_until_start(stand_ins: StandIns) -> None:
     def send() -> int | None:
         url = f"{stand_ins.url}/2010-04-01/Accounts/{ACCOUNT}/Messages.json"
         form = {"From": NUMBER, "To": MUM, "Body": "Help"}
-        code: int | None = httpx.post(url, data=form, auth=(ACCOUNT, TOKEN)).json().get("code")
-        return code
+        return httpx.post(url, data=form, auth=(ACCOUNT, TOKEN)).json().get("code")
 
     assert send() is None
     reply(stand_ins, "Cancel ")

@@ -6,7 +6,7 @@ from typing import Any
 
 import httpx
 
-from tests.contract.live.conftest import Client, Town
+from tests.contract.live.conftest import Client, Town, befriend
 from tests.support.serving import NO_REDIS, bearer
 from tests.support.waiting import eventually
 
@@ -79,12 +79,7 @@ def test_unsubscribing_stops_the_alerts(town: Town, join: Join, person: str) -> 
 
 def test_a_call_for_help_is_delivered_and_acknowledged(town: Town, join: Join, person: str) -> None:
     walker, alert_id = str(uuid.uuid4()), str(uuid.uuid4())
-    town.database.execute(
-        "insert into core.contacts (contact_id, user_id, name, from_name, channel, address,"
-        " language, priority, state, answered_at, contact_user_id)"
-        " values (gen_random_uuid(), %s, 'Ana', 'Bo', 'sms', %s, 'en', 1, 'accepted', now(), %s)",
-        [walker, f"+4477009{uuid.uuid4().int % 100_000:05}", person],
-    )
+    befriend(town, walker, person)
     client = join(person)
     client.next()
     client.watch(f"user:{person}")
@@ -92,8 +87,7 @@ def test_a_call_for_help_is_delivered_and_acknowledged(town: Town, join: Join, p
     def call(name: str, **arguments: object) -> dict[str, Any]:
         headers = bearer(sub=walker)
         answer = httpx.post(town.api.rpc(name), json=arguments, headers=headers)
-        found: dict[str, Any] = answer.raise_for_status().json()
-        return found
+        return answer.raise_for_status().json()
 
     def live_state() -> str:
         [recipient] = call("alert_status", alert_id=alert_id)["recipients"]

@@ -52,8 +52,7 @@ def sent_alert(workers: Workers, message: str = "by the river") -> str:
 
 def state(db: psycopg.Connection, alert_id: str) -> str:
     query = "select state from core.alerts where alert_id = %s"
-    found: str = db.execute(query, [alert_id]).fetchone()[0]
-    return found
+    return db.execute(query, [alert_id]).fetchone()[0]
 
 
 def look(workers: Workers) -> None:

@@ -60,6 +60,13 @@ async def take(live: LiveClient, count: int, *topics: str, **how) -> list:
     return messages
 
 
+async def send_one_alert(connection: ServerConnection) -> None:
+    """Accept a subscription, send an alert, and stay connected."""
+    await subscription(connection)
+    await say(connection, alert(1))
+    await connection.wait_closed()
+
+
 def alert(seq: int, **more: object) -> dict:
     return {
         "type": "alert",

@@ -6,7 +6,16 @@ import pytest
 from websockets.asyncio.server import ServerConnection, serve
 
 from saferoute_client import LiveClient, client
-from tests.unit.live_client.gateway import USER, alert, gateway, heard, say, subscription, take
+from tests.unit.live_client.gateway import (
+    USER,
+    alert,
+    gateway,
+    heard,
+    say,
+    send_one_alert,
+    subscription,
+    take,
+)
 
 
 async def test_the_token_is_sent_in_the_handshakes_authorization_header():
@@ -14,9 +23,7 @@ async def test_the_token_is_sent_in_the_handshakes_authorization_header():
 
     async def script(connection: ServerConnection) -> None:
         seen.append(connection.request.headers["Authorization"])
-        await subscription(connection)
-        await say(connection, alert(1))
-        await connection.wait_closed()
+        await send_one_alert(connection)
 
     async with gateway(script) as url, LiveClient(url, token="secret") as live:
         await take(live, 1, USER)
@@ -48,12 +55,7 @@ async def test_the_client_reconnects_after_a_reset():
         await heard(connection)
         connection.transport.abort()
 
-    async def script(connection: ServerConnection) -> None:
-        await subscription(connection)
-        await say(connection, alert(1))
-        await connection.wait_closed()
-
-    async with gateway(cut, cut, script) as url, LiveClient(url, token="t") as live:
+    async with gateway(cut, cut, send_one_alert) as url, LiveClient(url, token="t") as live:
         assert len(await take(live, 1, USER)) == 1
 
 
@@ -70,9 +72,7 @@ async def test_the_client_reconnects_if_the_gateway_hangs(monkeypatch):
 
     async def script(connection: ServerConnection) -> None:
         is_left.set()
-        await subscription(connection)
-        await say(connection, alert(1))
-        await connection.wait_closed()
+        await send_one_alert(connection)
 
     async with gateway(hang, script) as url, LiveClient(url, token="t") as live:
         assert len(await take(live, 1, USER)) == 1
@@ -86,12 +86,7 @@ async def test_the_reconnect_delay_in_a_bye_frame_overrides_the_backoff(monkeypa
         await say(connection, {"type": "bye", "reconnect_after_ms": 1})
         await connection.close(1012)
 
-    async def script(connection: ServerConnection) -> None:
-        await subscription(connection)
-        await say(connection, alert(1))
-        await connection.wait_closed()
-
-    async with gateway(stop, script) as url, LiveClient(url, token="t") as live:
+    async with gateway(stop, send_one_alert) as url, LiveClient(url, token="t") as live:
         assert len(await take(live, 1, USER)) == 1
 
 
@@ -101,12 +96,7 @@ async def test_the_handshake_is_retried_after_429_and_503():
     async def answer(connection: ServerConnection, _request) -> object:
         return connection.respond(statuses.pop(0), "later\n") if statuses else None
 
-    async def script(connection: ServerConnection) -> None:
-        await subscription(connection)
-        await say(connection, alert(1))
-        await connection.wait_closed()
-
-    async with serve(script, "127.0.0.1", 0, process_request=answer) as server:
+    async with serve(send_one_alert, "127.0.0.1", 0, process_request=answer) as server:
         port = next(iter(server.sockets)).getsockname()[1]
         async with LiveClient(f"ws://127.0.0.1:{port}/live", token="t") as live:
             assert len(await take(live, 1, USER)) == 1

@@ -7,11 +7,10 @@ from saferoute_client import LiveClient, RefusedError
 from tests.unit.live_client.gateway import (
     JOURNEY,
     USER,
-    alert,
     gateway,
     heard,
     say,
-    subscription,
+    send_one_alert,
     take,
 )
 
@@ -54,9 +53,7 @@ async def test_a_refused_topic_does_not_affect_other_topics():
         error = {"code": "SR003", "message": "Not yours", "topic": asked["subscribe"]}
         await say(connection, {"type": "error", **error})
         await heard(connection)  # The client unsubscribes.
-        await subscription(connection)
-        await say(connection, alert(1))
-        await connection.wait_closed()
+        await send_one_alert(connection)
 
     async with gateway(script) as url, LiveClient(url, token="t") as live:
         with pytest.raises(RefusedError, match="SR003: Not yours"):
@@ -74,9 +71,7 @@ async def test_a_token_that_has_expired_is_replaced():
         if connection.request.headers["Authorization"] == "Bearer old":
             await connection.close(4401)
             return
-        await subscription(connection)
-        await say(connection, alert(1))
-        await connection.wait_closed()
+        await send_one_alert(connection)
 
     async with gateway(script) as url, LiveClient(url, token=token) as live:
         assert len(await take(live, 1, USER)) == 1
