@@ -11,6 +11,7 @@ import pytest
 from tests.support.answers import assert_error
 from tests.support.lines import at_once, lines
 from tests.support.postgres import Primary
+from tests.support.queries import scalar
 from tests.support.serving import Api, bearer
 
 PERSON = "00000000-0000-4000-8000-000000000174"
@@ -22,9 +23,7 @@ def with_key(key: str | bytes | None = None, **claims: Any) -> dict[str, Any]:
 
 
 def orders(database: psycopg.Connection, item: str) -> int:
-    row = database.execute("select count(*) from api.orders where item = %s", [item]).fetchone()
-    assert row is not None
-    return int(row[0])
+    return scalar(database, "select count(*) from api.orders where item = %s", [item])
 
 
 def test_a_retry_gets_the_first_answer(client: httpx.Client, database: psycopg.Connection) -> None:

@@ -19,6 +19,7 @@ import pytest
 from tests.support.answers import assert_error
 from tests.support.lines import Line, at_once, lines
 from tests.support.postgres import Primary
+from tests.support.queries import scalar
 from tests.support.serving import Api, bearer, serve
 from tests.support.walks import ALONE, LAT, LON, Walk, at, point, start
 
@@ -28,9 +29,7 @@ GONE_DAYS = 20
 
 def stored(database: psycopg.Connection, walk: Walk) -> int:
     query = "select count(*) from core.journey_points where journey_id = %s"
-    row = database.execute(query, [walk.journey_id]).fetchone()
-    assert row is not None
-    return int(row[0])
+    return scalar(database, query, [walk.journey_id])
 
 
 @pytest.fixture(scope="module")

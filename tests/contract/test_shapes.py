@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.answers import INJECTIONS, assert_error
 from tests.support.postgres import Primary, wait_for_replay
+from tests.support.queries import scalar
 from tests.support.serving import bearer
 from tests.support.waiting import eventually
 
@@ -137,9 +138,7 @@ def test_nulls_stripped_omits_null_fields(client: httpx.Client) -> None:
 
 
 def listed(database: psycopg.Connection) -> int:
-    row = database.execute("select count(*) from api.orders where item = 'list'").fetchone()
-    assert row is not None
-    return int(row[0])
+    return scalar(database, "select count(*) from api.orders where item = 'list'")
 
 
 @pytest.mark.parametrize(

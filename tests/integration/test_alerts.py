@@ -11,6 +11,7 @@ import psycopg
 import pytest
 
 from tests.support.postgres import conninfo
+from tests.support.queries import authenticate
 from tests.support.waiting import PATIENCE_S
 
 ZOE = UUID("00000000-0000-4000-8000-000000000001")
@@ -39,9 +40,7 @@ def town(db: psycopg.Connection) -> psycopg.Connection:
 def calling(db: psycopg.Connection, user: UUID) -> Iterator[psycopg.Connection]:
     """Open a connection with this person's role and claims, as the API would."""
     with psycopg.connect(conninfo(db), autocommit=True) as connection:
-        claims = json.dumps({"role": "authenticated", "sub": str(user)})
-        connection.execute("select set_config('request.jwt.claims', %s, false)", [claims])
-        connection.execute("set role authenticated")
+        authenticate(connection, user)
         yield connection
 
 

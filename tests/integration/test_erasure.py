@@ -24,6 +24,7 @@ from tests.support.people import (
 )
 from tests.support.ports import free_port
 from tests.support.postgres import Primary, conninfo, wait_for_replay
+from tests.support.queries import authenticate
 from tests.support.redis_cluster import TestCluster
 from tests.support.threads import in_background
 from tests.support.upkeep import day
@@ -154,14 +155,12 @@ def test_erasure_stops_the_persons_concurrent_uploads_and_leaves_no_points(town:
         "select journey_id from core.journeys where user_id = %s and started_at >= %s",
         [ANNA, day(1)],
     ).fetchone()
-    claims = json.dumps({"role": "authenticated", "sub": str(ANNA)})
     under_way = threading.Barrier(5, timeout=PATIENCE_S)
     ends: list[str | None] = []
 
     def upload(number: int) -> None:
         with psycopg.connect(conninfo(town.db), autocommit=True) as session:
-            session.execute("select set_config('request.jwt.claims', %s, false)", [claims])
-            session.execute("set role authenticated")
+            authenticate(session, ANNA)
             for batch in range(100_000):
                 points = """
                     select api.record_points(%s, json_agg(json_build_object('lon', -77, 'lat', 38.9,
@@ -191,12 +190,10 @@ def test_erasure_waits_for_an_upload_in_progress(town: Town) -> None:
         "select journey_id from core.journeys where user_id = %s and started_at >= %s",
         [ANNA, day(1)],
     ).fetchone()
-    claims = json.dumps({"role": "authenticated", "sub": str(ANNA)})
     erasing = threading.Thread(target=town.erase)
     waiting = "select from pg_locks where locktype = 'advisory' and not granted"
     with psycopg.connect(conninfo(town.db)) as session:
-        session.execute("select set_config('request.jwt.claims', %s, true)", [claims])
-        session.execute("set local role authenticated")
+        authenticate(session, ANNA)
         session.execute(
             """select api.record_points(%s, json_build_array(json_build_object(
                 'recorded_at', now(), 'lon', -77, 'lat', 38.9)))""",

@@ -9,6 +9,7 @@ import psycopg
 import pytest
 
 from tests.support.command import owners_environment, saferoute_here
+from tests.support.queries import scalar
 from tests.support.small_city import SOUTH, STEP, WEST, build, commit_crimes, cover
 
 PEOPLE = [uuid4() for _ in range(4)]
@@ -45,13 +46,8 @@ def city(db: psycopg.Connection) -> psycopg.Connection:
 def call(db: psycopg.Connection, person: UUID, statement: str, *values: object) -> object:
     """Call a function as the API does for a signed-in user."""
     with db.transaction():
-        db.execute(
-            "select set_config('request.jwt.claims', %s, true), set_config('role', %s, true)",
-            [json.dumps({"sub": str(person)}), "authenticated"],
-        )
-        row = db.execute(statement, values).fetchone()
-    assert row is not None
-    return row[0]
+        db.execute("select tests.authenticate_as(%s)", [person])
+        return scalar(db, statement, values)
 
 
 def report(db: psycopg.Connection, person: UUID, place: tuple[float, float]) -> str:

@@ -4,7 +4,6 @@ import csv
 import datetime
 import gzip
 import itertools
-import json
 import threading
 import uuid
 from collections.abc import Iterator
@@ -15,6 +14,7 @@ import pytest
 from geographiclib.geodesic import Geodesic
 
 from tests.support.postgres import Primary
+from tests.support.queries import authenticate
 from tests.support.shared import shared
 from tests.support.threads import run_together
 from tests.support.traces import Position, gpx, point
@@ -33,9 +33,7 @@ def walker(db: psycopg.Connection) -> psycopg.Connection:
 
 def sign_in(connection: psycopg.Connection) -> psycopg.Connection:
     connection.autocommit = True
-    claims = json.dumps({"role": "authenticated", "sub": WALKER})
-    connection.execute("select set_config('request.jwt.claims', %s, false)", [claims])
-    connection.execute("set role authenticated")
+    authenticate(connection, WALKER)
     return connection
 
 

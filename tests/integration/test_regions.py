@@ -22,6 +22,7 @@ from tests.support.command import (
     start_saferoute,
 )
 from tests.support.postgres import conninfo
+from tests.support.queries import authenticate
 from tests.support.threads import in_background
 
 REGIONS = ("ez3f", "ez3g", "ez3u", "ez3c", "ez39")
@@ -77,9 +78,7 @@ class Walkers:
             self._walk(session)
 
     def _walk(self, session: psycopg.Connection) -> None:
-        claims = json.dumps({"role": "authenticated", "sub": WALKER})
-        session.execute("select set_config('request.jwt.claims', %s, false)", [claims])
-        session.execute("set role authenticated")
+        authenticate(session, WALKER)
         now = datetime.now(UTC)
         midnight = now.replace(hour=0, minute=0, second=0, microsecond=0)
         journey, at = uuid.uuid4(), max(now - timedelta(hours=1), midnight)
@@ -381,9 +380,7 @@ def test_new_partitions_and_reads_use_the_new_regions_after_a_split(
     ).fetchone()[0]
     for person, count in ((WALKER, 1), (str(uuid.uuid4()), 0)):
         with psycopg.connect(conninfo(db)) as session:
-            claims = json.dumps({"role": "authenticated", "sub": person})
-            session.execute("select set_config('request.jwt.claims', %s, false)", [claims])
-            session.execute("set role authenticated")
+            authenticate(session, person)
             if count == 0:
                 with pytest.raises(psycopg.Error, match="journey"):
                     session.execute("select api.journey_track(%s)", [journey])

@@ -6,6 +6,7 @@ import math
 import re
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from html.parser import HTMLParser
 from typing import Any
 
@@ -13,6 +14,7 @@ import gpxpy
 import psycopg
 import pytest
 
+from tests.support.queries import call_as
 from worker import reports
 
 WALKER = "0192f0c1-0000-4000-8000-000000000001"
@@ -34,13 +36,7 @@ WALK: list[Point] = [
     (510, 3, 970),
 ]
 
-
-def as_walker(db: psycopg.Connection, function: str, *arguments: Any) -> Any:
-    """Call api.<function> as the walker, and return its result."""
-    with db.transaction():
-        db.execute("select tests.authenticate_as(%s)", [WALKER])
-        marks = ", ".join(["%s"] * len(arguments))
-        return db.execute(f"select api.{function}({marks})", arguments).fetchone()[0]
+as_walker = partial(call_as, WALKER)
 
 
 @pytest.fixture

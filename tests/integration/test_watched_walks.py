@@ -14,6 +14,7 @@ import psycopg
 import pytest
 
 from tests.support.postgres import Primary
+from tests.support.queries import scalar
 from tests.support.shared import shared
 from tests.support.threads import run_together
 from tests.support.traces import Position, gpx, point
@@ -62,12 +63,11 @@ class Walk:
 
     def line(self) -> str:
         """Return a simplified line, as a route planner would."""
-        route = self.db.execute(
+        return scalar(
+            self.db,
             "select st_asgeojson(st_simplify(st_geomfromgeojson(%s), 0.0001))",
             [json.dumps({"type": "LineString", "coordinates": [at for _, at in self.fixes]})],
-        ).fetchone()
-        assert route is not None
-        return str(route[0])
+        )
 
     def play(self, fixes: Iterable[Fix], until: datetime.datetime) -> list[tuple[str, str]]:
         """Simulate the journey until the given time. Every 30 s, send the phone's GPS fixes and run

@@ -12,6 +12,7 @@ import pytest
 from ops.servers.postgres import Server, run
 from tests.support.command import saferoute_here
 from tests.support.postgres import TEMPLATE, installed_server
+from tests.support.queries import authenticate
 
 WALKER = "0192f0c1-0000-4000-8000-000000000001"
 JOURNEY = "0192f0c1-0000-7000-8000-000000000002"
@@ -52,9 +53,7 @@ class TimeMachine:
     def as_walker(self, query: str, *arguments: Any) -> Any:
         """Call a function as the walker, and return its result."""
         with psycopg.connect(self.conninfo) as connection:
-            claims = json.dumps({"role": "authenticated", "sub": WALKER})
-            connection.execute("select set_config('request.jwt.claims', %s, true)", [claims])
-            connection.execute("set local role authenticated")
+            authenticate(connection, WALKER)
             return connection.execute(query, arguments).fetchone()[0]
 
     def as_owner(self, query: str) -> list[tuple]:

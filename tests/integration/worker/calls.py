@@ -1,10 +1,11 @@
 """Helpers that raise alerts as an app does, and read their deliveries and ledger events."""
 
-import json
 import uuid
 from typing import Any
 
 import psycopg
+
+from tests.support.queries import call_as
 
 ZOE = "00000000-0000-4000-8000-000000000001"
 MUM = "+442079460123"
@@ -30,12 +31,7 @@ def raise_sos(db: psycopg.Connection, message: str = "by the river") -> str:
 
 def call(db: psycopg.Connection, function: str, *arguments: Any) -> Any:
     """Call an API function as Zoë, and return its result."""
-    claims = json.dumps({"role": "authenticated", "sub": ZOE})
-    places = ", ".join(["%s"] * len(arguments))
-    with db.transaction():
-        db.execute("select set_config('request.jwt.claims', %s, true)", [claims])
-        db.execute("set local role authenticated")
-        return db.execute(f"select api.{function}({places})", arguments).fetchone()[0]
+    return call_as(ZOE, db, function, *arguments)
 
 
 def deliveries(db: psycopg.Connection, alert_id: str, tier: int = 1) -> list[tuple[Any, ...]]:

@@ -23,6 +23,7 @@ from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.models import model_stand_in
 from tests.support.outbound import as_worker, forget_calls
 from tests.support.postgres import Primary
+from tests.support.queries import call_as
 from tests.support.small_city import SOUTH, STEP, WEST, Row, build, commit_crimes
 from worker import database
 from worker.analyses import instructions, overnight
@@ -89,16 +90,7 @@ def db(city: psycopg.Connection, stand_in: httpx.Client) -> psycopg.Connection:
 
 def analyze(db: psycopg.Connection) -> dict[str, Any]:
     """Request an analysis of the walk as a new user."""
-    claims = json.dumps({"role": "authenticated", "sub": str(uuid4())})
-    with db.transaction():
-        db.execute("select set_config('request.jwt.claims', %s, true)", [claims])
-        db.execute("set local role authenticated")
-        row = db.execute(
-            "select api.analyze_route(%s, %s, '2017-06-07 22:00+02', 'en')", [uuid4(), WALK]
-        ).fetchone()
-    assert row is not None
-    found: dict[str, Any] = row[0]
-    return found
+    return call_as(uuid4(), db, "analyze_route", uuid4(), WALK, "2017-06-07 22:00+02", "en")
 
 
 def first(analysis: dict[str, Any]) -> dict[str, Any]:

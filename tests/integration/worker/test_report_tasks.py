@@ -5,6 +5,7 @@ import json
 import os
 import signal
 import zipfile
+from functools import partial
 from typing import Any
 
 import httpx
@@ -15,6 +16,7 @@ from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.ports import free_port
 from tests.support.postgres import Primary, conninfo
+from tests.support.queries import call_as
 from tests.support.route_engine import engine
 
 WALKER = "0192f0c1-0000-4000-8000-000000000001"
@@ -25,11 +27,7 @@ def report_id(number: int) -> str:
     return f"0192f0c1-0000-7000-8000-00000000010{number}"
 
 
-def as_walker(db: psycopg.Connection, function: str, *arguments: Any) -> Any:
-    with db.transaction():
-        db.execute("select tests.authenticate_as(%s)", [WALKER])
-        marks = ", ".join(["%s"] * len(arguments))
-        return db.execute(f"select api.{function}({marks})", arguments).fetchone()[0]
+as_walker = partial(call_as, WALKER)
 
 
 @pytest.fixture
