@@ -13,7 +13,7 @@ from starlette.responses import Response
 from starlette.routing import BaseRoute, Route
 from starlette.types import Message, Receive, Scope, Send
 
-from api.errors import Headers, RequestError, mistake, no_such_path
+from api.errors import Headers, OverloadedError, RequestError, mistake, no_such_path
 from api.http.request_log import RequestLog, error_location
 from api.http.trace import REQUEST_ID
 from api.rpc.catalogue import Catalogue
@@ -61,6 +61,7 @@ class Web:
             # Starlette has already sent a 500 and re-raised the exception, so only log its
             # location.
             call.mistake = error_location(error)
+        call.is_shed = scope.get("is_shed", False)
         route = scope.get("route")
         if isinstance(route, Route):
             call.function = route.path
@@ -97,8 +98,9 @@ def response(error: RequestError) -> Response:
     return answer
 
 
-async def _on_request_error(_request: Request, error: Exception) -> Response:
+async def _on_request_error(request: Request, error: Exception) -> Response:
     assert isinstance(error, RequestError)
+    request.scope["is_shed"] = isinstance(error, OverloadedError)
     return response(error)
 
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from api.callers.admission import Admission
-from api.errors import RequestError, mistake
+from api.errors import OverloadedError, RequestError, mistake
 from api.http.request_log import RequestLog, error_location
 from api.rpc.call import Dispatcher
 from api.rpc.catalogue import SCHEMA, Catalogue
@@ -42,6 +42,7 @@ class Points:
             )
             status, body = 200, answer.encode()
         except RequestError as refusal:
+            running.is_shed = isinstance(refusal, OverloadedError)
             status, _, body = refusal.answer()
         except Exception as error:
             running.mistake = error_location(error)

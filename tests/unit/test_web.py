@@ -16,7 +16,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from api.errors import RequestError
+from api.errors import OverloadedError, RequestError
 from api.http.request_log import RequestLog
 from api.http.routing import Web
 from api.pages import FOLDER, NAMES
@@ -27,6 +27,10 @@ _NO_CATALOGUE = cast(Catalogue, None)  # These routes call no SQL function.
 
 async def _refusing(_request: Request) -> Response:
     raise RequestError(401, "SR041", "The session has ended.", headers={"retry-after": "3"})
+
+
+async def _shed(_request: Request) -> Response:
+    raise OverloadedError
 
 
 async def _failing(_request: Request) -> Response:
@@ -42,6 +46,7 @@ def ask(method: str, path: str) -> httpx.Response:
     async def asked() -> httpx.Response:
         routes = [
             Route("/refusing", _refusing, methods=["POST"]),
+            Route("/shed", _shed),
             Route("/failing/{code}", _failing),
         ]
         transport = httpx.ASGITransport(Web(RequestLog(), _NO_CATALOGUE, routes, _lifespan))
@@ -74,6 +79,11 @@ def test_an_error_body_has_code_message_details_and_hint(
 def test_an_error_response_keeps_its_retry_after_or_allow_header() -> None:
     assert ask("POST", "/refusing").headers["retry-after"] == "3"
     assert ask("GET", "/refusing").headers["allow"] == "POST"
+
+
+def test_a_shed_call_is_not_logged_as_an_error(caplog: pytest.LogCaptureFixture) -> None:
+    assert ask("GET", "/shed").status_code == 503
+    assert "request.failed" not in caplog.text
 
 
 def test_an_exception_is_logged_without_its_message(caplog: pytest.LogCaptureFixture) -> None:
