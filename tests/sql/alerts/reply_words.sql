@@ -31,13 +31,15 @@ select is_empty(
     $$select t from unnest(array[
         'Yes help', 'ok someone is following me', 'I''m not ok', 'Ja, Hilfe', 'Sí ayúdame', 'Ok call the cops', 'Yes I was attacked',
         'Ok I fell and am bleeding', 'Home is locked, a man is watching me', 'HEEELP!!', 'No, help', 'help:(', 'sos', '🆘',
-        'No, necesito ayuda', 'À l''aide', 'Oui, il me suit', 'Sim, chama a polícia', 'हाँ बचाओ'
+        'No, necesito ayuda', 'À l''aide', 'Oui, il me suit', 'Sim, chama a polícia', 'हाँ बचाओ',
+        'im in trouble', 'im being stalked', 'hes got me', 'mir gehts nicht gut', 'appelle le 17', 'llama al 091', 'call 100'
     ]) as t where core.reply_meaning(t, 'walker') <> 'help'$$, 'a cry for help is recognised wherever it stands'
 );
 select is_empty(
     $$select t from unnest(array[
         'no', 'ok but the bus is late', 'Home is locked', 'ok помогите', 'ok 😱', 'oh no ok', 'ok calling him', 'I''m fine?',
-        'Thanks for your help', 'I fell asleep', 'Passing the police station', 'Ich brauche keine Hilfe'
+        'Thanks for your help', 'I fell asleep', 'Passing the police station', 'Ich brauche keine Hilfe',
+        'I''m not in trouble', '100 m to go', 'je suis dans le 17', 'my dad got me a taxi'
     ]) as t where core.reply_meaning(t, 'walker') <> 'unclear'$$, 'any other reply of a walker is neither a yes nor a cry for help'
 );
 select is_empty(
