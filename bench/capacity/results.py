@@ -109,7 +109,7 @@ def _of_hold(measured: Measured) -> list[Result]:
         Result("hold: calls answered", sum(map(_answered, steps)), "calls"),
         Result("hold: calls refused or failed", sum(map(_failed, steps)), "calls", goal="<= 0"),
         Result("hold: maintenance or import failed", failed_jobs, "commands", goal="<= 0"),
-        Result("hold: SOS p99 of the worst minute", worst, "ms"),
+        Result("hold: SOS p99 of the worst step", worst, "ms"),
         Result(
             "hold: memory, last third", last, "MB", "the middle third", last / middle, "<= 1.05"
         ),
