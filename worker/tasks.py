@@ -29,6 +29,7 @@ from worker.channels import (
     RefusedError,
     Sent,
     TryAgainError,
+    UnavailableError,
     sending_pools,
     texts,
 )
@@ -239,8 +240,10 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
             "[message.failed] Could not send a message by %s (%s). Will retry if attempts remain.",
             claim["channel"],
             error.reason,
+            extra={"delivery_id": claim.get("delivery_id"), "attempt": claim["attempts"]},
         )
-        details = (error.reason, error.retry_after_s, False, error.is_account_problem)
+        is_free = error.is_account_problem or _waits_for_provider(message, error)
+        details = (error.reason, error.retry_after_s, False, is_free)
         noted = database.call_retrying(failed, claim["claim_id"], *details)
     except RefusedError as error:
         _LOG.warning(
@@ -267,11 +270,26 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
         )
 
 
+def _waits_for_provider(message: Message, error: TryAgainError) -> bool:
+    """Return whether an alarm has met an outage of our provider, which uses up no attempt.
+
+    The first attempt always counts, so that later ones look for a duplicate. A URL that a user gave
+    may never work again, so its failures count too.
+    """
+    is_ours = message.channel not in ("webhook", "web_push")
+    return isinstance(error, UnavailableError) and is_ours and message.is_alarm and message.is_retry
+
+
 def _send(claim: Mapping[str, Any], message: Message, begun: float) -> Sent:
     # On a retry, first look for an earlier attempt: it may have reached the provider even though
     # its worker saw a failure.
-    if message.is_retry and (found := channels().find(message)) is not None:
-        return found
+    try:
+        if message.is_retry and (found := channels().find(message)) is not None:
+            return found
+    except TryAgainError as error:
+        if isinstance(error, HeldBackError) or error.is_account_problem:
+            raise
+        raise UnavailableError(error.reason, error.retry_after_s) from None
     if time.monotonic() - begun > _LEASE_S - TOTAL_S:
         raise TryAgainError("the worker was too slow to start sending, and will retry", 0)
     return channels().send(message)

@@ -44,6 +44,10 @@ class HeldBackError(TryAgainError):
     """We did not call the provider, because its circuit breaker is open or a limit is reached."""
 
 
+class UnavailableError(TryAgainError):
+    """The provider is down and has not taken the message, so a retry cannot duplicate it."""
+
+
 class TakenLaterError(TryAgainError):
     """The provider deferred this message but accepts others. The circuit breaker therefore does not
     count this error as a failure of the provider.

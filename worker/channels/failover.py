@@ -21,6 +21,7 @@ from worker.channels import (
     RefusedError,
     Sent,
     TryAgainError,
+    UnavailableError,
 )
 
 _LOG = logging.getLogger("saferoute.worker")
@@ -186,4 +187,6 @@ def _combined(failures: dict[str, Failure], *, is_retry: bool) -> Failure:
     # first attempt that may have arrived is counted, because only then is a reply to it accepted.
     no_chance = [isinstance(each, HeldBackError) or each.is_account_problem for each in temporary]
     is_free = all(no_chance) or (any(no_chance) and is_retry)
-    return TryAgainError(reason, soonest_s, is_account_problem=is_free)
+    is_outage = all(isinstance(error, UnavailableError) for error in temporary)
+    kind = UnavailableError if is_outage else TryAgainError
+    return kind(reason, soonest_s, is_account_problem=is_free)

@@ -7,7 +7,15 @@ import re
 from typing import Any
 
 from common.gateways import Gateway, filled, matches, placeholders_in, values_at
-from worker.channels import HURRIED_S, BlockedError, Message, RefusedError, Sent, TryAgainError
+from worker.channels import (
+    HURRIED_S,
+    BlockedError,
+    Message,
+    RefusedError,
+    Sent,
+    TryAgainError,
+    UnavailableError,
+)
 from worker.channels.sms import valid_s
 from worker.channels.sms_parts import is_gsm
 from worker.outside.outbound import Service, turn
@@ -115,6 +123,9 @@ class GatewaySms:
             reason += ": check the account's credit, and its entry in SAFEROUTE_PROVIDERS_FILE"
             _LOG.error("[sms.account_problem] An SMS gateway refused a message: %s", reason)
             raise TryAgainError(reason, _ACCOUNT_RETRY_S, is_account_problem=True)
+        # After a 500 or 504, the gateway may still have sent the SMS.
+        if answer.status in (502, 503):
+            raise UnavailableError(reason, answer.retry_after_s)
         if 200 <= answer.status < 300:
             reason += ": if the SMS did arrive, correct response.accepted"
             _LOG.warning(

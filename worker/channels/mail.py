@@ -15,7 +15,14 @@ import idna
 from common import smtp
 from common.providers_file import MailServer
 from common.settings import Settings
-from worker.channels import Message, RefusedError, Sent, TakenLaterError, TryAgainError
+from worker.channels import (
+    Message,
+    RefusedError,
+    Sent,
+    TakenLaterError,
+    TryAgainError,
+    UnavailableError,
+)
 from worker.outside.outbound import Service, turn
 from worker.outside.outgoing import CONNECT_S
 
@@ -107,8 +114,10 @@ class Mail:
         return Sent(self._name, str(mail["Message-ID"]))
 
     def _send(self, recipient: str, mail: EmailMessage, final_s: float) -> None:
+        failure: type[TryAgainError] = UnavailableError
         try:
             server = self._connect()
+            failure = TryAgainError  # From here on, the server may have taken the e-mail.
             try:
                 _transmit(server, self._sender, recipient, mail, final_s)
             finally:
@@ -120,13 +129,11 @@ class Mail:
         except smtplib.SMTPResponseException as error:
             raise _error((error.smtp_code, b""), is_about_us=True) from None
         except ConnectionRefusedError:
-            raise TryAgainError("cannot connect to the mail server: connection refused") from None
+            raise failure("cannot connect to the mail server: connection refused") from None
         except TimeoutError:
-            raise TryAgainError("the mail server timed out") from None
+            raise failure("the mail server timed out") from None
         except (OSError, smtplib.SMTPException) as error:
-            raise TryAgainError(
-                f"the mail server connection failed: {type(error).__name__}"
-            ) from None
+            raise failure(f"the mail server connection failed: {type(error).__name__}") from None
 
     def _connect(self) -> smtp.Connection:
         try:

@@ -24,6 +24,7 @@ from worker.channels import (
     RefusedError,
     TakenLaterError,
     TryAgainError,
+    UnavailableError,
 )
 from worker.channels.sms_parts import parts_of
 from worker.outside.outbound import Service, turn
@@ -325,6 +326,8 @@ def _error(answer: Answer) -> TryAgainError | RefusedError:
     if code == _PERMISSION_DENIED:
         remedy = "the credentials are wrong, or the account has no credit: correct them, or add it"
         return TryAgainError(f"{reason}: {remedy}", is_account_problem=True)
+    if answer.status in (500, 502, 503):
+        return UnavailableError(reason, answer.retry_after_s)
     # 401 and 403 are retried too: they mean wrong settings or a closed account, which an operator
     # can fix.
     is_temporary = answer.status in (401, 403, 408, 429) or answer.status >= 500

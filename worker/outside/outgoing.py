@@ -23,7 +23,7 @@ import httpx
 import uvloop
 
 from common.waits import wait_s
-from worker.channels import RefusedError, TryAgainError
+from worker.channels import RefusedError, TryAgainError, UnavailableError
 from worker.outside import public_addresses
 
 CONNECT_S = 3.0
@@ -122,9 +122,9 @@ class Outgoing:
         except TimeoutError:
             raise TryAgainError("the request timed out") from None
         except httpx.ConnectTimeout:
-            raise TryAgainError("cannot connect to the provider: timed out") from None
+            raise UnavailableError("cannot connect to the provider: timed out") from None
         except httpx.ConnectError:
-            raise TryAgainError("cannot connect to the provider") from None
+            raise UnavailableError("cannot connect to the provider") from None
         except httpx.InvalidURL:
             raise RefusedError("the provider's or recipient's URL is invalid") from None
         except httpx.HTTPError as error:

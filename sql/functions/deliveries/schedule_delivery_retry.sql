@@ -34,5 +34,5 @@ end
 $$;
 
 comment on function core.schedule_delivery_retry(core.alert_deliveries, text, float8, boolean, boolean) is
-'Schedules the retry of a failed delivery, with the backoff of core.attempt_delay. Returns true if the delivery is given up instead, because the failure is final or the attempts of core.delivery_policies are used up. A problem with our account at the provider (p_is_account_problem) uses up no attempt: the delivery is retried after core.account_retry_delay, for up to a day.';
+'Schedules the retry of a failed delivery, with the backoff of core.attempt_delay. Returns true if the delivery is given up instead, because the failure is final or the attempts of core.delivery_policies are used up. A problem with our account at the provider, or its outage (both p_is_account_problem), uses up no attempt: the delivery is retried after core.account_retry_delay, for up to a day.';
 grant execute on function core.schedule_delivery_retry(core.alert_deliveries, text, float8, boolean, boolean) to saferoute_tasks;

@@ -12,7 +12,14 @@ from tests.fixtures.stand_ins import StandIns
 from tests.integration.providers.messages import MAILBOX, PHONE, a_message, settings_of
 from tests.support.http_server import respond, serve_http
 from tests.support.ports import free_port
-from worker.channels import BlockedError, Channels, RefusedError, Sent, TryAgainError
+from worker.channels import (
+    BlockedError,
+    Channels,
+    RefusedError,
+    Sent,
+    TryAgainError,
+    UnavailableError,
+)
 from worker.channels.clients import channels_of
 
 NO_TWILIO = {"twilio_account_sid": None, "twilio_auth_token": None, "twilio_number": None}
@@ -240,3 +247,16 @@ def test_a_short_code_without_another_sender_names_the_remedy(stand_ins: StandIn
     stand_ins.recorder.behave("refuse", code=21659, service="sms")
     with pytest.raises(TryAgainError, match=r"cannot reach GB .*set SAFEROUTE_TWILIO_CODES_NUMBER"):
         channels_of(settings_of(stand_ins, twilio_number="12345")).send(a_message("sms", PHONE))
+
+
+@pytest.mark.parametrize(("status", "is_outage"), [(502, True), (503, True), (504, False)])
+def test_an_outage_differs_from_an_sms_that_may_have_been_sent(listing, status, is_outage) -> None:
+    class Failing(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            self.rfile.read(int(self.headers["Content-Length"]))
+            self.send_error(status)
+
+    closed = vonage.entry(f"http://127.0.0.1:{free_port()}", "second")
+    with serve_http(Failing) as url, pytest.raises(TryAgainError) as caught:
+        listing(vonage.entry(url, "first") + closed, **NO_TWILIO).send(a_message("sms", PHONE))
+    assert isinstance(caught.value, UnavailableError) == is_outage

@@ -157,3 +157,13 @@ def test_a_replay_does_not_resend_an_sms_if_only_the_providers_response_was_lost
     assert run("replay", "--all", "--yes").returncode == 0
     wait_until(lambda: state(db) == ("sent", False))
     assert len(recorder.records("sms", calls.MUM)) == 1
+
+
+def test_an_sos_outlasts_an_outage_of_the_provider(workers: Workers, recorder: Recorder) -> None:
+    db = workers.db
+    recorder.behave("broken", times=4)
+    db.execute("update core.delivery_policies set attempts = 2, first_wait = '10 ms'")
+    calls.add_contact(db, calls.MUM)
+    calls.raise_sos(db)
+    wait_until(lambda: state(db) in (("sent", False), ("failed", True)))
+    assert state(db) == ("sent", False)
