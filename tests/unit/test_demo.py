@@ -11,10 +11,14 @@ from pathlib import Path
 
 import pytest
 
+from common.settings import Settings
+from ops.cli.demo.people import Mail
 from ops.loading.demo import command as demo
 from ops.loading.demo.city import draw
 from ops.loading.streets.network import Streets, Ways, cut, read
 from ops.loading.streets.walkable import CLOSED, NOT_FOR_WALKERS
+from ops.shared.errors import OperatorError
+from tests.fixtures import vonage
 
 # Digests of the files for seed 1. They change if the generator changes, but must not depend on the
 # machine, the Python version or the hash seed.
@@ -121,3 +125,9 @@ def test_violent_incidents_are_more_frequent_on_saturday_night_than_on_tuesday_m
     tuesday_morning = [time for time in violence if time.weekday() == 1 and 5 <= time.hour < 9]
     assert len(saturday_night) > 10 * len(tuesday_morning)
     assert (min(times.values()).year, max(times.values()).year) == (2023, 2025)
+
+
+def test_the_demo_refuses_to_send_real_sms(tmp_path: Path) -> None:
+    (file := tmp_path / "providers.toml").write_text(vonage.entry("http://127.0.0.1:1"))
+    with pytest.raises(OperatorError, match="made-up numbers through vonage"):
+        Mail.of(Settings(outbox_directory=tmp_path, providers_file=file))

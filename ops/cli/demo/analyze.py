@@ -30,18 +30,14 @@ _console = Console(highlight=False, soft_wrap=True)
 def analyze() -> None:
     """Analyse a walk in the newest city. Show each stretch's text, its AI model, and the cost."""
     profile, values = find_profile(), settings()
-    if values.outbox_directory is None:
-        raise OperatorError(
-            "the demo reads sign-in codes from SAFEROUTE_OUTBOX_DIRECTORY, which is not set: run "
-            "`saferoute stack up`"
-        )
+    mail = Mail.of(values)
     city = first_route.newest_city(values.owner_conninfo)
     if city is None:
         raise OperatorError("no city is loaded: load the demo city with `saferoute demo`")
     _, answer = first_route.ask(profile.url, values.owner_conninfo, city)
     walk = answer["features"][0]
     began = datetime.now(UTC)
-    with Person("Robin", "+442079460101", profile.url, Mail(values.outbox_directory)) as robin:
+    with Person("Robin", "+442079460101", profile.url, mail) as robin:
         robin.sign_in()
         analysis = robin.call(
             "analyze_route", analysis_id=str(uuid4()), route=json.dumps(walk["geometry"])

@@ -9,7 +9,8 @@ from typing import Any, Self
 
 import httpx
 
-from common.settings import settings
+from common.senders import senders
+from common.settings import Settings, settings
 from ops.shared.errors import OperatorError
 
 _CODE = re.compile(r"\b[0-9]{6}\b")
@@ -23,6 +24,21 @@ class Mail:
     def __init__(self, folder: Path) -> None:
         """Read from `folder`, which need not exist yet."""
         self._folder = folder
+
+    @classmethod
+    def of(cls, values: Settings) -> Self:
+        """Return the installation's outbox. Refuse if the demo's SMS would really be sent."""
+        if values.outbox_directory is None:
+            raise OperatorError(
+                "the demo reads sign-in codes from SAFEROUTE_OUTBOX_DIRECTORY, which is not set: "
+                "run `saferoute stack up`"
+            )
+        if real := [each.provider for each in senders(values, "sms") if each.provider != "outbox"]:
+            raise OperatorError(
+                f"The demo would send SMS to made-up numbers through {real[0]}. Run it on an "
+                "installation without an SMS provider."
+            )
+        return cls(values.outbox_directory)
 
     def wait(self, address: str, since: float) -> str:
         """Wait for a message to this address that was written after `since`, and return it.

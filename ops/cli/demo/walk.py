@@ -42,15 +42,10 @@ def walk(
 ) -> None:
     """Simulate a watched walk and a call for help, and show who was notified when."""
     profile, values = find_profile(), settings()
-    if values.outbox_directory is None:
-        raise OperatorError(
-            "the demo reads sign-in codes from SAFEROUTE_OUTBOX_DIRECTORY, which is not set: run "
-            "`saferoute stack up`"
-        )
+    mail = Mail.of(values)
     city = first_route.newest_city(values.owner_conninfo)
     if city is None:
         raise OperatorError("no city is loaded: load the demo city with `saferoute demo`")
-    mail = Mail(values.outbox_directory)
     with (
         Person("Robin", "+442079460101", profile.url, mail) as robin,
         Person("Sam", "+442079460102", profile.url, mail) as sam,
