@@ -130,6 +130,8 @@ def test_a_switchover_loses_no_committed_write_and_clients_follow_the_new_primar
         answer = replicas(stack, "switchover", "--to", "replica", "--yes")
         assert answer.returncode == 0, answer.stderr
         assert "replica is the primary" in answer.stdout
+        backup = saferoute("backup", **stack.environment)
+        assert backup.returncode == 0, backup.stderr
         after = len(acknowledged)
         until(lambda: len(acknowledged) > after + 100)
     finally:

@@ -301,6 +301,9 @@ def _repoint_standbys(profile: Profile, others: Sequence[Node]) -> None:
         databases.start_standby(profile, node)
     # Remove the new primary's obsolete standby settings.
     primary.configure(None, password)
+    # pgBackRest refuses a backup until the new timeline has a checkpoint, which could take minutes.
+    with psycopg.connect(_admin(primary), autocommit=True) as connection:
+        connection.execute("checkpoint")
 
 
 def _streaming(profile: Profile) -> list[tuple[str, bool]]:
