@@ -100,7 +100,9 @@ def end_killed_runs() -> None:
             continue
         for process in psutil.process_iter():
             with contextlib.suppress(psutil.Error):
-                if folder.name in " ".join([*process.cmdline(), *process.environ().values()]):
+                # Redis overwrites its command line and its environment.
+                cwd = process.cwd() if process.name() == "redis-server" else ""
+                if folder.name in " ".join([cwd, *process.cmdline(), *process.environ().values()]):
                     process.kill()
         shutil.rmtree(folder, ignore_errors=True)
 

@@ -21,7 +21,10 @@ if (globalThis.document) {
   addEventListener("test-move", () => watchers.forEach(report));
 
   // WebDriver does not report script errors.
-  addEventListener("error", ({ message }) => localStorage.setItem("testErrors", message));
+  addEventListener("error", ({ message }) => {
+    // This notice only says that the browser has put a resize off until the next frame.
+    if (!message.startsWith("ResizeObserver loop")) localStorage.setItem("testErrors", message);
+  });
   addEventListener("unhandledrejection", ({ reason }) => localStorage.setItem("testErrors", reason));
 
   // Record WebKit's own answers to requests for a wake lock, without changing them.
