@@ -93,7 +93,7 @@ insert into core.plan_inputs (name, low, likely, high, unit, meaning, source, as
 ('worker_s_a_report', 0.1, 0.5, 3, 's CPU', 'A worker''s CPU for the report of a walk.', 'assumption', '2026-12-20', false),
 ('bytes_out_a_call', 500, 1500, 4000, 'bytes', 'The size of a response, compressed and with headers.', 'answers of the demo city', '2026-12-20', false),
 ('bytes_out_a_search', 4000, 9000, 20000, 'bytes', 'The size of the response to a route search.', 'answers of the demo city', '2026-12-20', false),
-('busy_cost_share', 0.3, 0.4, 0.7, 'of the cost', 'The CPU cost of one additional call on a busy server, divided by its cost under light load. Busy processes need fewer wake-ups and find their caches warm.', 'fitted to bench/capacity, from 50,000 to 130,000 users on two cores', '2026-12-26', false),
+('busy_cost_share', 0.32, 0.43, 0.76, 'of the cost', 'The CPU cost of one additional call on a busy server, divided by its cost under light load. Busy processes need fewer wake-ups and find their caches warm.', 'fitted to bench/capacity, at 130,000 users on two cores', '2026-12-27', false),
 ('utilisation', 0.5, 0.6, 0.7, 'of a core', 'The highest CPU utilisation to plan for. Latency rises steeply above it.', 'a queue with random arrivals waits as long as it works at 50 %, and 2.3 times as long at 70 %', '2026-12-20', false)
 on conflict (name) do update set meaning = excluded.meaning;
 
