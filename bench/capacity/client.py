@@ -59,6 +59,9 @@ class Record:
 
 
 class _Connection(asyncio.Protocol):
+    count = 0
+    """The number of open connections."""
+
     def __init__(self) -> None:
         self._parser = httptools.HttpResponseParser(self)
         self._response: asyncio.Future[Response] | None = None
@@ -74,6 +77,7 @@ class _Connection(asyncio.Protocol):
         return self._response
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        _Connection.count += 1
         self.transport = cast("asyncio.Transport", transport)
 
     def data_received(self, data: bytes) -> None:
@@ -90,6 +94,7 @@ class _Connection(asyncio.Protocol):
         self._end(Response(self._parser.get_status_code(), self._body, self._has_retry_after))
 
     def connection_lost(self, _error: Exception | None) -> None:
+        _Connection.count -= 1
         self._end(Response(LOST))
 
     def _end(self, response: Response) -> None:
@@ -99,6 +104,8 @@ class _Connection(asyncio.Protocol):
 
 class Client:
     """One phone's keep-alive connections to the gateway, with one for each call in flight."""
+
+    _opening = 0
 
     def __init__(self, port: int, address: str) -> None:
         """Create a client that connects on demand, from the loopback address `address`."""
@@ -110,12 +117,16 @@ class Client:
         if connection := await self._new_connection():
             self._idle.append((time.monotonic(), connection))
 
-    async def send(self, request: bytes) -> Response:
+    async def send(self, request: bytes, most_open: int | None = None) -> Response:
         """Send a raw HTTP request and return its response.
 
-        If no connection is idle, open a new one instead of waiting.
+        If no connection is idle, open a new one instead of waiting, unless all clients together
+        already have `most_open`.
         """
-        connection = self._idle_connection() or await self._new_connection()
+        connection = self._idle_connection()
+        if connection is None and most_open and _Connection.count + Client._opening >= most_open:
+            return Response(LOST, b"not sent: `ulimit -Hn` is too low")
+        connection = connection or await self._new_connection()
         if connection is None:
             return Response(LOST)
         try:
@@ -135,12 +146,15 @@ class Client:
             self._idle.pop()[1].transport.close()
 
     async def _new_connection(self) -> _Connection | None:
+        Client._opening += 1
         try:
             _, connection = await asyncio.get_running_loop().create_connection(
                 _Connection, "127.0.0.1", self.port, ssl=TLS, local_addr=(self.address, 0)
             )
         except OSError:
             return None
+        finally:
+            Client._opening -= 1
         return connection
 
     def _idle_connection(self) -> _Connection | None:

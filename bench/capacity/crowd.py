@@ -79,7 +79,9 @@ class Crowd:
         self._phones: Counter[Client] = Counter()
         """How many walks use each client. Walks share one only if open files are short."""
         files, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
-        self._most_phones, self.most_watchers = files // 4, files * 5 // 8
+        self._most_phones, self.most_watchers = files // 4, files // 2
+        self._most_open = dict.fromkeys(("position", "read", "search"), files * 7 // 16)
+        """In an overload, these kinds of call must leave some open files for the others."""
         self.watchers = 0
         """The number of friends who are watching a walk. None joins beyond `most_watchers`."""
         self._tasks: set[asyncio.Task[None]] = set()
@@ -170,7 +172,8 @@ class Crowd:
         text = body if isinstance(body, bytes) else orjson.dumps(body)
         path = name if name.startswith("/") else f"/rpc/{name}"
         headers = b"" if kind in ("search", "refresh") else person.headers
-        response = await person.client.send(_POST % (path.encode(), headers, len(text), text))
+        request = _POST % (path.encode(), headers, len(text), text)
+        response = await person.client.send(request, self._most_open.get(kind))
         self.record.add(kind, due, response)
         return response
 
@@ -223,6 +226,9 @@ class Crowd:
     async def _begin(self, due: float) -> None:
         walk, link = self._new_walk(due, 0), None
         await self._refresh(walk.person)
+        if not walk.person.headers:  # The refresh is already counted as a failure.
+            walk.person.client.close()
+            return
         await self._write("start_journey", walk, **walk.way.trip)
         if walk.is_watched:
             arrival = _timestamp(time.time() + 2 * walk.seconds).decode() + "Z"

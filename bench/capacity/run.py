@@ -1,6 +1,6 @@
 """Measure how many users one server can handle.
 
-If no part is named, limit, overload and hold run in turn, which takes about an hour.
+If no part is named, limit, hold and overload run in turn, which takes about an hour.
 
 The data is built once and stays in --folder, which needs 25 GB. Delete the folder to rebuild it.
 """
@@ -80,14 +80,14 @@ async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespa
             else:
                 results.save("limit", measured, code)
                 planner.feed(measured | code)
-        if "overload" in chosen:
-            results.save("overload", await parts.overload(running, most_users), code)
         if "hold" in chosen:
             results.save("hold", await parts.hold(running, most_users, given.minutes), code)
+        if "overload" in chosen:
+            results.save("overload", await parts.overload(running, most_users), code)
 
 
 def main() -> None:
-    """Run the chosen part. By default, run `limit`, `overload` and `hold`."""
+    """Run the chosen part. By default, run `limit`, `hold` and `overload`."""
     given = _arguments()
     if given.part != "publish":
         isolate()

@@ -119,6 +119,8 @@ class Step:
     """The CPU cores used by the load generator and the stand-in for the SMS provider."""
     idle_cores: float
     """The CPU cores of the machine that were idle."""
+    stolen_cores: float
+    """The CPU cores that the hypervisor gave to other machines."""
     forecast_cores: float
     """The server's total CPU at this number of users, as `forecast.json` predicted it."""
     overdue_s: float | None
@@ -142,7 +144,8 @@ class Step:
                 f"{self.users:,} users: {'passed' if self.has_passed else 'FAILED'} "
                 f"after {self.seconds:.0f} s, with the workers up to {self.overdue_s} s behind",
                 f"calls x p50/p99 ms: {waits}",
-                f"cores: {cores}; generator {self.generator_cores:.2f}, idle {self.idle_cores:.2f}",
+                f"cores: {cores}; generator {self.generator_cores:.2f}, idle {self.idle_cores:.2f}"
+                f", stolen {self.stolen_cores:.2f}",
                 *(f"{count} x {reason}" for reason, count in self.failures.items()),
             ]
         )
@@ -226,11 +229,11 @@ class Session:
         elapsed = time.monotonic() - began
         record.failures.update(await asyncio.to_thread(self._self_test_problems, since))
         cores = {part: round((used - before[part]) / elapsed, 4) for part, used in after.items()}
-        generator, idle = cores.pop("generator"), cores.pop("idle")
+        others = cores.pop("generator"), cores.pop("idle"), cores.pop("stolen")
         calls = {kind: _calls(record, kind) for kind in {"sos", *record.seconds, *record.refused}}
         return Step(
             *(self.crowd.users, seconds, self.crowd.watchers, record.messages),
-            *(calls, dict(record.failures), cores, generator, idle),
+            *(calls, dict(record.failures), cores, *others),
             round(sum(forecast.cores(self.crowd.users).values()), 4),
             max(record.overdue_s, default=None),
         )
@@ -285,6 +288,7 @@ class Session:
             **usage.read(self.programs, self.db).cpu_s,
             "generator": time.process_time() + sum(self.provider.cpu_times()[:2]),
             "idle": machine.idle + machine.iowait,
+            "stolen": machine.steal,
         }
 
 
