@@ -51,7 +51,8 @@ BARE_TABLE = """
     create temporary table bare_edges (edge_id bigint, city_id integer, osm_way_id bigint,
         source bigint, target bigint, highway text, name text, is_lit boolean,
         walkable_direction smallint, length_m float8, is_connected boolean, component integer,
-        geom geometry, level smallint, has_sidewalk boolean, is_sidewalk boolean)
+        geom geometry, level smallint, has_sidewalk boolean, is_sidewalk boolean,
+        speed_kmh real)
 """
 
 
