@@ -2,7 +2,6 @@
 -- functions are checked against their table. plpgsql_check 2.8 must be loaded before the session runs its first
 -- PL/pgSQL function.
 load 'plpgsql_check';
-begin;
 select plan(1);
 
 select is_empty(
@@ -20,6 +19,3 @@ select is_empty(
     $$,
     'plpgsql_check finds no error'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Conventions that every function, table and view must follow.
-begin;
 select plan(15);
 
 create temporary view ours as
@@ -95,6 +94,3 @@ select is_empty(
       and obj_description(c.oid, 'pg_class') is null$$,
     'every table and view has a comment'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,7 @@
 """Run every pgTAP file in this folder.
 
-The files share one database, and each runs in a transaction that it rolls back.
+The files share one database, so each runs in a transaction that is rolled back. A file only
+states its plan and its assertions.
 """
 
 import re
@@ -23,7 +24,7 @@ def lines(where: str, path: Path) -> Iterator[str]:
     """
     # Turn JIT off, as on our servers, because it spends 2 s compiling queries that run in 2 ms.
     options = "-c jit=off -c client_min_messages=warning"
-    with psycopg.connect(where, autocommit=True, options=options) as session:
+    with psycopg.connect(where, options=options) as session:
         session.prepare_threshold = None
         for statement in statements(path.read_text()):
             try:
@@ -33,6 +34,7 @@ def lines(where: str, path: Path) -> Iterator[str]:
                 raise
             for row in found.fetchall() if found.description else []:
                 yield from str(row[0]).splitlines()
+        session.rollback()
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.relative_to(HERE).as_posix())

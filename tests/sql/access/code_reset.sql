@@ -1,5 +1,4 @@
 -- A forgotten or planted cancel code is removed after a day, but that never ends an alert.
-begin;
 select plan(13);
 create function pg_temp.sweep(p_after interval) returns boolean language sql security definer as $$
 select tasks.sweep_access(now() + p_after);
@@ -42,6 +41,3 @@ select pg_temp.sweep('26 hours');
 select api.raise_sos();
 select api.end_all_alerts();
 select is(tests.open_alerts(), 0::bigint, 'once it has ended, the reset is real');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The owner of an account is told of new access, without a flood, and a sending limit only delays a notice.
-begin;
 select plan(11);
 create function pg_temp.told(p_address text) returns text[] language sql security definer as $$
 with taken as (delete from core.outbound_messages where address = p_address returning message_id, template)
@@ -59,6 +58,3 @@ $$;
 select pg_temp.renews('hers', 'first');
 select is(pg_temp.renews('hers', 'second'), '{}', 'her app renews its token without a notice');
 select is(pg_temp.renews('his', 'third'), '{new_device}', 'another session cannot take over her device''s id unseen');
-
-select * from finish();
-rollback;

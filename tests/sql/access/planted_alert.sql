@@ -1,5 +1,4 @@
 -- An alert that her partner has planted can neither swallow her SOS nor follow her for ever.
-begin;
 select plan(9);
 create function pg_temp.invites(p_name text, p_address text) returns void language sql as $$
 select api.add_contact(gen_random_uuid(), p_name, 'sms', p_address, 'Zoë');
@@ -71,6 +70,3 @@ select pg_temp.ends_all();
 select pg_temp.invites('Sister', '+442079460125');
 select api.raise_sos(alert_id => '00000000-0000-4000-8000-0000000000aa');
 select ok(pg_temp.told('25'), 'her SOS reaches a new contact even if another person''s alert has its id');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The safety check lists all access, and can end it without touching an open alert.
-begin;
 select plan(11);
 create function pg_temp.listed() returns text[] language sql as $$
 select array_agg(concat_ws(' ', i ->> 'kind', i ->> 'name', case when i ->> 'used_at' is not null then 'used' end))
@@ -68,6 +67,3 @@ select core.notify_walker_urgently('00000000-0000-4000-8000-000000000001', 'sos_
 select tests.work();
 select tests.zoe();
 select ok('device fcm used' = any(pg_temp.listed()), 'a device shows when it was last sent a message');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Undo links give the account back to its owner, and never to an intruder whom she has removed.
-begin;
 select plan(29);
 update core.message_limits set amount = 1000;
 create function pg_temp.zoe() returns uuid language sql as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
@@ -173,6 +172,3 @@ end
 $$;
 select is(pg_temp.account() || (select count(*) from core.notification_endpoints), '00 hers0', 'his mailbox, password and device do not come back');
 select is(pg_temp.undoes(pg_temp.kept('his of the backup'), 'his'), 'SR240', 'nor does his undo link');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Deleting a walk or an account never ends or reveals an open alert.
-begin;
 select plan(28);
 
 create function tests.walk(p_journey_id uuid) returns void language sql as $$
@@ -112,6 +111,3 @@ select tasks.tidy(100);
 select is(tests.rows_of_zoe(), 0::numeric, 'no row of the user is left after the all-clear');
 select is((select addresses from core.deleted_accounts), '{}', 'the deleted user''s phone number is not retained');
 select is_empty($$select from ops.deletions where waits_for_alert$$, 'no deletion is pending');
-
-select * from finish();
-rollback;

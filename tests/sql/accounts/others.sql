@@ -1,5 +1,4 @@
 -- Only the sign-in functions can reach accounts and codes.
-begin;
 select plan(37);
 
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language) values
@@ -36,6 +35,3 @@ grant select on core.users to saferoute_api;
 set local role saferoute_api;
 select set_config('request.jwt.claims', '{"sub":"00000000-0000-4000-8000-000000000009"}', true);
 select is_empty($$select * from core.users$$, 'row-level security hides every other account from saferoute_api');
-
-select * from finish();
-rollback;

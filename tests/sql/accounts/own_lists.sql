@@ -1,5 +1,4 @@
 -- A user's saved places, their alerts, and the walkers who named them as a contact.
-begin;
 select plan(15);
 
 select tests.name_contacts();
@@ -50,6 +49,3 @@ select is((
     select count(*) from core.contact_consents
     where means = 'account'
 ), 1::bigint, 'the consent ledger records a repeated withdrawal once');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Signing up, resetting a password and adding an address all need the verification code that was sent to the address.
-begin;
 select plan(40);
 
 create function pg_temp.last_code(p_address text) returns text
@@ -155,6 +154,3 @@ select is(
     auth.verify_address('00000000-0000-4000-8000-00000000000a', 'email', 'a@g.example', pg_temp.last_code('a@g.example')),
     'SR048', 'a user who signed in with an external identity provider has no account here, and cannot add an address'
 );
-
-select * from finish();
-rollback;

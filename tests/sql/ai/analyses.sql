@@ -1,5 +1,4 @@
 -- Tests the risk analysis of a walk, from the app's request to the text that a language model contributes.
-begin;
 select plan(63);
 
 select tests.add_streets();
@@ -235,6 +234,3 @@ update core.segment_texts set asked_at = now() - interval '25 hours', claimed_un
 select ok(tasks.tidy(1000) > 10, 'the cleanup deletes rows after a day');
 select is_empty('select from core.route_analyses', 'analyses are deleted after a day');
 select set_eq('select distinct state from core.segment_texts', '{ready}'::text[], 'failed and unwritten texts are deleted after a day');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- The language model only chooses which findings to show. Every word and number that users read comes from our own
 -- phrases and figures.
-begin;
 select plan(26);
 
 -- Returns the text that users would read for these findings. Each finding is given as '<kind> <about>', such as 'count
@@ -73,6 +72,3 @@ from (
     (10, 'woods', true, null, 'a few metres are not mentioned'),
     (null, null, null, null, 'an analysis stored by an earlier release has no isolation data, and gets no sentence about it')
 ) as c (metres, reason, is_dark, words, why);
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests which queued analysis texts are grouped into one model call, and which texts of the light (cheaper) model the
 -- strong model reviews.
-begin;
 select plan(17);
 
 select
@@ -106,6 +105,3 @@ update core.ai_models set offered_at = now() - interval '3 minutes'
 where is_review;
 select pg_temp.ask(70, 94, '2 s');
 select is(pg_temp.note(tasks.claim_segment_texts()::jsonb, 'high') ->> 'reviews', '0', 'without a strong model there are no reviews');
-
-select * from finish();
-rollback;

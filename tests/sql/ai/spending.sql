@@ -1,5 +1,4 @@
 -- Tests model budgets: they are never exceeded, and calls with an unknown outcome stay counted.
-begin;
 select plan(41);
 
 create function pg_temp.ask(
@@ -122,6 +121,3 @@ select results_eq(
     array[0.07, 0.07], 'a late settlement counts for the day and month of the call'
 );
 select results_eq('select amount from before', array[pg_temp.spent('month')], 'a late settlement does not count for the current month');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Acknowledging an alert without an account: by the link in a message, an SMS reply, or a key press in a voice call.
-begin;
 select plan(31);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
@@ -116,6 +115,3 @@ set local role authenticator;
 select is(tasks.note_reply('twilio', '+442079460125', 'ok') ->> 'result', 'ended', 'an SMS reply to an ended alert gets the result "ended"');
 reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
-
-select * from finish();
-rollback;

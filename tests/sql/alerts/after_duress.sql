@@ -1,5 +1,4 @@
 -- What the walker does after the duress code still reaches her contacts, and nothing tells them that she is safe.
-begin;
 select plan(21);
 create function pg_temp.bens_news() returns text[] language sql as $$
 select array(select m from unnest(tests.work()) as m where m like 'ben %')
@@ -93,6 +92,3 @@ select is(pg_temp.bens_news(), '{ben duress}', 'the contacts of the hidden alert
 select ok(tests.seen_by_ben() @> '{"lat": 38.901, "messages": [{"text": "In a van"}]}', 'they see her new position and message');
 select is(tests.reply('+442079460100', 'help, going north'), 'sos_alone', 'a cry for help needs no warning');
 select ok(tests.seen_by_ben() @> '{"messages": [{"text": "help, going north"}]}', 'they see that cry too');
-
-select * from finish();
-rollback;

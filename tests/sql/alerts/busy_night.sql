@@ -1,5 +1,4 @@
 -- An SOS finds its walk without reading everybody else's, although the statistics are from a quiet hour.
-begin;
 select plan(1);
 create function pg_temp.add_walks(p_count integer, p_ended_at timestamptz) returns void language sql as $$
 insert into core.journeys (journey_id, user_id, cell, started_at, ended_at, origin)
@@ -15,6 +14,3 @@ select tests.zoe();
 select api.raise_sos();
 reset role;
 select cmp_ok(pg_stat_get_xact_tuples_returned('core.journeys_open'::regclass), '<', 300::bigint, 'the other open walks are not read');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Cancelling an SOS: the countdown, the cancel code, and the duress code, which only appears to cancel.
-begin;
 select plan(47);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
@@ -187,6 +186,3 @@ select is(
 select is(api.cancel_sos(pg_temp.alert(7), '2580') ->> 'code', 'SR093', 'wrong codes given to set_alert_settings count towards the limit of five');
 reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Wrong codes count for the account, a lock-out passes, and the duress code changes settings only in appearance.
-begin;
 select plan(17);
 
 create function pg_temp.cancels(p_code text) returns text language plpgsql as $$
@@ -87,6 +86,3 @@ select set_config('response.status', '', true);
 select set_config('tests.first', pg_temp.once('1111'), true);
 reset role;
 select is(pg_temp.once('0008'), current_setting('tests.first'), 'a replayed idempotency key does not say whether a guess is the earlier code');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Only contacts who still consent can access an alert, and an attacker who holds the walker's phone cannot silence the
 -- alert.
-begin;
 select plan(40);
 create function pg_temp.id(n integer) returns uuid language sql as $$
 select ('00000000-0000-7000-8000-0000000000' || lpad(n::text, 2, '0'))::uuid
@@ -166,6 +165,3 @@ select is(
 select throws_ok(
     $$select api.reorder_contacts(array_fill(pg_temp.id(15), '{11}'))$$, 'SR018', null, 'reorder_contacts rejects more than ten ids'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- An app can request a countdown for a single SOS.
-begin;
 select plan(6);
 update core.site set sos_joins_within = '0';
 create function pg_temp.seconds(p_alert json) returns numeric language sql as $$
@@ -18,6 +17,3 @@ select ok(
 select api.set_alert_settings(countdown_s => 20);
 select is(pg_temp.seconds(api.raise_sos(countdown_s => 5)), 20.0, 'the countdown in the walker''s settings applies if it is longer than the requested one');
 select is(pg_temp.seconds(api.raise_sos(countdown_s => 30)), 30.0, 'the requested countdown applies if it is longer than the one in the walker''s settings');
-
-select * from finish();
-rollback;

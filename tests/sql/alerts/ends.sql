@@ -1,5 +1,4 @@
 -- Every alarm ends, and none ends unseen.
-begin;
 select plan(30);
 
 select tests.name_contacts();
@@ -99,6 +98,3 @@ select is(api.end_all_alerts('2580') ->> 'ended', '0', 'the answer to the real c
 reset role;
 select is_empty('select * from core.alerts where ended_at is null', 'the real code needs no alert id');
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Erasing a person from alerts, as a walker and as a contact. The alerts' events remain, and their hash chains can
 -- still be verified.
-begin;
 select plan(16);
 
 create function pg_temp.found(p_user_id uuid) returns bigint language sql as $$
@@ -79,6 +78,3 @@ select lives_ok(
     'a late status from a provider is recorded'
 );
 select is_empty($$select * from ops.verify_alert_chain()$$, 'the late event extends the hash chain');
-
-select * from finish();
-rollback;

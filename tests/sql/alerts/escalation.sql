@@ -1,5 +1,4 @@
 -- An alert escalates in tiers (timed rounds of messages and calls) until a contact acknowledges it.
-begin;
 select plan(27);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
@@ -148,6 +147,3 @@ select is(
 );
 reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
-
-select * from finish();
-rollback;

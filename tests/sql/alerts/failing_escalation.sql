@@ -1,5 +1,4 @@
 -- An alert whose messages cannot be stored must not hold up the escalation of the others.
-begin;
 select plan(4);
 set local client_min_messages = error;
 select tests.sign_up_zoe();
@@ -26,6 +25,3 @@ select is((
 alter table core.alert_events drop constraint broken;
 select tasks.escalate();
 select is(pg_temp.tiers(), '2 2', 'the repaired alert catches up');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- An open alert keeps following its walker, and whoever holds the phone cannot take anything from the contacts.
-begin;
 select plan(16);
 
 -- Each point is later than the one before, and a few metres further north.
@@ -81,6 +80,3 @@ select is(
     'contacts see the start, destination and route that the walk had when the alert began'
 );
 select is(tests.seen_by_ben() ->> 'from_phone', '+442079460100', 'contacts see the number that the walker had when the alert began');
-
-select * from finish();
-rollback;

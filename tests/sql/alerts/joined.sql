@@ -1,5 +1,4 @@
 -- Repeated presses of SOS join into one alert.
-begin;
 select plan(38);
 create function pg_temp.alerts() returns bigint language sql security definer as $$select count(*) from core.alerts$$;
 -- Sends the due deliveries as a worker would. Returns Joe's messages as "channel template latitude".
@@ -121,6 +120,3 @@ select tests.authenticate_as('00000000-0000-4000-8000-000000000003');
 select throws_ok($$select api.alert_status(tests.id(41))$$, 'SR090', null, 'a stranger cannot read an alert by the id of a joined SOS');
 reset role;
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
-
-select * from finish();
-rollback;

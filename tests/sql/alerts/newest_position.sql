@@ -1,5 +1,4 @@
 -- Contacts see the walker's current position while the alert is open.
-begin;
 select plan(6);
 create function pg_temp.walk() returns uuid language sql as $$select '00000000-0000-7000-8000-000000000001'::uuid$$;
 create function pg_temp.alert() returns uuid language sql as $$select '00000000-0000-7000-8000-000000000201'::uuid$$;
@@ -50,6 +49,3 @@ reset role;
 set local role saferoute_api;
 select is_empty('select * from core.journeys', 'the link cannot read the walk after the alert has ended');
 select is_empty('select * from core.journey_points', 'the link cannot read the walk''s positions after the alert has ended');
-
-select * from finish();
-rollback;

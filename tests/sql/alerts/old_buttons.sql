@@ -1,5 +1,4 @@
 -- The button of an old message must not make a contact believe that an open alarm is over, a drill, or answered.
-begin;
 select plan(8);
 select tests.sign_up_zoe();
 select tests.name_contacts();
@@ -56,6 +55,3 @@ select api.end_all_alerts('9999');
 select tests.work();
 select is(pg_temp.press('new'), 'outdated', 'a press that acknowledges nothing gets no thanks');
 select is(pg_temp.press('new', 'duress'), 'acknowledged', 'the newest button works');
-
-select * from finish();
-rollback;

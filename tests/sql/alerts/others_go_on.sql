@@ -1,5 +1,4 @@
 -- A problem with one contact or one alert does not keep the others from being notified.
-begin;
 select plan(9);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
@@ -58,6 +57,3 @@ select ok(
 select tests.zoe();
 select is(api.cancel_sos(pg_temp.alert(3)) ->> 'state', 'cancelled', 'the other alert can be cancelled');
 select lives_ok($$select tests.escalate()$$, 'escalation does not fail after both alerts are cancelled');
-
-select * from finish();
-rollback;

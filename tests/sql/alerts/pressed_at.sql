@@ -1,5 +1,4 @@
 -- A delayed SOS records when the button was pressed, when the server received it, and how old the position is.
-begin;
 select plan(23);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
@@ -146,5 +145,3 @@ select is(
     pg_temp.ago(pg_temp.claimed(pg_temp.alert(9)) -> 'parameters', 'position_at'), 60, 'the message states the position''s age'
 );
 select is_empty($$select * from ops.verify_alert_chain()$$, 'all hash chains verify');
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Raising an SOS: who is notified, what is stored, and that no invalid argument prevents it.
-begin;
 select plan(37);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
@@ -163,6 +162,3 @@ select is(
     (select count(*) from core.inbox_entries),
     (select sum(i.last_sequence)::bigint from core.inboxes as i), 'no inbox has a gap in its sequence numbers'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- SMS replies whose callback was lost, and which a worker finds by polling the provider.
-begin;
 select plan(17);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
@@ -74,6 +73,3 @@ select is(
         where c.address = '+442079460125'
     ), 'withdrawn', 'a polled STOP withdraws the consent'
 );
-
-select * from finish();
-rollback;

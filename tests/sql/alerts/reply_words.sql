@@ -1,5 +1,4 @@
 -- Tests how freely worded SMS replies are interpreted. The examples are model-written.
-begin;
 select plan(8);
 
 select is_empty(
@@ -61,6 +60,3 @@ select is(
 );
 select tasks.note_reply('twilio', '+5215555550100', 'STOP');
 select is((select c.state from core.contacts as c), 'withdrawn', 'a STOP from a Mexican number is matched despite the 1 that networks add');
-
-select * from finish();
-rollback;

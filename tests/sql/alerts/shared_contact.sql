@@ -1,5 +1,4 @@
 -- One reply of a contact whom two walkers share answers the right alert, or none.
-begin;
 select plan(11);
 
 create function pg_temp.states() returns text[] language sql security definer as $$
@@ -41,6 +40,3 @@ select tests.zoe();
 select api.end_all_alerts();
 select is(tests.reply('+442079460125', 'OK Zoë'), 'ended', 'a reply that names a walker whose alert is over says so');
 select is(pg_temp.states(), '{active}', 'that reply does not stop the other walker''s alert');
-
-select * from finish();
-rollback;

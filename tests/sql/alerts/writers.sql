@@ -1,5 +1,4 @@
 -- The rules of the life cycles stand in one place. These tests read the source of every function.
-begin;
 select plan(9);
 create temporary view sources as
 select
@@ -55,6 +54,3 @@ select is_empty(
     $$select * from core.alert_transitions where 'duress' = any(drops) and not 'ended' = any(owes)$$,
     'only the end of an alert drops its duress warning'
 );
-
-select * from finish();
-rollback;

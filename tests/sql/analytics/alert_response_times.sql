@@ -1,5 +1,4 @@
 -- Response times of alerts, without revealing any individual.
-begin;
 select plan(11);
 -- The figures of a month are computed again only until its alerts begin to expire.
 update core.retentions set kept_for = '10 years'
@@ -99,6 +98,3 @@ select results_eq(
     $$values (5), (5), (10), (1200), (null), (null)$$,
     'durations are rounded up'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- What an analyst can and cannot see.
-begin;
 select plan(25);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -127,6 +126,3 @@ select is_empty(
       where a.attnum > 0 and col_description(a.attrelid, a.attnum) is null$$,
     'every column in analytics has a comment'
 );
-
-select * from finish();
-rollback;

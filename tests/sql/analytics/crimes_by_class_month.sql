@@ -1,6 +1,5 @@
 -- A city's crimes by offence class. Crimes that may be shown publicly are counted exactly. Hidden crimes that the other
 -- views omit are added too, but their number is rounded down to a multiple of ten.
-begin;
 select plan(6);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -53,6 +52,3 @@ select is(
     (select count(distinct id) from analytics.crimes_by_class_month), 'ids are unique'
 );
 reset role;
-
-select * from finish();
-rollback;

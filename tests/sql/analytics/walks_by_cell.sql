@@ -1,5 +1,4 @@
 -- Tests the counts of walkers that analysts see. They are rounded to tens and leave out erased people.
-begin;
 select plan(23);
 
 insert into core.cities (city_id, name, time_zone, utm_srid, walkable_bounds) overriding system value
@@ -124,6 +123,3 @@ select is_empty(
     $$select 1 from generate_series(1, 100) as p, generate_series(1, 100) as n where core.at_least(p, 10, n::text) not between greatest(10, p - 18) and p$$,
     'a shown figure is never above the true count, nor more than 18 below it'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- An operator creates and revokes API keys with psql.
-begin;
 select plan(17);
 
 grant usage on schema tests to operator;
@@ -61,6 +60,3 @@ select throws_ok(
 );
 
 select throws_ok('select digest from core.api_keys', '42501', null, 'an operator cannot read the digest of a key');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Only operators manage API keys, and a key gives access to public functions only.
-begin;
 select plan(5);
 
 create temporary view roles as
@@ -33,6 +32,3 @@ select is_empty(
       and c.relkind in ('r', 'p', 'v') and has_any_column_privilege('integrator', c.oid, 'select, insert, update')$$,
     'an API key cannot read any table'
 );
-
-select * from finish();
-rollback;

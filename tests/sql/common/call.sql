@@ -1,5 +1,4 @@
 -- core.call runs one API request, as the API's login role.
-begin;
 select plan(15);
 
 create function pg_temp.request(p_role text, p_statement text, p_read_only boolean default false) returns text
@@ -92,6 +91,3 @@ select throws_ok(
 reset role;
 set local session authorization postgres;
 select is_empty('select n from public.written where n = 5', 'the writes of a dry run are rolled back');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests access to the stored responses of idempotent requests, and their expiry.
-begin;
 select plan(9);
 
 insert into core.idempotency_keys (caller_id, idempotency_key, endpoint, digest, body, created_at)
@@ -33,6 +32,3 @@ select is_empty(
 select is(ops.expire(2, 'idempotency_keys'), 2, 'rows older than a day are deleted in batches');
 select is(ops.expire(2, 'idempotency_keys'), 1, 'the last batch deletes the rest');
 select results_eq('select body from core.idempotency_keys order by 1', $$values ('1'), ('2')$$, 'rows younger than a day are kept');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The registry of endpoints.
-begin;
 select plan(2);
 
 select is_empty(
@@ -20,6 +19,3 @@ select is_empty(
     $$,
     'only writing functions are marked as repeatable'
 );
-
-select * from finish();
-rollback;

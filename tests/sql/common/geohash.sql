@@ -1,4 +1,3 @@
-begin;
 select plan(4);
 
 select is(
@@ -9,6 +8,3 @@ select is(
 select throws_ok($$select core.geohash_box('DQCJR')$$, 'SR018', null, 'capital letters are not a geohash');
 select throws_ok($$select core.geohash_box('dqcja')$$, 'SR018', null, 'the letter a is not in the geohash alphabet');
 select throws_ok($$select core.geohash_box('')$$, 'SR018', null, 'an empty string is not a geohash');
-
-select * from finish();
-rollback;

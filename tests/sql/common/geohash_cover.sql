@@ -1,4 +1,3 @@
-begin;
 select plan(8);
 
 select setseed(0.42);
@@ -39,6 +38,3 @@ select is(core.geohash_cover('srid=4326;point(180 90)'), '{zzzzz}', 'the point 1
 select is(core.geohash_cover(st_makeenvelope(-1, -1, 1, 1, 4326), 1), '{7,e,k,s}', 'the precision of a cover can be chosen');
 select is(core.geohash_cover(st_makeenvelope(-1, -1, 1, 1, 4326), 1, 3), null, 'the cover is null if it would exceed max_cells');
 select is(core.geohash_cover(st_makeenvelope(-10, 40, 10, 50, 4326)), null, 'the cover of a continent is null');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- core.has_zone accepts only texts that mean the same time in every server time zone.
-begin;
 select plan(2);
 
 create function pg_temp.read(p_time text, p_zone text) returns timestamptz language plpgsql as $$
@@ -31,6 +30,3 @@ select is_empty(
     $$,
     'ambiguous times are rejected'
 );
-
-select * from finish();
-rollback;

@@ -1,4 +1,3 @@
-begin;
 select plan(9);
 
 select is(
@@ -19,6 +18,3 @@ select throws_ok($$select core.decode_polyline('_p~iF~ps|U_')$$, 'SR016', null, 
 select throws_ok($$select core.decode_polyline('_p~iF')$$, 'SR016', null, 'a latitude without its longitude is rejected');
 select throws_ok($$select core.decode_polyline('no polyline')$$, 'SR016', null, 'a text with invalid characters is rejected');
 select throws_ok($$select core.decode_polyline('_izlhA~rlgdF_{geC~ywl@_kwzCn`{nI', 5)$$, 'SR010', null, 'a polyline with six decimals that is decoded with five is rejected as out of range');
-
-select * from finish();
-rollback;

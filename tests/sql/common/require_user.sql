@@ -1,5 +1,4 @@
 -- Identifying the caller from the token's claims.
-begin;
 select plan(5);
 
 select is(core.current_user_id(), null, 'without claims there is no user');
@@ -13,6 +12,3 @@ select set_config('request.jwt.claims', '{"role":"authenticated","sub":""}', tru
 select is(core.current_user_id(), null, 'an empty sub claim means no user');
 select set_config('request.jwt.claims', '{"role":"authenticated","sub":"1 or true"}', true);
 select throws_ok('select core.require_user()', '22P02', null, 'a sub that is no UUID is refused');
-
-select * from finish();
-rollback;

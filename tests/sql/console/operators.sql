@@ -1,5 +1,4 @@
 -- Tests what the operator's console shows when something is wrong with the platform.
-begin;
 select plan(19);
 
 select tests.name_contacts();
@@ -107,6 +106,3 @@ select throws_ok($$select ops.partition_map('users')$$, 'SR018', null, 'partitio
 select cmp_ok(json_array_length(ops.limits() -> 'rate_limits'), '>', 10, 'rate limits are listed');
 select is(ops.limits() -> 'connections' -> 0 ->> 'consumer', 'authenticator', 'connection limits are listed');
 select throws_ok($$select ops.incidents_to_moderate('lost', 10)$$, 'SR018', null, 'incidents_to_moderate rejects an unknown state');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- A link to a shared walk shows the route and the destination only if the walker asks for that. A link with reduced
 -- precision never reveals the exact route or destination.
-begin;
 select plan(12);
 
 create function pg_temp.line(p_end text) returns text language sql immutable as $$
@@ -63,6 +62,3 @@ select results_eq(
     'select w.state, st_x(w.last_position) from core.watches as w', $$values ('active', -77.06::float8)$$,
     'leaving the route triggers no warning if deviations are not checked'
 );
-
-select * from finish();
-rollback;

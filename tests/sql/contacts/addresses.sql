@@ -1,5 +1,4 @@
 -- Tests phone numbers, email addresses and names in the forms that people type and phones paste.
-begin;
 select plan(100);
 
 -- Clear the consent ledger, because otherwise repeated invitations to one address would be rejected.
@@ -107,6 +106,3 @@ select is(
         select api.update_contact((api.my_contacts() -> 0 ->> 'contact_id')::uuid, name => 'Jörg') as c
     ) as u), 'Jörg Zoe.Club +4402079460018', 'changing the name does not revalidate the other fields'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- If a contact blocks our number at the provider, no SMS reaches them, and the walker can see that.
-begin;
 select plan(21);
 
 -- Sends us an SMS from the contact. Returns the state that the walker then sees, followed by "blocked" if texts are
@@ -69,6 +68,3 @@ select is(
     api.update_contact('00000000-0000-7000-8000-000000000001', address => '+442079460125') ->> 'texts_blocked', 'false',
     'changing the contact''s number clears texts_blocked'
 );
-
-select * from finish();
-rollback;

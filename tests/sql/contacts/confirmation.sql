@@ -1,5 +1,4 @@
 -- Contacts confirm again once a year, and stay in force while they are being asked.
-begin;
 select plan(10);
 create function pg_temp.after(p_time interval) returns text[] language sql security definer as $$
 select tasks.sweep_access(now() + p_time);
@@ -35,6 +34,3 @@ select tests.zoe();
 select api.raise_sos();
 select tests.pass('10 minutes');
 select ok(array_to_string(tests.work(), ',') like '%25 %', 'Joe is still alerted');
-
-select * from finish();
-rollback;

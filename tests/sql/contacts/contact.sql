@@ -1,5 +1,4 @@
 -- A person who was named as an emergency contact. They have no account, only the link they were sent.
-begin;
 select plan(34);
 
 create function pg_temp.state() returns text language sql as $$
@@ -122,6 +121,3 @@ select
         format('select api.%s(''%s'')', f, repeat('A', 43)), 'SR054', null, f || ' needs a link that was sent'
     )
 from unnest('{accept_contact,decline_contact,withdraw_contact}'::text[]) as f;
-
-select * from finish();
-rollback;

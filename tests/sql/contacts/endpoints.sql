@@ -1,5 +1,4 @@
 -- The browsers and webhooks at which an account receives other people's alerts.
-begin;
 select plan(21);
 create function pg_temp.id(n integer) returns uuid language sql as $$select ('00000000-0000-7000-8000-0000000003' || lpad(n::text, 2, '0'))::uuid$$;
 create function pg_temp.add_browser(n integer, p_url text) returns json language sql as $$
@@ -46,6 +45,3 @@ select set_eq(
     'the walker''s alert goes to the contact''s browser and webhook'
 );
 select unalike(api.alert_status(pg_temp.id(20))::text, '%push.example%', 'alert_status does not reveal the URLs of a contact''s endpoints');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- A contact's messenger follows the contact's consent, and nobody else can read or redirect it.
-begin;
 select plan(11);
 select tests.sign_up_zoe();
 select tests.name_contacts();
@@ -66,6 +65,3 @@ from core.contacts
 where address = '+442079460123';
 select is(tasks.note_chat_update('telegram', '42', '/stop', null) ->> 'language', 'de', '/stop is answered in the contact''s language');
 select is_empty('select * from core.contact_messengers', 'and disconnects the chat');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Nobody else can access a walker's emergency contacts.
-begin;
 select plan(34);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
@@ -113,6 +112,3 @@ select is(
     ),
     1::bigint, 'an erasure finds the contacts by the walker''s id'
 );
-
-select * from finish();
-rollback;

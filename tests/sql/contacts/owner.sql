@@ -1,5 +1,4 @@
 -- Maintenance of the consent ledger.
-begin;
 select plan(3);
 
 insert into core.contact_consents (
@@ -33,6 +32,3 @@ select is(
     'consents of current contacts and of more recently removed contacts are kept'
 );
 select is(ops.expire(100, 'consents'), 0, 'a second cleanup deletes nothing');
-
-select * from finish();
-rollback;

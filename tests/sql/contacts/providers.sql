@@ -1,5 +1,4 @@
 -- A walker sees whether the platform can send to a contact.
-begin;
 select plan(6);
 
 create function pg_temp.seen() returns text language plpgsql as $$
@@ -29,5 +28,3 @@ select is(pg_temp.after('{+1}'), 'false', 'a provider only for another country')
 reset role;
 update core.channel_offers set offered_at = offered_at - interval '3 minutes';
 select is(pg_temp.seen(), null, 'nothing is claimed once the workers have been silent for two minutes');
-select * from finish();
-rollback;

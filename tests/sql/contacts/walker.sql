@@ -1,5 +1,4 @@
 -- Managing emergency contacts, from the walker's side.
-begin;
 select plan(46);
 
 create function pg_temp.id(p_number integer) returns uuid language sql as $$
@@ -141,6 +140,3 @@ select is(
     (select json_agg(c -> 'priority') from json_array_elements(api.my_contacts()) as c)::jsonb, '[1, 2, 3, 4, 5, 6, 7, 8, 9, 10]',
     'each new contact gets the next priority'
 );
-
-select * from finish();
-rollback;

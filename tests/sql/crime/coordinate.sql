@@ -1,4 +1,3 @@
-begin;
 select plan(32);
 
 -- Each row has a coordinate as text, and the expected value when it is parsed as degrees and as metres. The value is
@@ -73,6 +72,3 @@ select is(
     st_astext(core.place_in('(140772.69, 394964.33)', 26985, false, st_makeenvelope(-77.1, 38.8, -77, 39, 4326)), 4), 'POINT(-77.0581 38.9348)',
     'a text with both coordinates in metres is read too'
 );
-
-select * from finish();
-rollback;

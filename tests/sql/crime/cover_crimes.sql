@@ -1,4 +1,3 @@
-begin;
 select plan(14);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -78,6 +77,3 @@ select is(
     'the covered period ignores a misdated row and ends with the last published day'
 );
 select is(core.city_data_period((select city_id from core.cities)), '[2017-03-03 UTC, 2017-03-17 UTC)'::tstzrange, 'a misdated row does not extend the city''s data period');
-
-select * from finish();
-rollback;

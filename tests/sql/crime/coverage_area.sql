@@ -1,4 +1,3 @@
-begin;
 select plan(7);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -36,6 +35,3 @@ select throws_like(
     'The coverage polygon does not touch Test. Check the city, and the order of longitude and latitude', 'a polygon with longitude and latitude swapped is rejected'
 );
 select throws_like($$select pg_temp.area('[1]')$$, '%');
-
-select * from finish();
-rollback;

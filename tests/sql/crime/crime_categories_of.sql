@@ -1,4 +1,3 @@
-begin;
 select plan(8);
 
 create function pg_temp.category(p_name text) returns text
@@ -113,6 +112,3 @@ select is(pg_temp.category('Grapes (red)'), 'theft', 'a word that a DBA has adde
 delete from core.crime_categories
 where category = 'drugs';
 select is(pg_temp.category('Murder'), 'homicide', 'deleting a category deletes its names');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- The table core.crime_precision decides how precisely a crime's place and time are shown. No search filter may reveal
 -- more than that.
-begin;
 select plan(17);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -81,6 +80,3 @@ select is(json_array_length(api.crimes_near(-77.05, 38.85, 2000) -> 'features'),
 select is_empty('select * from pg_temp.squares()', 'hidden crimes are not drawn on tiles');
 select is_empty('select * from analytics.crimes_by_cell_month', 'hidden crimes are not shown to analysts in small groups');
 select is_empty('select * from analytics.crimes_by_cell_year', 'hidden crimes are not in the yearly view, which has smaller cells');
-
-select * from finish();
-rollback;

@@ -1,4 +1,3 @@
-begin;
 select plan(15);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -91,6 +90,3 @@ select throws_ok(
 );
 select throws_ok($$select api.crimes_near(38.85, -77.05)$$, 'SR014', null, 'swapped longitude and latitude are rejected');
 select throws_ok($$select api.crimes_near('NaN', 38.85)$$, 'SR010', null, 'NaN coordinates are rejected');
-
-select * from finish();
-rollback;

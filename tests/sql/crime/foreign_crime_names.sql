@@ -1,5 +1,4 @@
 -- Names of crimes in the platform's other five languages.
-begin;
 select plan(2);
 
 create temporary table expected (category text, names text[]);
@@ -39,6 +38,3 @@ select is_empty(
       where category is not null$$,
     'a name that only resembles that of a serious crime gets no category'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Moving staged rows to core.crime_data: repeated rows, corrections, and periods that a file does not cover.
-begin;
 select plan(15);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -94,6 +93,3 @@ select throws_like(
     $$select pg_temp.import('{"2,2016-03-05,-77.01,38.81,lurking"}', 'Nowhere')$$,
     $$There is no city 'Nowhere'. Import its streets first, or choose an imported city: Far, Test$$
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The order of day and month is detected from the whole file. If it is ambiguous, the operator must state it.
-begin;
 select plan(18);
 
 create function pg_temp.order_of(p_dates text[]) returns boolean
@@ -61,6 +60,3 @@ select is(
     '2018-07-01 month, 2018-07-01 month, 2018-07-01 month, 2018-07-01 month, 2018-07-01 month, 2018-07-01 month, 2018-07-01 month, time',
     'a column of months is read as months, however a spreadsheet has saved it'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- When a later file of the same source omits a stored crime, the crime is deleted as withdrawn. Crimes outside the
 -- period, categories and districts that the file covers are kept.
-begin;
 select plan(22);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -140,6 +139,3 @@ select is(
     (select string_agg('t' || n || '.1', ' ' order by n) from generate_series(80, 89) as n), 'a crime that moves to another month is deleted from the old one'
 );
 select is((select count(*) from core.crime_key), (select count(*) from core.crime_data), 'each crime has its key');
-
-select * from finish();
-rollback;

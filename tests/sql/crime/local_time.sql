@@ -1,5 +1,4 @@
 -- The ways in which publishers, spreadsheets and people write a time.
-begin;
 select plan(122);
 
 -- Each row has a text, the UTC time that it means in New York, and its precision. The time and the precision are null
@@ -154,6 +153,3 @@ select is_empty(
           and (moment at time zone zone) at time zone zone = moment$$,
     'every time written with a zone name parses back to the same time'
 );
-
-select * from finish();
-rollback;

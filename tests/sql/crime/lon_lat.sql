@@ -1,4 +1,3 @@
-begin;
 select plan(7);
 
 select is(st_astext(core.lon_lat(-77.03, 38.9, 4326)), 'POINT(-77.03 38.9)');
@@ -11,6 +10,3 @@ select is(core.lon_lat(500, 38.9, 4326), null);
 select is(core.lon_lat(38.9, -177.03, 4326), null, 'a latitude out of range gives null');
 select is(core.lon_lat('NaN', 38.9, 4326), null);
 select is(core.lon_lat(999999999, 999999999, 27700), null, 'coordinates outside the projection give null');
-
-select * from finish();
-rollback;

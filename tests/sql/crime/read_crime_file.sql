@@ -1,5 +1,4 @@
 -- Whether times of day are real or placeholders is decided from the whole file, because a single row cannot show it.
-begin;
 select plan(26);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -117,6 +116,3 @@ select matches(
     (core.explain_reject(max(r.reject_id))).sentence, 'loaded now', 'a rejected row can be explained even if an earlier release imported its file'
 ) from core.crime_rejects as r;
 select is((select count(*) from core.crime_staging), 0::bigint, 'the staging table is empty afterwards');
-
-select * from finish();
-rollback;

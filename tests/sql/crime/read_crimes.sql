@@ -1,5 +1,4 @@
 -- Each staged row is either parsed into core.crime_candidates or rejected with a reason.
-begin;
 select plan(14);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -95,6 +94,3 @@ select is((
     select reason from found
     where line_number = 14
 ), null, 'a crime 240 km from the city''s streets is accepted');
-
-select * from finish();
-rollback;

@@ -1,4 +1,3 @@
-begin;
 select plan(7);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -31,6 +30,3 @@ update core.crime_staging set fields = '{1,here}'
 where line_number = 3;
 select pg_temp.record('a file', 'a third digest');
 select is((select count(*) from core.crime_rejects), 3::bigint, 'a file with two copies of a quarantined row adds the second copy to the quarantine');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Publishers' placeholders for unknown or secret times and places do not distort the risk.
-begin;
 select plan(22);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -114,6 +113,3 @@ select is(
     array[core.joined_date('2024', 'März', '5'), core.joined_date('2024', '3', null), core.joined_date('2024', '3', 'LUNES')],
     '{2024-03-05,2024-03,NULL}', 'a date can be joined from year, month and day columns'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Rejected rows are quarantined, and become crimes once an operator fixes and replays them. Later files neither remove
 -- nor duplicate these crimes.
-begin;
 select plan(28);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -119,6 +118,3 @@ select is((
     select count(*) from core.crime_rejects
     where settled_at is null and reason = 'outside'
 ), 0::bigint, 'a discarded reject is not quarantined again');
-
-select * from finish();
-rollback;

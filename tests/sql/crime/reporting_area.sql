@@ -1,4 +1,3 @@
-begin;
 select plan(17);
 
 create function pg_temp.place(p_area text, p_east float8, p_north float8) returns void
@@ -81,6 +80,3 @@ delete from core.crime_candidates;
 select pg_temp.town(null, 0, 2900, 1);
 select count(pg_temp.place(null, x, x % 1000)) from generate_series(3900, 6000, 350) as x;
 select is(pg_temp.covered(2800, 3500, 4600), '{t,f,f}', 'in a small file, single rows beyond the border cover nothing');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- If the provider rejects a message because of a problem with our account, such as no credit, the rejection does not
 -- count against the message's limit of attempts. The message is retried with a backoff for up to a day.
-begin;
 select plan(10);
 
 create function pg_temp.sms() returns core.alert_deliveries language sql as $$
@@ -46,6 +45,3 @@ select is((select (status, attempts)::text from core.outbound_messages), '(queue
 update core.outbound_messages set not_after = clock_timestamp() + interval '30 seconds';
 select ok(pg_temp.reject_invitation(), 'a rejection is recorded for an invitation that expires in 30 seconds');
 select is((select (status, error)::text from core.outbound_messages), '(failed,"no credit")', 'an invitation that would expire before its retry is marked as failed, with the provider''s error');
-
-select * from finish();
-rollback;

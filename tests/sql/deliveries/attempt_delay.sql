@@ -1,5 +1,4 @@
 -- Tests the backoff between attempts.
-begin;
 select plan(5);
 
 create temporary view waits as
@@ -25,6 +24,3 @@ select results_eq(
     'values (30, 30), (86400, 300)',
     'a retry delay that the provider asks for is respected, up to 300 seconds'
 );
-
-select * from finish();
-rollback;

@@ -1,7 +1,6 @@
 -- Tests how a worker claims a delivery (one alert message to one contact) and records its outcome, and that no step
 -- takes effect twice. A claim is a lease that reserves the delivery for that worker. A periodic sweep finds the
 -- deliveries that are due and unclaimed.
-begin;
 select plan(55);
 
 create function pg_temp.delivery(p_channel text) returns core.alert_deliveries language sql security definer
@@ -246,6 +245,3 @@ select is(
 select is(tasks.tidy(100), 0, 'a second cleanup deletes nothing');
 reset role;
 select is((select min(e.told_at) > now() - interval '31 days' from core.inbox_entries as e), true, 'newer entries remain');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests a failover from a primary whose clock was five minutes fast. The due times that it wrote lie in the future for
 -- the new primary, which must correct them so that alerts are not delayed.
-begin;
 select plan(8);
 
 select tests.raise_sos_to('Mum', 'sms', '+442079460123');
@@ -64,6 +63,3 @@ select
     )
 from core.alert_deliveries as d
 where d.channel = 'sms' and d.tier = 1;
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests that a worker can renew its lease on a delivery or message while sending is slow, for example because the mail
 -- server scans each e-mail.
-begin;
 select plan(8);
 
 create function pg_temp.lapse() returns void language sql security definer set search_path = core, public as $$
@@ -33,6 +32,3 @@ reset role;
 set local role authenticator;
 select throws_ok($$select tasks.keep_claims('{}')$$, '42501', null, 'the API''s login role cannot renew leases');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- A message with several providers goes to the next one if the first refuses it or gives no receipt in time.
-begin;
 select plan(27);
 
 create function pg_temp.sms() returns core.alert_deliveries language sql as $$
@@ -138,6 +137,3 @@ where channel = 'sms' and kind = 'resolved';
 
 select is(count(tasks.note_reply('a', '+442079460123', 'I am driving', null, 'auto-' || n)), 5::bigint, 'an automatic reply starts no endless exchange')
 from generate_series(1, 9) as n;
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- A worker can requeue a claimed delivery or message without calling the provider, for example while the provider is
 -- down. This never counts against the limit of attempts, however often it happens.
-begin;
 select plan(11);
 
 create function pg_temp.pass() returns void language sql security definer set search_path = core, public as $$
@@ -31,6 +30,3 @@ reset role;
 set local role authenticator;
 select throws_ok($$select tasks.put_back(gen_random_uuid(), 'x', 0)$$, '42501', null, 'the API''s login role cannot requeue a delivery or message');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Erasing an account deletes the messages and verification codes for its phone number and e-mail address, including
 -- those sent before the account was created.
-begin;
 select plan(2);
 
 insert into core.users (user_id, phone, phone_verified_at, email, email_verified_at, password_hash, language)
@@ -35,6 +34,3 @@ select results_eq(
     'select address from core.outbound_messages', array['+37799000002'], 'only the messages to another person''s number remain'
 );
 select results_eq('select address from core.codes', array['+37799000002'], 'only the codes for another person''s number remain');
-
-select * from finish();
-rollback;

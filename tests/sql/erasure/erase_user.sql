@@ -1,6 +1,5 @@
 -- A person's data is erased in batches, and other people's rows are kept. Each erasure has a receipt, which records how
 -- many rows were deleted from each table.
-begin;
 select plan(29);
 
 create function tests.walk(p_user_id uuid, p_journey_id uuid) returns void
@@ -171,6 +170,3 @@ select throws_ok(
     $$select * from core.erase_user('00000000-0000-4000-8000-000000000004')$$,
     '55000', null, 'journeys are not erased while an archive file for one of their days has not been rewritten'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- A person's export has all their rows, in standard JSON and GeoJSON.
-begin;
 select plan(7);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
@@ -68,6 +67,3 @@ select results_eq(
     $$values ('journeys', true), ('point_quarantine', false), ('journey_points', true)$$,
     'describe_user_data lists journeys first, and says which tables have a geometry'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Only the database's owner role can erase or export a person's data, or read erasure receipts. Operators can see that
 -- an erasure took place, but not whose data it concerned.
-begin;
 select plan(45);
 
 select
@@ -54,6 +53,3 @@ select throws_ok(
 );
 select throws_ok($$select * from core.erasures$$, '42501', null, 'an operator cannot read receipts');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The rows of core.user_data are usable. retention/schema_walk.sql checks that no table is missing.
-begin;
 select plan(4);
 
 select is_empty(
@@ -27,6 +26,3 @@ select is_empty(
       where f.meaning is null$$,
     'every field of an export has a description'
 );
-
-select * from finish();
-rollback;

@@ -1,4 +1,3 @@
-begin;
 select plan(8);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -36,6 +35,3 @@ select alike(pg_temp.says(), '%The map of Fed was imported over a year ago%', 'a
 
 update core.feeds set credit = 'Police <of> Fed', licence = 'CC0';
 select alike(core.crime_credits(), '%Crimes: Police &lt;of> Fed (CC0)', 'maps credit the publisher, escaped for HTML');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests that guidance follows the junctions of the map as streets are added and removed.
-begin;
 select plan(6);
 
 select tests.add_town();
@@ -33,6 +32,3 @@ select is(pg_temp.ways_at_turn(), '[0, 270]', 'the turn is announced while an up
 
 delete from core.cities;
 select is_empty('select * from core.road_junctions', 'a removed city leaves no junctions');
-
-select * from finish();
-rollback;

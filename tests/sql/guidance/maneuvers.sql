@@ -1,6 +1,5 @@
 -- Tests which bends and junctions of a walk become maneuvers (turn instructions). Each case builds a small map and
 -- walks across it. A "jog" is a short sideways step, after which the walk goes on in the same direction.
-begin;
 select plan(32);
 
 select tests.add_town();
@@ -182,6 +181,3 @@ select is(pg_temp.walk(0, 0, 200, 50), 'Head east on A | Turn left onto the step
 select pg_temp.way('%s <b>&', 0, 0, 200, 0);
 select pg_temp.way('von-Weber-Weg {1}', 200, 0, 200, 200);
 select is(pg_temp.walk(0, 0, 200, 200), 'Head east on %s <b>& | Turn left onto von-Weber-Weg {1}', 'special characters in street names are unchanged');
-
-select * from finish();
-rollback;

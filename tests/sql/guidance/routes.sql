@@ -1,6 +1,5 @@
 -- Tests the turn-by-turn guidance in the response of safe_routes, which has the format of a Route object of the OSRM
 -- routing engine. Covers its options, legs, annotations and instructions.
-begin;
 select plan(46);
 
 select tests.add_streets();
@@ -184,6 +183,3 @@ select throws_ok($$select pg_temp.ask('{"steps": "yes"}')$$, 'SR179', null, 'an 
 select throws_ok($$select pg_temp.ask('{"annotations": "nodes"}')$$, 'SR179', null, 'an unsupported annotation is rejected');
 select throws_ok($$select pg_temp.ask('{"waypoints": "0;2"}')$$, 'SR179', null, 'a waypoint index beyond the last position is rejected');
 select throws_ok($$select pg_temp.ask('{"waypoints": "0;1;1"}')$$, 'SR179', null, 'a repeated waypoint index is rejected');
-
-select * from finish();
-rollback;

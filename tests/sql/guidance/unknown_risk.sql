@@ -1,5 +1,4 @@
 -- A step that is mostly without crime data has no risk, instead of the risk of its short known part.
-begin;
 select plan(2);
 select tests.add_town();
 select tests.add_street(1, 'Border Road', 0, 0, 100, 0);
@@ -11,5 +10,3 @@ from tests.town_point(10, 0) as f, tests.town_point(p_to_x, 0) as t
 $$;
 select is(pg_temp.risk(490), null, 'a step whose risk is known for a fifth of its length has none');
 select is(pg_temp.risk(150)::float8, 0::float8, 'a step that is mostly known has the risk of that part');
-select * from finish();
-rollback;

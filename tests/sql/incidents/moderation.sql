@@ -1,5 +1,4 @@
 -- Moderation of people's incident reports: what moderators see, and the effect of their decisions.
-begin;
 select plan(26);
 
 select tests.add_streets();
@@ -116,6 +115,3 @@ select is(
 );
 reset role;
 select is((select count(*) from ops.incident_reports), 9::bigint, 'an erasure keeps the reports of other people');
-
-select * from finish();
-rollback;

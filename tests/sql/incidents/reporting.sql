@@ -1,5 +1,4 @@
 -- Reporting an incident: validation, retries, withdrawal and expiry.
-begin;
 select plan(30);
 
 select tests.add_streets();
@@ -85,6 +84,3 @@ reset role;
 select is_empty(
     $$select from core.incident_reports as r where r.report_id = pg_temp.report(1)$$, 'an expired report is deleted'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests how a quarantined point (a position that was rejected and set aside) is explained to an operator, and how it is
 -- fixed.
-begin;
 select plan(37);
 
 create function pg_temp.quarantine(p_point text) returns bigint language sql as $$
@@ -99,6 +98,3 @@ reset role;
 set local role analyst;
 select throws_ok('select * from ops.quarantine', '42501', null, 'an analyst cannot read ops.quarantine');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- GPS receivers sometimes report impossible positions. core.likely_points detects them, and they are left out of the
 -- walk's track.
-begin;
 select plan(21);
 
 -- Each position is '<seconds> <metres east>'. Returns t for each plausible position and f for each implausible one.
@@ -72,6 +71,3 @@ select ok(
     (api.journey_track('00000000-0000-7000-8000-000000000002') #>> '{properties,length_m}')::numeric between 44 and 45,
     'positions with the same second keep their order in the track'
 );
-
-select * from finish();
-rollback;

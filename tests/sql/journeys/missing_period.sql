@@ -1,5 +1,4 @@
 -- Points whose day has no partition are quarantined, and the rest of their batch is stored.
-begin;
 select plan(12);
 
 create function pg_temp.point(p_days integer, p_lon text default '-77.03') returns text language sql as $$
@@ -86,6 +85,3 @@ reset role;
 select is_empty(
     $$select from core.point_quarantine where journey_id = '00000000-0000-7000-8000-000000000002'$$, 'a check violation quarantines nothing'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Other users and anonymous callers cannot access a walker's journey.
-begin;
 select plan(14);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
@@ -42,6 +41,3 @@ select throws_ok($$select api.my_journeys()$$, 'SR001', null, 'a token without a
 reset role;
 set local role saferoute_api;
 select is_empty($$select * from core.journeys$$, 'a token without a user id sees no journeys');
-
-select * from finish();
-rollback;

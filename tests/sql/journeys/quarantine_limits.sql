@@ -1,5 +1,4 @@
 -- One person cannot fill the disk with quarantined points or with the parameters of report requests.
-begin;
 select plan(7);
 
 select tests.zoe();
@@ -42,6 +41,3 @@ select is(
     length(tests.error_detail($$select core.fail('SR018', repeat('x', 100000))$$, 'SR018')), 500,
     'the details of an error are cut to 500 characters'
 );
-
-select * from finish();
-rollback;

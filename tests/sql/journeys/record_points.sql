@@ -1,5 +1,4 @@
 -- Invalid points are quarantined with a reason, and the rest of their batch is stored.
-begin;
 select plan(22);
 
 create function pg_temp.point(p_recorded_at text, p_lon text default '-77.03', p_lat text default '38.9', p_more text default '') returns text language sql as $$
@@ -101,6 +100,3 @@ select ok(
     ),
     'positions with the same time are stored less than 10 ms apart'
 );
-
-select * from finish();
-rollback;

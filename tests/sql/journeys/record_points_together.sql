@@ -1,7 +1,6 @@
 -- Tests record_points_together, which stores many people's small record_points requests ("calls") in one transaction.
 -- It returns one response per call. A null response means that the call was not handled, and is left to the ordinary
 -- path: a separate call of api.record_points.
-begin;
 select plan(41);
 
 create function pg_temp.at(p_point text) returns text language sql as $$
@@ -133,6 +132,3 @@ select throws_ok('select geom from core.journey_points', '42501', null, 'the ing
 select throws_ok('update core.journey_points set user_id = user_id', '42501', null, 'the ingest role cannot update positions');
 select throws_ok('delete from core.journeys', '42501', null, 'the ingest role cannot delete journeys');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Replaying moves quarantined points into their journey once they can be stored, for example after a missing partition
 -- has been created.
-begin;
 select plan(15);
 
 create function pg_temp.point(p_ago interval, p_lon text default '-77.03', p_lat text default '38.9') returns text language sql as $$
@@ -73,6 +72,3 @@ update core.point_quarantine set
     point = pg_temp.point('1 hour')::json
 where reason = 'time';
 select is(core.replay_points('time'), 0::bigint, 'a point that was dated in the future when it arrived stays in the quarantine after that time has passed');
-
-select * from finish();
-rollback;

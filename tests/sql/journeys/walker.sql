@@ -1,5 +1,4 @@
 -- Tests how a walker starts, records, reads, ends and lists their own journeys.
-begin;
 select plan(22);
 
 create function pg_temp.point(p_ago interval, p_lon float8, p_lat float8) returns json language sql as $$
@@ -108,6 +107,3 @@ select is(
 select is(api.my_journeys(now() - interval '1 day')::text, '[]', 'the page after the last journey is empty');
 select throws_ok($$select api.my_journeys("limit" => 0)$$, 'SR018', null, 'a limit of 0 is rejected');
 select throws_ok($$select api.my_journeys("limit" => 101)$$, 'SR018', null, 'a limit above 100 is rejected');
-
-select * from finish();
-rollback;

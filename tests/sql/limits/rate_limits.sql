@@ -1,6 +1,5 @@
 -- Tests the constraints on rate limits, and who may change them. A limit applies to a class of endpoints, and counts
 -- the requests per subject, such as a user or an IP address.
-begin;
 select plan(16);
 
 select set_eq(
@@ -57,6 +56,3 @@ set local role operator;
 select lives_ok(
     $$update ops.rate_limits set amount = 300 where (class, subject) = ('routes', 'user')$$, 'an operator can change limits'
 );
-
-select * from finish();
-rollback;

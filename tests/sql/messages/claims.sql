@@ -1,6 +1,5 @@
 -- Tests how workers claim and send messages that contain a secret code or link. The secret is deleted once the message
 -- is sent or has expired.
-begin;
 select plan(15);
 
 create function pg_temp.message() returns core.outbound_messages language sql security definer
@@ -54,6 +53,3 @@ set local role worker;
 select tasks.nudge(1);
 reset role;
 select is((select count(*) from pgmq.q_alarm), 1::bigint, 'the sweep requeues a warning on the alarm queue, ahead of the codes');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Outgoing messages are limited per phone number, per number prefix and per country, and by their total cost. The
 -- limits apply whoever queues the message.
-begin;
 select plan(25);
 
 select is(core.calling_code(v.number), v.code, 'the calling code is found for ' || v.number)
@@ -70,6 +69,3 @@ select is(core.enqueue_message(null, 'email', 'd@e.example', 'code', 'en', '{}')
 reset role;
 select ops.expire(100);
 select is_empty($$select from core.outbound_messages where address = '+442079460002'$$, 'the cleanup deletes messages that are 31 days old');
-
-select * from finish();
-rollback;

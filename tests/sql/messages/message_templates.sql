@@ -1,5 +1,4 @@
 -- Every template exists in every language and channel, with the same placeholders.
-begin;
 select plan(9);
 
 create temporary view languages as
@@ -71,5 +70,3 @@ select ok(
     'webhooks use the web push template, and an unknown template name returns null'
 );
 reset role;
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- The cost of messages is counted as the provider bills it: a long SMS is split into parts, and each part is charged.
 -- No limit delays the first messages of an alert.
-begin;
 select plan(14);
 create function pg_temp.invite(p_number text, p_language text default 'en') returns void language sql as $$
 select api.add_contact(gen_random_uuid(), 'Kim', 'sms', p_number, 'Kim', language => p_language)
@@ -79,6 +78,3 @@ select alike(
     ), 'Accounts with more than 1 alerts in 24 hours: 1.%', 'the operator is warned about an account with unusually many alerts'
 );
 reset session authorization;
-
-select * from finish();
-rollback;

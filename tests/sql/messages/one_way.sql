@@ -1,5 +1,4 @@
 -- An SMS asks for no reply if none can arrive, and the texts of consent say what carriers require.
-begin;
 select plan(12);
 
 create function pg_temp.body(p_template text, p_number text) returns text language sql as $$
@@ -57,5 +56,3 @@ select set_eq(
     $$select language from core.consent_wordings where version = 1$$,
     'the second statement of consent names SMS and STOP in every language'
 );
-select * from finish();
-rollback;

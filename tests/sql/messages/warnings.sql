@@ -1,6 +1,5 @@
 -- A walker who is late gets a warning before her contacts are alerted. She can check in (confirm that she is safe) by
 -- the warning's link or by replying to it.
-begin;
 select plan(24);
 create function pg_temp.walk() returns uuid language sql as $$select '00000000-0000-7000-8000-000000000099'::uuid$$;
 -- Put the walk's watch into the state that matches p_warning, and send that warning. Returns the queued messages, each
@@ -109,6 +108,3 @@ update core.watches set state = 'overdue', reason = 'check_in', is_alarm_due = t
 select tasks.sound_alarm();
 select is(pg_temp.reply('OK'), 'alarm_raised', 'a reply of "OK" after the alarm was raised does not end it, and gets the result alarm_raised');
 select is(pg_temp.arrive('arrived'), '{}', 'no arrival message is sent while an alert is open');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests when the operator is e-mailed about a concern, and when not.
-begin;
 select plan(19);
 
 update core.self_test set started_at = now();
@@ -66,6 +65,3 @@ select core.enqueue_task('alarm', 'sweep', '[]');
 update pgmq.q_alarm set vt = vt - interval '5 minutes';
 select is(pg_temp.look(3001), 'began Workers', 'it is mailed again when it turns red');
 select is(pg_temp.look(0), '', 'a clock that was set back does not stop the looks');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests that an operator learns of walks and alerts whose deadlines pass although the queues are empty.
-begin;
 select plan(10);
 
 create function pg_temp.concern(p_concern text) returns text language sql as $$
@@ -47,6 +46,3 @@ select cmp_ok((tasks.overdue_work() ->> 'alerts')::float8, '>=', 35::float8, 'th
 select tests.escalate();
 select is(pg_temp.concern('workers'), 'green', 'the concern ends once the alert has escalated');
 select alike(pg_temp.concern('undelivered_alerts'), 'yellow: % no contact: 1.%', 'an alert that has reached nobody is a concern');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests the self-test of the alarm: what passes it, what it says when it fails, and that it leaves no trace.
-begin;
 select plan(22);
 
 update core.self_test set installed_at = now();
@@ -87,6 +86,3 @@ select pg_temp.next_test();
 select pg_temp.sos(pg_temp.running(), gen_random_uuid());
 select is(pg_temp.finish(), 'failed', 'the SOS of a person does not pass the test');
 select results_eq('select is_drill from core.alerts', 'values (false)', 'and it stays a real alert');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests which alerts count as having reached nobody. An operator is paged for each of them.
-begin;
 select plan(8);
 
 select tests.name_contacts();
@@ -31,6 +30,3 @@ select is(tasks.unreached_alerts(), 0, 'a drill pages nobody');
 update core.alerts set is_drill = false;
 select tests.pass('1 hour');
 select is(tasks.unreached_alerts(), 0, 'an alert that is over an hour old is not counted, so no operator is paged for it');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests the view ops.connection_budget, which shows how many connections each role may use and is using.
-begin;
 select plan(6);
 
 create function pg_temp.of(p_consumer text) returns ops.connection_budget
@@ -23,6 +22,3 @@ where b.consumer <> 'everybody';
 set local role operator;
 select isnt_empty('select * from ops.connection_budget', 'operators can read the connection budget');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests the views that report the health of this server's standbys, using replication slots with no standby connected.
 -- tests/integration/test_replication.py covers standbys that are streaming.
-begin;
 select plan(10);
 
 -- Returns the state and problems of one slot. Other slots are ignored, because other tests may stream from this server.
@@ -41,5 +40,3 @@ reset role;
 
 select pg_drop_replication_slot(slot_name) from pg_replication_slots
 where slot_name in ('tap_gone', 'tap_reports');
-select * from finish();
-rollback;

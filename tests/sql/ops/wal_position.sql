@@ -1,5 +1,4 @@
 -- A server's WAL position, from which consistency tokens and lag are computed.
-begin;
 select plan(6);
 
 select is(p.is_standby, false, 'is_standby is false on a primary') from ops.wal_position() as p;
@@ -20,6 +19,3 @@ reset role;
 set local role authenticated;
 select throws_ok('select * from ops.wal_position()', '42501', null, 'a signed-in user cannot call wal_position');
 reset role;
-
-select * from finish();
-rollback;

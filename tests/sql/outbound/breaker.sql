@@ -1,6 +1,5 @@
 -- Tests the circuit breaker for external services. When a service keeps failing, the breaker opens and all processes
 -- stop calling it. After a backoff, one call at a time is allowed as a probe, to see whether the service has recovered.
-begin;
 select plan(37);
 
 create function pg_temp.ask(p_account text default '', p_is_alarm boolean default false) returns json language sql as $$
@@ -113,6 +112,3 @@ reset role;
 set local role authenticator;
 select lives_ok('select pg_temp.ask()', 'the API''s login can call begin_outbound');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The rate and concurrency limits for an external service are shared by all processes that call it.
-begin;
 select plan(23);
 
 create function pg_temp.ask(
@@ -70,6 +69,3 @@ select is(tasks.begin_outbound('webhook', 'x.example', true, '8 s', p_at_once =>
 select pg_temp.wait('9 s');
 select is(tasks.begin_outbound('webhook', 'x.example', true, '8 s', p_at_once => 2) ->> 'refused', null, 'the slot of a call that never reports its outcome is freed when the call''s timeout has passed');
 reset role;
-
-select * from finish();
-rollback;

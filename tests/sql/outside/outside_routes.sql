@@ -1,6 +1,5 @@
 -- Tests which walks from an outside routing engine are offered alongside our own, and how they are rated. The walks
 -- cross the test town Gridton at 22:30 on Monday, 1 June 2020.
-begin;
 select plan(18);
 
 select tests.add_streets();
@@ -115,6 +114,3 @@ update core.road_closures set closed = '{[0,360)}';
 select is(pg_temp.count(pg_temp.back_lane()), 1, 'the walk is offered while its street is open');
 update core.road_closures set closed = '{[0,10080)}', edge_id = null, vertex_id = city_id * 1000000000::bigint + 2000 * 10000 + 1800;
 select is(pg_temp.count(pg_temp.back_lane()), 0, 'a walk through a closed gate is not offered');
-
-select * from finish();
-rollback;

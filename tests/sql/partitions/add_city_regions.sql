@@ -1,4 +1,3 @@
-begin;
 select plan(6);
 
 insert into core.crime_categories values ('partition test', 1, 'other', false);
@@ -45,6 +44,3 @@ select is_empty(
     $$select a.prefix, b.prefix from core.regions as a, core.regions as b where a.prefix <> b.prefix and starts_with(a.prefix, b.prefix)$$,
     'no region contains another'
 );
-
-select * from finish();
-rollback;

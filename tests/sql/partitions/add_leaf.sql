@@ -1,4 +1,3 @@
-begin;
 select plan(8);
 
 insert into core.crime_categories values ('partition test', 1, 'other', false);
@@ -50,6 +49,3 @@ select throws_ok(
     $$select core.add_leaf(core.make_period('core.crime_data', '1950-01-01 00:00+00'), 'a')$$,
     '22023', null, 'the prefix "a" is refused, because geohashes do not use that letter'
 );
-
-select * from finish();
-rollback;

@@ -1,7 +1,6 @@
 -- pg_partman 4.7 and 5 create each time partition ("period") as a plain table without sub-partitions. Adoption converts
 -- such a table into one that has leaf partitions by region. When we run pg_partman's maintenance ourselves, through
 -- core.partman_bookkeeping, it must not create or detach any partition.
-begin;
 select plan(10);
 set local role saferoute_owner;
 set local client_min_messages = 'error';
@@ -95,6 +94,3 @@ select is(
     ), 19::bigint, 'with archives, running pg_partman''s maintenance by hand detaches the expired partitions and drops none'
 );
 select is(core.premake('core.journey_points'), 0, 'core.premake does not recreate the detached partitions');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- A new time partition gets a leaf partition for each region that has recent rows, and for no other region.
-begin;
 select plan(3);
 
 insert into core.regions values ('dqcj', 'Washington'), ('gcpv', 'London');
@@ -19,6 +18,3 @@ select results_eq(
     $$values ('dqcj')$$,
     'new time partitions get a leaf partition only for the region that has points this week'
 );
-
-select * from finish();
-rollback;

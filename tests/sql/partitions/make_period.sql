@@ -1,4 +1,3 @@
-begin;
 select plan(7);
 
 insert into core.crime_categories values ('partition test', 1, 'other', false);
@@ -38,6 +37,3 @@ select is(
 select throws_ok(
     $$select core.make_period('core.journeys', now())$$, 'P0002', null, 'make_period refuses a table that is not one of our partitioned tables'
 );
-
-select * from finish();
-rollback;

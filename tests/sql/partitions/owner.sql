@@ -1,5 +1,4 @@
 -- If a superuser runs maintenance by hand, the new partitions still belong to saferoute_owner.
-begin;
 select plan(2);
 
 select is(session_user::text, 'postgres', 'this test runs as a superuser');
@@ -9,6 +8,3 @@ select is_empty(
       inner join pg_class as c on c.oid = t.relid where c.relowner <> 'saferoute_owner'::regrole$$,
     'every time partition and leaf partition belongs to saferoute_owner'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Updating pg_partman from 4.7 to 5 drops and recreates its tables, so no view of ours may depend on them. The function
 -- ops.part_config reads pg_partman's settings instead.
-begin;
 select plan(3);
 
 select results_eq(
@@ -20,6 +19,3 @@ select is_empty(
       where t.relnamespace = 'partman'::regnamespace and v.relnamespace <> 'partman'::regnamespace$$,
     'no view of ours depends on pg_partman''s tables, which would block the update'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests the state (green, yellow or red) and the advice that ops.partition_health gives in each situation.
-begin;
 select plan(20);
 
 create function pg_temp.health(p_parent regclass default 'core.journey_points') returns text
@@ -118,6 +117,3 @@ select is(
 );
 select throws_ok('select from core.journey_points', '42501', null, 'operators cannot read the positions');
 select throws_ok('select from core.journeys', '42501', null, 'operators cannot read journeys');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests the partitions of a fresh installation.
-begin;
 select plan(9);
 
 select is(
@@ -39,6 +38,3 @@ select results_eq(
 );
 select is(core.ensure_partitions(), 0, 'a second run of ensure_partitions creates nothing');
 select is(core.register_partitions('core.crime_data'), false, 'registering again changes nothing');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- A partitioned table keeps the naming scheme of its partitions when pg_partman is updated from 4.7 to 5.
-begin;
 select plan(3);
 
 update partman.part_config set datetime_string = 'YYYY_MM'
@@ -18,6 +17,3 @@ select matches(
     core.period_suffix('core.crime_data', '1950-03-01 00:00+00'), '^_p1950_?03(01)?$',
     'a table that is not registered with pg_partman gets partition names in the style of the installed version'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- core.premake creates the missing time partitions of one table at a time. It creates no partition that is already
 -- older than the retention period.
-begin;
 select plan(10);
 
 select results_eq(
@@ -69,6 +68,3 @@ select results_eq(
     $$values (date_trunc('day', now(), 'UTC') + interval '3 days')$$,
     'ops.partition_periods lists the partition as detached'
 );
-
-select * from finish();
-rollback;

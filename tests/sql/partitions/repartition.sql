@@ -1,6 +1,5 @@
 -- Repartitioning replaces leaf partitions while their rows are still being written. It must lose no write, trigger no
 -- change in the computed risk, and grant no new privileges.
-begin;
 select plan(17);
 
 insert into core.crime_categories values ('partition test', 1, 'other', false);
@@ -102,6 +101,3 @@ select is_empty(
 
 select ok(core.merge_region('u10h'), 'merge_region can merge the 32 regions back into one');
 select set_eq('select prefix collate "default" from core.regions', $$values ('u10h'), ('u10k')$$, 'the merged region replaces its children');
-
-select * from finish();
-rollback;

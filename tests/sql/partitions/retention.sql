@@ -1,5 +1,4 @@
 -- Tests the functions that are used to retire (archive and drop) old partitions and to restore them.
-begin;
 select plan(16);
 
 set local timezone = 'UTC';
@@ -102,6 +101,3 @@ select is_empty(
 );
 set local role operator;
 select lives_ok('select * from ops.partition_periods', 'an operator can read ops.partition_periods');
-
-select * from finish();
-rollback;

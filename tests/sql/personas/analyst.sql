@@ -1,5 +1,4 @@
 -- The privileges of an analyst, who works on a separate standby.
-begin;
 select plan(9);
 
 select set_eq(
@@ -27,6 +26,3 @@ select throws_ok($$select * from core.journey_points$$, '42501', null, 'analysts
 select throws_ok($$select api.safe_routes(1, 1, 2, 2)$$, '42501', null, 'analysts cannot call API functions');
 select throws_ok($$set role saferoute_owner$$, '42501', null, 'analysts cannot become the owner');
 reset session authorization;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The privileges of a caller without a token.
-begin;
 select plan(14);
 
 select set_eq(
@@ -48,6 +47,3 @@ select throws_ok(
     $$select tests.request('saferoute_api', 'select 1::text')$$, '42501', null, 'the API''s login cannot switch to saferoute_api'
 );
 reset session authorization;
-
-select * from finish();
-rollback;

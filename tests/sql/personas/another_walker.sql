@@ -1,5 +1,4 @@
 -- A second signed-in user cannot see or change the first user's rows in any table.
-begin;
 select plan(14);
 
 create function pg_temp.first() returns uuid language sql immutable as $$select '00000000-0000-4000-8000-000000000001'::uuid$$;
@@ -99,6 +98,3 @@ select throws_ok(
 );
 select is(api.alerts_since() ->> 'alerts', '[]', 'the second user''s inbox does not have the first user''s SOS');
 select is(api.my_endpoints()::text, '[]', 'the second user does not see the first user''s webhook');
-
-select * from finish();
-rollback;

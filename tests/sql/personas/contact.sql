@@ -1,6 +1,5 @@
 -- The privileges of a contact who has no account, only the link from their invitation. tests/sql/contacts/contact.sql
 -- covers what they can do.
-begin;
 select plan(8);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
@@ -33,6 +32,3 @@ select is_empty(
     $$select * from core.contacts where contact_id = '00000000-0000-7000-8000-000000000002'$$, 'the walker''s other contacts are hidden'
 );
 select is_empty($$select * from core.contact_consents$$, 'the consent ledger is hidden');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Rules that apply to all roles. The tests find tables and functions in the system catalogue, so objects that are added
 -- later are covered too.
-begin;
 select plan(11);
 
 -- The tables with personal data: those listed in core.user_data, and those with a column for a user, contact or
@@ -69,6 +68,3 @@ select is_empty(
     $$select role, p from app_roles, tests.powers_of(role) as p where role <> 'replicator' and p <> 'create in pgmq'$$,
     'no app role can become another role or create objects outside pgmq'
 );
-
-select * from finish();
-rollback;

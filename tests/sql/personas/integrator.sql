@@ -1,5 +1,4 @@
 -- The privileges of a program with an API key.
-begin;
 select plan(9);
 
 select set_eq(
@@ -35,6 +34,3 @@ select throws_ok(
     $$select pg_temp.integrator('select ops.create_api_key(''x'', ''{reads}'')::text')$$, '42501', null, 'an API key cannot create keys'
 );
 reset session authorization;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The privileges of a DBA, who uses the views and procedures of schema ops.
-begin;
 select plan(11);
 
 select is_empty($$select t from tests.tables_of('operator') as t where t not like 'ops.%'$$, 'operators can access only relations in schema ops');
@@ -19,6 +18,3 @@ select throws_ok($$select digest from core.api_keys$$, '42501', null, 'operators
 select throws_ok($$delete from core.erasures$$, '42501', null, 'operators cannot delete erasure receipts');
 select throws_ok($$set role saferoute_owner$$, '42501', null, 'operators cannot become the owner');
 reset session authorization;
-
-select * from finish();
-rollback;

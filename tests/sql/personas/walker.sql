@@ -1,5 +1,4 @@
 -- The privileges of a signed-in user on their own data.
-begin;
 select plan(14);
 
 select is_empty($$select tests.tables_of('authenticated')$$, 'users cannot access any table');
@@ -40,6 +39,3 @@ select throws_ok(
         '00000000-0000-4000-8000-000000000001')$$, '42501', null, 'a request cannot switch to the owner role'
 );
 reset session authorization;
-
-select * from finish();
-rollback;

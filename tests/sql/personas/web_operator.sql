@@ -1,5 +1,4 @@
 -- The privileges of an operator who uses the web console. Their token allows only calls of functions in schema api.
-begin;
 select plan(10);
 
 select set_eq(
@@ -41,6 +40,3 @@ grant execute on function api.leak() to authenticated;
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select throws_ok($$select api.leak()$$, '42501', 'Only operators may call this function. Send a token with the role web_operator.', 'ops.concerns rejects a walker even when called through an api function that has no access check');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The privileges of the background workers. They include access to pgmq, the schema of the task queues.
-begin;
 select plan(10);
 
 select is_empty(
@@ -23,6 +22,3 @@ select throws_ok(
 select throws_ok($$select api.my_journeys()$$, '42501', null, 'workers cannot call API functions');
 select throws_ok($$set role saferoute_owner$$, '42501', null, 'workers cannot become the owner');
 reset session authorization;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests the search for nearby open places where a walker can get help. 1 June 2020 is a Monday.
-begin;
 select plan(11);
 
 select tests.add_streets();
@@ -58,6 +57,3 @@ where name <> 'Police';
 select alike(pg_temp.help('2020-06-01 12:00+01') ->> 'notice', 'No place within 2 km is known to be open%', 'the notice does not count a place with unknown hours as open');
 delete from core.cities;
 select is_empty('select from core.places', 'places are deleted with their city');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests how a position is described in words, for web pages and alert messages.
-begin;
 select plan(19);
 
 select tests.add_streets();
@@ -70,6 +69,3 @@ reset role;
 set local client_min_messages = error;
 alter table core.map_features rename to broken;
 select is(pg_temp.for_alert(10), null, 'an error in the map query gives a null description instead of failing the alert');
-
-select * from finish();
-rollback;

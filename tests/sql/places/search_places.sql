@@ -1,5 +1,4 @@
 -- Tests the search for addresses, street crossings, named places and categories of place such as "pharmacy".
-begin;
 select plan(45);
 
 select tests.add_streets();
@@ -164,6 +163,3 @@ select throws_ok(
     $$select api.search_places('high', st_y(p), st_x(p)) from tests.town_point(0, 0) as p$$, 'SR014', null, 'swapped lon and lat arguments are refused'
 );
 select is(api.search_places('high st', 100, 10) -> 0 ->> 'name', 'High Street', 'a search from a position far outside every city still finds a street');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests the search for a street by parts of its name.
-begin;
 select plan(15);
 
 select tests.add_streets();
@@ -42,6 +41,3 @@ select throws_ok($$select api.search_streets('x', lon => 200, lat => 0)$$, 'SR01
 select is(
     (select json_agg(c -> 'name')::text from json_array_elements(api.cities()) as c), '["Gridton"]', 'api.cities lists the city'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Street names as people type them, in several languages and scripts.
-begin;
 select plan(2);
 
 create temporary table typed (query text, name text);
@@ -34,6 +33,3 @@ select is_empty(
 select is_empty(
     $$select * from typed where api.search_places(query) -> 0 ->> 'name' is distinct from name$$, 'search_places ranks the intended street first for every spelling'
 );
-
-select * from finish();
-rollback;

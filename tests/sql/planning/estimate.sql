@@ -1,6 +1,5 @@
 -- Tests the capacity and cost forecast that ops.plan computes from the most likely input values, and the inputs that it
 -- refuses. A tier is a number of users, such as 100k.
-begin;
 select plan(16);
 
 select is_empty(
@@ -64,6 +63,3 @@ select lives_ok($$select * from ops.plan('1k', 'ordinary-day', 'gcp')$$, 'a miss
 update core.plan_quantities set formula = 'calls + 1'
 where quantity = 'read_calls';
 select throws_ok($$select * from ops.plan('1k', 'ordinary-day', 'gcp')$$, 'SR018', null, 'circular formulas are refused');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The SMS price that a forecast uses depends on the countries of the imported cities.
-begin;
 select plan(6);
 
 create function pg_temp.text_price() returns numeric
@@ -27,6 +26,3 @@ where name = 'share_gb';
 select is(pg_temp.text_price(), 0.05, 'if an operator sets the share of users per country, the imported cities are ignored');
 
 select throws_ok($$select * from ops.plan('1k', p_shape => 'big')$$, 'SR018', null, 'an unknown kind of deployment (p_shape) is refused');
-
-select * from finish();
-rollback;

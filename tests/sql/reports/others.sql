@@ -1,5 +1,4 @@
 -- Other users, anonymous callers and workers cannot access a walker's reports.
-begin;
 select plan(20);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
@@ -61,6 +60,3 @@ select unalike(
     core.export_user_data('core.reports', 'user_id', '00000000-0000-4000-8000-000000000001'), '%"content"%',
     'an export omits the content of reports'
 );
-
-select * from finish();
-rollback;

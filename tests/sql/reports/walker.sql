@@ -1,5 +1,4 @@
 -- A walker requests reports, and gets them once a worker has generated them.
-begin;
 select plan(34);
 
 create function pg_temp.report(p_n integer) returns uuid language sql immutable as $$
@@ -131,6 +130,3 @@ select
 from generate_series(1, 48);
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
 select throws_ok($$select api.request_report(pg_temp.report(9), 'export')$$, 'SR097', null, 'a user can keep at most 50 reports');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Some changes, such as erasures and revoked keys, must not be undone by a point-in-time restore. They are exported
 -- before the restore, and core.carry_over applies them again afterwards.
-begin;
 select plan(11);
 
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
@@ -124,6 +123,3 @@ select results_eq(
 );
 set local role saferoute_owner;
 select is((select core.carry_over(kept) from kept), '{}', 'applying the changes a second time does nothing');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Retention takes nothing from an open alert, and does not show the walker that a hidden one is open.
-begin;
 select plan(13);
 
 create function tests.walk(p_id uuid) returns void language sql as $$
@@ -64,6 +63,3 @@ select is_empty(
 );
 select isnt_empty($$select from core.alert_events$$, 'their ledger stays');
 select is_empty($$select * from ops.verify_alert_chain()$$, 'their ledger can still be verified');
-
-select * from finish();
-rollback;

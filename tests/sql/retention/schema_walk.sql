@@ -1,6 +1,5 @@
 -- Every table with a person's id, address or position has a retention, a place in the export and a place in the
 -- erasure, or a stated reason why not.
-begin;
 select plan(8);
 
 -- needs_retention is true for a table that holds personal data, but cannot be exported or erased by a user's id.
@@ -99,6 +98,3 @@ select set_eq(
     $$select relation::text from faults group by 1 having count(*) = 2$$, '{core.by_id,core.by_key,core.by_address,core.by_position}'::text[],
     'the walk finds a table that was forgotten'
 );
-
-select * from finish();
-rollback;

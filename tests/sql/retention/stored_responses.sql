@@ -1,5 +1,4 @@
 -- Deleting a walk or a place deletes the stored responses about it, and a retry does not bring it back.
-begin;
 select plan(6);
 
 create function tests.once(p_key text, p_endpoint text, p_arguments json) returns text language sql as $$
@@ -27,6 +26,3 @@ select lives_ok(
 );
 select isnt_empty($$select from core.idempotency_keys where body ~ 'Home'$$, 'responses about other places stay');
 select alike(tests.save('anew'), '%Refuge%', 'a new request can save the place again');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The triggers on core.crime_data record each change in core.crime_changes, which the next refresh of the risk reads.
-begin;
 select plan(5);
 
 insert into core.crime_categories values ('capture test', 3, 'other', false);
@@ -40,6 +39,3 @@ select is_empty('select from core.crime_changes', 'moving rows into a new leaf p
 select throws_ok(
     $$set local role saferoute_api; select core.refresh_risk()$$, '42501', null, 'the API cannot refresh the risk'
 );
-
-select * from finish();
-rollback;

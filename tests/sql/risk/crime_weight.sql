@@ -1,4 +1,3 @@
-begin;
 select plan(4);
 
 select is(core.crime_weight(8::smallint, '2000-01-01 00:00+00'), 8::float8, 'the weight of a crime on the reference date, 1 January 2000, equals its severity');
@@ -10,6 +9,3 @@ select is(
 );
 select ok(core.crime_weight(1::smallint, '1916-01-01 00:00+00') > 0, 'the weight of a crime in 1916 does not underflow to 0');
 select ok(core.crime_weight(10::smallint, '2200-01-01 00:00+00') < 'infinity', 'the weight of a crime in 2200 does not overflow');
-
-select * from finish();
-rollback;

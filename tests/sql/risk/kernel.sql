@@ -1,4 +1,3 @@
-begin;
 select plan(4);
 
 select results_eq(
@@ -21,6 +20,3 @@ select is(
     'the kernel''s largest cell offset leads three columns east and one row north'
 );
 select isnt(core.grid_cell(100, 0, 50), core.grid_cell(50, 50 * 1000000, 50), 'different cells have different ids');
-
-select * from finish();
-rollback;

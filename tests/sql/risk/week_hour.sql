@@ -1,4 +1,3 @@
-begin;
 select plan(5);
 
 select is(core.week_hour('2016-07-01 21:30+00', 'America/New_York'), 18, 'Friday 17:30 in New York is week_hour 18, because weekday hours are numbered 1 to 24');
@@ -11,6 +10,3 @@ select results_eq(
         (4::smallint, 24, 12), (5::smallint, 10, 5), (6::smallint, 14, 7)$$,
     'the six parts into which the week is divided have the expected lengths, 168 hours in all'
 );
-
-select * from finish();
-rollback;

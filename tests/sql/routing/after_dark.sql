@@ -1,6 +1,5 @@
 -- After dark, routing penalises isolated paths, such as those through woods. Also, a walk must not prefer a street just
 -- because it has no crime data.
-begin;
 select plan(30);
 
 -- Sunset in Washington on 25 December is at 16:52, and in Sydney on 21 June at 16:54.
@@ -175,6 +174,3 @@ update core.road_links set all_density = 0.1, street_density = 0
 where all_density is null;
 select core.assume_densities(city_id) from core.cities;
 select is_empty('select from core.road_links where assumed_all_density is not null', 'the assumed density is cleared once a street has data');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests which map a walk uses when the maps of two imported cities overlap, for example because a city centre was
 -- imported before the whole city.
-begin;
 select plan(12);
 
 select tests.add_streets();
@@ -79,6 +78,3 @@ where name = 'Centre';
 select throws_like(
     $$select tests.routes(-390, 0, 600, 0)$$, '%No walk leads%', 'a walk from one map to another is refused'
 );
-
-select * from finish();
-rollback;

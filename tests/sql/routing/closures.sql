@@ -1,6 +1,5 @@
 -- Tests routing around paths, gates and parks that close at night. The walks are in the test town Gridton on Monday, 1
 -- June 2020.
-begin;
 select plan(19);
 
 select tests.add_streets();
@@ -78,6 +77,3 @@ select is(
     tests.error_detail($$select pg_temp.walk(400, 0, 600, 290, '23:00')$$, 'SR012'),
     'The only way there is closed at that hour.', 'the error says that the only way is closed'
 );
-
-select * from finish();
-rollback;

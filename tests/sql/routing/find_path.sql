@@ -1,5 +1,4 @@
 -- The least-cost walk on a small map where the right answer is known.
-begin;
 select plan(13);
 
 select tests.add_streets();
@@ -47,6 +46,3 @@ select results_eq(
     $$values (0::numeric, true)$$,
     'cost is length * (1 + aversion * risk)'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests the crime counts that are shown with a risky stretch of a walk, to explain why it is risky.
-begin;
 select plan(13);
 
 select tests.add_streets();
@@ -150,6 +149,3 @@ select is(pg_temp.count_along(-1100, -900), '{ "reported by people" : 1 }', 'inc
 
 delete from core.cities;
 select is_empty('table core.recent_crimes', 'the counts are deleted with their city');
-
-select * from finish();
-rollback;

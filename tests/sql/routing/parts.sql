@@ -1,6 +1,5 @@
 -- Tests walks on parts of the street network that are not connected to each other. No walk leads to or from a real
 -- island. If a path is cut off only by a small gap in the map, the walk uses a connected street nearby.
-begin;
 select plan(14);
 
 select tests.add_streets();
@@ -56,6 +55,3 @@ select is(
 select is(
     api.risk_at(st_x(p), st_y(p)) ->> 'street', 'Isle Road', 'risk_at uses the island''s street for a position on the island'
 ) from tests.town_point(300, 255) as p;
-
-select * from finish();
-rollback;

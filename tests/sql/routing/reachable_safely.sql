@@ -1,5 +1,4 @@
 -- The area that can be reached on foot without passing a risky street.
-begin;
 select plan(11);
 
 select tests.add_streets();
@@ -54,6 +53,3 @@ where n = 10;
 select throws_ok('select pg_temp.reach(0)', 'SR018', null, 'zero minutes are rejected');
 select throws_ok('select pg_temp.reach(61)', 'SR018', null, 'more than 60 minutes are rejected');
 select throws_ok('select api.reachable_safely(0, 0)', 'SR014', null, 'a position outside every city is rejected');
-
-select * from finish();
-rollback;

@@ -1,4 +1,3 @@
-begin;
 select plan(11);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
@@ -79,6 +78,3 @@ select throws_ok($$select api.risk_at(-77.045, 38.8545)$$, 'SR011', null, 'a pos
 select throws_ok($$select api.risk_at(38.85, -77.045)$$, 'SR014', null, 'swapped longitude and latitude are rejected');
 select throws_ok($$select api.risk_at(-77.045, 'NaN')$$, 'SR010', null, 'NaN coordinates are rejected');
 select throws_ok($$select api.risk_at(-77.045, 38.85, '1970-01-01T00:00:00Z')$$, 'SR015', null, 'a time in 1970 is rejected');
-
-select * from finish();
-rollback;

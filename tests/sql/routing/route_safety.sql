@@ -1,5 +1,4 @@
 -- Rating a route that the caller supplies.
-begin;
 select plan(18);
 
 select tests.add_streets();
@@ -85,6 +84,3 @@ select throws_ok(
 select throws_ok(
     $$select api.route_safety(st_asgeojson(pg_temp.line(0, 0, 100, 0)), '2200-01-01')$$, 'SR015', null, 'a time in 2200 is rejected'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests safe_routes for a walk through Gridton at 22:30.
-begin;
 select plan(38);
 
 select tests.add_streets();
@@ -164,6 +163,3 @@ select throws_ok($$select api.safe_routes(-8.64, 41.15, -8.64, 41.15, '1923-01-0
 select throws_ok($$select api.safe_routes(-8.64, 41.15, -8.64, 41.15, null)$$, 'SR011', null, 'a null time passes validation, so this request fails only because no street is nearby');
 select throws_ok(format('select tests.routes(0, 0, 600, 0, %L)', a), 'SR018', null, 'these aversions are rejected: ' || a)
 from unnest(array['{}', '{-1}', '{NaN}', '{101}', '{null}', '{0,1,2,3,4,5}']) as a;
-
-select * from finish();
-rollback;

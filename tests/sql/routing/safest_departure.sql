@@ -1,5 +1,4 @@
 -- Choosing the safest time to leave.
-begin;
 select plan(10);
 
 select tests.add_streets();
@@ -53,6 +52,3 @@ select pg_temp.close(8);
 select is(jsonb_array_length(pg_temp.ask(3, null, -300) -> 'departures'), 2, 'a departure time at which closures leave no possible walk is not listed');
 update core.road_closures set closed = '{[0,10080)}';
 select throws_ok('select pg_temp.ask(3, null, -300)', 'SR012', null, 'the request is refused if no walk is possible at any of the departure times');
-
-select * from finish();
-rollback;

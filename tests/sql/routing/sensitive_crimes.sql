@@ -1,5 +1,4 @@
 -- Routes and analyses reveal no more about a crime than core.crime_precision allows.
-begin;
 select plan(10);
 
 select tests.add_streets();
@@ -84,6 +83,3 @@ select lives_ok(
     $$select core.cell_figures('{ez3f5bm}', 2, 'Europe/Lisbon', '[2019-01-01 UTC, 2020-01-01 UTC)')$$, 'the role that runs workers'' tasks can call cell_figures'
 );
 reset role;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Walks begin at the nearest point of the nearest connected street.
-begin;
 select plan(7);
 
 select tests.add_streets();
@@ -21,6 +20,3 @@ select throws_ok($$select pg_temp.snap(1900, 1900)$$, 'SR011', null, 'a position
 update core.road_links set city_id = city_id + 1
 where edge_id % 1000000000 = 1;
 select isnt(pg_temp.snap(50, 10), '1 0.25 10', 'a position does not snap to a street of another city');
-
-select * from finish();
-rollback;

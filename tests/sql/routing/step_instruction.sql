@@ -1,5 +1,4 @@
 -- Tests the instruction text for each bearing and turn angle.
-begin;
 select plan(9);
 
 select is(core.step_instruction(0, null, 'A'), 'Head north on A', 'the first step names the compass direction');
@@ -11,6 +10,3 @@ select is(core.step_instruction(90, 90, 'A'), 'Turn right onto A', 'a turn of 90
 select is(core.step_instruction(90, -91, 'A'), 'Turn left onto A', 'a turn of -91 degrees is "turn left"');
 select is(core.step_instruction(90, -179, 'A'), 'Turn sharply left onto A', 'a turn of -179 degrees is "turn sharply left"');
 select is(core.step_instruction(null, null, 'A'), 'Stay on A', 'a step without a bearing is "stay on"');
-
-select * from finish();
-rollback;

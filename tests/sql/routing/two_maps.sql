@@ -1,6 +1,5 @@
 -- Tests a risky walk that crosses from one city's map to a neighbouring map. The crime data of the two cities ends in
 -- different years.
-begin;
 select plan(2);
 
 select tests.add_town();
@@ -53,6 +52,3 @@ where name = 'Weston';
 select results_eq(
     'select city_id from core.road_links', 'select city_id from core.cities', 'deleting a city deletes its road links and no others'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Some publishers withhold the locations of violent crimes. Every response that rates a walk from such data must say so
 -- in a notice.
-begin;
 select plan(7);
 
 select tests.add_streets();
@@ -37,6 +36,3 @@ select is(pg_temp.outside_notice(tests.routes(0, 0, 600, 0)), null, 'outside_rou
 select matches(
     pg_temp.outside_notice(tests.routes(0, 0, 600, 0) - 'notice'), 'no usable violent crime', 'outside_routes adds the notice if the response with our own walks lacks it'
 );
-
-select * from finish();
-rollback;

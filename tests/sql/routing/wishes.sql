@@ -1,5 +1,4 @@
 -- The options of a walk: its detour limit, places to pass through, and streets to avoid.
-begin;
 select plan(27);
 
 select tests.add_streets();
@@ -104,6 +103,3 @@ select results_eq(
     'values (0::numeric, 200::numeric, 380::numeric), (200, 0, 580)',
     'each walk reports how many metres are lit, unlit and of unknown lighting'
 );
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- A SECURITY DEFINER function enqueues a task in the same transaction as the change that causes it. The roles that own
 -- such functions may therefore enqueue tasks, but clients may not.
-begin;
 select plan(9);
 
 set local role saferoute_api;
@@ -32,6 +31,3 @@ select is(
     'the queued message has the arguments in Celery''s format'
 );
 select is_empty($$select * from pgmq.read('bulk', 30, 10)$$, 'a delayed task cannot be read early');
-
-select * from finish();
-rollback;

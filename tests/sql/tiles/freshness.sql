@@ -1,6 +1,5 @@
 -- New crimes appear on the map within a minute. Workers detect them and refresh the risk, which changes the version
 -- number in the tile URLs.
-begin;
 select plan(10);
 
 select tests.add_streets();
@@ -33,6 +32,3 @@ select throws_ok($$select tiles.risk(30, 0, 0)$$, 'SR161', null, 'zoom 30 is ref
 select throws_ok($$select tiles.streets(3, 8, 0)$$, 'SR161', null, 'a tile column beyond the zoom level''s range is refused');
 select throws_ok($$select tiles.incidents(null, 0, 0)$$, 'SR161', null, 'a null zoom is refused');
 select throws_ok($$select tiles.risk(3, 0, 0, '{"hour": 168}')$$, 'SR018', null, 'hour 168 is refused, because the hours of a week are 0 to 167');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests devices (native apps that get push notifications through Firebase Cloud Messaging, FCM), and the export and
 -- erasure of devices and trackers.
-begin;
 select no_plan();
 create function pg_temp.id(n integer) returns uuid language sql as $$
 select ('00000000-0000-7000-8000-0000000005' || lpad(n::text, 2, '0'))::uuid
@@ -54,4 +53,3 @@ select core.erase_user('00000000-0000-4000-8000-000000000002') from generate_ser
 select is(lines, null, 'devices and trackers are erased with the person') from exported;
 
 select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests tracker apps, which send positions using a key: how keys are managed, which walk a position is assigned to, and
 -- how a tracker raises an SOS.
-begin;
 select no_plan();
 create function pg_temp.digest() returns bytea language sql as $$select sha256(convert_to(current_setting('test.key'), 'UTF8'))$$;
 -- Return the id of the walk to which the /track endpoint assigns a position that was recorded p_age ago.
@@ -92,4 +91,3 @@ select core.carry_over(current_setting('test.kept')::jsonb);
 select is(pg_temp.sos('0'), null, 'a revoked key stays revoked after a restore');
 
 select * from finish();
-rollback;

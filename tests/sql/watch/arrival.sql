@@ -2,7 +2,6 @@
 -- tests never have to wait.
 -- noqa: disable=LT09,LT14
 -- noqa: disable=LT09,LT14
-begin;
 select plan(48);
 
 create temporary sequence walks;
@@ -149,6 +148,3 @@ select is(tests.sent('ben@mail.example') ->> 'template', 'last_seen_at_destinati
 select tests.set_off(1000), api.watch_journey(tests.this_walk(), tell_arrival => true);
 select api.end_journey(tests.this_walk(), arrived => true);
 select is(tests.sent('+442079460123') ->> 'template', 'arrived', 'with tell_arrival contacts get a message when the app ends the walk as arrived');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Tests that no watch holds up the others in a sweep, and that the checks stay spread out after an outage.
-begin;
 select plan(12);
 set local client_min_messages = error;
 
@@ -60,6 +59,3 @@ select is((
     select c.state from ops.concerns() as c
     where c.concern = 'workers'
 ), 'green', 'the concern ends with the repair');
-
-select * from finish();
-rollback;

@@ -1,7 +1,6 @@
 -- Tests what a watch monitors: check-ins, silence (no positions), deviation from the route, geofences, the battery and
 -- arrival. A "concern" is a problem that makes the watch late, and leads to an alert unless it clears or the walker
 -- reacts. The functions take the current time as an argument, so the tests never have to wait.
-begin;
 select plan(53);
 
 create function pg_temp.sweep(p_minutes float8) returns text language plpgsql as $$
@@ -207,6 +206,3 @@ select core.record_points(tests.walker(), tests.walk_id(7), json_build_array(jso
 )));
 select is(pg_temp.sweep(6), 'active started', 'a position that cannot be projected does not fail the sweep');
 select is(pg_temp.sweep(15), 'late silence', 'a position that cannot be projected only resets the silence timer');
-
-select * from finish();
-rollback;

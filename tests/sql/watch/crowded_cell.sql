@@ -1,5 +1,4 @@
 -- Tests that checking or showing a walk does not read the positions of the other walkers in its cell.
-begin;
 select plan(3);
 
 insert into core.journeys (journey_id, user_id, cell, started_at, origin, points_from, points_until, cells)
@@ -29,6 +28,3 @@ select is(count(core.journey_path(j, core.microseconds(now()) - 1, 'exact')), 20
 select cmp_ok(sum(pg_stat_get_xact_tuples_fetched(i.indexrelid)), '<', 1000.0, 'only a few rows are read for each walk')
 from pg_partition_tree('core.journey_points') as t
 inner join pg_index as i on t.relid = i.indrelid;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- What contacts are told when the walker, or whoever holds her phone, ends a walk. The destination is 1.1 km away.
-begin;
 select plan(12);
 
 -- Start a watched walk 20 minutes ago, with one position at this latitude and of this age.
@@ -41,6 +40,3 @@ select is(pg_temp.told(), 'duress_walk', 'the duress code alerts the contacts, a
 select is(api.my_alerts()::text, '[]', 'the walker''s side has no trace of that alert');
 select api.end_all_alerts('1111');
 select is(pg_temp.told(), 'resolved', 'the real code ends it');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- Replies to warnings, the last warning's call, failed pushes, lost contacts, and alarms that a contact has closed.
-begin;
 select plan(21);
 
 create function pg_temp.sweep(p_minutes integer) returns text language plpgsql security definer as $$
@@ -104,6 +103,3 @@ from tests.sent_token('ben@mail.example') as t;
 select is(tests.work(), '{00 contact_withdrew}', 'a contact who withdraws by link again and again causes one message');
 select tests.reply('+442079460123', 'CANCEL');
 select is(tests.work(), '{00 contact_blocked}', 'the walker is told that a contact has blocked our SMS');
-
-select * from finish();
-rollback;

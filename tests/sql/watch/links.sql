@@ -1,6 +1,5 @@
 -- Tests that a share link shows the walk's alerts unless they are drills or must stay secret, and that a link which no
 -- longer works reports the reason.
-begin;
 select plan(14);
 -- Normally an SOS that closely follows another is merged into the same alert. Turn that off, because this file needs
 -- several open alerts of one walker.
@@ -87,6 +86,3 @@ select
     now()
 from core.journeys as j;
 select is(pg_temp.ended(l.second), 'closed', 'a walk that was abandoned is not reported as ended') from links as l;
-
-select * from finish();
-rollback;

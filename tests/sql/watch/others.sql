@@ -1,5 +1,4 @@
 -- Tests who may share, change and follow a watched walk.
-begin;
 select plan(30);
 
 select tests.authenticate_as('00000000-0000-4000-8000-000000000001');
@@ -108,6 +107,3 @@ select throws_ok(
     'a user cannot call live.journeys_since'
 );
 reset role;
-
-select * from finish();
-rollback;

@@ -1,7 +1,6 @@
 -- Tests that watches, alerts, tracks and the live stream all apply the same rule to decide whether a position is good
 -- enough to use.
 -- noqa: disable=LT09,LT14
-begin;
 select plan(35);
 
 create temporary sequence walks;
@@ -131,6 +130,3 @@ select lives_ok($$select api.start_journey(tests.this_walk(), 0, 0)$$, 'retrying
 select is(ops.expire(100, 'live_positions'), 0, 'recent live positions are kept');
 update core.live_positions set recorded_at = recorded_at - interval '1 day' where journey_id = tests.this_walk();
 select is(ops.expire(100, 'live_positions'), 1, 'live positions are deleted after a day');
-
-select * from finish();
-rollback;

@@ -1,6 +1,5 @@
 -- Tests partition pruning: the queries that check a watched walk must plan only the recent daily partitions of
 -- core.journey_points. Without pruning, planning a month of partitions takes most of the CPU time in a large city.
-begin;
 select plan(3);
 
 -- Count the partitions older than four days that this transaction has planned. The planner locks every partition that
@@ -27,6 +26,3 @@ select is(pg_temp.old_periods_planned(), 0::bigint, 'the sweep plans no partitio
 
 select (core.newest_point(j)).cell from core.journeys as j;
 select is(pg_temp.old_periods_planned(), 0::bigint, 'reading the newest position plans no partition older than four days');
-
-select * from finish();
-rollback;

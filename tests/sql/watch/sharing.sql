@@ -1,5 +1,4 @@
 -- Tests share links: what they show, how precisely, and until when.
-begin;
 select plan(29);
 
 -- Opens a link as the live gateway does, with the token that a watcher presents.
@@ -155,6 +154,3 @@ select ok((select pg_temp.opened(s.street ->> 'link') is null from shares as s),
 select tests.authenticate_as(tests.walker());
 select throws_ok($$select api.share_journey(tests.walk_id())$$, 'SR095', null, 'an ended walk cannot be shared');
 reset role;
-
-select * from finish();
-rollback;

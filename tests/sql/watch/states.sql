@@ -1,7 +1,6 @@
 -- Tests all allowed and forbidden state transitions of a watch. If the walker does not arrive or react, a watch goes
 -- from planned through active, late and overdue to alarm. The functions take the current time as an argument, so the
 -- tests never have to wait.
-begin;
 select plan(41);
 
 -- Run the worker's periodic check of watches (the sweep) at this minute.
@@ -185,6 +184,3 @@ select is(
     ),
     'repeating the same settings adds no event'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The optional concern that the walker has stopped moving, and a backlog of positions.
-begin;
 select plan(9);
 
 -- Send a position every 30 s between two minutes of a walk that began an hour ago, sweeping after each.
@@ -48,6 +47,3 @@ select is(
 select is_empty(
     $$select * from core.journey_events where journey_id = tests.id(4) and state = 'late'$$, 'the old part of a backlog does not look like silence'
 );
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- What a friend reads on a night with a locked phone, when there is no position or more than one alarm.
-begin;
 select plan(18);
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
@@ -91,6 +90,3 @@ select api.check_in_by_link(pg_temp.her_link(), 'home', '000' || n) from generat
 select is(api.check_in_by_link(pg_temp.her_link(), 'home', '1111') ->> 'code', 'SR093', 'after three wrong codes, a link takes no code');
 select tests.zoe();
 select is(api.end_all_alerts('1111') ->> 'ended', '0', 'but whoever reads her messages cannot lock her codes in the app');
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- A walker sets up a watch through the API.
-begin;
 select plan(34);
 
 create function pg_temp.published() returns text language sql stable as $$
@@ -97,6 +96,3 @@ from (
 select api.end_journey(tests.walk_id());
 select is(api.my_watch(tests.walk_id()) ->> 'state', 'ended', 'ending the walk ends its watch');
 reset role;
-
-select * from finish();
-rollback;

@@ -1,5 +1,4 @@
 -- The link in a warning can end the walk and its alarm, ask for more time and call for help.
-begin;
 select plan(24);
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
@@ -102,6 +101,3 @@ select ok('23 duress' = any(tests.work()), 'but warns her contacts');
 
 select pg_temp.answers('home', '1111');
 select ok('23 resolved' = any(tests.work()), 'her real code then ends the hidden alert');
-
-select * from finish();
-rollback;
