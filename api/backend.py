@@ -45,7 +45,9 @@ class Backend:
         self.admission = Admission(
             self.tokens, self._api_keys, self.limits, self.catalogue, self.overload, self.redis
         )
-        self.route_engine = RouteEngine(self.servers, settings.route_engine)
+        self.route_engine = RouteEngine(
+            self.servers, settings.route_engine, settings.connections_per_process
+        )
         self.dispatcher = Dispatcher(
             self.servers,
             self.catalogue,

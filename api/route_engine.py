@@ -9,14 +9,17 @@ import asyncio
 import contextlib
 import logging
 from collections import deque
+from collections.abc import AsyncIterator
 from pathlib import Path
 from typing import cast
 
 import asyncpg
 from prometheus_client import Counter, Gauge
 
+from api.callers.overload import SHED
 from api.database.consistency import Position
 from api.database.servers import Servers
+from api.errors import OverloadedError
 
 _STATEMENTS = {
     name: (
@@ -31,9 +34,9 @@ request, and the second turns the engine's result into the response.
 OSRM_PATH = "/route/v1"
 _TELL_BRIEFLY = "select routing.format_walks($1, $2, p_is_brief => true) /*action='safe_routes'*/"
 """The second statement for a call at OSRM_PATH. It skips what OSRM's format does not show."""
-_SEARCH_TIMEOUT = 1.0
-"""The timeout of a search, in seconds. It is generous: even the first search in each hour, for
-which the engine must compute that hour's street costs, takes only 0.1 s.
+_SEARCH_TIMEOUT = 3.0
+"""The timeout of a search, in seconds. The first search in each hour, or after an import, computes
+the streets' costs. That takes 0.1 s in Porto, but over a second for a million links.
 """
 _RECONNECT_INTERVAL = 0.5
 _UNKNOWN = b"null"
@@ -54,12 +57,15 @@ logger = logging.getLogger("saferoute.api")
 class RouteEngine:
     """One API process's connection to the route engine."""
 
-    def __init__(self, servers: Servers, path: Path) -> None:
-        """`path` is the engine's Unix socket. Call `open` to connect."""
+    def __init__(self, servers: Servers, path: Path, connections: int) -> None:
+        """`path` is the engine's Unix socket, and `connections` is the size of this process's
+        database pool. Call `open` to connect.
+        """
         self.functions = _STATEMENTS.keys()
         """The names of the API functions that use the engine."""
         self._servers = servers
         self._path = path
+        self._sql_searches = asyncio.Semaphore(max(1, connections // 3))
         self._connection: _PipelinedConnection | None = None
         self._connect_task: asyncio.Task[None] | None = None
         UP.set_function(lambda: self.is_up)
@@ -80,27 +86,44 @@ class RouteEngine:
             with contextlib.suppress(asyncio.CancelledError):
                 await self._connect_task
 
+    @contextlib.asynccontextmanager
     async def answer(
         self, function: str, path: str, arguments: str, timeout: float, after: Position | None
-    ) -> str | None:
-        """Run the function's search in the route engine, and return the response as JSON text.
+    ) -> AsyncIterator[str | None]:
+        """Run the function's search in the route engine, and yield the response as JSON text.
 
-        Return None if the engine is unavailable or cannot handle the request. The caller must then
-        run the SQL function, which searches in PostgreSQL or reports the invalid argument. Raises
-        RequestError (503) if no database server is available.
+        Yield None if the engine is unavailable or cannot handle the request. The block must then
+        run the SQL function, which searches in PostgreSQL or reports the invalid argument. Such
+        blocks take turns, so that the slow searches leave most connections to other calls.
+
+        Raises RequestError (503) if no database server is available, or no turn comes in `timeout`.
         """
-        answer = None
-        if self.is_up:
-            plan, tell = _STATEMENTS[function]
-            if path == OSRM_PATH:
-                tell = _TELL_BRIEFLY
-            answer = await self._answer(plan, tell, arguments, timeout, after)
-        (_BY_POSTGRESQL if answer is None else _BY_ENGINE).inc()
-        return answer
+        plan, tell = _STATEMENTS[function]
+        search = (plan, _TELL_BRIEFLY if path == OSRM_PATH else tell, arguments, timeout, after)
+        answer = await self._answer(*search)
+        with contextlib.ExitStack() as turn:
+            if answer is None:
+                must_wait = self._sql_searches.locked()
+                await self._take_turn(timeout)
+                turn.callback(self._sql_searches.release)
+                if must_wait:  # The engine may have loaded the city in the meantime.
+                    answer = await self._answer(*search)
+            (_BY_POSTGRESQL if answer is None else _BY_ENGINE).inc()
+            yield answer
+
+    async def _take_turn(self, timeout: float) -> None:
+        try:
+            async with asyncio.timeout(timeout):
+                await self._sql_searches.acquire()
+        except TimeoutError:
+            SHED.labels("routes").inc()
+            raise OverloadedError from None
 
     async def _answer(
         self, plan: str, tell: str, arguments: str, timeout: float, after: Position | None
     ) -> str | None:
+        if not self.is_up:
+            return None
         try:
             [[question]] = await self._servers.read(plan, [arguments], timeout, after=after)
             line = self._connection

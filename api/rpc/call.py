@@ -152,12 +152,14 @@ class Dispatcher:
                 return Result(stored)
         wants_plain_result = plan.is_whole and call.settings is None
         if wants_plain_result and call.endpoint.name in self._route_engine.functions:
-            found = await self._route_engine.answer(
+            async with self._route_engine.answer(
                 call.endpoint.name, call.path, call.arguments, timeout, call.after
-            )
-            if found is not None:
-                return Result(found)
-        trace = call.trace
+            ) as found:
+                return await self._run_in_sql(call, timeout) if found is None else Result(found)
+        return await self._run_in_sql(call, timeout)
+
+    async def _run_in_sql(self, call: Call, timeout: float) -> Result:
+        caller, plan, trace = call.caller, call.plan, call.trace
         parameters: tuple[object, ...] = (
             caller.role,
             call.reads,

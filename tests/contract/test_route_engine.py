@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import httpx
 import psycopg
@@ -17,7 +18,7 @@ from tests.support.metrics import samples
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
 from tests.support.route_engine import engine
-from tests.support.serving import Api, database_to_serve, serve
+from tests.support.serving import Api, bearer, database_to_serve, serve
 from tests.support.waiting import eventually
 
 LON, LAT = demo_city.LON, demo_city.LAT
@@ -115,6 +116,23 @@ def test_errors_are_the_same_with_the_engine(
     told = [(answer.status_code, answer.json()) for answer in alone]
     assert [(answer.status_code, answer.json()) for answer in together] == told
     assert {status for status, _ in told} <= {400, 422}
+
+
+def test_slow_searches_in_postgresql_leave_connections_to_other_calls(served, primary):
+    api, _ = served
+    eventually(lambda: not is_up(api))
+    count = 30  # This exceeds the pool's size.
+    with (
+        httpx.Client(timeout=30) as client,
+        ThreadPoolExecutor(count) as crowd,
+        psycopg.connect(primary.conninfo("walks")) as blocker,
+    ):
+        blocker.execute("lock table core.road_links")
+        calls = [crowd.submit(client.post, api.rpc("safe_routes"), json=WALK) for _ in range(count)]
+        eventually(lambda: samples(api)["saferoute_requests_in_flight", frozenset()] == count)
+        other = client.post(api.rpc("my_contacts"), headers=bearer(sub=str(uuid4())))
+    assert other.status_code == 200
+    assert {call.result().status_code for call in calls} == {200}
 
 
 @pytest.mark.servers
