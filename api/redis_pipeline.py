@@ -18,6 +18,7 @@ import hiredis
 from redis.asyncio.cluster import ClusterNode
 from redis.exceptions import RedisError
 
+from common import redis_patience
 from common.redis import BUDGET_S, Redis, RedisGoneError
 from common.redis_nodes import greeting
 
@@ -36,9 +37,10 @@ class RedisPipeline:
         self._openings: dict[str, asyncio.Task[None]] = {}
 
     async def ask(self, key: str, *command: str | float) -> Any:
-        """Run a command on the key's master. Raises RedisGoneError after 50 ms."""
+        """Run a command on the key's master. Raises RedisGoneError after its timeout."""
         connection = self._connection_for(key)
-        if connection is not None:
+        # All commands of a pipelined connection share the short timeout.
+        if connection is not None and not redis_patience.extra_s():
             answer = await connection.ask(command)
             if not isinstance(answer, hiredis.ReplyError):
                 return answer

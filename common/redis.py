@@ -9,6 +9,7 @@ unaffected.
 
 Every command has the timeout `BUDGET_S`, including scripts from `register_script`. Pipelines and
 pub/sub do not, so write multi-step operations as one Lua script whose keys share a hash tag.
+Requests that cannot do without Redis wait longer: see `common.redis_patience`.
 
 When `RedisGoneError` is raised:
 
@@ -29,7 +30,7 @@ from redis.asyncio.cluster import ClusterNode, RedisCluster
 from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
 
-from common import tls
+from common import redis_patience, tls
 from common.deadline import Deadline
 from common.redis_failures import CHECK_ERRORS, FAILURES, STALE, describe, means_gone
 from common.redis_memory import FullNodes
@@ -261,7 +262,7 @@ class Redis(RedisCluster):
 
     async def _within_budget(self, node: ClusterNode | None, answer: Awaitable[Any]) -> Any:
         try:
-            with Deadline(BUDGET_S):
+            with Deadline(BUDGET_S + redis_patience.extra_s()):
                 return await answer
         except exceptions.AskError:
             raise
@@ -275,7 +276,7 @@ class Redis(RedisCluster):
             raise RedisGoneError(describe(error)) from error
 
     def _refuse_if_gone(self, node: ClusterNode) -> None:
-        if self._troubles and node.name in self._troubles:
+        if self._troubles and node.name in self._troubles and not redis_patience.extra_s():
             raise RedisGoneError(self._troubles[node.name])
 
     def _record_trouble(self, name: str, reason: str) -> None:

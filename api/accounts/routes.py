@@ -23,6 +23,7 @@ from api.errors import RequestError
 from api.rpc.catalogue import Catalogue
 from api.rpc.publications import Publications
 from common.redis import Redis, RedisGoneError
+from common.redis_patience import patiently
 from common.settings import Settings
 from common.signing_keys import TOKEN_LIFETIME
 
@@ -77,7 +78,8 @@ class AuthRoutes:
         @wraps(handler)
         async def answer(request: Request) -> Response:
             try:
-                response = await handler(request)
+                with patiently():
+                    response = await handler(request)
                 response.raw_headers.extend(getattr(request.state, "limits", ()))
                 return response
             except NotASessionError:

@@ -15,6 +15,7 @@ from api.callers.tokens import ANONYMOUS, Caller, Tokens, invalid
 from api.errors import Headers, RequestError
 from api.rpc.catalogue import Catalogue
 from common.redis import Redis, RedisGoneError
+from common.redis_patience import patiently
 
 
 class Admission:
@@ -76,7 +77,8 @@ class Admission:
         if rule == "none" or caller.user_id is None:
             return caller
         found: dict[str, object] = {}
-        has_ended = await sessions.has_ended(self._redis, caller)
+        with patiently() if rule == "require" else contextlib.nullcontext():
+            has_ended = await sessions.has_ended(self._redis, caller)
         if has_ended:
             found["has_session_ended"] = True
         elif has_ended is None and rule == "require":

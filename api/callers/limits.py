@@ -20,6 +20,7 @@ import ipaddress
 import logging
 import math
 import time
+from contextlib import nullcontext
 from typing import Any, NamedTuple
 
 from limits.aio.storage.redis.bridge import RedisBridge
@@ -33,6 +34,7 @@ from api.errors import Headers, RequestError
 from api.redis_pipeline import RedisPipeline
 from api.rpc.catalogue import Catalogue
 from common.redis import Redis, RedisGoneError
+from common.redis_patience import patiently
 
 logger = logging.getLogger("saferoute.api")
 
@@ -176,7 +178,8 @@ class Limits:
     ) -> Headers:
         try:
             count = self._moving if policy.is_hard else self._counter
-            standing = await count(policy, subject, cost)
+            with patiently() if endpoint_class in FAIL_CLOSED else nullcontext():
+                standing = await count(policy, subject, cost)
             is_local = False
             if self._is_local:
                 self._log_redis_up()

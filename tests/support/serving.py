@@ -71,8 +71,7 @@ def serve(
 
     `awaits_redis` raises the API's Redis timeout from 50 ms to 5 s. Use it in tests that check
     responses and not timing. A busy machine may exceed 50 ms, and the API then acts as if Redis
-    were down: it refuses sign-ins, verification codes and requests with a hard rate limit, counts
-    the other rate limits in memory, and publishes no positions.
+    were down: it counts rate limits in memory, and publishes no positions.
     """
     port, admin_port = int(settings.get("SAFEROUTE_API_PORT", free_port())), free_port()
     environment = {

@@ -28,6 +28,18 @@ def api(unlimited: None, primary: Primary, settings: dict[str, str]) -> Iterator
         yield served
 
 
+def test_a_sign_in_and_a_refresh_outwait_a_short_stall_of_redis(person, redis_cluster):
+    tokens = person.sign_up()
+    master = redis_cluster.master_of(f"sessions:{{{tokens['user_id']}}}")
+    with ThreadPoolExecutor() as phones, redis_cluster.stopped(master):
+        calls = (
+            phones.submit(person.sign_in),
+            phones.submit(person.refresh, tokens["refresh_token"]),
+        )
+        time.sleep(0.4)
+    assert [call.result().status_code for call in calls] == [200, 200]
+
+
 def test_without_redis_sign_in_fails_but_access_tokens_work(
     client: httpx.Client, person: Person, redis_cluster: TestCluster
 ) -> None:
