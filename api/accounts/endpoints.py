@@ -171,7 +171,9 @@ class Auth(AccountRoutes, AccessRoutes):
         """
         statement = "select auth.has_account($1) as is_there"
         is_priority = self._is_priority(request)
-        [row] = await self._servers.read(statement, [user_id], TIMEOUT, is_priority=is_priority)
+        [row] = await self._servers.read(
+            statement, [user_id], TIMEOUT, is_priority=is_priority, is_session=True
+        )
         return bool(row["is_there"] or (await self._sql(request, statement, user_id))["is_there"])
 
     async def _checked_code(

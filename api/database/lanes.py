@@ -1,5 +1,5 @@
-"""Queues ("lanes") of requests that wait for a connection to one database server. A separate
-priority lane keeps an SOS ahead of other requests.
+"""Queues ("lanes") of requests that wait for a connection to one database server. Calls about
+alerts go first, then calls about sessions, and then all others.
 """
 
 import asyncio
@@ -23,6 +23,7 @@ LONGEST = 64
 
 Further calls are refused at once, because they would time out before they got a connection.
 """
+_ALERTS, _SESSIONS, _OTHERS = range(3)
 
 
 class Lanes:
@@ -38,13 +39,13 @@ class Lanes:
         # The number of connections that ordinary calls may still take.
         self._ordinary = size - max(1, size // RESERVED)
         self._longest = size * LONGEST
-        self._waiting: dict[bool, deque[asyncio.Future[None]]] = {True: deque(), False: deque()}
+        self._waiting: list[deque[asyncio.Future[None]]] = [deque(), deque(), deque()]
         self._began: dict[asyncio.Future[None], float] = {}
 
     @property
     def waiting(self) -> int:
         """The number of calls that are waiting."""
-        return len(self._waiting[True]) + len(self._waiting[False])
+        return sum(map(len, self._waiting))
 
     @property
     def is_full(self) -> bool:
@@ -54,7 +55,7 @@ class Lanes:
     @property
     def delay_s(self) -> float:
         """How long the first call in the ordinary lane has been waiting, or 0."""
-        lane = self._waiting[False]
+        lane = self._waiting[_OTHERS]
         return time.monotonic() - self._began[lane[0]] if lane else 0.0
 
     def enter(self, is_priority: bool) -> bool:
@@ -68,13 +69,13 @@ class Lanes:
             self._ordinary -= 1
         return True
 
-    async def wait(self, is_priority: bool) -> None:
+    async def wait(self, is_priority: bool, *, is_session: bool = False) -> None:
         """Wait for a connection after `enter` has failed. Raises 503 if that takes too long.
 
         This is separate from `enter` so that only waiting calls need a timer, which costs 5 % of a
         call's CPU.
         """
-        lane = self._waiting[is_priority]
+        lane = self._waiting[(_SESSIONS if is_session else _ALERTS) if is_priority else _OTHERS]
         if len(lane) >= self._longest:
             raise unavailable(
                 "Too many calls are waiting for the database. Retry later.", "PGRST003"
@@ -104,17 +105,16 @@ class Lanes:
         self._free += 1
         if not is_priority:
             self._ordinary += 1
-        for priority in (True, False):
-            lane = self._waiting[priority]
+        for rank, lane in enumerate(self._waiting):
             while lane and lane[0].done():  # Skip calls that have just been cancelled.
                 lane.popleft()
-            if lane and self.enter(priority):
+            if lane and self.enter(rank != _OTHERS):
                 lane.popleft().set_result(None)
                 return
 
     def turn_away(self, error: Exception) -> None:
         """Fail all waiting calls with this error."""
-        for lane in self._waiting.values():
+        for lane in self._waiting:
             while lane:
                 self._refuse(lane.popleft(), error)
 

@@ -199,7 +199,13 @@ class Server:
         return True
 
     async def run(
-        self, statement: str, arguments: Sequence[Any], timeout: float, is_priority: bool
+        self,
+        statement: str,
+        arguments: Sequence[Any],
+        timeout: float,
+        is_priority: bool,
+        *,
+        is_session: bool = False,
     ) -> list[asyncpg.Record]:
         """Run a statement and return its rows. Each connection prepares it on first use.
 
@@ -208,7 +214,7 @@ class Server:
         self.busy += 1
         try:
             if not self.lanes.enter(is_priority):
-                await self.lanes.wait(is_priority)
+                await self.lanes.wait(is_priority, is_session=is_session)
             connection = self._take_idle(is_priority) or await self._connect(is_priority)
             return await self._fetch(connection, statement, arguments, timeout, is_priority)
         finally:
