@@ -34,7 +34,7 @@ from common import redis_patience, tls
 from common.deadline import Deadline
 from common.redis_failures import CHECK_ERRORS, FAILURES, STALE, describe, means_gone
 from common.redis_memory import FullNodes
-from common.redis_nodes import OnlyNode, TlsConnection, ask_importing, redirect_target
+from common.redis_nodes import OnlyNode, TlsConnection, ask_importing, close_idle, redirect_target
 from common.settings import Settings
 
 BUDGET_S = 0.05
@@ -376,7 +376,7 @@ class Redis(RedisCluster):
         self._needs_reconnect.discard(node.name)
         try:
             if is_new:
-                await node.disconnect_free_connections()
+                await close_idle(node)
                 async with asyncio.timeout(self.connect_timeout):
                     # Ping once before opening all connections, so that a dead node costs only one
                     # attempt.

@@ -1,5 +1,6 @@
 """Connections to single Redis servers, for the client in `common.redis`."""
 
+import asyncio
 import ssl
 from typing import Any
 
@@ -85,3 +86,15 @@ async def ask_importing(node: ClusterNode, args: tuple[Any, ...], options: dict[
     if isinstance(command.result, Exception):
         raise command.result
     return command.result
+
+
+async def close_idle(node: ClusterNode) -> None:
+    """Remove a node's idle connections from its pool, and close them.
+
+    redis-py's `disconnect_free_connections` leaves them in the pool, so it can close one that a
+    command has just taken.
+    """
+    idle = list(node._free)
+    node._free.clear()
+    node._connections[:] = [each for each in node._connections if each not in idle]
+    await asyncio.gather(*(each.disconnect() for each in idle), return_exceptions=True)

@@ -291,3 +291,16 @@ async def test_nothing_that_was_published_is_missed_while_a_slot_is_moved(
         finally:
             await subscriber.close()
             await lines.close()
+
+
+async def test_reconnecting_after_a_stall_does_not_fail_a_command_that_begins_meanwhile(
+    unhurried, client
+):
+    node = client.master("meanwhile")
+    for rounds in range(1, 5):
+        client._needs_reconnect.add(node.name)
+        reconnecting = asyncio.create_task(client._probe(node))
+        for _ in range(rounds - 1):
+            await asyncio.sleep(0)
+        assert await asyncio.create_task(client.incr("meanwhile")) == rounds
+        await reconnecting
