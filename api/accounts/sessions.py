@@ -28,6 +28,8 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
 
+from tenacity import retry, retry_if_exception_type, stop_after_delay, wait_fixed
+
 from api.callers.sessions import IDLE, LIFETIME
 from common.redis import Redis, RedisGoneError, sessions_key
 
@@ -163,7 +165,7 @@ class Sessions:
         successor = self._successor(token.secret)
         digests = (_digest(token.secret), _digest(successor), _digest(self._successor(successor)))
         arguments = (token.session_id, *digests, RETRY_WITHIN)
-        match await self._run(_ROTATE, token.user_id, *arguments):
+        match await self._rotate(token.user_id, *arguments):
             case b"rotated" | b"again":
                 pass
             case b"behind":
@@ -182,6 +184,16 @@ class Sessions:
         with suppress(RedisGoneError):
             await self._run(_ANSWERED, token.user_id, token.session_id, digests[0])
         return token, self._serialized(RefreshToken(token.user_id, token.session_id, successor))
+
+    # A rotation is safe to repeat, so a lost connection need not fail the refresh.
+    @retry(
+        retry=retry_if_exception_type(RedisGoneError),
+        stop=stop_after_delay(1),
+        wait=wait_fixed(0.1),
+        reraise=True,
+    )
+    async def _rotate(self, user_id: str, *arguments: Any) -> Any:
+        return await self._run(_ROTATE, user_id, *arguments)
 
     def read(self, text: str) -> RefreshToken:
         """Parse a refresh token and verify its tag, without querying Redis."""
