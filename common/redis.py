@@ -256,6 +256,9 @@ class Redis(RedisCluster):
         async with self._semaphores[node.name]:
             # Check again, because the node may have failed while this command was queued.
             self._refuse_if_gone(node)
+            if redis_patience.extra_s():
+                # A stalled node would run the command later, although its request was refused.
+                await node.execute_command("PING")
             if is_asking:
                 return await ask_importing(node, args, options)
             return await node.execute_command(*args, **options)

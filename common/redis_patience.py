@@ -14,7 +14,7 @@ _extra_s = ContextVar("redis_extra_s", default=0.0)
 
 @contextmanager
 def patiently() -> Iterator[None]:
-    """Give each command in the block a second more, and send it even to a node that seems hung."""
+    """Give each command in the block a second more, and let it wait for a node that seems hung."""
     token = _extra_s.set(_PATIENCE_S)
     try:
         yield

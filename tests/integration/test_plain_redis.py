@@ -15,6 +15,7 @@ from api.monitoring.sign_in import SignIn
 from api.redis_pipeline import RedisPipeline
 from bench.sessions import fill
 from common.redis import Redis, RedisGoneError
+from common.redis_patience import patiently
 from common.settings import Settings
 from tests.support.plain_redis import PASSWORD, connect, plain_redis
 from tests.support.ports import free_port
@@ -160,6 +161,24 @@ async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp
             for token in (first, second):
                 with pytest.raises(NotASessionError):
                     await sessions.refresh(token)
+
+
+async def test_attempts_that_are_refused_during_a_long_stall_are_not_counted(tmp_path, monkeypatch):
+    with plain_redis(tmp_path) as port, connect(port) as direct:
+        async with client_at(port) as client:
+            pid = direct.info()["process_id"]
+            with monkeypatch.context() as hurried:
+                hurried.setattr("common.redis.BUDGET_S", 0.05)
+                hurried.setattr("common.redis_patience._PATIENCE_S", 0.05)
+                os.kill(pid, signal.SIGSTOP)
+                try:
+                    for _ in range(3):
+                        with pytest.raises(RedisGoneError), patiently():
+                            await client.incr("attempts")
+                finally:
+                    os.kill(pid, signal.SIGCONT)
+            await wait_until_up(client)
+            assert await client.incr("attempts") == 1
 
 
 async def test_a_refresh_survives_a_cut_connection_to_redis(tmp_path):
