@@ -26,7 +26,7 @@ const SETTLING_MS = 1000;
 const POLL_MS = 2000;
 const FIND_MS = 10000;
 const FRESH_FIX_MS = 60000;
-/** If an SOS gets no response within this time, the page shows it as not sent, although the request keeps running. */
+/** If a call about an alert gets no response within this time, the page says so, although the request keeps running. */
 const SLOW_MS = 4000;
 const BEST_FIRST = ["acknowledged", "read", "delivered", "sent", "queued", "failed", "cancelled"];
 const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
@@ -154,6 +154,7 @@ async function poll() {
   // A poll can overtake the SOS. Its "not found" then says nothing about the alert, even if it arrives after the SOS was confirmed.
   const wasConfirmed = !isUnconfirmed();
   isPolling = true;
+  const slow = setTimeout(() => isUnconfirmed() || update(alert_id, { isStale: true }), SLOW_MS);
   try {
     update(alert_id, { ...(await rpc("alert_status", { alert_id })), isStale: false });
     if (alert?.ended_at && alert.isHere && !alert.drill) {
@@ -172,6 +173,7 @@ async function poll() {
       update(alert_id, { state: "unsent" });
     }
   } finally {
+    clearTimeout(slow);
     isPolling = false;
   }
 }
@@ -229,6 +231,12 @@ async function end(name) {
     return;
   }
   isEnding = true;
+  const slow = setTimeout(() => {
+    if (isOpen()) {
+      openDialog();
+      say(byId("help-trouble"), t("help_not_ended"));
+    }
+  }, SLOW_MS);
   try {
     // Withdraw an unconfirmed SOS without waiting for the server only if the walker has not set a
     // code that is required to cancel. Only the server can check that code.
@@ -253,6 +261,7 @@ async function end(name) {
     openDialog();
     say(byId("help-trouble"), error.isPassing ? t("help_not_ended") : reason(error));
   } finally {
+    clearTimeout(slow);
     isEnding = false;
     inputById("cancel-code").value = "";
   }

@@ -159,3 +159,20 @@ async def test_an_sos_goes_out_although_the_token_cannot_be_renewed(
     end_alert(town, phone.walker, "lapsed", "time")
     await expect(page.get_by_role("dialog")).to_contain_text("The alert has expired")
     await expect(page.locator("#alert-bar")).to_be_hidden()
+
+
+async def test_the_page_says_so_while_a_cancellation_gets_no_response(town, phone):
+    page, dialog, held = phone.page, phone.page.get_by_role("dialog"), []
+    somebody_agrees(town, phone.walker)
+    await phone.sign_in()
+    await page.route("**/rpc/alert_status", lambda _: None)
+    await page.route("**/rpc/cancel_sos", lambda route: held.append(route))
+    async with page.expect_request("**/rpc/alert_status"):
+        await phone.tap(SOS)
+    await expect(dialog).to_contain_text("in a few seconds")
+    await phone.tap("Cancel SOS")
+    await expect(dialog).to_contain_text("the alert has not been ended")
+    await expect(dialog).to_contain_text("The alert goes on")
+    await held[0].continue_()
+    await expect(page.locator("#alert-bar")).to_be_hidden()
+    await expect(dialog).not_to_contain_text("No connection")
