@@ -100,6 +100,9 @@ class HttpServer(uvicorn.Server):
             task.cancel()
         await asyncio.gather(*traffic.tasks, return_exceptions=True)
         await self.lifespan.shutdown()
+        # The event loop cannot close while an abandoned request's client is still connected.
+        for connection in tuple(traffic.connections):
+            connection.transport.abort()
 
     async def _wait_until(self, holds: Callable[[], bool], seconds: float) -> None:
         """Wait up to `seconds` until `holds()` returns true.

@@ -131,6 +131,8 @@ def test_a_second_sigterm_stops_the_server_at_once() -> None:
         (answer,) = answers(read_all(client))
         assert (answer.status, answer.code) == (503, "PGRST000")
         front.recorder.released.set()
+        # The server must close its side, although this client stays connected.
+        eventually(lambda: not front.traffic.connections)
 
 
 def test_a_call_that_never_ends_gets_503_at_the_deadline(monkeypatch) -> None:
