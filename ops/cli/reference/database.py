@@ -47,7 +47,7 @@ whoever the caller is.
 
 ## 429: too many requests
 
-The response has `Retry-After` in seconds. Every response in a limited class shows the quota:
+Error SR070 has `Retry-After` in seconds. Every response in a limited class shows the quota:
 
 ```
 RateLimit-Policy: "reads-user";q=600;w=60      600 calls of class reads within 60 s
