@@ -17,7 +17,12 @@ SENDERS = ("saferoute_api", "saferoute_auth", "saferoute_tasks")
 These roles can insert and count tasks, but cannot read the tasks' contents.
 """
 _REVISION = 2
-"""Increase this whenever `install` changes, so that existing databases are updated."""
+"""Increase this whenever `_replace` changes, so that existing databases are updated."""
+_TRUNCATED = """
+select relname from pg_class
+where relnamespace = 'pgmq'::regnamespace and relkind = 'r' and starts_with(relname, 'q_')
+    and ('vacuum_truncate=off' = any(reloptions)) is not true
+"""
 
 
 def install(connection: psycopg.Connection) -> None:
@@ -31,30 +36,38 @@ def install(connection: psycopg.Connection) -> None:
     version = f"pgmq {get_embedded_sql_version()}, revision {_REVISION}"
     with connection.transaction():
         connection.execute("select pg_advisory_xact_lock(hashtextextended('saferoute queues', 0))")
-        if _installed(connection) == version:
-            return
-        database = sql.Identifier(connection.info.dbname)
-        connection.execute("drop schema if exists pgmq cascade")
-        connection.execute("create schema pgmq authorization worker")
-        # Grant CREATE temporarily: pgmq's script runs `create schema if not exists`, which needs
-        # that right even if the schema exists.
-        connection.execute(sql.SQL("grant create on database {} to worker").format(database))
-        connection.execute("set local role worker")
-        connection.execute(get_embedded_install_sql().encode())
-        for name in NAMES:
-            connection.execute("select pgmq.create(%s)", [name])
-        senders = sql.SQL(", ").join(map(sql.Identifier, SENDERS))
-        connection.execute(sql.SQL("grant usage on schema pgmq to {}").format(senders))
-        for name in NAMES:
-            # The roles in `SENDERS` may read only two columns: msg_id, because pgmq.send returns
-            # it, and vt (the time at which a task becomes visible), which shows how long a task has
-            # been waiting.
-            grant = sql.SQL("grant insert, select (msg_id, vt) on pgmq.{} to {}")
-            connection.execute(grant.format(sql.Identifier(f"q_{name}"), senders))
-        comment = sql.SQL("comment on schema pgmq is {}")
-        connection.execute(comment.format(sql.Literal(version)))
-        connection.execute("reset role")
-        connection.execute(sql.SQL("revoke create on database {} from worker").format(database))
+        if _installed(connection) != version:
+            _replace(connection, get_embedded_install_sql(), version)
+        # To shrink an emptied table, vacuum locks it exclusively, and an SOS would wait for that.
+        for [name] in connection.execute(_TRUNCATED).fetchall():
+            keep = sql.SQL("alter table pgmq.{} set (vacuum_truncate = off)")
+            connection.execute(keep.format(sql.Identifier(name)))
+
+
+def _replace(connection: psycopg.Connection, script: str, version: str) -> None:
+    """Drop the schema, and create it with pgmq's `script` and our queues."""
+    database = sql.Identifier(connection.info.dbname)
+    connection.execute("drop schema if exists pgmq cascade")
+    connection.execute("create schema pgmq authorization worker")
+    # Grant CREATE temporarily: pgmq's script runs `create schema if not exists`, which needs
+    # that right even if the schema exists.
+    connection.execute(sql.SQL("grant create on database {} to worker").format(database))
+    connection.execute("set local role worker")
+    connection.execute(script.encode())
+    for name in NAMES:
+        connection.execute("select pgmq.create(%s)", [name])
+    senders = sql.SQL(", ").join(map(sql.Identifier, SENDERS))
+    connection.execute(sql.SQL("grant usage on schema pgmq to {}").format(senders))
+    for name in NAMES:
+        # The roles in `SENDERS` may read only two columns: msg_id, because pgmq.send returns
+        # it, and vt (the time at which a task becomes visible), which shows how long a task has
+        # been waiting.
+        grant = sql.SQL("grant insert, select (msg_id, vt) on pgmq.{} to {}")
+        connection.execute(grant.format(sql.Identifier(f"q_{name}"), senders))
+    comment = sql.SQL("comment on schema pgmq is {}")
+    connection.execute(comment.format(sql.Literal(version)))
+    connection.execute("reset role")
+    connection.execute(sql.SQL("revoke create on database {} from worker").format(database))
 
 
 def _installed(connection: psycopg.Connection) -> str | None:

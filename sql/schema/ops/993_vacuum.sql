@@ -12,6 +12,16 @@ alter table core.outbound_messages set (autovacuum_vacuum_threshold = 1000, auto
 alter table core.watches set (autovacuum_analyze_scale_factor = 5);
 alter table core.live_positions set (autovacuum_analyze_scale_factor = 5);
 alter table core.trackers set (autovacuum_analyze_scale_factor = 5);
+-- A delivery changes about four times in its life, so this waits for about a quarter more deliveries.
+alter table core.alert_deliveries set (autovacuum_analyze_scale_factor = 1);
+
+-- To cut empty pages off a table, vacuum locks it exclusively, so alarms would wait. These tables soon fill such pages
+-- again. The task queues get the same setting in ops/database/schema/queues.py.
+alter table core.watches set (vacuum_truncate = off);
+alter table core.live_positions set (vacuum_truncate = off);
+alter table core.trackers set (vacuum_truncate = off);
+alter table core.owed_messages set (vacuum_truncate = off);
+alter table core.outbound_turns set (vacuum_truncate = off);
 
 -- No query searches these geometries. Sampling them took most of the time of an analysis, because every route had to be
 -- fetched from out-of-line storage.
