@@ -62,7 +62,7 @@ HEADLINES = {
         "positions lost of a million": "positions lost of a million acknowledged in those runs",
     },
     "capacity": {
-        "users at the limit": "users on one machine in the busiest hour of New Year's Eve",
+        "users at the limit": "users on a quiet host in the busiest hour of New Year's Eve",
         "overload of *SOS answered": "SOS calls answered at three times that load",
         "overload: SOS, p99": "their latency, p99",
         "error of the CPU forecast": "error of the CPU forecast of `saferoute plan`",
