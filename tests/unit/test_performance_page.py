@@ -56,7 +56,7 @@ def test_a_result_shows_its_date_and_its_age_in_commits(tmp_path):
 
 
 def test_a_benchmark_without_a_result_is_shown_as_not_measured_yet(tmp_path):
-    assert "|not measured yet|" in row(performance.page(tmp_path), "users on one machine")
+    assert "|not measured yet|" in row(performance.page(tmp_path), "users on a quiet host")
 
 
 def test_a_written_result_records_everything_that_the_page_shows(tmp_path):
