@@ -42,10 +42,8 @@ class Process:
     @property
     def ready_url(self) -> str | None:
         """The URL that returns 200 while the process is ready. None if it has no admin port."""
-        path = "ready" if self.port else "metrics"
-        if self.name == "worker-beat":
-            # Ask for no metric: collecting them queries the database, which is slow under load.
-            path += "?name[]=none"
+        # Ask for no metric: collecting them can query the database, which is slow under load.
+        path = "ready" if self.port else "metrics?name[]=none"
         return None if self.admin_url is None else f"{self.admin_url}/{path}"
 
 

@@ -19,14 +19,15 @@ def wait_for_streets(profile: Profile) -> None:
 
     Give up silently after 30 s, because PostgreSQL can find routes without the engine.
     """
-    url = next(process.ready_url for process in profile.processes if process.name == "routing")
+    url = next(process.admin_url for process in profile.processes if process.name == "routing")
     if url is None or _cities(url):
         return
     with step("Loading the streets into the route engine"), suppress(OperatorError):
         wait(lambda: _cities(url) > 0, _TIMEOUT_S, "The route engine has loaded no city yet.")
 
 
-def _cities(url: str) -> float:
+def _cities(admin_url: str) -> float:
+    url = f"{admin_url}/metrics"
     try:
         with urllib.request.urlopen(url, timeout=5) as answer:  # noqa: S310 - our own address
             found = _NETWORKS_METRIC.search(answer.read())
