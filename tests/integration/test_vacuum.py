@@ -21,3 +21,14 @@ def test_vacuum_does_not_lock_an_emptied_queue_to_shrink_it(db, is_upgraded):
         before = db.execute(size).fetchone()
         db.execute(f"vacuum {table}")
         assert db.execute(size).fetchone() == before
+
+
+def test_vacuum_does_not_lock_the_emptied_table_of_watches_to_shrink_it(db):
+    db.autocommit = True
+    with db.transaction():
+        db.execute("select tests.authenticate_as(tests.walker())")
+        db.execute("select api.start_journey(tests.walk_id(), -77.03, 38.9)")
+        db.execute("select api.watch_journey(tests.walk_id())")
+    assert db.execute("delete from core.watches").rowcount == 1
+    db.execute("vacuum core.watches")
+    assert db.execute("select pg_relation_size('core.watches')").fetchone()[0] > 0

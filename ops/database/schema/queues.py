@@ -20,7 +20,7 @@ _REVISION = 2
 """Increase this whenever `_replace` changes, so that existing databases are updated."""
 _TRUNCATED = """
 select relname from pg_class
-where relnamespace = 'pgmq'::regnamespace and relkind = 'r' and starts_with(relname, 'q_')
+where relnamespace = 'pgmq'::regnamespace and relname = any(%s)
     and ('vacuum_truncate=off' = any(reloptions)) is not true
 """
 
@@ -39,7 +39,8 @@ def install(connection: psycopg.Connection) -> None:
         if _installed(connection) != version:
             _replace(connection, get_embedded_install_sql(), version)
         # To shrink an emptied table, vacuum locks it exclusively, and an SOS would wait for that.
-        for [name] in connection.execute(_TRUNCATED).fetchall():
+        tables = [f"q_{name}" for name in NAMES]
+        for [name] in connection.execute(_TRUNCATED, [tables]).fetchall():
             keep = sql.SQL("alter table pgmq.{} set (vacuum_truncate = off)")
             connection.execute(keep.format(sql.Identifier(name)))
 
