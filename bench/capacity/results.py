@@ -39,7 +39,13 @@ def load(part: str) -> Measured | None:
 
 def publish() -> None:
     """Write the result of all parts that have run. Each figure keeps its own commit and date."""
-    parts = {"limit": _of_limit, BASELINE: _of_baseline, "hold": _of_hold, "overload": _of_overload}
+    parts = {
+        "limit": _of_limit,
+        "busy_host/limit": _of_busy_host,
+        BASELINE: _of_baseline,
+        "hold": _of_hold,
+        "overload": _of_overload,
+    }
     results, entries = [], []
     for part, figures in parts.items():
         if measured := load(part):
@@ -83,6 +89,10 @@ def _of_limit(measured: Measured) -> list[Result]:
             sum(step["cores"].values()),
         ),
     ]
+
+
+def _of_busy_host(measured: Measured) -> list[Result]:
+    return [Result("busy host: users at the limit", measured["limit"], "users")]
 
 
 def _of_baseline(measured: Measured) -> list[Result]:

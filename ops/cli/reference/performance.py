@@ -65,6 +65,7 @@ HEADLINES = {
         "users at the limit": "users on a quiet host in the busiest hour of New Year's Eve",
         "overload of *SOS answered": "SOS calls answered at three times that load",
         "overload: SOS, p99": "their latency, p99",
+        "busy host: users": "users on a busy host, partly during a nightly job",
         "error of the CPU forecast": "error of the CPU forecast of `saferoute plan`",
     },
     "rpc": {"throughput of one process, my_journeys": "calls of one API process"},
