@@ -5,6 +5,7 @@ placed 2 km apart.
 """
 
 import itertools
+import json
 import math
 import re
 
@@ -116,6 +117,7 @@ def draw_levels(d):
     d.line((0, 200), (600, 200), name="Ground Street", **HOMES)
     d.line((0, 0), (600, 0), highway="primary", name="Car Tunnel", tunnel="yes")
     d.line((0, 200), (0, 220), (600, 220), highway="footway", name="Subway", tunnel="yes")
+    d.line((600, 0), (605, 0), (605, 200), highway="footway", name="Gallery", tunnel="yes")
     d.line((0, 200), (100, 180), (300, 180), (300, -300), name="Viaduct", bridge="yes", **HOMES)
 
 
@@ -242,6 +244,17 @@ def test_a_sidewalk_has_the_name_of_its_street_and_is_avoided_with_it(town):
     assert streets(ask(town, "sidewalk", (5, 137), (395, 137))) == ["Second Street"], "untagged"
     around = ask(town, "sidewalk", (0, 60), (400, 60), avoid=["Main Street"])
     assert streets(around) == ["Side Street 0", "Second Street", "Side Street 400"]
+
+
+@pytest.mark.parametrize(
+    ("x", "isolated_m"),
+    [(605, 160), (604.4, 160), (600, 0), (603.5, 0)],
+    ids=["in the tunnel", "rounded by a polyline", "on the street", "on its unmapped sidewalk"],
+)
+def test_route_safety_tells_a_tunnel_from_the_street_beside_it(town, x, isolated_m):
+    line = {"type": "LineString", "coordinates": [place("levels", x, y) for y in (20, 180)]}
+    (rated,) = town.execute("select api.route_safety(%s, %s)", [json.dumps(line), NIGHT]).fetchone()
+    assert rated["isolated_m"] == pytest.approx(isolated_m, abs=1)
 
 
 def test_no_walk_takes_a_car_tunnel_or_a_deep_ford(town):

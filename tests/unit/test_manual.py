@@ -72,6 +72,13 @@ def test_every_column_of_a_table_has_a_heading() -> None:
     assert not found
 
 
+def test_every_row_of_a_table_has_all_its_cells() -> None:
+    for page in PAGES:
+        for table in re.findall(r"(?:^ *\|.*\n)+", FENCED.sub("", page.read_text()), re.M):
+            widths = {row.replace(r"\|", "").count("|") for row in table.splitlines()}
+            assert len(widths) == 1, f"{page}: {table}"
+
+
 def test_pages_that_use_a_token_say_where_to_get_one() -> None:
     source = "first-watched-walk.md#2-get-a-token"
     texts = {page.name: page.read_text() for page in MANUAL}

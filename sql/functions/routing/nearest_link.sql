@@ -2,8 +2,12 @@ create or replace function core.nearest_link(p_city_id integer, p_utm_srid integ
 returns table (edge_id bigint, distance_m float8)
 language sql stable parallel safe security invoker
 as $$
--- Treat a tunnel as 10 m farther away, because a line that passes over one more likely follows the street above.
-select l.edge_id, public.st_distance(public.st_transform(e.geom, p_utm_srid), p_at) + case when e.level < 0 then 10 else 0 end
+-- Treat a tunnel as 10 m farther away, because a line that passes over one more likely follows the street above. A
+-- line within 1 m of it, which allows for the rounding of a polyline, follows the tunnel unless a street is as close.
+select l.edge_id, public.st_distance(public.st_transform(e.geom, p_utm_srid), p_at) + case
+    when e.level < 0 then case when public.st_distance(public.st_transform(e.geom, p_utm_srid), p_at) < 1 then 1 else 10 end
+    else 0
+end
 from core.road_links as l inner join core.road_edges as e on e.edge_id = l.edge_id
 where l.city_id + 0 = p_city_id and l.bounds && public.box(public.st_expand(p_at, p_reach_m))
 order by 2
