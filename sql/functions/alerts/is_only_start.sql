@@ -6,7 +6,8 @@ declare
     v_walk constant jsonb := p_alert.kept_facts -> 'walk';
     v_started_at constant timestamptz := v_walk ->> 'started_at';
 begin
-    if (p_point.recorded_at < v_started_at + interval '2 minutes') is not true then
+    -- The alarm "stopped" is raised by positions which show that the walker is still there.
+    if p_alert.cause = 'stopped' or (p_point.recorded_at < v_started_at + interval '2 minutes') is not true then
         return false;
     end if;
     return coalesce(
