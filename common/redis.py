@@ -380,13 +380,13 @@ class Redis(RedisCluster):
         try:
             if is_new:
                 await close_idle(node)
-                async with asyncio.timeout(self.connect_timeout):
+                async with asyncio.timeout(self.connect_timeout + redis_patience.extra_s()):
                     # Ping once before opening all connections, so that a dead node costs only one
                     # attempt.
                     await node.execute_command("PING")
                     pings = (node.execute_command("PING") for _ in range(_WARM))
                     await asyncio.gather(*pings)
-            with Deadline(BUDGET_S):
+            with Deadline(BUDGET_S + redis_patience.extra_s()):
                 await node.execute_command("PING")
         except CHECK_ERRORS as error:
             self._record_trouble(node.name, describe(error))

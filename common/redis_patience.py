@@ -1,4 +1,4 @@
-"""Lets a request that cannot do without Redis, such as a sign-in, outwait a short stall.
+"""Lets a request or job that cannot do without Redis, such as a sign-in, outwait a short stall.
 
 On a busy machine, Redis sometimes misses its timeout of 50 ms. Most requests then go on without it.
 The others wait instead of retrying, because a retry could count one attempt twice.

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from common.redis import Redis
+from common.redis_patience import patiently
 from common.settings import Settings
 
 
@@ -20,15 +21,16 @@ async def spread(settings: Settings) -> str | None:
     """
     redis = Redis(settings)
     try:
-        await redis.warm()
-        if redis.is_standalone:
-            return None
-        address = due(await redis.cluster_nodes())
-        replica = redis.get_node(node_name=address) if address else None
-        if replica is None:
-            return None
-        await redis.cluster_failover(replica)
-        return replica.name
+        with patiently():
+            await redis.warm()
+            if redis.is_standalone:
+                return None
+            address = due(await redis.cluster_nodes())
+            replica = redis.get_node(node_name=address) if address else None
+            if replica is None:
+                return None
+            await redis.cluster_failover(replica)
+            return replica.name
     finally:
         await redis.aclose()
 

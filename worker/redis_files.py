@@ -15,6 +15,7 @@ from redis.exceptions import RedisError
 from common.addresses import host_and_port
 from common.redis import Redis, RedisGoneError
 from common.redis_failures import describe
+from common.redis_patience import patiently
 from common.settings import Settings
 
 _TIMEOUT_S = 5
@@ -29,8 +30,10 @@ async def _rewrite_all(settings: Settings) -> list[str]:
     redis = Redis(settings)
     problems = []
     try:
-        await redis.warm()
-        for host, port in await _addresses(redis, settings):
+        with patiently():
+            await redis.warm()
+            addresses = await _addresses(redis, settings)
+        for host, port in addresses:
             node = ClusterNode(host, port, **redis.connection_kwargs)
             try:
                 async with asyncio.timeout(_TIMEOUT_S):

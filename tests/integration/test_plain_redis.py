@@ -8,6 +8,7 @@ from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
+from redis.asyncio.cluster import ClusterNode
 
 from api.accounts.sessions import NotASessionError, Sessions
 from api.live.subscriber import Subscriber
@@ -21,6 +22,7 @@ from tests.support.plain_redis import PASSWORD, connect, plain_redis
 from tests.support.ports import free_port
 from tests.support.redis_cluster import wait_until_up
 from tests.support.waiting import PATIENCE_S
+from worker import masters
 
 
 @pytest.fixture(autouse=True)
@@ -179,6 +181,20 @@ async def test_attempts_that_are_refused_during_a_long_stall_are_not_counted(tmp
                     os.kill(pid, signal.SIGCONT)
             await wait_until_up(client)
             assert await client.incr("attempts") == 1
+
+
+async def test_the_rebalancing_job_does_not_report_a_slow_redis(tmp_path, monkeypatch, caplog):
+    execute = ClusterNode.execute_command
+
+    async def delayed(*args, **options):
+        await asyncio.sleep(0.1)
+        return await execute(*args, **options)
+
+    monkeypatch.setattr(ClusterNode, "execute_command", delayed)
+    monkeypatch.setattr("common.redis.BUDGET_S", 0.05)
+    with plain_redis(tmp_path) as port:
+        await masters.spread(Settings(redis_hosts=f"127.0.0.1:{port}", redis_password=PASSWORD))
+    assert "unavailable" not in caplog.text
 
 
 async def test_a_refresh_survives_a_cut_connection_to_redis(tmp_path):
