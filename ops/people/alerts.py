@@ -114,9 +114,12 @@ def verify(
 ) -> None:
     """Check that the alert ledger has not been tampered with.
 
-    Exits with 1 if an event was changed, inserted or removed, and otherwise with 0.
+    Exits with 1 if an event was changed, inserted or removed.
     """
     with upkeep.connect() as connection, connection.cursor(row_factory=dict_row) as cursor:
+        known = "select from core.alerts where alert_id = %s"
+        if alert and not connection.execute(known, [alert]).rowcount:
+            raise OperatorError(f"There is no alert {alert}. Omit the id to verify all alerts.")
         query = "select alert_id::text, number, problem from ops.verify_alert_chain(%s)"
         problems = cursor.execute(query, [alert]).fetchall()
     if problems or as_json:

@@ -114,6 +114,8 @@ def test_alerts_verify_detects_a_tampered_ledger(
     result = run("verify")
     assert result.returncode == 1
     assert "changed" in result.stdout
+    unknown = run("verify", letter)
+    assert (unknown.returncode, "There is no alert" in unknown.stderr) == (2, True)
 
 
 def state(db: psycopg.Connection) -> tuple[str, bool]:
