@@ -61,6 +61,7 @@ class OverloadedError(RequestError):
             503,
             "PGRST003",
             "The server is overloaded",
+            hint="Try again in two seconds.",
             headers={"retry-after": "2"},
         )
 

@@ -142,7 +142,9 @@ def _osrm_error(refusal: RequestError) -> dict[str, str]:
     translated.
     """
     code = refusal.code if refusal.code.isalpha() else _CODES.get(refusal.code, "InvalidOptions")
-    parts = filter(None, (refusal.body[key] for key in ("message", "details", "hint")))
+    message, details, hint = (refusal.body[key] or "" for key in ("message", "details", "hint"))
+    # The details are often only a name or a value, which cannot stand as a sentence.
+    parts = filter(None, (f"{message.removesuffix('.')}: {details}" if details else message, hint))
     sentences = (part if part.endswith((".", "?")) else f"{part}." for part in parts)
     return {"code": code, "message": " ".join(sentences)}
 

@@ -224,7 +224,7 @@ def _known_user_id(text: str) -> UUID:
             return user_id
     if row != (True,):
         raise OperatorError(
-            "nobody with this id is known, or was ever erased; nothing was changed. "
+            "No current or erased user has this id, so nothing was changed. "
             "`saferoute users find ADDRESS` prints a person's id"
         )
     return user_id

@@ -143,7 +143,7 @@ def test_erasing_again_removes_nothing_and_an_unknown_id_is_refused(town: Town) 
     assert second["archives"] == {}
     for option in ("--yes", "--dry-run"):
         done = town.run("erase", "00000000-0000-4000-8000-00000000dead", option)
-        assert_refused(done, "nobody with this id", "users find")
+        assert_refused(done, "No current or erased user", "users find")
     assert len(town.receipts()) == 2
 
 

@@ -161,4 +161,7 @@ def read(path: Path) -> Inventory:
         first = error.errors()[0]
         where = ".".join(str(part) for part in first["loc"])
         said = first["msg"].removeprefix("Value error, ")
-        raise OperatorError(f"{path}: {f'{where}: ' if where else ''}{said}") from error
+        raise OperatorError(
+            f"The inventory {path} is invalid (deploy/ha/inventory.toml is an example): "
+            f"{f'{where}: ' if where else ''}{said}"
+        ) from error

@@ -130,7 +130,12 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
                 reasons = ", ".join(f"{why}: {n:,}" for why, n in summary.reasons().items())
                 is_misplaced = summary.rejected.keys() & {"position", "outside"}
                 hint = _SRID_HINT if is_misplaced and request.mapping else ""
-                raise FileError(f"{path.name} holds no row that can be loaded ({reasons}){hint}")
+                if "outside" in summary.rejected:
+                    hint = f". Check that --city names the city of these crimes{hint}"
+                raise FileError(
+                    f"{path.name} holds no row that can be loaded. "
+                    f"Rejected rows, by reason: {reasons}{hint}"
+                )
         if preparing is not None:
             # Ignore an error, because the refresh does any work that the preparation left undone.
             with bar("Preparing the map"):

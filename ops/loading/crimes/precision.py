@@ -82,7 +82,10 @@ def unset(source: Source = "*", category: Category = "*") -> None:
     statement = "delete from core.crime_precision where source = %s and category = lower(%s)"
     with upkeep.connect() as connection:
         if not connection.execute(statement, [source, category.strip()]).rowcount:
-            raise OperatorError(f"there is no rule for source {source} and category {category}")
+            raise OperatorError(
+                f"There is no rule for source {source} and category {category}. "
+                "`saferoute crime-precision list` shows the rules."
+            )
         console.show(upkeep.rows(connection, _LIST, []), as_json=False)
 
 

@@ -4,11 +4,11 @@ set search_path = core, public, pg_temp
 as $$
 select array(
     select format(
-        '%s crimes of %s lie in %s%s, where it has too few to be the source that reports there. They are kept, but cover no street. '
-        'If it does report there, give its area with --coverage area.geojson',
+        '%s crimes of %s lie in districts (%s%s) where this source has too few crimes to rate the streets. The crimes are kept. '
+        'If the source does report there, give its area with --coverage area.geojson',
         sum(d.crimes), v.source,
         array_to_string((array_agg(left(d.district, 40) order by d.crimes desc, d.district))[:5], ', '),
-        case when count(*) > 5 then ' and elsewhere' end)
+        case when count(*) > 5 then ' and others' end)
     from core.crime_coverage as v
     cross join lateral (
         select coalesce(p.district, 'outlying places') as district, sum(p.crimes) as crimes
