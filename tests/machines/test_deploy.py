@@ -203,6 +203,9 @@ def test_an_empty_machine_takes_the_place_of_a_host(site: Site) -> None:
     machine, faults = site.machines["a"], Faults(site.cluster)
     wait_for(faults.all_lead_redis, "a master on each host", 90)
     machine.lose_power()
+    # A container can be replaced within Redis's timeout of 2 s, and then no replica is promoted.
+    hosts = site.cluster.inventory.hosts
+    wait_for(lambda: sum(faults.masters(h) for h in hosts if h.name != "a") == 3, "a failover")
     copy(site.base, machine.root)
     machine.boot()
     site.unpack("a")

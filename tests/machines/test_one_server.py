@@ -78,7 +78,9 @@ def server() -> Iterator[Machine]:
         stack.callback(machine.lose_power)
         machine.boot()
         machine.run(
-            "systemd-run -E PEBBLE_VA_NOSLEEP=1 pebble -config /etc/pebble/config.json\n"
+            # By default pebble rejects some good nonces at random, and certbot retries only once.
+            "systemd-run -E PEBBLE_VA_NOSLEEP=1 -E PEBBLE_WFE_NONCEREJECT=0"
+            " pebble -config /etc/pebble/config.json\n"
             "systemd-run -p StandardOutput=file:/root/mail python3 -um smtpd -n"
             " -c DebuggingServer 127.0.0.1:2525\n"
             "until curl -sf --cacert /etc/pebble/fullchain.pem https://localhost:15000/roots/0"
