@@ -77,8 +77,8 @@ def send_test(
         _stop(
             "worker",
             f"No worker took the message within {wait:g} s.",
-            "Start the worker of the queue alarm, and Celery beat. If they run, read their logs: "
-            "they may not reach the database or the broker.",
+            "Start the workers worker-alarm and worker-beat. If `saferoute status` shows them "
+            "running, read their logs: they may not reach the database or the broker.",
         )
     if progress.status != "sent":
         _stop("provider", *_failure(progress, message["channel"], wait))

@@ -15,7 +15,9 @@ from functools import partial
 from pathlib import Path
 
 import redis
+from redis.backoff import NoBackoff
 from redis.exceptions import RedisError, ResponseError
+from redis.retry import Retry
 
 from ops.servers import private, programs, templates
 from ops.servers.identity import Identity
@@ -247,6 +249,8 @@ class RedisNode:
         """Return the node's state, or None if it does not respond."""
         try:
             with self.connect(password) as client:
+                # With redis-py's retries, a frozen node would hold up the caller for a minute.
+                client.set_retry(Retry(NoBackoff(), 0))
                 if self.bus_port is None:
                     return NodeState("master", bool(client.ping()))
                 cluster = client.execute_command("CLUSTER INFO")

@@ -77,6 +77,17 @@ class Server:
             for name in programs:
                 supervisor.start_process(name)
 
+    @contextmanager
+    def frozen(self, prefix: str) -> Iterator[None]:
+        found = [p for p in Supervisor(self.stack.folder).processes() if p.name.startswith(prefix)]
+        for process in found:
+            os.kill(process.pid, signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            for process in found:
+                os.kill(process.pid, signal.SIGCONT)
+
     def serve_certificate(self, name: str) -> None:
         shutil.copytree(self.folder / name, self.folder / "certificate", dirs_exist_ok=True)
         self.run("stack", "daily")
@@ -224,13 +235,19 @@ def test_a_dead_gateway(server: Server) -> None:
         server.expect("availability: these programs are down: gateway")
 
 
-def test_a_frozen_api_process(server: Server) -> None:
-    pid = Supervisor(server.stack.folder).process("api-2").pid
-    os.kill(pid, signal.SIGSTOP)
-    try:
-        server.expect("availability: running, but not ready: api-2")
-    finally:
-        os.kill(pid, signal.SIGCONT)
+@pytest.mark.parametrize("name", ["api-2", "routing"])
+def test_a_frozen_process(server: Server, name: str) -> None:
+    with server.frozen(name):
+        server.expect(f"availability: running, but not ready: {name}")
+
+
+def test_a_frozen_redis(server: Server) -> None:
+    with server.frozen("redis"):
+        begun = time.monotonic()
+        done = saferoute("status", **server.environment)
+        assert time.monotonic() - begun < 20
+        assert done.returncode == 1
+        server.expect("Redis: 127.0.0.1:", "did not respond")
 
 
 def test_up_replaces_a_frozen_beat(server: Server) -> None:

@@ -137,7 +137,7 @@ def availability(_: Settings) -> Verdicts:
     urls = {
         each.name: each.ready_url
         for each in profile.processes
-        if each.name in running and each.port and each.ready_url
+        if each.name in running and each.ready_url
     }
     with ThreadPoolExecutor() as pool:
         is_ready = dict(zip(urls, pool.map(answers, urls.values()), strict=True))

@@ -132,17 +132,24 @@ async def _redis(settings: Settings) -> list[Finding]:
     client = Redis(settings)
     nodes = list(client.nodes_manager.startup_nodes.values())
     failures = []
+
+    async def examine(node: ClusterNode) -> list[Finding]:
+        # Use a longer timeout than ordinary requests, so that a slow Redis is reported as slow
+        # rather than as unreachable.
+        for name in ("socket_timeout", "socket_connect_timeout"):
+            node.connection_kwargs[name] = _TIMEOUT_S
+        try:
+            return await _examine(node, is_alone=len(nodes) == 1)
+        except _REDIS_FAILURES as error:
+            failures.append(f"{node.name}: {_redis_failure(error, settings)}")
+            return []
+        finally:
+            await node.disconnect()
+
     try:
-        for node in nodes:
-            # Use a longer timeout than ordinary requests, so that a slow Redis is reported as slow
-            # rather than as unreachable.
-            for name in ("socket_timeout", "socket_connect_timeout"):
-                node.connection_kwargs[name] = _TIMEOUT_S
-            try:
-                return await _examine(node, is_alone=len(nodes) == 1)
-            except _REDIS_FAILURES as error:
-                failures.append(f"{node.name}: {_redis_failure(error, settings)}")
-        return [Finding("Redis", "problem", failures[0])]
+        # Ask all nodes at once, because their timeouts would add up to the checklist's deadline.
+        found = filter(None, await asyncio.gather(*map(examine, nodes)))
+        return next(found, None) or [Finding("Redis", "problem", min(failures))]
     finally:
         await client.aclose()
 

@@ -1,5 +1,6 @@
 """`saferoute stack status`: the address and state of each program of a local installation."""
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
 import typer
@@ -68,7 +69,8 @@ def _not_ready(profile: Profile) -> dict[str, str]:
 def _redis_roles(profile: Profile) -> dict[str, str]:
     """Return a status text for each Redis node: its role, or that it does not respond."""
     password = logins.password("redis_password")
-    states = {node.name: node.state(password) for node in profile.redis}
+    with ThreadPoolExecutor() as pool:
+        states = dict(pool.map(lambda node: (node.name, node.state(password)), profile.redis))
     return {
         name: _SILENT if state is None else f"{state.role}{'' if state.is_whole else ', not whole'}"
         for name, state in states.items()
