@@ -8,7 +8,7 @@ import { byId, inputById, say } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
 import { metresBetween } from "./geometry.js";
 import { Guide } from "./guidance.js";
-import { lastFix, whereAmI } from "./position.js";
+import { bestFix, lastFix } from "./position.js";
 import { preference, setPreference } from "./preferences.js";
 import { scene } from "./scene.js";
 import { changeWatchBy, extendWalk, onTracking, replaceRoute, shareWalk, tracking } from "./tracking.js";
@@ -133,7 +133,7 @@ function draw() {
  */
 async function reroute() {
   const { walk } = tracking;
-  const here = lastFix(30000) ?? (await whereAmI());
+  const here = await bestFix();
   if (!walk || !here) {
     say(byId("way-trouble"), t("position_refused"));
     return;

@@ -4,7 +4,7 @@
 import { rpc } from "./call.js";
 import { byId, dialogById, make, say } from "./dom.js";
 import { drawEmergencyLinks } from "./emergency.js";
-import { lastFix, whereAmI } from "./position.js";
+import { bestFix } from "./position.js";
 import { distance, minutes, reason, t } from "./words.js";
 
 /** @param {any} place An entry of help_nearby. */
@@ -32,7 +32,7 @@ export async function showHelpNearby() {
   say(state, t("nearby_searching"));
   drawEmergencyLinks();
   dialogById("nearby").showModal();
-  const here = lastFix(60000) ?? (await whereAmI());
+  const here = await bestFix();
   if (!here) {
     say(state, t("position_refused"));
     return;

@@ -8,6 +8,7 @@ import { metresBetween } from "./geometry.js";
 
 const SEND_EVERY_MS = 5000;
 const SEND_EVERY_M = 15;
+const USABLE_MS = 10 * 60000;
 
 /** @type {Fix | null} */
 let last = null;
@@ -37,6 +38,11 @@ export function whereAmI(limit = 10000) {
     // Add our own timeout, because the browser's timeout does not run while its permission prompt is open.
     setTimeout(resolve, limit, null);
   });
+}
+
+/** Return a fresh position, or else one of the last ten minutes, so that a walker without GPS still gets a way to help. */
+export async function bestFix() {
+  return lastFix(30000) ?? (await whereAmI(lastFix(USABLE_MS) ? 3000 : undefined)) ?? lastFix(USABLE_MS);
 }
 
 /** Return whether a position is new enough, or far enough from the last one sent, to be sent. @param {Fix} fix @param {Fix | null} sent */

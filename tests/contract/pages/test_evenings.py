@@ -310,6 +310,12 @@ def help_places(town: Town) -> Iterator[None]:
 async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> None:
     page = phone.page
     await set_out(town, phone, "time")
+    # She has had no new position for five minutes, as under an arcade.
+    await page.evaluate("""async () => {
+        navigator.geolocation.getCurrentPosition = (_, fail) => fail({code: 2});
+        const url = performance.getEntries().find(({name}) => name.includes("/position.js")).name;
+        (await import(url)).lastFix().at -= 300000;
+    }""")
     await phone.tap("Help nearby")
     places = page.locator("#nearby-list").get_by_role("link")
     expected = [r"^Owl <b>\d+ min · \d+\smPharmacyAlways open$", r"^Police.*Hours unknown$"]
@@ -317,6 +323,7 @@ async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> N
     await phone.check("nearby-1-list")
     await places.first.click()
     await expect(page.locator("#turn")).to_contain_text("Walk to Owl <b> instead?")
+    await phone.check("nearby-2-question")
     await phone.tap("New route")
     await expect(page.get_by_role("heading", name="Walking to Owl <b>")).to_be_visible()
     assert of_watch(town, phone, "st_x(st_transform(destination_m, 4326))") == pytest.approx(
