@@ -16,7 +16,7 @@ pytestmark = pytest.mark.xdist_group("analytics")
 def test_geoparquet_has_every_row_with_its_geometry(
     run, analyst: psycopg.Connection, tmp_path: Path
 ):
-    done = run("export", "risk_by_street", tmp_path / "streets.parquet", "--city", "Monaco")
+    done = run("export", "risk_by_street", tmp_path / "streets.parquet", "--city", "monaco")
     assert done.returncode == 0, done.stderr
     table = pyarrow.parquet.read_table(tmp_path / "streets.parquet")
     geo = json.loads(table.schema.metadata[b"geo"])
@@ -62,6 +62,11 @@ def test_gpx_has_streets_as_tracks_and_cells_as_waypoints(run, tmp_path: Path):
     assert len(streets.tracks) > 1000
     assert "=1+1" in {track.name for track in streets.tracks}
     assert cells.waypoints
+
+
+def test_a_misspelt_city_is_pointed_out(run, tmp_path):
+    done = run("export", "risk_by_street", tmp_path / "x.csv", "--city", "Monako")
+    assert "no rows for the city 'Monako'. Its cities are: Monaco" in done.stderr
 
 
 @pytest.mark.parametrize(

@@ -100,17 +100,33 @@ def _find(conninfo: str, name: str, wanted: Mapping[str, str | None]) -> View:
         views: dict[str, list[str]] = dict(connection.execute(_VIEWS).fetchall())
         if name not in views:
             raise OperatorError(f"there is no view {name}: choose one of {', '.join(views)}")
+        given = {column: value for column, value in wanted.items() if value is not None}
+        if lacking := [column for column in given if column not in views[name]]:
+            raise OperatorError(f"the view {name} has no {lacking[0]}: leave --{lacking[0]} out")
+        if "city" in given:
+            given["city"] = _city(connection, name, given["city"])
         row = connection.execute(_AS_OF).fetchone()
     _warn_about_lag(row[0] if row else None)
-    given = {column: value for column, value in wanted.items() if value is not None}
-    if lacking := [column for column in given if column not in views[name]]:
-        raise OperatorError(f"the view {name} has no {lacking[0]}: leave --{lacking[0]} out")
     conditions = [
         sql.SQL("{} = {}").format(sql.Identifier(column), sql.Literal(value))
         for column, value in given.items()
     ]
     where = sql.SQL("where {}").format(sql.SQL(" and ").join(conditions)) if given else sql.SQL("")
     return View(name, views[name], where)
+
+
+def _city(connection: psycopg.Connection, view: str, typed: str) -> str:
+    """Return the city's name as the view spells it. Warn if the view has no rows for it."""
+    source = sql.Identifier("analytics", view)
+    exact = sql.SQL("select from {} where city = %s limit 1").format(source)
+    if connection.execute(exact, [typed]).rowcount:
+        return typed
+    every = sql.SQL("select distinct city from {} where city is not null order by 1").format(source)
+    cities = {city.lower(): str(city) for (city,) in connection.execute(every)}
+    if typed.lower() not in cities:
+        names = ", ".join(cities.values()) or "none"
+        typer.echo(f"{view} has no rows for the city {typed!r}. Its cities are: {names}.", err=True)
+    return cities.get(typed.lower(), typed)
 
 
 def _warn_about_lag(as_of: datetime | None) -> None:
