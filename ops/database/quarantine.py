@@ -230,7 +230,7 @@ def discard(
             typer.echo("There are none.")
             return
         if not (yes or dry_run):
-            typer.confirm(f"Discard {what}?", abort=True, err=True)
+            console.confirm(f"Discard {what}?")
         with connection.transaction(force_rollback=dry_run):
             for kind, numbers in kinds.items():
                 gone = _count(connection, _DISCARD[kind], [numbers])

@@ -150,4 +150,4 @@ def _is_managed() -> bool:
 
 def _confirm(question: str, yes: bool) -> None:
     if not yes:
-        typer.confirm(question, abort=True, err=True)
+        console.confirm(question)

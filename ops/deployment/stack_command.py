@@ -38,7 +38,7 @@ from ops.deployment.local import status as stack_status
 from ops.deployment.local.profile import Profile, find_profile
 from ops.loading import first_route
 from ops.loading.first_route import City
-from ops.shared import settings_file
+from ops.shared import console, settings_file
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -259,9 +259,7 @@ def clean(
     profile = find_profile()
     if not yes:
         whose = f"the public server {profile.public.url}, " if profile.public else ""
-        typer.confirm(
-            f"Delete {whose}{profile.folder} and {profile.servers}?", abort=True, err=True
-        )
+        console.confirm(f"Delete {whose}{profile.folder} and {profile.servers}?")
     with profile.lock():
         if profile.supervisor.runs:
             _stop(profile)

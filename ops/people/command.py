@@ -125,7 +125,7 @@ def erase(
     if save is not None:
         _refuse_existing(save)
     if not yes:
-        typer.confirm("Erase this person? It cannot be undone.", abort=True, err=True)
+        console.confirm("Erase this person? It cannot be undone.")
     with upkeep.exclusive() as connection:
         try:
             receipt, out_of_reach = erasure.erase(connection, user_id, wait)

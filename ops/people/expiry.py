@@ -108,7 +108,7 @@ def choose(
         typer.echo(f"Positions would be kept {kept}. Nothing was changed.")
         return
     if any(due.values()) and not yes:
-        typer.confirm("Delete these data? It cannot be undone.", abort=True, err=True)
+        console.confirm("Delete these data? It cannot be undone.")
     with upkeep.exclusive() as connection:
         connection.execute(statement, [archive_days])
     typer.echo(f"Positions are kept {kept}. The next `partitions maintain` deletes what is older.")

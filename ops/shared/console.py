@@ -30,6 +30,17 @@ def show(rows: Sequence[Mapping[str, Any]], as_json: bool, title: str | None = N
     _print(table)
 
 
+def confirm(question: str) -> None:
+    """Ask a question, and abort the command unless the answer is yes."""
+    try:
+        is_agreed = typer.confirm(question, err=True)
+    except typer.Abort:
+        typer.echo("\nThe question got no answer. In a script, add --yes.", err=True)
+        raise
+    if not is_agreed:
+        raise typer.Abort
+
+
 def print_summary(title: str, figures: Mapping[str, int | str], rejected: Counter[str]) -> None:
     """Print an import's summary: its figures, then the rejected rows by reason."""
     table = Table(title=title, title_justify="left", show_header=False, box=None)

@@ -189,6 +189,7 @@ def test_a_migrated_installation_deletes_nothing_until_its_operator_decides(town
         ("alerts", "2"),
     ]
     assert saferoute_here("retention", "set", "--archive-days", 11, input="n\n").returncode != 0
+    assert "--yes" in saferoute_here("retention", "set", "--archive-days", 11, input="").stderr
     assert verdict()[0] == "problem"
 
     run("retention", "set", "--archive-days", 11, "--yes")
@@ -227,4 +228,4 @@ def test_an_operator_finds_a_person_and_signs_them_out(town: Town, redis_cluster
         berts.hset(sessions_key(BERT), "phone", "{}")
         assert run("users", "sign-out", ANNA) == "Sessions ended: 2.\n"
         assert (annas.exists(sessions_key(ANNA)), berts.delete(sessions_key(BERT))) == (0, 1)
-    assert_refused(town.run("sign-out", "00000000-0000-4000-8000-00000000dead"), "nobody")
+    assert_refused(town.run("sign-out", "00000000-0000-4000-8000-00000000dead"), "No current")

@@ -22,7 +22,7 @@ from ops.deployment.local import databases, startup
 from ops.deployment.local.profile import Profile
 from ops.deployment.local.unfinished import note, read_note, write_note
 from ops.people import erasure
-from ops.shared import logins, upkeep
+from ops.shared import console, logins, upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
@@ -77,7 +77,7 @@ def discard(profile: Profile, *, yes: bool) -> None:
         return
     names = ", ".join(str(path) for path in kept)
     if not yes:
-        typer.confirm(f"Delete {names}?", abort=True, err=True)
+        console.confirm(f"Delete {names}?")
     for path in kept:
         shutil.rmtree(path)
     typer.echo(f"Deleted {names}.")
