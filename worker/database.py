@@ -1,6 +1,9 @@
 """The workers' database access: calls to the functions of schema `tasks`, on the primary."""
 
 import os
+import select
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import lru_cache
 from threading import Lock
 from typing import Any
@@ -30,7 +33,7 @@ _CONNECTION_ERRORS = (
 patient = retry(
     retry=retry_if_exception_type(_CONNECTION_ERRORS),
     # Retry for 30 s, because a failover takes 2 to 5 s, or 20 s if the host died. The remaining
-    # time is needed to replace the pool's broken connections, each of which fails once when it is
+    # time is needed to replace the connections to a dead host, each of which fails once when it is
     # next used.
     stop=stop_after_delay(30),
     wait=wait_random_exponential(0.1, max=2),
@@ -44,7 +47,7 @@ def call(function: str, *arguments: object) -> Any:
     statement = sql.SQL("select tasks.{}({})").format(
         sql.Identifier(function), sql.SQL(", ").join([sql.Placeholder()] * len(arguments))
     )
-    with _pool().connection() as connection:
+    with _connection() as connection:
         row = connection.execute(statement, arguments).fetchone()
     return None if row is None else row[0]
 
@@ -57,7 +60,7 @@ idempotent.
 
 def queued(queue: str, limit: int) -> list[dict[str, Any]]:
     """Remove up to `limit` tasks from a PostgreSQL queue, and return them."""
-    with _pool().connection() as connection:
+    with _connection() as connection:
         rows = connection.execute("select message from pgmq.pop(%s, %s)", [queue, limit])
         return [message for (message,) in rows]
 
@@ -73,6 +76,25 @@ def discard_expired(queue: str) -> None:
     )
     with psycopg.connect(settings().worker_conninfo, autocommit=True) as connection:
         connection.execute(statement.format(sql.Identifier(f"q_{queue}")))
+
+
+@contextmanager
+def _connection() -> Iterator[psycopg.Connection[Any]]:
+    """Lend a connection, after replacing those that a restart or a switchover has closed.
+
+    An idle connection is readable once the server has closed it. The pool's own `check` option
+    would cost every call a round trip, and would sleep a second after each broken connection.
+    """
+    pool = _pool()
+    with pool.connection() as connection:
+        unread = select.poll()
+        unread.register(connection, select.POLLIN)
+        if not unread.poll(0):
+            yield connection
+            return
+    pool.check()
+    with pool.connection() as connection:
+        yield connection
 
 
 def _pool() -> ConnectionPool[psycopg.Connection[Any]]:
