@@ -42,7 +42,9 @@ function positionState() {
 export function watchState() {
   const { watch, failure } = tracking;
   if (failure) {
-    return { text: t(failure.status === 401 ? "state_signed_out" : "state_offline"), isFine: false };
+    // If the phone has a network, the server itself may be down, and then nothing watches the walk.
+    const cutOff = navigator.onLine ? "state_unreachable" : "state_offline";
+    return { text: t(failure.status === 401 ? "state_signed_out" : cutOff), isFine: false };
   }
   if (!watch || (watch.state === "alarm" && watch.alert_id === tracking.endedAlertId)) {
     return { text: t("state_checking"), isFine: false };
