@@ -1,6 +1,7 @@
 """`saferoute restore --to`: point-in-time recovery of the whole database."""
 
 import shlex
+from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Annotated
 
@@ -27,6 +28,20 @@ from (
     union all select 'contacts', count(*) from core.contacts where added_at > %(moment)s
         and user_id <> core.self_test_user()
 ) as t where t.number > 0
+"""
+_ALARMS = """
+with alerts as (
+    select raised_at, ended_at from core.alerts
+    where not is_drill and user_id is distinct from core.self_test_user()
+)
+select 'Open alerts that vanish, without a message to their contacts', count(*)
+from alerts where raised_at > %(moment)s and ended_at is null
+union all select 'Walks that are no longer watched, without a message to their walkers', count(*)
+from core.watches where starts_at > %(moment)s and state <> 'ended'
+union all select 'Ended alerts that reopen, and may alarm their contacts again', count(*)
+from alerts where raised_at <= %(moment)s and ended_at > %(moment)s
+union all select 'Ended walks that are watched again, and may raise false alarms', count(*)
+from core.watches where starts_at <= %(moment)s and state = 'ended' and state_since > %(moment)s
 """
 
 
@@ -90,11 +105,22 @@ def _show(way: Way, old: str) -> None:
     facts = {
         "to": f"{way.moment:%Y-%m-%d %H:%M:%S.%f} UTC" if way.moment else "all that is archived",
         "from backup": f"{backup.label} ({backup.kind}), {backup.database_bytes / 1e6:,.1f} MB",
-        "with WAL": f"of timeline {way.timeline}, from {backup.first_segment}, until {until}",
+        "with WAL": f"timeline {way.timeline}, from {backup.first_segment}, last archived {until}",
         "is lost": _lost(way.moment) if way.moment else "what was not archived",
         "old data": f"are {old}",
     }
-    console.show([{"": key, "is": value} for key, value in facts.items()], as_json=False)
+    console.show([{"restore": key, "plan": value} for key, value in facts.items()], as_json=False)
+    typer.echo("Alerts and watches return to their state at that time.")
+    if way.moment:
+        with suppress(psycopg.Error), upkeep.connect() as connection:
+            for warning in effect_on_alarms(connection, way.moment):
+                typer.echo(f"Warning: {warning}")
+
+
+def effect_on_alarms(connection: psycopg.Connection, moment: datetime) -> list[str]:
+    """Count the alerts and watches that a restore to `moment` would drop or bring back."""
+    rows = connection.execute(_ALARMS, {"moment": moment})
+    return [f"{what}: {number:,}." for what, number in rows if number]
 
 
 def _show_command(way: Way) -> None:
