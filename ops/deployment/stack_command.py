@@ -194,6 +194,8 @@ def down() -> None:
     if not profile.supervisor.runs:
         _progress.print("The platform is not running.")
         return
+    if stake := interruptions.at_stake(profile):
+        typer.echo(f"{stake} Nobody is alerted until you run `saferoute stack up`.", err=True)
     with profile.lock():
         _stop(profile)
 

@@ -91,10 +91,10 @@ def _find(conninfo: str, name: str, wanted: Mapping[str, str | None]) -> View:
     try:
         connection = psycopg.connect(conninfo)
     except psycopg.OperationalError as error:
-        reason = str(error).strip().splitlines()[-1]
+        reason = str(error).strip().splitlines()[0]
         raise OperatorError(
-            f"cannot connect to the analysts' standby ({reason}): check SAFEROUTE_ANALYST_ADDRESS "
-            "and SAFEROUTE_ANALYST_PASSWORD"
+            f"cannot connect to the analysts' standby ({reason}): check `saferoute status`, "
+            "SAFEROUTE_ANALYST_ADDRESS and SAFEROUTE_ANALYST_PASSWORD"
         ) from error
     with connection:
         views: dict[str, list[str]] = dict(connection.execute(_VIEWS).fetchall())

@@ -44,7 +44,7 @@ def start_standby(profile: Profile, node: Node) -> None:
         with step(f"Copying the primary database to {node.name}"):
             node.drop_slot(primary)
             node.copy(profile.primary.server, logins.password("replicator_password"))
-    with step(f"{node.name.capitalize()} on 127.0.0.1:{node.server.port}, streaming"):
+    with step(f"Standby {node.name!r} on 127.0.0.1:{node.server.port}, streaming"):
         supervisor.start_process(node.name)
         supervisor.wait(node.name, lambda: node.lag(primary) is not None)
         supervisor.wait(node.name, lambda: logins.answers(_admin(node)))

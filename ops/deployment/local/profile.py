@@ -173,7 +173,7 @@ class Profile:
             except BlockingIOError as error:
                 if not self.supervisor.is_in_foreground:
                     message = (
-                        "Another `saferoute stack` command is changing this installation. Try "
+                        "Another `saferoute` command is changing this installation. Try "
                         "again when it has finished."
                     )
                     raise OperatorError(message) from error
