@@ -6,14 +6,13 @@ declare
     v_walk constant jsonb := p_alert.kept_facts -> 'walk';
     v_started_at constant timestamptz := v_walk ->> 'started_at';
 begin
-    -- The alarm "stopped" is raised by positions which show that the walker is still there.
-    if p_alert.cause = 'stopped' or (p_point.recorded_at < v_started_at + interval '2 minutes') is not true then
+    if (p_point.recorded_at < v_started_at + interval '2 minutes') is not true then
         return false;
     end if;
     return coalesce(
         core.metres_apart(p_point.geom, st_point((v_walk #>> '{start,0}')::float8, (v_walk #>> '{start,1}')::float8, 4326)) < 100
-        -- A position that was measured when the SOS was pressed is where help is needed, even at the start.
-        and not (p_alert.cause = 'sos' and p_point.recorded_at <> v_started_at and p_point.recorded_at > core.called_at(p_alert) - interval '1 minute'),
+        -- A position that was measured when the alert began is where help is needed, even at the start.
+        and not (p_point.recorded_at <> v_started_at and p_point.recorded_at > core.called_at(p_alert) - interval '1 minute'),
         false
     );
 end

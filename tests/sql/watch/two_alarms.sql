@@ -32,13 +32,13 @@ select ok(pg_temp.page() @> '{"only_start": true}', 'nor does the page');
 
 select api.end_all_alerts('1111') from tests.zoe();
 select api.start_journey(tests.id(1), -1.99, 51.21, -1.97, 51.21);
-select api.watch_journey(tests.id(1), still_after => '10 seconds', grace => '5 seconds');
+select api.watch_journey(tests.id(1), expected_at => now() + interval '29 seconds', grace => '5 seconds');
 select api.record_points(tests.id(1), json_agg(json_build_object(
     'recorded_at', now() + make_interval(secs => n), 'lon', -1.9901, 'lat', 51.21, 'accuracy_m', 8
 ))) from generate_series(1, 25, 3) as n;
 select tests.work_after(make_interval(secs => n)) from generate_series(30, 40, 10) as n;
-select ok('23 alert_stopped' = any(tests.work_after('50 seconds')), 'a walker stops right after setting out');
-select ok(pg_temp.sms() @> '{"only_start": false, "lon": -1.9901}', 'the SMS says where she has stopped');
+select ok('23 alert_overdue' = any(tests.work_after('50 seconds')), 'an alarm comes right after she has set out');
+select ok(pg_temp.sms() @> '{"only_start": false, "lon": -1.9901}', 'a fresh position is where she is, even at the start');
 
 select pg_temp.sets_out();
 select api.raise_sos(lon => -1.98, lat => 51.21);
