@@ -139,7 +139,7 @@ def test_rows_beyond_a_forces_border_leave_the_risk_unknown_and_are_reported(
     path = tmp_path / "street.csv"
     path.write_text("\n".join([HEADER.replace("LSOA code", "LSOA name"), *rows]) + "\n")
     [note] = load(owners_conninfo(city), path, Request("Small")).notes
-    assert "in Eastby" in note
+    assert "in districts (Eastby)" in note
     assert "--coverage" in note
     query = "select api.risk_at(%s, %s) -> 'is_known'"
     known = [
