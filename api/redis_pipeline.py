@@ -71,7 +71,8 @@ class RedisPipeline:
         connection = self._connections.get(nodes[0].name)
         if connection is not None and not connection.is_closed:
             return connection
-        if nodes[0].name not in self._openings:
+        # Do not add handshakes to the load of a master that is already too slow.
+        if nodes[0].name not in self._openings and self._redis.master(key) is not None:
             self._open(nodes[0])
         return None
 

@@ -32,7 +32,7 @@ from redis.backoff import NoBackoff
 
 from common import redis_patience, tls
 from common.deadline import Deadline
-from common.redis_failures import CHECK_ERRORS, FAILURES, STALE, describe, means_gone
+from common.redis_failures import CHECK_ERRORS, FAILURES, describe, is_stale, means_gone
 from common.redis_memory import FullNodes
 from common.redis_nodes import OnlyNode, TlsConnection, ask_importing, close_idle, redirect_target
 from common.settings import Settings
@@ -272,8 +272,7 @@ class Redis(RedisCluster):
         except FAILURES as error:
             if isinstance(error, exceptions.ResponseError) and not means_gone(error):
                 raise
-            is_stale = isinstance(error, STALE) and not isinstance(error, TimeoutError)
-            if node is not None and is_stale:
+            if node is not None and is_stale(error):
                 self._needs_reconnect.add(node.name)
             self._check_requested.set()
             raise RedisGoneError(describe(error)) from error
@@ -372,26 +371,35 @@ class Redis(RedisCluster):
     async def _probe(self, node: ClusterNode) -> None:
         """Ping a master, and record whether it is available and whether it is full.
 
-        If the master has failed before, or this is the first check, open fresh connections to it
-        first.
+        If the master has failed before, or this is the first check, fill its pool first.
         """
-        is_new = node.name in {*self._troubles, *self._needs_reconnect} or not self._is_known
-        self._needs_reconnect.discard(node.name)
         try:
-            if is_new:
-                await close_idle(node)
-                async with asyncio.timeout(self.connect_timeout + redis_patience.extra_s()):
-                    # Ping once before opening all connections, so that a dead node costs only one
-                    # attempt.
-                    await node.execute_command("PING")
-                    pings = (node.execute_command("PING") for _ in range(_WARM))
-                    await asyncio.gather(*pings)
+            if node.name in {*self._troubles, *self._needs_reconnect} or not self._is_known:
+                await self._fill_pool(node)
             with Deadline(BUDGET_S + redis_patience.extra_s()):
                 await node.execute_command("PING")
         except CHECK_ERRORS as error:
+            if is_stale(error):
+                self._needs_reconnect.add(node.name)
             self._record_trouble(node.name, describe(error))
             return
         self._clear_trouble(node.name)
         # Ignore a failure, because a hosted Redis may refuse INFO.
         with contextlib.suppress(*CHECK_ERRORS), Deadline(BUDGET_S):
             self.full.record(node.name, await node.execute_command("INFO", "memory"))
+
+    async def _fill_pool(self, node: ClusterNode) -> None:
+        """Open connections to a master until it has `_WARM`, and replace them if they are stale.
+
+        A master that was only slow keeps its connections. New TLS handshakes from every process
+        would keep it slow.
+        """
+        if node.name in self._needs_reconnect:
+            await close_idle(node)
+        async with asyncio.timeout(self.connect_timeout + redis_patience.extra_s()):
+            # Ping once first, so that a dead node costs only one attempt. Without a reply, the
+            # other connections count as stale.
+            self._needs_reconnect.add(node.name)
+            await node.execute_command("PING")
+            self._needs_reconnect.discard(node.name)
+            await asyncio.gather(*(node.execute_command("PING") for _ in range(_WARM)))

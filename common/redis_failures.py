@@ -9,10 +9,6 @@ _DISCONNECTS = (OSError, exceptions.ConnectionError, RuntimeError)
 
 RuntimeError is included because uvloop raises it on a write to a closed connection.
 """
-STALE = (*_DISCONNECTS, exceptions.ReadOnlyError)
-"""Errors after which we reconnect. ReadOnlyError is included because, after a hosted Redis fails
-over, the old connections lead to a read-only replica.
-"""
 _FAULTS = (*_DISCONNECTS, TimeoutError, exceptions.TimeoutError)
 CHECK_ERRORS = (*_FAULTS, exceptions.RedisError, exceptions.RedisClusterException)
 FAILURES = (*_FAULTS, exceptions.ResponseError, exceptions.SlotNotCoveredError)
@@ -22,6 +18,15 @@ _REFUSALS = (
     exceptions.OutOfMemoryError,
     exceptions.ReadOnlyError,
 )
+
+
+def is_stale(error: BaseException) -> bool:
+    """Return whether the error calls for new connections to the node.
+
+    After a hosted Redis fails over, the old connections lead to a read-only replica.
+    """
+    is_broken = isinstance(error, (*_DISCONNECTS, exceptions.ReadOnlyError))
+    return is_broken and not isinstance(error, TimeoutError)
 
 
 def means_gone(error: exceptions.ResponseError) -> bool:

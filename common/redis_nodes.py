@@ -26,6 +26,12 @@ class TlsConnection(Connection):
     def _connection_arguments(self) -> dict[str, Any]:
         return {**super()._connection_arguments(), "ssl": self._tls}
 
+    async def disconnect(self, *args: Any, **options: Any) -> None:
+        """Close the socket at once. TLS's closing handshake would wait 30 s for a hung node."""
+        if self._writer is not None and not self._writer.is_closing():
+            self._writer.transport.abort()
+        await super().disconnect(*args, **options)
+
 
 class OnlyNode(ClusterNode):
     """The node class for when only one Redis address is configured.

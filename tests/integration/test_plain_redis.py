@@ -183,6 +183,33 @@ async def test_attempts_that_are_refused_during_a_long_stall_are_not_counted(tmp
             assert await client.incr("attempts") == 1
 
 
+async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path, monkeypatch):
+    """With TLS, the handshakes of all processes would keep a slow Redis slow."""
+    with plain_redis(tmp_path) as port, connect(port) as direct:
+        async with client_at(port) as client:
+            pipeline, before = RedisPipeline(client), direct.info()
+            with monkeypatch.context() as hurried:
+                hurried.setattr("common.redis.BUDGET_S", 0.05)
+                hurried.setattr("api.redis_pipeline.BUDGET_S", 0.05)
+                os.kill(before["process_id"], signal.SIGSTOP)
+                try:
+                    client.look_again()
+                    async with asyncio.timeout(PATIENCE_S):
+                        while client.is_up:
+                            await asyncio.sleep(0.01)
+                    for _ in range(30):
+                        with pytest.raises(RedisGoneError):
+                            await pipeline.ask("key", "GET", "key")
+                        await asyncio.sleep(0.01)
+                finally:
+                    os.kill(before["process_id"], signal.SIGCONT)
+            await wait_until_up(client)
+            await pipeline.close()
+            # Only the connection whose ping timed out is replaced.
+            opened = "total_connections_received"
+            assert direct.info()[opened] - before[opened] == 1
+
+
 async def test_the_rebalancing_job_does_not_report_a_slow_redis(tmp_path, monkeypatch, caplog):
     execute = ClusterNode.execute_command
 

@@ -13,6 +13,7 @@ import pytest
 from websockets.asyncio.client import connect
 
 from common.redis import Redis
+from common.redis_nodes import TlsConnection
 from common.settings import Settings
 from tests.contract.live.conftest import NOTIFY
 from tests.contract.tls.conftest import Town
@@ -104,3 +105,17 @@ async def test_nodes_with_a_certificate_from_an_untrusted_authority_are_not_used
         assert trouble.startswith("the server's TLS certificate was rejected: ")
     finally:
         await found.aclose()
+
+
+@pytest.mark.parametrize("nowait", [True, False])
+async def test_a_connection_to_a_hung_node_is_closed_at_once(town, nodes, nowait):
+    node = nodes.nodes[0]
+    connection = TlsConnection(
+        tls=town.context(town.good), host="127.0.0.1", port=node.port, password=nodes.password
+    )
+    await connection.connect()
+    opened = connection._writer.get_extra_info("socket")
+    with nodes.stopped(node):
+        await connection.disconnect(nowait=nowait)
+        await asyncio.sleep(0)
+        assert opened.fileno() == -1
