@@ -29,19 +29,11 @@ from (
         and user_id <> core.self_test_user()
 ) as t where t.number > 0
 """
-_ALARMS = """
-with alerts as (
-    select raised_at, ended_at from core.alerts
-    where not is_drill and user_id is distinct from core.self_test_user()
-)
-select 'Open alerts that vanish, without a message to their contacts', count(*)
-from alerts where raised_at > %(moment)s and ended_at is null
-union all select 'Walks that are no longer watched, without a message to their walkers', count(*)
-from core.watches where starts_at > %(moment)s and state <> 'ended'
-union all select 'Ended alerts that reopen, and may alarm their contacts again', count(*)
-from alerts where raised_at <= %(moment)s and ended_at > %(moment)s
-union all select 'Ended walks that are watched again, and may raise false alarms', count(*)
-from core.watches where starts_at <= %(moment)s and state = 'ended' and state_since > %(moment)s
+_KEPT = """
+select
+    jsonb_array_length(jsonb_path_query_array(s, '$.tables.alerts[*].ended_at ? (@ == null)')),
+    jsonb_array_length(jsonb_path_query_array(s, '$.tables.watches[*].ended_at ? (@ == null)'))
+from core.save_alarms(%s) as s where s is not null
 """
 
 
@@ -63,10 +55,11 @@ def restore(
 ) -> None:
     """Restore the whole database to a point in time. Without --yes, only show the plan.
 
-    Everything written after that time is lost, with these exceptions: erased people are erased
-    again, contacts who declined stay declined, and revoked keys and links stay revoked. The
-    platform is down during the restore. The old data are kept until you run this command with
-    --discard-old. If a restore is interrupted, run it again.
+    Everything written after that time is lost, with these exceptions: open alerts and watches go
+    on, ended ones stay ended, erased people are erased again, contacts who declined stay declined,
+    and revoked keys and links stay revoked. The platform is down during the restore. The old data
+    are kept until you run this command with --discard-old. If a restore is interrupted, run it
+    again.
 
     To bring back a single archived time partition, use `saferoute partitions restore` instead.
     """
@@ -107,20 +100,19 @@ def _show(way: Way, old: str) -> None:
         "from backup": f"{backup.label} ({backup.kind}), {backup.database_bytes / 1e6:,.1f} MB",
         "with WAL": f"timeline {way.timeline}, from {backup.first_segment}, last archived {until}",
         "is lost": _lost(way.moment) if way.moment else "what was not archived",
+        "goes on": _kept(way),
         "old data": f"are {old}",
     }
     console.show([{"restore": key, "plan": value} for key, value in facts.items()], as_json=False)
-    typer.echo("Alerts and watches return to their state at that time.")
-    if way.moment:
-        with suppress(psycopg.Error), upkeep.connect() as connection:
-            for warning in effect_on_alarms(connection, way.moment):
-                typer.echo(f"Warning: {warning}")
 
 
-def effect_on_alarms(connection: psycopg.Connection, moment: datetime) -> list[str]:
-    """Count the alerts and watches that a restore to `moment` would drop or bring back."""
-    rows = connection.execute(_ALARMS, {"moment": moment})
-    return [f"{what}: {number:,}." for what, number in rows if number]
+def _kept(way: Way) -> str:
+    """Describe the alerts and watches that go on after the restore."""
+    with suppress(psycopg.Error), upkeep.connect() as connection:
+        connection.add_notice_handler(recovery.show_warning)
+        if row := connection.execute(_KEPT, [way.since]).fetchone():
+            return f"open alerts: {row[0]:,}, watched walks: {row[1]:,}"
+    return "unknown, because the primary's alerts and watches could not be read"
 
 
 def _show_command(way: Way) -> None:
@@ -140,4 +132,4 @@ def _lost(moment: datetime) -> str:
             "everything written after that time (not counted, because the database does not answer)"
         )
     counts = ", ".join(f"{n:,} {what}" for what, n in rows)
-    return f"everything written after that time: {counts or 'no walks, alerts or accounts'}"
+    return f"all later data ({counts or 'no walks, alerts or accounts'}), except what goes on"

@@ -150,11 +150,16 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     to = ("restore", "--to", moment.isoformat())
     with stack.connect("admin", "primary") as admin:
         admin.execute("create table core.of_later (n integer)")
+        with admin.transaction():
+            claims = '{"role": "authenticated", "sub": "0192f0c1-aaaa-4000-8000-000000000002"}'
+            admin.execute("select set_config('request.jwt.claims', %s, true)", [claims])
+            (sos,) = admin.execute("select api.raise_sos()").fetchone()
     erased = saferoute("users", "erase", person, "--yes", **stack.environment)
     assert erased.returncode == 0, erased.stderr
 
     tried = saferoute(*to, **stack.environment)
     assert "Nothing was changed" in tried.stdout
+    assert "open alerts: 1, watched walks: 0" in tried.stdout
     assert not list(servers.glob("primary.before-*"))
     killed = start_saferoute(*to, "--yes", **stack.environment)
     _wait_until(lambda: any(servers.glob("primary.before-*")))
@@ -168,6 +173,8 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     assert list(stack.processes()) == EVERYTHING
     with stack.connect("admin", "primary") as admin:
         assert admin.execute("select to_regclass('core.of_later')").fetchone() == (None,)
+        is_open = "select ended_at is null from core.alerts where alert_id = %s"
+        assert admin.execute(is_open, [sos["alert_id"]]).fetchone() == (True,)
         came_back = "select count(*) from core.users where user_id = %s"
         assert admin.execute(came_back, [person]).fetchone() == (0,)
         # core.erasures has two rows: one from the original erasure, and one from repeating it after

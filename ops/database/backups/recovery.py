@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 import psycopg
+import typer
 
 from ops.database.backups import command as backup
 from ops.database.backups import timelines
@@ -45,6 +46,11 @@ class Way:
     archived_until: datetime | None
 
     @property
+    def since(self) -> datetime:
+        """The earliest time at which the recovery can end."""
+        return self.moment or self.backup.ended
+
+    @property
     def options(self) -> list[str]:
         """The options that make `pgbackrest restore` follow this plan."""
         common = [f"--set={self.backup.label}", f"--target-timeline={self.timeline}"]
@@ -52,6 +58,11 @@ class Way:
             return [*common, "--type=default"]
         target = f"--target={self.moment:%Y-%m-%d %H:%M:%S.%f}+00"
         return [*common, "--type=time", target, "--target-action=promote"]
+
+
+def show_warning(notice: psycopg.errors.Diagnostic) -> None:
+    """Print a warning of the SQL functions that carry alarms over a restore."""
+    typer.echo(f"Warning: {notice.message_primary}", err=True)
 
 
 def parse(text: str, now: datetime) -> datetime | None:

@@ -146,7 +146,8 @@ def _finish(profile: Profile) -> None:
     kept = read_note(profile)["kept"]
     digests: list[str] = []
     if kept:
-        with step("Reapplying later revocations and opt-outs"), upkeep.exclusive() as connection:
+        with step("Reapplying alarms, revocations and opt-outs"), upkeep.exclusive() as connection:
+            connection.add_notice_handler(recovery.show_warning)
             row = connection.execute("select core.carry_over(%s)", [Jsonb(kept)]).fetchone()
             assert row is not None
             digests = row[0]
@@ -208,12 +209,11 @@ def _surviving_changes(profile: Profile, way: Way) -> dict[str, Any] | None:
 
     They are read from the first server that responds. Return None if no server responds.
     """
-    since = way.moment or way.backup.ended
     for node in (profile.primary, *profile.replicas):
         try:
             with upkeep.connect(("127.0.0.1", node.server.port)) as connection:
                 query = "select core.what_outlives_a_restore(%s)"
-                row = connection.execute(query, [since]).fetchone()
+                row = connection.execute(query, [way.since]).fetchone()
                 assert row is not None
                 return dict(row[0])
         except psycopg.OperationalError:

@@ -6,7 +6,11 @@ declare
     v_digests text[];
     v_sequence record;
     v_user core.users;
+    v_person_id uuid;
 begin
+    -- The alarms come first, so that the deletions and revocations below also apply to their rows.
+    perform core.restore_alarms(p_kept -> 'alarms');
+
     select coalesce(array_agg(distinct k.user_digest), '{}') into v_digests
     from jsonb_populate_recordset(null::core.erasures, p_kept -> 'erasures') as k
     where not exists (
@@ -149,6 +153,16 @@ begin
         where s.sequenceowner = current_user and k.value::bigint > coalesce(s.last_value, 0)
     loop
         perform setval(format('%I.%I', v_sequence.schemaname, v_sequence.sequencename)::regclass, v_sequence.last_value);
+    end loop;
+
+    -- Erasing an account that was deleted under duress would end its hidden alert. Close the account again instead, and
+    -- ops.continue_deletions erases it after the alert.
+    for v_person_id in
+        select a.person_id from core.deleted_accounts as a
+        where a.erased_at is null and core.alerts_need_person(a.person_id) and not core.shows_open_alert(a.person_id, null)
+    loop
+        perform ops.close_account(v_person_id);
+        v_digests := array_remove(v_digests, core.user_digest(v_person_id));
     end loop;
     return v_digests;
 end

@@ -3,6 +3,7 @@ language sql stable strict parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 select jsonb_build_object(
+    'alarms', core.save_alarms(p_since),
     'erasures', (
         select coalesce(jsonb_agg(to_jsonb(e) order by e.began_at), '[]') from core.erasures as e
     ),
@@ -74,4 +75,4 @@ select jsonb_build_object(
 $$;
 
 comment on function core.what_outlives_a_restore(timestamptz) is
-'Returns the state that must survive a restore of the database to p_since. It covers erasures, removed walks, archives and the choice about them, contacts who refused or were removed, revoked keys and links, changed addresses and passwords, removed devices, withdrawn incident reports, and the current sequence values. The result contains user ids, addresses and password hashes, so protect it like the database and delete it after the restore. Pass it to core.carry_over.';
+'Returns the state that must survive a restore of the database to p_since. It covers alerts and watches, erasures, removed walks, archives and the choice about them, contacts who refused or were removed, revoked keys and links, changed addresses and passwords, removed devices, withdrawn incident reports, and the current sequence values. The result contains user ids, positions, addresses and password hashes, so protect it like the database and delete it after the restore. Pass it to core.carry_over.';
