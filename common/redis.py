@@ -61,20 +61,6 @@ class RedisGoneError(Exception):
     """Redis is unavailable: slow, unreachable, failing over, full, or not yet discovered."""
 
 
-def sessions_key(user_id: object) -> str:
-    """Return the Redis key of a user's sessions.
-
-    The user id is in braces (a hash tag), so that all keys of that user are on the same cluster
-    node.
-    """
-    return f"sessions:{{{user_id}}}"
-
-
-def last_key(topic: str) -> str:
-    """Return the key that holds a journey's newest position."""
-    return f"last:{{{topic}}}"
-
-
 class Redis(RedisCluster):
     """The client for the configured Redis. Create one per process, and close it with `aclose`."""
 

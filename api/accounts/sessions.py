@@ -31,7 +31,8 @@ from typing import Any
 from tenacity import retry, retry_if_exception_type, stop_after_delay, wait_fixed
 
 from api.callers.sessions import IDLE, LIFETIME
-from common.redis import Redis, RedisGoneError, sessions_key
+from common.redis import Redis, RedisGoneError
+from common.redis_keys import sessions_key
 
 RETRY_WITHIN = 10
 """For this many seconds a used token is accepted again, in case its response was lost."""

@@ -7,7 +7,8 @@ from typing import Any
 import orjson
 
 from api.callers.tokens import Caller
-from common.redis import Redis, RedisGoneError, sessions_key
+from common.redis import Redis, RedisGoneError
+from common.redis_keys import sessions_key
 
 IDLE = 30 * 24 * 3600
 """Seconds after which a session that is not refreshed ends."""

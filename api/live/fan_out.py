@@ -18,7 +18,8 @@ from api.live.ledger import Ledger
 from api.live.subscriber import Subscriber
 from api.rpc.catalogue import Catalogue
 from api.rpc.publications import channel
-from common.redis import Redis, RedisGoneError, last_key
+from common.redis import Redis, RedisGoneError
+from common.redis_keys import last_key
 
 MAX_PER_USER = 10
 """The maximum number of connections of one user to this process. At this limit, a new connection

@@ -21,7 +21,8 @@ from redis.exceptions import NoScriptError, RedisError
 
 from api.metrics import PUBLICATIONS
 from api.redis_pipeline import RedisPipeline
-from common.redis import Redis, RedisGoneError, last_key
+from common.redis import Redis, RedisGoneError
+from common.redis_keys import last_key
 
 KEPT_S = 600
 """The TTL of a journey's newest position in Redis, in seconds. It must exceed the lag of any

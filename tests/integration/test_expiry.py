@@ -14,7 +14,7 @@ import redis
 from api.accounts import sessions
 from api.redis_pipeline import RedisPipeline
 from api.rpc import publications
-from common.redis import last_key, sessions_key
+from common.redis_keys import last_key, sessions_key
 from common.settings import Settings, settings
 from ops.deployment.checklist import configuration
 from ops.people import expiry
