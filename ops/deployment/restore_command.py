@@ -85,7 +85,7 @@ def restore(
         return
     profile = find_profile()
     local_recovery.check(profile, way)
-    _show(way, f"kept as {local_recovery.place_for_old(profile).name}")
+    _show(way, "kept as primary.before-<time of the restore>")
     if not yes:
         typer.echo("Nothing was changed. Add --yes to restore.")
         return
@@ -132,4 +132,4 @@ def _lost(moment: datetime) -> str:
             "everything written after that time (not counted, because the database does not answer)"
         )
     counts = ", ".join(f"{n:,} {what}" for what, n in rows)
-    return f"all later data ({counts or 'no walks, alerts or accounts'}), except what goes on"
+    return f"later data, at most {counts}" if counts else "later data; no walks or alerts found"

@@ -148,16 +148,84 @@ def test_contacts_who_were_deleted_by_mistake_come_back(world):
     assert "ben alert_sos" in world.sent()
 
 
-def test_a_dropped_table_does_not_cost_the_alert(world):
+def test_contacts_who_were_missing_during_an_sos_are_told_at_once(world):
+    world.one(PEOPLE)
+    with world.undone_by_a_restore():
+        world.db.execute("delete from core.contacts where name <> 'Joe'")
+        world.zoe(SOS)
+        assert "25 alert_sos" in world.sent()
+    assert world.sent() == ["23 alert_sos", "ben alert_sos"]
+
+
+def test_somebody_who_is_not_walking_keeps_a_contacts_new_address(world):
+    world.one(PEOPLE)
+    ben = world.one("select contact_id from core.contacts where name = 'Ben'")
+    with world.undone_by_a_restore():
+        world.zoe(
+            f"api.update_contact('{ben}', address => 'benny@mail.example')",
+            "api.accept_contact(tests.sent_token('benny@mail.example'))",
+        )
+    world.zoe(SOS)
+    assert [message for message in world.sent() if "ben" in message] == ["benny alert_sos"]
+
+
+def test_somebody_who_is_not_walking_keeps_her_new_codes(world):
+    with world.undone_by_a_restore():
+        world.zoe(CODES)
+    world.zoe(SOS, "api.cancel_sos(tests.id(1), '9137')")
+    assert world.one("select tests.open_alerts()") == 1
+
+
+def test_a_later_change_of_password_can_still_be_undone(world):
+    world.one("select tests.sign_up_zoe()")
+    with world.undone_by_a_restore():
+        world.one("select auth.change_password(tests.walker(), '$argon2id$', '$argon2id$his')")
+        link = world.one("select tests.sent_token('+442079460100')")
+    world.one("select auth.undo_change(%s, '$argon2id$hers')", link)
+    assert world.one("select password_hash from core.users") == "$argon2id$hers"
+
+
+def test_a_new_account_keeps_the_number_of_a_deleted_one(world):
+    world.one("select tests.sign_up_zoe()")
+    world.db.execute("update core.users set user_id = tests.id(9)")
+    with world.undone_by_a_restore():
+        world.one("select ops.close_account(tests.id(9))")
+        world.one(PEOPLE)
+        world.zoe(SOS)
+    assert world.one("select user_id = tests.walker() from core.users")
+
+
+@pytest.mark.parametrize("calls", [WALK[:1], WALK], ids=["unwatched", "watch deleted"])
+def test_an_ended_walk_without_a_watch_stays_ended(world, calls):
+    world.one(PEOPLE)
+    world.zoe(*calls)
+    world.sent()
+    with world.undone_by_a_restore():
+        world.zoe("api.end_journey(tests.walk_id())")
+        world.db.execute("delete from core.watches")
+    assert world.one("select ended_at is not null from core.journeys")
+    assert world.sent_in_the_next_hour() == world.warnings == []
+
+
+def test_the_watch_of_a_deleted_account_is_not_reported(world):
+    world.one(PEOPLE)
+    world.zoe(*WALK)
+    with world.undone_by_a_restore():
+        world.one("select ops.close_account(tests.walker())")
+    assert (len(world.to_erase), world.warnings) == (1, [])
+
+
+@pytest.mark.parametrize("table", ["geofences", "alert_deliveries", "watches", "journeys"])
+def test_a_dropped_table_does_not_cost_the_alert(world, table):
     world.one(PEOPLE)
     with world.undone_by_a_restore():
         world.zoe(*WALK, SOS)
-        world.db.execute("drop table core.geofences cascade")
+        world.db.execute(f"drop table core.{table} cascade")
     assert "ben alert_sos" in world.sent()
-    assert "Could not read core.geofences" in world.warnings[0]
+    assert f"Could not read core.{table}" in " ".join(world.warnings)
 
 
-@pytest.mark.parametrize("mistake", ["delete from core.alerts", "drop table core.watches cascade"])
+@pytest.mark.parametrize("mistake", ["delete from core.alerts", "drop table core.alerts cascade"])
 def test_an_alert_that_could_not_be_kept_is_reported(world, mistake):
     world.one(PEOPLE)
     world.zoe(SOS)

@@ -57,7 +57,7 @@ def check(profile: Profile, way: Way) -> None:
         )
 
 
-def place_for_old(profile: Profile) -> Path:
+def _place_for_old(profile: Profile) -> Path:
     """Return the folder in which to keep the data from before the restore."""
     return profile.primary.server.data.with_name(
         f"primary.before-{datetime.now(UTC):%Y%m%dT%H%M%SZ}"
@@ -98,7 +98,7 @@ def restore(profile: Profile, way: Way) -> None:
         with step("Stopping the programs that write to the database"):
             startup.stop_services(profile)
         kept = _surviving_changes(profile, way) or kept or {}
-        old = place_for_old(profile) if profile.primary.server.data.exists() else None
+        old = _place_for_old(profile) if profile.primary.server.data.exists() else None
         write_note(profile, way.moment, old, kept)
         try:
             _replace(profile, old, way)

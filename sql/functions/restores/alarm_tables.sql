@@ -3,12 +3,14 @@ returns table (step integer, table_name text, key_column text, id_set text, is_r
 language sql immutable parallel safe security invoker
 as $$
 values
--- An account is only added here. core.carry_over decides what happens to its addresses and password.
+-- An account is only added here, and takes an address only from an erased one. core.carry_over updates the others.
 (
     1, 'users', 'user_id', 'accounts', false, null,
-    'not exists (select from core.users as u where u.user_id = k.user_id or u.phone = k.phone or u.email = k.email)'
+    'not exists (select from core.users as u where u.user_id = k.user_id or (u.phone = k.phone or u.email = k.email)
+        and not exists (select from core.erasures as e where e.user_digest = core.user_digest(u.user_id)))'
 ),
 (1, 'deleted_accounts', 'person_id', 'walkers', false, null, null),
+(1, 'access_notices', 'user_id', 'walkers', true, null, null),
 (1, 'notification_endpoints', 'user_id', 'accounts', false, null, null),
 (1, 'alert_settings', 'user_id', 'walkers', false, null, null),
 (1, 'saved_places', 'user_id', 'walkers', false, null, null),
@@ -41,7 +43,7 @@ values
 (2, 'owed_messages', 'alert_id', 'alerts', true, null, null),
 (2, 'inbox_entries', 'alert_id', 'alerts', true, null, null),
 (2, 'alert_deliveries', 'alert_id', 'alerts', true, null, null),
-(3, 'alert_links', 'alert_id', 'alerts', true, null, null),
+(3, 'alert_links', 'alert_id', 'alerts', true, null, 'k.delivery_id in (select d.delivery_id from core.alert_deliveries as d)'),
 (3, 'delivery_providers', 'delivery_id', 'deliveries', true, null, null)
 $$;
 

@@ -7,10 +7,8 @@ declare
     v_sequence record;
     v_user core.users;
     v_person_id uuid;
+    v_alarms uuid[];
 begin
-    -- The alarms come first, so that the deletions and revocations below also apply to their rows.
-    perform core.restore_alarms(p_kept -> 'alarms');
-
     select coalesce(array_agg(distinct k.user_digest), '{}') into v_digests
     from jsonb_populate_recordset(null::core.erasures, p_kept -> 'erasures') as k
     where not exists (
@@ -28,6 +26,9 @@ begin
         proof = excluded.proof,
         digest = excluded.digest
     where core.erasures.finished_at is null;
+
+    -- The deletions and revocations below must also apply to these rows.
+    v_alarms := core.restore_alarms(p_kept -> 'alarms');
 
     insert into core.removed_journeys (journey_id, user_id, walked, removed_at)
     select k.journey_id, k.user_id, k.walked, k.removed_at
@@ -164,6 +165,7 @@ begin
         perform ops.close_account(v_person_id);
         v_digests := array_remove(v_digests, core.user_digest(v_person_id));
     end loop;
+    perform core.resume_alarms(v_alarms, v_digests);
     return v_digests;
 end
 $$;

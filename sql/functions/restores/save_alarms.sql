@@ -23,7 +23,7 @@ begin
             ) into v_rows using array(select jsonb_array_elements_text(v_ids -> v_table.id_set)::uuid);
             v_tables := v_tables || jsonb_build_object(v_table.table_name, v_rows);
         exception when undefined_table or undefined_column or undefined_function then
-            raise warning 'Could not read core.%, so open alerts and watches lose their newer rows in it: %', v_table.table_name, sqlerrm;
+            raise warning 'Could not read core.%, so its newer rows are lost, even for open alerts and watches: %', v_table.table_name, sqlerrm;
         end;
     end loop;
     return jsonb_build_object(
@@ -32,7 +32,7 @@ begin
         'ids', v_ids, 'tables', v_tables
     );
 exception when others then
-    raise warning 'Could not save the alerts and watches, so they go back to the restored time: %', sqlerrm;
+    raise warning 'Could not save the alerts and watches. Those that began after the restored time will be lost: %', sqlerrm;
     return null;
 end
 $$;
