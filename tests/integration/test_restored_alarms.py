@@ -169,6 +169,48 @@ def test_somebody_who_is_not_walking_keeps_a_contacts_new_address(world):
     assert [message for message in world.sent() if "ben" in message] == ["benny alert_sos"]
 
 
+def test_deleted_contacts_come_back_with_their_last_answer(world):
+    world.one(PEOPLE)
+    ben = world.one("select contact_id from core.contacts where name = 'Ben'")
+    world.zoe(
+        f"api.update_contact('{ben}', address => 'benny@mail.example')",
+        "api.accept_contact(tests.sent_token('benny@mail.example'))",
+    )
+    with world.undone_by_a_restore():
+        world.one("select tests.reply('+442079460125', 'STOP')")
+        world.db.execute("delete from core.contacts")
+        world.zoe(SOS)
+    assert [each for each in world.sent() if "sos" in each] == ["23 alert_sos", "benny alert_sos"]
+
+
+def test_an_open_alert_that_reaches_nobody_is_reported(world):
+    with world.undone_by_a_restore():
+        world.one(PEOPLE)
+        world.db.execute("delete from core.contacts")
+        world.zoe(SOS)
+    assert "has no contact" in world.warnings[0]
+
+
+def test_dropped_deliveries_come_back_with_their_links(world):
+    world.one(PEOPLE)
+    world.zoe(SOS)
+    world.sent()
+    with world.undone_by_a_restore():
+        world.db.execute("drop table core.alert_deliveries cascade")
+    assert world.sent() == []
+    assert world.one("select tests.seen_by_ben()")["state"] == "active"
+
+
+def test_dropped_deliveries_of_an_ended_alert_are_not_sent(world):
+    world.one(PEOPLE)
+    world.zoe(SOS)
+    with world.undone_by_a_restore():
+        world.sent()
+        world.zoe("api.end_all_alerts()")
+        world.db.execute("drop table core.alert_deliveries cascade")
+    assert world.sent_in_the_next_hour() == []
+
+
 def test_somebody_who_is_not_walking_keeps_her_new_codes(world):
     with world.undone_by_a_restore():
         world.zoe(CODES)

@@ -59,6 +59,7 @@ begin
         'deliveries', core.try_ids('select delivery_id from core.alert_deliveries where alert_id = any($3)', p_since, v_alerts),
         'walks', v_walks || core.try_ids('select journey_id from core.alerts where alert_id = any($3)', p_since, v_alerts),
         'walkers', v_walkers,
+        'contacts', core.try_ids('select contact_id from core.contacts where user_id = any($3)', p_since, v_walkers),
         'accounts', v_walkers || core.try_ids('select contact_user_id from core.contacts where user_id = any($3)', p_since, v_walkers)
     );
 end

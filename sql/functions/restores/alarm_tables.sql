@@ -16,8 +16,8 @@ values
 (1, 'saved_places', 'user_id', 'walkers', false, null, null),
 (1, 'trackers', 'user_id', 'walkers', false, null, null),
 (1, 'contacts', 'user_id', 'walkers', false, null, null),
-(2, 'contact_links', 'user_id', 'walkers', false, null, null),
-(2, 'contact_messengers', 'user_id', 'walkers', false, null, null),
+(2, 'contact_links', 'contact_id', 'contacts', true, null, null),
+(2, 'contact_messengers', 'contact_id', 'contacts', true, null, null),
 (1, 'outbound_messages', 'user_id', 'walkers', false, '(select * from core.outbound_messages where created_at > now() - interval ''1 day'')', null),
 (
     1, 'journeys', 'journey_id', 'walks', false, null,

@@ -99,7 +99,13 @@ begin
     where c.contact_id = k.contact_id and core.address_digest(c.user_id, c.channel, c.address) = k.address_digest;
     delete from core.contacts as c
     using jsonb_array_elements_text(p_kept -> 'removed_contacts') as k (contact_id)
-    where c.contact_id = k.contact_id::uuid;
+    -- A change of address is logged as the removal of the old one, which must not remove the new one.
+    where c.contact_id = k.contact_id::uuid and coalesce((
+        select g.event = 'removed' from core.contact_consents as g
+        where g.user_id = c.user_id and g.contact_id = c.contact_id and g.address_digest = core.address_digest(c.user_id, c.channel, c.address)
+        order by g.recorded_at desc
+        limit 1
+    ), true);
 
     perform core.withdraw_incident_report(r.user_id, r.report_id)
     from core.incident_reports as r

@@ -34,12 +34,22 @@ begin
             select string_agg(format('t.%1$I = k.%1$I', a.attname), ' and ')
             from pg_catalog.pg_constraint as c
             inner join pg_catalog.pg_attribute as a on a.attrelid = c.conrelid and a.attnum = any(c.conkey)
-            where c.conrelid = v_table.relation and c.contype in ('p', 'u')
+            where c.conrelid = v_table.relation and c.contype = 'u'
             group by c.oid
         loop
             execute format('delete from %s as t using %s as k where %s', v_table.relation, v_rows, v_same) using p_saved;
         end loop;
-        execute format('insert into %s %s', v_table.relation, v_rows) using p_saved;
+        -- Deleting a row with the same primary key would also delete its children, which may not have been saved.
+        execute (
+            select format(
+                'insert into %s %s on conflict on constraint %I do update set %s',
+                v_table.relation, v_rows, c.conname, string_agg(format('%1$I = excluded.%1$I', a.attname), ', ')
+            )
+            from pg_catalog.pg_constraint as c
+            inner join pg_catalog.pg_attribute as a on a.attrelid = c.conrelid and a.attnum > 0 and not a.attisdropped
+            where c.conrelid = v_table.relation and c.contype = 'p'
+            group by c.conname
+        ) using p_saved;
     end loop;
     return array(
         select (a ->> 'alert_id')::uuid from jsonb_array_elements(p_saved #> '{tables,alerts}') as a

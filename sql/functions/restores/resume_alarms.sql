@@ -23,6 +23,8 @@ begin
         perform core.add_deliveries(v_alert, v_tier);
         if v_before < (select count(*) from core.alert_deliveries as d where d.alert_id = v_alert.alert_id) then
             perform core.add_inbox_entries(core.queue_deliveries(v_alert, core.alert_kind(v_alert), v_tier));
+        elsif v_before = 0 then
+            raise warning 'The open alert % has no contact to tell. Try to reach its walker.', v_alert.alert_id;
         end if;
     end loop;
 

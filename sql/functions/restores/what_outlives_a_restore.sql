@@ -18,14 +18,20 @@ select jsonb_build_object(
         where c.recorded_at > p_since - interval '1 hour'
     ),
     'refusals', (
-        select coalesce(jsonb_agg(jsonb_build_object(
-            'contact_id', c.contact_id,
-            'state', c.state,
-            'answered_at', c.answered_at,
-            'address_digest', core.address_digest(c.user_id, c.channel, c.address)
-        )), '[]')
-        from core.contacts as c
-        where c.state in ('declined', 'withdrawn') and c.answered_at > p_since - interval '1 hour'
+        select coalesce(jsonb_agg(r), '[]')
+        from (
+            select c.contact_id, c.state, c.answered_at, core.address_digest(c.user_id, c.channel, c.address) as address_digest
+            from core.contacts as c
+            union all
+            -- A contact who was deleted by mistake comes back, and only the log of consents has their last answer.
+            (
+                select distinct on (g.contact_id, g.address_digest) g.contact_id, g.event, g.recorded_at, g.address_digest
+                from core.contact_consents as g
+                where g.event <> 'invited' and not exists (select from core.contacts as c where c.contact_id = g.contact_id)
+                order by g.contact_id, g.address_digest, g.recorded_at desc
+            )
+        ) as r
+        where r.state in ('declined', 'withdrawn') and r.answered_at > p_since - interval '1 hour'
     ),
     'removed_contacts', (
         select coalesce(jsonb_agg(distinct g.contact_id), '[]')
