@@ -3,7 +3,7 @@
 import asyncio
 import os
 import signal
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, contextmanager
 from types import SimpleNamespace
 from uuid import uuid4
 
@@ -44,6 +44,15 @@ async def client_with(**settings):
         yield client
     finally:
         await client.aclose()
+
+
+@contextmanager
+def paused(pid):
+    os.kill(pid, signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        os.kill(pid, signal.SIGCONT)
 
 
 def client_at(*ports):
@@ -151,12 +160,8 @@ async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp
             _, first = await sessions.begin(str(uuid4()), "phone")
             with monkeypatch.context() as hurried:
                 hurried.setattr("common.redis.BUDGET_S", 0.05)
-                os.kill(pid, signal.SIGSTOP)
-                try:
-                    with pytest.raises(RedisGoneError):
-                        await sessions.refresh(first)
-                finally:
-                    os.kill(pid, signal.SIGCONT)
+                with paused(pid), pytest.raises(RedisGoneError):
+                    await sessions.refresh(first)
             await wait_until_up(client)
             _, second = await sessions.refresh(first)
             # Now that the new token has been handed out, using the old one counts as theft.
@@ -172,13 +177,10 @@ async def test_attempts_that_are_refused_during_a_long_stall_are_not_counted(tmp
             with monkeypatch.context() as hurried:
                 hurried.setattr("common.redis.BUDGET_S", 0.05)
                 hurried.setattr("common.redis_patience._PATIENCE_S", 0.05)
-                os.kill(pid, signal.SIGSTOP)
-                try:
+                with paused(pid):
                     for _ in range(3):
                         with pytest.raises(RedisGoneError), patiently():
                             await client.incr("attempts")
-                finally:
-                    os.kill(pid, signal.SIGCONT)
             await wait_until_up(client)
             assert await client.incr("attempts") == 1
 
@@ -191,8 +193,7 @@ async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path,
             with monkeypatch.context() as hurried:
                 hurried.setattr("common.redis.BUDGET_S", 0.05)
                 hurried.setattr("api.redis_pipeline.BUDGET_S", 0.05)
-                os.kill(before["process_id"], signal.SIGSTOP)
-                try:
+                with paused(before["process_id"]):
                     client.look_again()
                     async with asyncio.timeout(PATIENCE_S):
                         while client.is_up:
@@ -201,8 +202,6 @@ async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path,
                         with pytest.raises(RedisGoneError):
                             await pipeline.ask("key", "GET", "key")
                         await asyncio.sleep(0.01)
-                finally:
-                    os.kill(before["process_id"], signal.SIGCONT)
             await wait_until_up(client)
             await pipeline.close()
             # Only the connection whose ping timed out is replaced.
