@@ -23,7 +23,7 @@ from common.places import REPOSITORY
 from ops.servers import sizing
 from tests.machines.machine import Machine, copies
 from tests.matrix.chroot import CACHE, Chroot, chroot, mirror
-from tests.migration.releases import PREVIOUS
+from tests.migration.releases import NEEDS_RESTART
 from tests.support import named_town
 from tests.support.certificates import write_certificate
 from tests.support.shared import SHARED, shared
@@ -281,13 +281,13 @@ def test_status_fails_when_the_server_is_down(server: Machine) -> None:
     assert "Down: primary" in server.run("saferoute stack status && exit 2 || test $? = 1")
 
 
-def test_the_previous_release_is_upgraded_under_calls_and_with_an_open_alert(
+def test_an_earlier_release_is_upgraded_under_calls_and_with_an_open_alert(
     server: Machine,
 ) -> None:
     clone, log = server.root / CLONE.lstrip("/"), server.root / "root/calls"
     offline = f"export PIP_NO_INDEX=1 PIP_FIND_LINKS={WHEELS}; cd {CLONE}"
     server.run(f"test ! -e {STATE} || saferoute stack clean --yes", 200)
-    check_out(clone, PREVIOUS)
+    check_out(clone, NEEDS_RESTART)
     write_certificate(server.root / "root/previous", "walks.example")
     town = named_town.write(server.root / "root").name
     server.run(
@@ -301,7 +301,7 @@ def test_the_previous_release_is_upgraded_under_calls_and_with_an_open_alert(
         "systemd-run --unit traffic -p StandardOutput=file:/root/calls"
         f" -E SSL_CERT_FILE=/root/previous/fullchain.pem python3 /root/traffic.py {URL} {tokens}"
     )
-    wait_for(lambda: len(calls(log)) > 30, "calls to the previous release", 60)
+    wait_for(lambda: len(calls(log)) > 30, "calls to the earlier release", 60)
     check_out(clone, None)
 
     said = server.run(f"{offline}; saferoute upgrade 2>&1 </dev/null", 600)

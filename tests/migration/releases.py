@@ -35,8 +35,12 @@ RELEASES = {
     "266efe9": "from ops.schema import install; from ops.osm import load",
     "6ff6b81": "from ops.schema.sources import install; from ops.streets.command import load",
     "9f1e343": "from ops.schema.sources import install; from ops.streets.command import load",
+    "a8386df": "from ops.database.schema.sources import install; "
+    "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
+NEEDS_RESTART = "9f1e343"
+"""The newest release whose upgrade changes settings for which PostgreSQL must restart."""
 DUMPS = [f"{release}.dump" for release in RELEASES]
 DATABASE = "saferoute"
 

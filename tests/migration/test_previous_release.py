@@ -23,7 +23,7 @@ from websockets.sync.client import ClientConnection, connect
 
 from ops.database.schema import sources
 from ops.database.schema.migrations import known
-from ops.database.schema.upgrade import bring_up_to_date
+from ops.database.schema.upgrade import bring_up_to_date, state_of
 from tests.migration.releases import DATABASE, PREVIOUS, START, code_of, environment, server_of
 from tests.support.ports import free_port
 from tests.support.postgres import Primary
@@ -41,7 +41,7 @@ TRIP = {
 # Wait 5 s for Redis instead of 50 ms, or a busy machine would drop live positions.
 RUN = (
     "import runpy, sys; from api import redis_pipeline; from common import redis; "
-    "redis.BUDGET_S = redis._PATIENCE_S = redis_pipeline.BUDGET_S = 5; "
+    "redis.BUDGET_S = redis._NODE_TIMEOUT_S = redis_pipeline.BUDGET_S = 5; "
     "runpy.run_module(sys.argv.pop(1), run_name='__main__')"
 )
 FUNCTIONS = """
@@ -156,7 +156,8 @@ def test_the_previous_release_serves_after_phase_pre(
     functions = platform.database.execute(FUNCTIONS).fetchall()
     already_walking = set_off(platform, 1)
 
-    assert list(bring_up_to_date(server.conninfo(DATABASE), known(), "pre"))
+    list(bring_up_to_date(server.conninfo(DATABASE), known(), "pre"))
+    assert not state_of(platform.database, known()).outdated
 
     assert not incompatible(functions, platform.database.execute(FUNCTIONS).fetchall())
     for walker in (already_walking, set_off(platform, 2)):

@@ -90,6 +90,8 @@ NOT_DUMPED = ("core.known_periods", "core.search_words", "core.message_templates
 Imports add rows to core.known_periods and core.search_words. Separate queries compare
 core.search_words and core.message_templates.
 """
+OPERATORS_OWN = {"a8386df.dump": ("core.rate_limits", "core.site")}
+"""Reference tables that were edited before a dump was made. `test_every_row_is_kept` has them."""
 WORDS = "select * from core.search_words order by word"
 SYNONYMS = """
 select * from core.search_words where word in (select word from core.search_synonyms) order by word
@@ -188,16 +190,18 @@ def test_a_migrated_release_equals_a_new_installation(
         # Drop pg_stat_statements before comparing, because `stack up` adds it and sql/ does not.
         connection.execute("drop extension if exists pg_stat_statements")
         tables = [f"--table={name}" for name in installed.keys() - {"schema", "roles"}]
-        # Only the choice about retention differs: a migration leaves it to the operator.
-        assert connection.execute("table core.retention_choice").fetchall() == [(True, None)]
+        # Only the choice about retention may differ: a migration leaves it to the operator.
+        [(_, days)] = connection.execute("table core.retention_choice")
+        assert (days is not None) == ("core.retention_choice" in upgrade.before)
         connection.execute("select core.choose_retention(0)")
         found = reference_rows(connection, *tables)
-        connection.execute("select core.choose_retention(null)")
+        connection.execute("select core.choose_retention(%s)", [days])
         found |= {"schema": schema_text(connection, "--create"), "roles": roles(connection)}
         assert connection.execute(SYNONYMS).fetchall() == from_sources.execute(WORDS).fetchall()
     differences = [
         line
         for part, wanted in installed.items()
+        if part not in OPERATORS_OWN.get(upgrade.name, ())
         for line in difflib.unified_diff(
             wanted.splitlines(),
             found.get(part, "").splitlines(),

@@ -1,4 +1,4 @@
-"""Upgrade the previous release on one server, under calls and with an open alert.
+"""Upgrade an earlier release on one server, under calls and with an open alert.
 
 The server is a public one with its own settings file, so it needs no system user and no unit.
 `tests/machines/test_one_server.py` covers those. The tests run in order on one server.
@@ -18,7 +18,7 @@ from uuid import uuid4
 import pytest
 
 from ops.servers.supervision import Supervisor
-from tests.migration.releases import PREVIOUS
+from tests.migration.releases import NEEDS_RESTART
 from tests.support import named_town
 from tests.support.stack import Stack, four_ports
 from tests.support.upgrading import TRAFFIC, Call, calls, check_out, failed, summary
@@ -88,7 +88,7 @@ def folder() -> Iterator[Path]:
 @pytest.fixture(scope="module")
 def server(folder: Path) -> Iterator[Server]:
     server = Server(Stack(folder / "state", four_ports()), folder / "clone", folder / "calls")
-    check_out(server.clone, PREVIOUS)
+    check_out(server.clone, NEEDS_RESTART)
     try:
         # The self-test calls the public address, so that must be a port of this test's own.
         public = ("--public", f"https://localhost:{server.stack.ports[3]}", "--behind-proxy")
