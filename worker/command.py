@@ -9,7 +9,7 @@ def saferoute(*words: str, timeout_s: float, stdin: str = "") -> "subprocess.Com
 
     The command and its children, such as pgBackRest and pg_dump, get a lower CPU priority.
     """
-    line = ["nice", sys.executable, "-c", "from ops.command import main; main()", *words]
+    line = ["nice", sys.executable, "-P", "-c", "from ops.command import main; main()", *words]
     return subprocess.run(
         line, input=stdin, capture_output=True, text=True, check=False, timeout=timeout_s
     )

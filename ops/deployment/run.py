@@ -75,7 +75,8 @@ def run(
             address = public.checked_address(listen)
             os.environ.update(SAFEROUTE_API_HOST=address, SAFEROUTE_LIVE_HOST=address)
         module = "api.live" if program is Program.LIVE else program.value
-        command = [sys.executable, "-m", module, *([queue.value] if queue else [])]
+        # Without -P, a package such as `api` in the working directory would shadow ours.
+        command = [sys.executable, "-P", "-m", module, *([queue.value] if queue else [])]
         os.execv(command[0], command)  # noqa: S606
     known = environment.read(environment_file())
     if listen:

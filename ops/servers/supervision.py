@@ -120,7 +120,7 @@ class Supervisor:
             self._prepare(configuration),
             f"supervisord did not start ({log})",
             folder=self.folder,
-            env={**_without(os.environ, without), **variables},
+            env=_environment(variables, without),
         )
         wait(lambda: self.runs, 15, f"supervisord does not answer; {log}")
 
@@ -134,7 +134,7 @@ class Supervisor:
         command = [*self._prepare(configuration), "--nodaemon"]
         self._foreground_mark.touch()
         os.chdir(self.folder)
-        os.execve(command[0], command, {**_without(os.environ, without), **variables})  # noqa: S606
+        os.execve(command[0], command, _environment(variables, without))  # noqa: S606
 
     @property
     def is_in_foreground(self) -> bool:
@@ -288,8 +288,12 @@ class Supervisor:
                 transport.close()
 
 
-def _without(mapping: Mapping[str, str], names: Collection[str]) -> dict[str, str]:
-    return {name: value for name, value in mapping.items() if name not in names}
+def _environment(variables: Mapping[str, str], without: Collection[str]) -> dict[str, str]:
+    """Return the environment of supervisord, which its programs inherit."""
+    inherited = {name: value for name, value in os.environ.items() if name not in without}
+    # Keep packages in the working directory from shadowing ours. `python -P` would do the same,
+    # but an upgrade that changes the programs' commands must restart them all at once.
+    return {**inherited, **variables, "PYTHONSAFEPATH": "1"}
 
 
 def _in_group(name: str) -> str:

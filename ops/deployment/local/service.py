@@ -242,7 +242,7 @@ def _install_units(units: Mapping[str, str]) -> None:
     if IS_CLONE:
         packages = [REPOSITORY / name for name in ("api", "common", "ops", "routing", "worker")]
         programs.run(
-            [sys.executable, "-m", "compileall", "-q", *packages],
+            [sys.executable, "-P", "-m", "compileall", "-q", *packages],
             "Could not compile Safe Route's Python files",
         )
     _systemctl("daemon-reload")

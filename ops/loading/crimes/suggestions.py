@@ -67,7 +67,7 @@ def ask(connection: psycopg.Connection, names: Sequence[str], categories: Sequen
     """
     with bar("Asking the model"):
         done = subprocess.run(
-            [sys.executable, "-m", "worker.crime_names"],
+            [sys.executable, "-P", "-m", "worker.crime_names"],
             input=json.dumps({"names": names, "categories": categories}),
             capture_output=True,
             text=True,
