@@ -9,6 +9,7 @@ import csv
 import json
 from collections.abc import Callable, Sequence
 from itertools import islice
+from pathlib import Path
 from typing import NamedTuple
 
 import numpy as np
@@ -21,13 +22,13 @@ from bench.risk import answers
 from bench.risk.answers import BALTIMORE, DAY, NIGHT, PORTO, WASHINGTON, Answer, City, Pair
 from bench.risk.detours import Network
 from bench.risk.street_map import StreetMap, projected
-from bench.risk.washington import SHARED, midnight
+from bench.risk.washington import midnight
 from bench.risk.yardstick import Yardstick
 
 BASELINE = "9f1e343"
 """The last commit whose walks ignore traffic."""
 SHORTEST = "the shortest walk"
-PAIRS = SHARED / "reviews" / "night-walks" / "pairs.csv"
+PAIRS = Path(__file__).with_name("pairs.csv")
 # The centre of Porto, and the whole map of Baltimore.
 BOXES = {PORTO: (-8.69, 41.14, -8.56, 41.185), BALTIMORE: (-77, 39.1, -76, 39.5)}
 # The goals for length and for isolated metres, as ratios to the shortest walk.
