@@ -1,5 +1,5 @@
 -- Conventions that every function, table and view must follow.
-select plan(15);
+select plan(16);
 
 create temporary view ours as
 select
@@ -31,6 +31,12 @@ select is_empty(
 select is_empty(
     $$select nspname, proname from ours group by 1, 2 having count(*) > 1$$,
     'no function is overloaded'
+);
+-- A restore must go on, whatever is wrong with the database whose alarms it tries to save.
+select is_empty(
+    $$select o.signature from ours as o inner join pg_proc as p using (oid)
+      where p.prosrc ~* '\mwhen\s+others\M' and o.proname <> 'save_alarms'$$,
+    'no function hides errors with WHEN OTHERS'
 );
 select is_empty(
     $$select signature from ours where nspname = 'api'
