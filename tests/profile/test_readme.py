@@ -1,0 +1,72 @@
+"""Run the README's examples against the shared local installation, with the demo city."""
+
+import json
+import re
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from common.places import REPOSITORY
+from tests.support.command import saferoute
+from tests.support.stack import Stack
+from tests.support.tutorials import assert_shows, run
+from tests.support.waiting import eventually
+
+README = (REPOSITORY / "README.md").read_text()
+
+
+def output_of(stack: Stack, command: str) -> str:
+    """Run a `saferoute` command line that must succeed."""
+    done = saferoute(*shlex.split(command)[1:], **stack.environment)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def wait_for_standbys(stack: Stack) -> None:
+    with (
+        stack.connect("admin", "primary") as primary,
+        stack.connect("admin", "replica") as replica,
+        stack.connect("admin", "analysts") as analysts,
+    ):
+        written = primary.execute("select pg_current_wal_flush_lsn()").fetchone()
+        query, standbys = "select pg_last_wal_replay_lsn() >= %s", (replica, analysts)
+        eventually(lambda: all(each.execute(query, written).fetchone()[0] for each in standbys))
+
+
+@pytest.fixture(scope="module")
+def readme(stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """The README with the installation's own port. Meanwhile the demo city is loaded."""
+    output_of(stack, f"saferoute demo --directory {tmp_path_factory.mktemp('demo')}")
+    wait_for_standbys(stack)
+    yield README.replace(":18000", f":{stack.ports[3]}")
+    output_of(stack, "saferoute cities remove Wexbourne --yes")
+
+
+def test_curl_gets_a_walk(readme: str, tmp_path: Path) -> None:
+    [command] = re.findall(r"^curl [^`]+", readme, re.M)
+    assert json.loads(run(command, tmp_path))["features"]
+
+
+def test_the_app_prints_what_its_comment_says(readme: str) -> None:
+    [program] = re.findall(r"```python\n([^`]+)", readme)
+    printed = subprocess.check_output([sys.executable, "-c", program], text=True)
+    assert printed == program.rpartition("# ")[2]
+
+
+def test_the_dba_and_the_analyst_see_the_sample_output(stack: Stack, readme: str) -> None:
+    examples = re.findall(r"^\$ (.+)\n([^$`]+)", readme, re.M)
+    assert len(examples) == 3
+    for command, sample in examples:
+        assert_shows(" ".join(output_of(stack, command).split()), [" ".join(sample.split())])
+
+
+def test_the_commands_in_the_scaling_table_work(stack: Stack, readme: str) -> None:
+    commands = re.findall(r"\| `(saferoute .+)` \|$", readme, re.M)
+    assert len(commands) == 9
+    # test_up.py plays the demo walk, which takes a while.
+    for command in sorted(set(commands) - {"saferoute demo walk"}):
+        assert output_of(stack, command), command
