@@ -4,6 +4,7 @@
 - `template` is the installed schema, from which test databases are copied.
 - `db` is a superuser's connection to a new copy.
 - `shared_db` connects to one copy that all tests of a file share.
+- `demo_db` connects to a copy that contains the made-up demo city and its crimes.
 - `monaco_db` and `washington_db` connect to copies that contain a real city.
 - `redis_cluster` has three masters and three replicas.
 
@@ -31,9 +32,11 @@ from pytest_postgresql import factories
 from pytest_postgresql.executors import NoopExecutor
 
 from ops.loading.crimes import loading as crime_import
+from ops.loading.demo import command as demo_files
 from ops.loading.streets import command as osm
 from ops.servers.postgres import Server
 from tests.support import people as town
+from tests.support import skips
 from tests.support.postgres import (
     GIVEN_SERVER,
     RUN_FOLDER,
@@ -119,6 +122,7 @@ def pytest_configure(config: pytest.Config) -> None:
     copies and drops hundreds of databases.
     """
     if not hasattr(config, "workerinput"):
+        config.pluginmanager.register(skips)
         end_killed_runs()
         # OpenBLAS would stop and restart its threads at every fork, and they spin while they wait.
         os.environ["OPENBLAS_NUM_THREADS"] = "1"
@@ -270,6 +274,16 @@ def own_db(shared_database: str, primary: Primary) -> Iterator[psycopg.Connectio
         yield connection
 
 
+def load_demo(**where: str) -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        streets, _, incidents = demo_files.write(Path(folder), seed=1)
+        osm.load(conninfo_of(where), streets, "Wexbourne")
+        request = crime_import.Request(
+            "Wexbourne", mapping=demo_files.INCIDENT_MAP, source=demo_files.INCIDENT_SOURCE
+        )
+        crime_import.load(conninfo_of(where), incidents, request)
+
+
 def load_monaco(**where: str) -> None:
     osm.load(conninfo_of(where), shared("data/osm/monaco.osm.pbf"), "Monaco")
 
@@ -285,10 +299,12 @@ def load_people(**where: str) -> None:
 
 
 people = factories.postgresql_noproc(depends_on="template", dbname="people", load=[load_people])
+demo = factories.postgresql_noproc(depends_on="template", dbname="demo", load=[load_demo])
 monaco = factories.postgresql_noproc(depends_on="template", dbname="monaco", load=[load_monaco])
 washington = factories.postgresql_noproc(
     depends_on="template", dbname="washington", load=[load_washington]
 )
 people_db = copy_of("people")
+demo_db = copy_of("demo")
 monaco_db = copy_of("monaco")
 washington_db = copy_of("washington")

@@ -58,6 +58,7 @@ wanted() {
     echo "postgresql-$2-pgtap" "postgresql-$2-plpgsql-check" faketime nftables
     [ "$1" != test ] || echo chromium chromium-headless-shell # for the browser tests
     [ "$1" != test ] || echo prometheus qemu-user # promtool; emulation of old processors
+    [ "$1" != test ] || echo git # for the tests of migrations and of the wheel
     # npm builds the TypeScript client. A Node.js that is not Debian's already includes it.
     [ "$1" != test ] || command -v npm >/dev/null || echo npm
     [ "$1" != chaos ] || echo gcc libc6-dev

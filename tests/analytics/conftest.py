@@ -1,4 +1,4 @@
-"""Fixtures: Monaco with synthetic walkers and crimes, and an analyst's login."""
+"""Fixtures: the demo city with synthetic walkers and crimes, and an analyst's login."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -65,14 +65,13 @@ inner join (
 
 
 @pytest.fixture(scope="session")
-def analysed(primary: Primary, monaco: NoopExecutor) -> Iterator[str]:
-    """The name of a database with Monaco's streets and synthetic crimes and walks.
+def analysed(primary: Primary, demo: NoopExecutor) -> Iterator[str]:
+    """The name of a database with the demo city's streets and synthetic crimes and walks.
 
     Analysts may connect to it on the primary, although in production they use their own standby.
     """
-    with primary.copy(monaco, DATABASE):
+    with primary.copy(demo, DATABASE):
         with psycopg.connect(primary.conninfo(DATABASE), autocommit=True) as db:
-            db.execute("update core.cities set name = 'Monaco'")
             db.execute(COVERAGE)
             for month in ("2016-01-01", "2016-02-01", "2016-03-01"):
                 db.execute("select core.make_period('core.crime_data', %s::timestamptz)", [month])

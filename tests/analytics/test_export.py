@@ -16,7 +16,7 @@ pytestmark = pytest.mark.xdist_group("analytics")
 def test_geoparquet_has_every_row_with_its_geometry(
     run, analyst: psycopg.Connection, tmp_path: Path
 ):
-    done = run("export", "risk_by_street", tmp_path / "streets.parquet", "--city", "monaco")
+    done = run("export", "risk_by_street", tmp_path / "streets.parquet", "--city", "wexbourne")
     assert done.returncode == 0, done.stderr
     table = pyarrow.parquet.read_table(tmp_path / "streets.parquet")
     geo = json.loads(table.schema.metadata[b"geo"])
@@ -41,7 +41,7 @@ def test_csv_escapes_text_that_a_spreadsheet_would_run_as_a_formula(run, tmp_pat
 
 def test_geojson_is_valid(run, analyst: psycopg.Connection, tmp_path: Path):
     (month,) = analyst.execute("select max(month) from analytics.walks_by_cell").fetchone()
-    words = ("--month", f"{month:%Y-%m}", "--city", "Monaco")
+    words = ("--month", f"{month:%Y-%m}", "--city", "Wexbourne")
     done = run("export", "walks_by_cell", tmp_path / "walks.geojson", *words)
     assert done.returncode == 0, done.stderr
     features = json.loads((tmp_path / "walks.geojson").read_text())["features"]
@@ -65,8 +65,8 @@ def test_gpx_has_streets_as_tracks_and_cells_as_waypoints(run, tmp_path: Path):
 
 
 def test_a_misspelt_city_is_pointed_out(run, tmp_path):
-    done = run("export", "risk_by_street", tmp_path / "x.csv", "--city", "Monako")
-    assert "no rows for the city 'Monako'. Its cities are: Monaco" in done.stderr
+    done = run("export", "risk_by_street", tmp_path / "x.csv", "--city", "Wexborne")
+    assert "no rows for the city 'Wexborne'. Its cities are: Wexbourne" in done.stderr
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ def queries(board: dict[str, Any]) -> Iterator[tuple[str, str, str]]:
 
 def as_grafana_sends_it(query: str, month: str) -> str:
     query = re.sub(r"\$__timeFilter\((\w+)\)", r"\1 between '2016-01-01' and now()", query)
-    return query.replace("${city:sqlstring}", "'Monaco'").replace("${month:sqlstring}", month)
+    return query.replace("${city:sqlstring}", "'Wexbourne'").replace("${month:sqlstring}", month)
 
 
 @pytest.mark.parametrize("path", DASHBOARDS, ids=lambda path: path.stem)
@@ -57,7 +57,7 @@ def test_the_crimes_by_class_panel_ends_at_the_newest_month_with_data(analyst) -
     (query,) = (query for title, _, query in queries(board) if title == "Crimes by class")
     rows = analyst.execute(as_grafana_sends_it(query, "''")).fetchall()
     newest = (
-        "select to_char(max(last_month), 'YYYY-MM') from analytics.sources where city = 'Monaco'"
+        "select to_char(max(last_month), 'YYYY-MM') from analytics.sources where city = 'Wexbourne'"
     )
     assert rows[-1][0] == analyst.execute(newest).fetchone()[0]
     assert any(any(row[1:]) for row in rows)

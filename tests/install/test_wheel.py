@@ -21,6 +21,8 @@ from tests.install.conftest import Provider
 from tests.support import named_town
 from tests.support.ports import free_port
 from tests.support.postgres import RUN_FOLDER
+from tests.support.shadowing import write_shadowing_packages
+from tests.support.source_files import source_files
 
 PIP = (sys.executable, "-m", "pip", "--isolated", "--disable-pip-version-check")
 PACKAGES = ("api/*", "common/*", "ops/*", "routing/*", "worker/*")
@@ -48,10 +50,7 @@ def run(*command: str | Path, cwd: Path, env: dict[str, str] | None = None) -> s
 
 @pytest.fixture(scope="module")
 def sources() -> list[str]:
-    """Return the paths of the checkout's files, except those that git ignores."""
-    listing = ("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")
-    names = run(*listing, cwd=REPOSITORY).split("\0")
-    return [name for name in names if (REPOSITORY / name).is_file()]
+    return source_files()
 
 
 @pytest.fixture(scope="module")
@@ -119,6 +118,7 @@ def test_the_installed_wheel_plans_a_walk(wheel: Path, provider: Provider, tmp_p
     for path in run(programs / "python", "-c", where, cwd=tmp_path, env=environment).splitlines():
         assert Path(path).is_relative_to(tmp_path)
 
+    write_shadowing_packages(tmp_path)
     run(saferoute, "install", cwd=tmp_path, env=environment | servers)
     town = named_town.write(tmp_path)
     run(saferoute, "import", "osm", town, "--city", "Town", cwd=tmp_path, env=environment)

@@ -15,6 +15,7 @@ from ops.deployment.checklist import configuration, runner
 from ops.deployment.install.findings import Finding
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
+from tests.support.source_files import source_files
 
 MESSAGE = """
 insert into core.outbound_messages (
@@ -43,7 +44,7 @@ def test_a_misspelt_setting_is_named_with_the_nearest_one(
 
 def test_every_setting_that_the_code_names_is_known(monkeypatch: pytest.MonkeyPatch) -> None:
     folders = ("api", "common", "deploy", "ops", "routing", "worker")
-    search = ["git", "grep", "-ohwE", "SAFEROUTE_[A-Z_]*[A-Z]", *folders]
+    search = ["grep", "-IohwE", "SAFEROUTE_[A-Z_]*[A-Z]", *source_files(*folders)]
     for name in subprocess.check_output(search, cwd=REPOSITORY, text=True).split():
         monkeypatch.setenv(name, "/nonexistent")
     assert list(configuration.unknown(Settings.model_construct())) == [

@@ -54,7 +54,7 @@ def test_washington_gets_its_time_zone_and_streets(washington_db: psycopg.Connec
     assert scalar(washington_db, "select avg(is_connected::int) > 0.96 from core.road_edges")
 
 
-@pytest.mark.parametrize("city", ["monaco_db", "washington_db"])
+@pytest.mark.parametrize("city", ["demo_db", "monaco_db", "washington_db"])
 def test_every_imported_city_keeps_the_invariants(
     city: str, request: pytest.FixtureRequest
 ) -> None:

@@ -17,7 +17,7 @@ from tests.support.postgres import Primary
 from tests.support.queries import authenticate
 from tests.support.shared import shared
 from tests.support.threads import run_together
-from tests.support.traces import Position, gpx, point
+from tests.support.traces import WALKS, Position, fixes_of, point
 from tests.support.waiting import PATIENCE_S
 from tests.support.walks import record
 
@@ -64,9 +64,9 @@ def berlin_traces() -> Iterator[list[Position]]:
             yield [(float(row["Longitude"]), float(row["Latitude"])) for row in group]
 
 
-@pytest.mark.parametrize("name", ["movingpandas_walk_2019-02-18", "graphhopper_test1"])
-def test_a_real_walk_is_stored_and_returned_whole(walker: psycopg.Connection, name: str) -> None:
-    walk = gpx(shared(f"data/gps/gpx/{name}.gpx"))
+@pytest.mark.parametrize("name", WALKS)
+def test_a_walk_is_stored_and_returned_whole(walker: psycopg.Connection, name: str) -> None:
+    walk = fixes_of(name)
     shift = NOW - datetime.timedelta(hours=1) - walk[-1][0]
     points = [point(at + shift, position) for at, position in walk]
     distinct_points = {tuple(p.values()) for p in points}

@@ -18,7 +18,7 @@ from tests.support.ports import free_port
 from tests.support.postgres import conninfo
 from tests.support.waiting import eventually
 
-TRIP = {"from_lon": 7.4205, "from_lat": 43.7345, "to_lon": 7.4275, "to_lat": 43.7405}
+TRIP = {"from_lon": -1.991, "from_lat": 51.213, "to_lon": -1.972, "to_lat": 51.226}
 
 pytestmark = pytest.mark.skipif(
     platform.machine() != "x86_64" or not shutil.which("qemu-x86_64"),
@@ -26,25 +26,25 @@ pytestmark = pytest.mark.skipif(
 )
 
 
-def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(monaco_db, primary, tmp_path):
-    monaco_db.autocommit = True
-    [city_id] = reader.versions(monaco_db)
+def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(demo_db, primary, tmp_path):
+    demo_db.autocommit = True
+    [city_id] = reader.versions(demo_db)
     native = Engine(2**26)
-    native.put(reader.read(monaco_db, city_id))
+    native.put(reader.read(demo_db, city_id))
     plan = "select routing.plan_walks(%s)::text"
-    question = monaco_db.execute(plan, [json.dumps(TRIP)]).fetchone()[0].encode()
+    question = demo_db.execute(plan, [json.dumps(TRIP)]).fetchone()[0].encode()
     wanted = json.loads(native.answer(question))
     assert wanted
 
     # Clear the precomputed node order, because an import on a processor without AVX2 cannot compute
     # it.
-    monaco_db.execute("update core.node_orders set node_order = ''")
-    sources.set_passwords(conninfo(monaco_db), {"authenticator": primary.password})
+    demo_db.execute("update core.node_orders set node_order = ''")
+    sources.set_passwords(conninfo(demo_db), {"authenticator": primary.password})
     environment = {
         **os.environ,
         "SAFEROUTE_ENV_FILE": os.devnull,
         "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{primary.port}",
-        "SAFEROUTE_DATABASE": monaco_db.info.dbname,
+        "SAFEROUTE_DATABASE": demo_db.info.dbname,
         "SAFEROUTE_AUTHENTICATOR_PASSWORD": primary.password,
         "SAFEROUTE_ROUTING_SOCKET": str(tmp_path / "routing.sock"),
         "SAFEROUTE_ADMIN_PORT": str(free_port()),

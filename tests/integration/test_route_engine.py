@@ -1,4 +1,4 @@
-"""Tests that the route engine finds the same walks as PostgreSQL, on real streets."""
+"""Tests that the route engine finds the same walks as PostgreSQL, on made-up and real streets."""
 
 import json
 import random
@@ -10,7 +10,6 @@ from typing import Any
 
 import psycopg
 import pytest
-from pytest_postgresql.executors import NoopExecutor
 
 from routing import reader
 from routing.engine import UNKNOWN, Engine
@@ -22,11 +21,11 @@ AT = datetime(2016, 2, 5, 22, tzinfo=UTC)
 PAIRS = 12
 
 
-@pytest.fixture(scope="module")
-def city(washington: NoopExecutor, primary: Primary) -> Iterator[psycopg.Connection]:
-    """Washington with one-way streets, unknown risk, and ways and gates that close at night."""
+@pytest.fixture(scope="module", params=["demo", "washington"])
+def city(request: pytest.FixtureRequest, primary: Primary) -> Iterator[psycopg.Connection]:
+    """A city with one-way streets, unknown risk, and ways and gates that close at night."""
     with (
-        primary.copy(washington, "engine"),
+        primary.copy(request.getfixturevalue(request.param), "engine"),
         closing(psycopg.connect(primary.conninfo("engine"), autocommit=True)) as connection,
     ):
         connection.execute("""
@@ -139,12 +138,15 @@ def test_the_engine_computes_the_same_link_costs_as_the_database(city: psycopg.C
         {},
         {"aversions": [0, 3, 12]},
         {"aversions": [100], "max_detour": 0.1},
-        {"aversions": [1], "avoid": ["14th Street Northwest", "the path"]},
+        {"aversions": [1], "avoid": ["the path"]},
     ],
     ids=str,
 )
 def test_the_engine_answers_like_postgresql(city: psycopg.Connection, wish: dict[str, Any]) -> None:
     engine = known(city)
+    if "avoid" in wish:
+        [[street]] = city.execute("select mode() within group (order by name) from core.road_edges")
+        wish = wish | {"avoid": [*wish["avoid"], street]}
     answered = 0
     for trip in trips(city, len(str(wish))):
         try:

@@ -1,4 +1,4 @@
-"""Tests that routes on real streets are continuous, and as good as a search of the whole city."""
+"""Tests that routes in whole cities are continuous, and as good as a search of the whole city."""
 
 import random
 from collections.abc import Iterator
@@ -23,7 +23,7 @@ accept more exposure in order to avoid isolated ways.
 PAIRS = 15
 
 
-@pytest.fixture(scope="module", params=["monaco", "washington"])
+@pytest.fixture(scope="module", params=["demo", "monaco", "washington"])
 def city(request: pytest.FixtureRequest, primary: Primary) -> Iterator[psycopg.Connection]:
     """Prepare a city with varying risk, some streets of unknown risk, and some one-way streets."""
     with (

@@ -15,16 +15,14 @@ import pytest
 
 from tests.support.postgres import Primary
 from tests.support.queries import scalar
-from tests.support.shared import shared
 from tests.support.threads import run_together
-from tests.support.traces import Position, gpx, point
+from tests.support.traces import ON_FOOT, WALKS, Position, fixes_of, point
 from tests.support.waiting import PATIENCE_S
 
 WALKER = "00000000-0000-4000-8000-000000000001"
 NOW = datetime.datetime.now(datetime.UTC).replace(microsecond=0)
 MINUTE = datetime.timedelta(minutes=1)
 STEP = datetime.timedelta(seconds=30)
-WALKS = ["movingpandas_walk_2019-02-18", "graphhopper_test1"]
 Fix = tuple[datetime.datetime, Position]
 
 
@@ -107,8 +105,8 @@ def sweep(db: psycopg.Connection, now: datetime.datetime) -> None:
 
 
 def start(db: psycopg.Connection, name: str) -> Walk:
-    """Load a GPX file's walk, shifted to the last few hours, with one fix per timestamp."""
-    recorded = dict(gpx(shared(f"data/gps/gpx/{name}.gpx")))
+    """Load a walk, shifted to the last few hours, with one fix per timestamp."""
+    recorded = dict(fixes_of(name))
     moments = sorted(recorded)
     shift = NOW - datetime.timedelta(hours=1) - moments[-1]
     fixes = [(at + shift, recorded[at]) for at in moments]
@@ -158,8 +156,9 @@ def test_a_walk_that_falls_silent_raises_an_alert(worker: psycopg.Connection, na
     ).fetchall() == [("silence", True)]
 
 
-def test_a_walk_that_does_not_arrive_becomes_overdue(worker: psycopg.Connection) -> None:
-    walk = start(worker, WALKS[0])
+@pytest.mark.parametrize("name", ON_FOOT)
+def test_a_walk_that_does_not_arrive_becomes_overdue(worker: psycopg.Connection, name: str) -> None:
+    walk = start(worker, name)
     walk.watch(expected_at=walk.end)
     half = walk.fixes[: len(walk.fixes) // 2]
     assert walk.play(half, walk.end + 11 * MINUTE) == [
@@ -170,8 +169,9 @@ def test_a_walk_that_does_not_arrive_becomes_overdue(worker: psycopg.Connection)
     ]
 
 
-def test_a_walk_off_its_route_gets_a_warning(worker: psycopg.Connection) -> None:
-    walk = start(worker, WALKS[0])
+@pytest.mark.parametrize("name", ON_FOOT)
+def test_a_walk_off_its_route_gets_a_warning(worker: psycopg.Connection, name: str) -> None:
+    walk = start(worker, name)
     walk.watch(route=walk.line())
     # Play only two minutes, because later the shifted walk crosses the route and follows it.
     assert walk.play(moved(walk.fixes, 300), walk.fixes[0][0] + 2 * MINUTE) == [

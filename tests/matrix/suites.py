@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.matrix.chroot import Chroot, NotAvailableError
+from tests.support.source_files import source_files
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 MAINTENANCE = (
@@ -66,15 +67,8 @@ def add_python(system: Chroot) -> str:
 
 def add_clone(system: Chroot) -> None:
     """Copy the working tree into the chroot, including uncommitted files, and install it."""
-    listed = subprocess.run(
-        ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
-        cwd=REPOSITORY,
-        capture_output=True,
-        text=True,
-        check=True,
-    )
     clone = system.root / _CLONE
-    for name in filter(None, listed.stdout.split("\0")):
+    for name in source_files():
         (clone / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(REPOSITORY / name, clone / name)
     _pip_install(system, "--no-deps", "--editable", f"/{_CLONE}")

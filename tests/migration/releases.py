@@ -52,20 +52,30 @@ START = {"lon": named_town.WEST, "lat": named_town.SOUTH}
 
 @cache
 def code_of(release: str) -> Path:
-    """Unpack a release from the git history, and return its folder."""
+    """Unpack a release from the git history and return its folder. Skip without a history."""
     archive = subprocess.run(
         ["git", "archive", release], cwd=REPOSITORY, capture_output=True, check=False
     )
     if archive.returncode:
+        if not _has_whole_history():
+            pytest.skip("upgrades from earlier releases need the whole git history")
         pytest.fail(
-            f"The migration tests need commit {release}, which git cannot read: "
-            f"{archive.stderr.decode().strip()}\nIn a shallow clone, run `git fetch --unshallow`.",
+            f"The migration tests need commit {release}, which is not in the git history: "
+            f"{archive.stderr.decode().strip()}",
             pytrace=False,
         )
     folder = Path(os.environ[RUN_FOLDER], f"{release}-{os.getpid()}")
     folder.mkdir()
     subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
     return folder
+
+
+def _has_whole_history() -> bool:
+    """Return False in a shallow clone and in a source archive."""
+    if not (REPOSITORY / ".git").exists():
+        return False
+    question = ["git", "rev-parse", "--is-shallow-repository"]
+    return subprocess.check_output(question, cwd=REPOSITORY, text=True).strip() == "false"
 
 
 def environment() -> dict[str, str]:

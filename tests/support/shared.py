@@ -11,7 +11,12 @@ SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 
 
 def shared(relative: str) -> Path:
-    """Return the path of a data file. If it is missing, skip the test, or fail it in CI."""
+    """Return the path of a data file, or skip the test if it is missing.
+
+    In CI, a file that is missing from an existing folder fails the test instead.
+    """
+    if not SHARED.exists():
+        pytest.skip(f"real data and release dumps need the folder {SHARED}")
     path = SHARED / relative
     if not path.exists():
         reason = f"{path} does not exist (SAFEROUTE_SHARED names the folder; see CONTRIBUTING.md)"

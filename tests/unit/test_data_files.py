@@ -1,28 +1,63 @@
-"""A missing data file or a missing release never goes unnoticed."""
+"""Any copy of the sources passes its tests, but a missing file or release never goes unnoticed."""
 
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 
+from common.places import REPOSITORY
 from tests.migration import releases
-from tests.support.shared import shared
+from tests.support import shared
+
+SKIP, FAIL = pytest.skip.Exception, pytest.fail.Exception
 
 
 @pytest.mark.parametrize(
-    ("ci", "outcome"), [("", pytest.skip.Exception), ("true", pytest.fail.Exception)]
+    ("folder", "ci", "outcome"), [("absent", "true", SKIP), (".", "", SKIP), (".", "true", FAIL)]
 )
-def test_a_missing_file_skips_a_test_but_fails_it_in_ci(ci, outcome, monkeypatch) -> None:
+def test_a_missing_file_fails_only_in_ci_and_if_its_folder_exists(
+    folder: str, ci: str, outcome: type, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("CI", ci)
-    with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match="absent") as caught:
-        shared("absent")
+    monkeypatch.setattr(shared, "SHARED", tmp_path / folder)
+    with pytest.raises((SKIP, FAIL), match="absent") as caught:
+        shared.shared("absent")
     assert caught.type is outcome
 
 
-def test_a_clone_without_the_previous_release_fails_with_a_hint_to_fetch_the_history(
-    tmp_path: Path, monkeypatch
+@pytest.mark.parametrize(
+    ("copy", "outcome"), [("whole", FAIL), ("shallow", SKIP), ("whole/archive", SKIP)]
+)
+def test_a_missing_release_fails_only_in_a_clone_with_the_whole_history(
+    copy: str, outcome: type, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
-    monkeypatch.setattr(releases, "REPOSITORY", tmp_path)
-    with pytest.raises(pytest.fail.Exception, match="git fetch --unshallow"):
+    script = """
+        git init whole
+        git -C whole -c user.name=A -c user.email=a@mail.example commit --allow-empty -m First
+        git clone --depth 1 "file://$PWD/whole" shallow
+        mkdir whole/archive
+    """
+    subprocess.run(["sh", "-ec", script], cwd=tmp_path, check=True, env={"PATH": "/usr/bin"})
+    monkeypatch.setattr(releases, "REPOSITORY", tmp_path / copy)
+    with pytest.raises((SKIP, FAIL), match="history") as caught:
         releases.code_of.__wrapped__(releases.PREVIOUS)
+    assert caught.type is outcome
+
+
+def test_the_last_line_of_a_run_counts_the_skipped_tests_by_reason(tmp_path: Path) -> None:
+    (tmp_path / "test_some.py").write_text(
+        "import pytest\n"
+        "def test_a(): pytest.skip('no git')\n"
+        "def test_b(): pytest.skip('no map')\n"
+        "@pytest.mark.skip(reason='no map')\n"
+        "def test_c(): pass\n"
+        "def test_d(): pass\n"
+    )
+    printed = subprocess.check_output(
+        [sys.executable, "-m", "pytest", "-p", "tests.support.skips"],
+        cwd=tmp_path,
+        env={"PYTHONPATH": str(REPOSITORY), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+        text=True,
+    )
+    assert printed.splitlines()[-1] == "Skipped 3 of 4 tests: 2 (no map), 1 (no git)."
