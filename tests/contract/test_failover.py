@@ -1,17 +1,22 @@
 """Calls while database servers fail and return. Each test has its own primary and standby."""
 
+import threading
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
+from uuid import uuid4
 
 import httpx
+import psycopg
 import pytest
 
 from ops.servers.postgres import Server, run
 from tests.support.answers import assert_error
-from tests.support.pair import Pair, serve_pair
+from tests.support.pair import Pair, serve_pair, set_standbys
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, Primary, wait_for_replay
-from tests.support.serving import serve
+from tests.support.serving import bearer, serve
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.servers
@@ -58,6 +63,46 @@ def test_without_a_primary_reads_continue_and_writes_get_503(pair: Pair) -> None
         assert response.headers["retry-after"] == "1"
     assert httpx.get(f"{pair.api.admin}/live").status_code == 200
     eventually(lambda: pair.ready() == 503)
+
+
+@pytest.mark.core
+def test_a_promotion_under_calls_loses_no_acknowledged_sos(pair: Pair) -> None:
+    """Commits wait for the standby, as in a cluster. `tests/ha` lets Patroni do the promotion."""
+    where = Primary(pair.primary, pair.password).conninfo("postgres")
+    with psycopg.connect(where, autocommit=True) as database:
+        set_standbys(database, "*")
+    acknowledged: list[str] = []
+    refused: list[int] = []
+    is_over = threading.Event()
+
+    def is_acknowledged(walker: str, alert: str) -> bool:
+        sos = {"alert_id": alert}
+        response = pair.client.post("/rpc/raise_sos", json=sos, headers=bearer(sub=walker))
+        if not response.is_success:
+            refused.append(response.status_code)
+        return response.is_success
+
+    def call_for_help() -> None:
+        while not is_over.is_set():
+            walker, alert = str(uuid4()), str(uuid4())
+            eventually(partial(is_acknowledged, walker, alert))
+            acknowledged.append(alert)
+
+    with ThreadPoolExecutor() as pool:
+        callers = [pool.submit(call_for_help) for _ in range(4)]
+        try:
+            eventually(lambda: len(acknowledged) > 50)
+            pair.primary.stop("immediate")
+            eventually(lambda: refused)
+            before = len(acknowledged)
+            assert pair.ask(pair.standby, "select pg_promote()")
+            eventually(lambda: len(acknowledged) > before + 50)
+        finally:
+            is_over.set()
+    assert [caller.exception() for caller in callers] == [None] * 4
+    assert set(refused) == {503}
+    stored = "select array_agg(alert_id::text order by alert_id) from core.alerts"
+    assert pair.ask(pair.standby, stored) == sorted(acknowledged)
 
 
 def test_the_api_starts_without_its_database_and_responds_with_503(cluster_directory: Path) -> None:

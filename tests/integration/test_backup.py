@@ -111,6 +111,7 @@ def archived(cluster_directory: Path) -> Iterator[Archived]:
 
 
 @pytest.mark.servers
+@pytest.mark.core
 def test_a_restore_returns_every_table_to_the_target_time(archived: Archived) -> None:
     add = (
         "insert into core.api_keys (name, contact, digest, scopes)"

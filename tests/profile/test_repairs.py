@@ -134,6 +134,7 @@ def test_a_half_created_redis_cluster_is_recreated(stack: Stack) -> None:
     assert [_keys(stack, number) for number in range(1, 7)] == [[]] * 6
 
 
+@pytest.mark.core
 def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     stack: Stack,
 ) -> None:

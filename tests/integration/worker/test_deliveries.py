@@ -49,6 +49,7 @@ def test_each_message_is_sent_once_despite_a_purged_queue_and_two_beats(
 
 
 @pytest.mark.servers
+@pytest.mark.core
 def test_an_sms_is_not_sent_twice_if_its_worker_is_killed_after_sending(
     workers: Workers, recorder: Recorder
 ) -> None:
@@ -74,6 +75,7 @@ def test_an_sms_is_not_sent_twice_if_its_worker_is_killed_after_sending(
 
 
 @pytest.mark.servers
+@pytest.mark.core
 def test_an_sms_is_retried_if_its_worker_is_killed_before_sending(
     workers: Workers, recorder: Recorder
 ) -> None:

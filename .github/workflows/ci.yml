@@ -1,0 +1,30 @@
+# The checks are in .ci/, so that any CI service, or a developer, can run the same ones.
+name: CI
+
+on:
+  push:
+  schedule:
+    - cron: "17 2 * * *"
+
+permissions:
+  contents: read
+
+jobs:
+  checks:
+    runs-on: ubuntu-latest
+    container:
+      # This is Debian 12 with git, without which the checkout would have no history.
+      image: buildpack-deps:bookworm
+      # Tests mount disks and create network namespaces. --init reaps the servers that they kill.
+      options: --init --privileged --shm-size 10g
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      # The runner's user owns the checkout, and the container's root reads its history.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - if: github.event_name == 'push'
+        run: .ci/run
+      - if: github.event_name == 'schedule'
+        run: .ci/nightly
