@@ -5,6 +5,7 @@ python -m bench.against 6ff6b81 alerts -- --chaos 0
 
 import argparse
 import json
+import os
 import subprocess
 import sys
 from collections import defaultdict
@@ -38,7 +39,8 @@ def measure(clone: Path, question: str, words: list[str]) -> dict[tuple[str, str
     file = clone / "bench" / question / "result.json"
     file.unlink(missing_ok=True)
     command = [sys.executable, "-m", f"bench.{question}.run", *words]
-    subprocess.run(command, cwd=clone, check=True, stdout=subprocess.DEVNULL)
+    environment = os.environ | {"PYTHONPATH": str(clone)}
+    subprocess.run(command, cwd=clone, env=environment, check=True, stdout=subprocess.DEVNULL)
     return {(e["measure"], e["unit"]): e["value"] for e in json.loads(file.read_text())}
 
 

@@ -104,7 +104,7 @@ class OneServer:
         done = subprocess.run(
             self.command(*words),
             cwd=self.code,
-            env=os.environ | variables,
+            env=os.environ | variables | {"PYTHONPATH": str(self.code)},
             capture_output=True,
             text=True,
         )
