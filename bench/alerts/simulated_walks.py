@@ -89,12 +89,26 @@ def simulate(db: psycopg.Connection, noise: Array, safe: int, missing: int) -> l
         if is_round_trip:
             route, seconds = route + route[-2::-1], 2 * seconds
         journey_id, user_id = (uuid.UUID(int=chance.getrandbits(128), version=4) for _ in "ju")
-        # Set the expected duration as the web console does: the walking time plus 25 %, plus five
-        # minutes.
-        walk = Walk(journey_id, user_id, route, seconds * 1.25 + 300, story, is_round_trip)
+        walk = Walk(journey_id, user_id, route, allowed_seconds(seconds), story, is_round_trip)
         walk.positions = list(_positions(walk, _true_path(walk, chance), noise, chance))
         walks.append(walk)
     return walks
+
+
+def walking_speed(chance: random.Random) -> float:
+    """Draw a walker's speed in metres a second."""
+    return min(max(chance.gauss(1.35, 0.15), 1.0), 1.8)
+
+
+def allowed_seconds(walking_s: float) -> float:
+    """Return the time until the deadline that the web console sets for a walk."""
+    return walking_s * 1.25 + 300
+
+
+def drifted(metres: float, sigma: float, seconds: float, chance: random.Random) -> float:
+    """Return the GPS error on one axis, `seconds` after it was `metres`."""
+    keeps = math.exp(-seconds / 60)
+    return metres * keeps + chance.gauss(0, sigma) * math.sqrt(1 - keeps**2)
 
 
 def _scale(lat: float) -> Array:
@@ -125,7 +139,7 @@ def _true_path(walk: Walk, chance: random.Random) -> Array:
     """
     corners = (np.array(walk.route) - walk.route[0]) * _scale(walk.route[0][1])
     along = np.concatenate([[0], np.cumsum(np.hypot(*np.diff(corners, axis=0).T))])
-    speed = min(max(chance.gauss(1.35, 0.15), 1.0), 1.8)
+    speed = walking_speed(chance)
     steps = np.full(int(along[-1] / speed) + 1, speed)
     # Waits at traffic lights.
     waits = [chance.randint(10, 45) for _ in range(int(along[-1] / 400))]
@@ -159,15 +173,13 @@ def _positions(walk: Walk, path: Array, noise: Array, chance: random.Random) -> 
     every = chance.choice((5, 10, 15, 30))
     replayed = chance.randrange(len(noise))
     sigma = chance.choice((4, 4, 8, 8, 15))  # Add a slow drift, which the recorded noise lacks.
-    keeps = math.exp(-every / 60)
     drift = np.array([chance.gauss(0, sigma), chance.gauss(0, sigma)])
     gaps = [_episode(walk, chance) for _ in range(chance.choices((0, 1, 2), (7, 2, 1))[0])]
     is_buffered = chance.random() < 0.5
     canyon = _episode(walk, chance) if chance.random() < 0.15 else range(0)
     scale = _scale(walk.route[0][1])
     for second in range(chance.randrange(every), len(path), every):
-        kick = np.array([chance.gauss(0, sigma), chance.gauss(0, sigma)])
-        drift = drift * keeps + kick * math.sqrt(1 - keeps**2)
+        drift = np.array([drifted(metres, sigma, every, chance) for metres in drift])
         error, accuracy = noise[(replayed + second) % len(noise)] + drift, 1.5 * sigma + 3.0
         is_after = second > walk.event_s
         if is_after and walk.story == "driven away, masts only":

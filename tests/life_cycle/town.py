@@ -48,18 +48,49 @@ class Function:
     """The type of each argument, by name."""
 
 
-class Town:
+class Catalogue:
+    """Writes calls of the functions that a database has."""
+
+    def __init__(self, database: psycopg.Connection) -> None:
+        self.database = database
+        self.functions = {name: Function(*rest) for name, *rest in database.execute(_FUNCTIONS)}
+
+    def known(self, name: str, arguments: dict[str, Any]) -> dict[str, Any]:
+        """Leave out the arguments that this version of the function does not have."""
+        return {key: value for key, value in arguments.items() if key in self.functions[name].types}
+
+    def statement(
+        self,
+        name: str,
+        arguments: dict[str, Any],
+        user_id: str | None = None,
+        sid: str | None = None,
+    ) -> str:
+        """Return the SQL that calls a function for a user, and selects its result as text."""
+        types, given = self.functions[name].types, []
+        for key, value in self.known(name, arguments).items():
+            if value is not None and types[key] in ("json", "jsonb"):
+                value = json.dumps(value)
+            given.append(f'"{key}" => {sql.quote(value)}::{types[key]}')
+        claims = {"role": "authenticated", "sub": user_id} if user_id else {"role": "web_anon"}
+        claims |= {"sid": sid} if sid else {}
+        return (
+            f"select set_config('request.jwt.claims', {sql.quote(json.dumps(claims))}, true);"
+            f" select {name}({', '.join(given)})::text"
+        )
+
+
+class Town(Catalogue):
     """Calls the database's functions, lets time pass, and does what the workers would do."""
 
     def __init__(self, database: psycopg.Connection, restorer: psycopg.Connection) -> None:
-        self.database = database
+        super().__init__(database)
         self.restorer = restorer
         """A session without triggers, which would protect the ledger from being restored. Switching
         them off and on in one session would discard all its query plans each time.
         """
         restorer.execute("set session_replication_role = replica")
         database.execute((Path(__file__).parent / "harness.sql").read_bytes())
-        self.functions = {name: Function(*rest) for name, *rest in database.execute(_FUNCTIONS)}
         self.clear()
 
     def clear(self) -> None:
@@ -86,23 +117,6 @@ class Town:
     def now(self) -> datetime:
         """The simulated time, by which watches are judged."""
         return datetime.now(UTC) + self.passed
-
-    def known(self, name: str, arguments: dict[str, Any]) -> dict[str, Any]:
-        """Leave out the arguments that this version of the function does not have."""
-        return {key: value for key, value in arguments.items() if key in self.functions[name].types}
-
-    def statement(self, name: str, arguments: dict[str, Any], user_id: str | None = None) -> str:
-        """Return the SQL that calls a function for a user, and selects its result as text."""
-        types, given = self.functions[name].types, []
-        for key, value in self.known(name, arguments).items():
-            if value is not None and types[key] in ("json", "jsonb"):
-                value = json.dumps(value)
-            given.append(f'"{key}" => {sql.quote(value)}::{types[key]}')
-        claims = {"role": "authenticated", "sub": user_id} if user_id else {"role": "web_anon"}
-        return (
-            f"select set_config('request.jwt.claims', {sql.quote(json.dumps(claims))}, true);"
-            f" select {name}({', '.join(given)})::text"
-        )
 
     def call(self, name: str, user_id: str | None = None, /, **arguments: Any) -> Any:
         """Call a function in a transaction of its own, and return its result."""

@@ -1,0 +1,1 @@
+"""Seeded evenings, played against the real SQL and judged by the six promises."""

@@ -1,0 +1,146 @@
+"""A person with an account, and what she does as somebody's contact."""
+
+import hashlib
+from functools import partial
+
+from tests.evenings.evening import Evening
+from tests.evenings.record import ALARMS, ALL_CLEARS, ARRIVALS, Message
+from tests.evenings.stories import NAMES
+from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
+
+_SIGN_UP = """insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
+values (%s, %s, now(), '$argon2id$', 'en') returning 1"""
+_OLDEST_S = 1200
+"""People answer messages up to this age."""
+
+
+class Contact:
+    def __init__(self, evening: Evening, name: str, **traits) -> None:
+        self.evening, self.server, self.record = evening, evening.server, evening.record
+        self.name, self.traits, self.user_id = name, traits, evening.new_id()
+        self.phone = f"+44207946010{NAMES.index(name)}"
+        self.address = f"{name.lower()}@mail.example" if traits.get("email") else self.phone
+        self.code = CANCEL_CODE if traits.get("code") else None
+        self.invitations, self._trackers = {}, {}
+        evening.owners |= {self.phone: name, self.address: name}
+        self.server.run(_SIGN_UP, self.user_id, self.phone)
+        if self.code:
+            self.rpc("set_alert_settings", cancel_code=CANCEL_CODE, duress_code=DURESS_CODE)
+
+    def rpc(self, function, device="phone", /, **arguments):
+        return self.server.call(f"api.{function}", (self.user_id, device), **arguments)
+
+    def tracker(self, name):
+        """Return the digest of a tracker's key, as the API passes it on."""
+        if name not in self._trackers:
+            key = self.rpc("add_tracker", tracker_id=self.evening.new_id(), name=name)["key"]
+            self._trackers[name] = hashlib.sha256(key.encode()).digest()
+        return self._trackers[name]
+
+    def count_of(self, answer):
+        """Return the argument with which an app says what it has shown. An old app has none."""
+        return {} if self.traits.get("old_app") else {"news": answer.get("news")}
+
+    def invite(self, other):
+        channel = "email" if "@" in other.address else "sms"
+        given = {"name": other.name, "channel": channel, "address": other.address}
+        self.rpc("add_contact", contact_id=self.evening.new_id(), from_name=self.name, **given)
+        [other.invitations[self.name]] = self.server.run(
+            "select tests.sent_token(%s)", other.address
+        )
+
+    def text(self, words, then, **network):
+        """Send an SMS, and pass our answer to `then`. After an outage, the workers poll for it."""
+        evening, made = self.evening, self.evening.now
+        given = {"p_from": self.phone, "p_text": words, "p_reply_id": evening.new_id()}
+        due, answers = made + network.get("late", 0), []
+
+        def arrive():
+            polled = self.server.time(due) if evening.now > due + 5 and not answers else None
+            answers.append(
+                self.server.call("tasks.note_reply", p_provider="twilio", p_at=polled, **given)
+            )
+            if len(answers) == 1:
+                then(answers[0])
+
+        evening.send(arrive, **network)
+
+    def read(self, about, templates, is_call=False, is_old=False) -> Message | None:
+        """Return the message that she answers. A call can be answered for a minute."""
+        since = self.evening.now - (60 if is_call else _OLDEST_S)
+        sent = self.record.sent(about, templates, self.name, since)
+        found = [
+            m
+            for m in sent
+            if (m.channel == "voice") == is_call and (is_call or m.token or m.template in ARRIVALS)
+        ]
+        return found[0 if is_old else -1] if found else None
+
+    def accepts(self):
+        for about in self.invitations:
+            self.evening.send(partial(self._consent, about, "accept_contact", "accepted"))
+
+    def withdraws(self, about="Ana"):
+        if self.name in self.record.contacts(about, self.evening.now, self.evening.now):
+            self.evening.send(partial(self._consent, about, "withdraw_contact", "withdrew"))
+
+    def _consent(self, about, function, kind):
+        self.server.call(f"api.{function}", token=self.invitations[about])
+        self.evening.note(kind, about, who=self.name)
+
+    def helps(self, about="Ana", by="page", old_message=False, **network):
+        message = self.read(about, ALARMS | {"reminder"}, by == "key", old_message)
+        if not message:
+            return
+
+        def answered(answer, knew=None):
+            is_taken = answer.get("result") == "acknowledged"
+            self.evening.note("helped", about, who=self.name, knew=knew, is_taken=is_taken)
+
+        def ask_again(answer):
+            answered(answer)
+            if answer.get("result") == "which":
+                self.text(f"OK {about}", answered, late=15)
+
+        if by == "key":
+            press = partial(
+                self.server.call, "tasks.note_keypress", p_delivery_id=message.key, p_digits="1"
+            )
+            self.evening.send(lambda: answered(press(), message.at), **network)
+        elif by == "sms" and message.channel == "sms":
+            self.text("OK", ask_again, **network)
+        else:
+            self._tap(message, "acknowledge_by_link", "helped", network)
+
+    def closes(self, about="Ana", old_message=False, **network):
+        if message := self.read(about, ALARMS, is_old=old_message):
+            self._tap(message, "resolve_by_link", "closed", network)
+
+    def chats(self, about="Ana", shaken=False, **network):
+        """Answer good news, without meaning to raise or to answer any alarm."""
+        message = self.read(about, ALL_CLEARS if shaken else ALL_CLEARS | ARRIVALS)
+        if message and message.channel == "sms":
+
+            def answered(answer):
+                self.evening.note("chatted", about, who=self.name)
+                if answer.get("result") == "checked_in":
+                    self.evening.note("checked_in", self.name)
+
+            self.text("Omg you scared me" if shaken else "Ok thanks", answered, **network)
+
+    def _tap(self, message, function, kind, network):
+        count, knew = {}, None
+        if not self.traits.get("old_app"):
+            if not self.evening.is_online:
+                return
+            count = self.count_of(self.server.call("api.alert_by_link", token=message.token))
+            knew = self.evening.note("looked", message.about, who=self.name, alert=message.alert).at
+
+        def arrive():
+            page = self.server.call(f"api.{function}", token=message.token, **count)
+            self.evening.note(
+                kind, message.about, who=self.name, alert=message.alert, knew=knew,
+                is_over=bool(page.get("ended_at")), is_taken=page.get("acknowledged_by_you"),
+            )  # fmt: skip
+
+        self.evening.send(arrive, **network)

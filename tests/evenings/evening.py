@@ -1,0 +1,124 @@
+"""The course of an evening: its agenda, the network, the workers and the provider."""
+
+import heapq
+import math
+from collections.abc import Callable
+from itertools import count
+from typing import Any
+
+from tests.evenings.record import Fact, Message, Record
+from tests.evenings.server import Server
+from tests.life_cycle.walker import LAT, LON
+
+_METRES = 111_195
+_EAST = _METRES * math.cos(math.radians(LAT))
+_REPORT_S = 20
+"""The provider reports a lost message after this time."""
+
+
+def degrees(place: complex) -> dict[str, float]:
+    """Convert a place, in metres east and north of home, to a position."""
+    return {"lon": LON + place.real / _EAST, "lat": LAT + place.imag / _METRES}
+
+
+class Evening:
+    def __init__(self, server: Server) -> None:
+        server.clear()
+        self.server, self.record = server, Record()
+        self.owners: dict[str, str] = {}
+        """Who reads each address."""
+        self._agenda: list[tuple[float, int, Callable[[], Any]]] = []
+        self._numbers = count(1)
+        self._off_until, self._work_at, self._until_loss = 0.0, math.inf, -1
+
+    @property
+    def now(self) -> float:
+        return self.server.now
+
+    @property
+    def is_online(self) -> bool:
+        return self.now >= self._off_until
+
+    def new_id(self) -> str:
+        return f"00000000-0000-7000-8000-{next(self._numbers):012x}"
+
+    def note(self, kind: str, about: str, **details: Any) -> Fact:
+        self.record.facts.append(Fact(**{"kind": kind, "about": about, "at": self.now, **details}))
+        return self.record.facts[-1]
+
+    def plan(self, at: float, action: Callable[[], Any]) -> None:
+        heapq.heappush(self._agenda, (at, next(self._numbers), action))
+
+    def last_until(self, at: float) -> None:
+        self.record.until = max(self.record.until, at)
+
+    def send(self, call: Callable[[], Any], late: float = 0, again_after: int = 0) -> None:
+        """Let a call reach the server. If that is off, the sender retries until it is back."""
+
+        def arrive() -> None:
+            if self.is_online:
+                call()
+                self._work_at = min(self._work_at, self.now + 0.3)
+            else:
+                self.plan(self._off_until + 30, arrive)
+
+        self.plan(self.now + late, arrive)
+        if again_after:
+            self.plan(self.now + late + again_after, arrive)
+
+    def is_off(self, seconds: int = 100) -> None:
+        self._off_until = self.now + seconds
+        self.record.delays.append((self.now, self._off_until + 90))
+        self.last_until(self._off_until + 200)
+
+    def loses(self, nth: int = 0) -> None:
+        self._until_loss = nth
+
+    def run(self) -> None:
+        while True:
+            work_at = max(self._work_at, self._off_until)
+            at = min(work_at, self._agenda[0][0] if self._agenda else math.inf)
+            if at > self.record.until:
+                return
+            self.server.now = max(self.now, at)
+            if at < work_at:
+                heapq.heappop(self._agenda)[2]()
+            else:
+                sent, self._work_at = self.server.work()
+                for claim in sent:
+                    self._deliver(claim)
+
+    def _deliver(self, claim: dict[str, Any]) -> None:
+        if "delivery_id" in claim:
+            self._until_loss -= 1
+            if self._until_loss == -1:
+                self._lose(claim)
+                return
+        to, given = self.owners[claim["address"]], claim["parameters"]
+        place = given.get("lon") and complex(
+            (given["lon"] - LON) * _EAST, (given["lat"] - LAT) * _METRES
+        )
+        self.record.messages.append(
+            Message(
+                self.now, to, given.get("from_name", to), claim["template"], claim["channel"],
+                alert=claim["event"].get("alert_id"),
+                token=(given.get("link") or "").partition("#")[2],
+                place=place,
+                key=claim["idempotency_key"],
+                is_retry=claim["attempts"] > 1,
+            )
+        )  # fmt: skip
+
+    def _lose(self, claim: dict[str, Any]) -> None:
+        report = {"p_provider": "twilio", "p_provider_id": claim["claim_id"], "p_status": "failed"}
+        self.record.delays.append((self.now, self.now + _REPORT_S + 15))
+        to, about = self.owners[claim["address"]], claim["parameters"]["from_name"]
+        self.note(
+            "lost", about, who=to, template=claim["template"], alert=claim["event"]["alert_id"]
+        )
+
+        def fail() -> None:
+            self.server.run("select setseed(0)")  # The delay of a retry is random.
+            self.server.call("tasks.note_provider_status", **report, p_retry_after_s=10)
+
+        self.send(fail, _REPORT_S)

@@ -1,0 +1,264 @@
+"""Holds the record of an evening against the six promises. It never reads a table.
+
+Each check yields a finding for every occasion on which its promise was at stake: whether the
+promise was kept, the name of the fault if it was not, and the time.
+"""
+
+import math
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from itertools import pairwise
+
+from tests.evenings.record import (
+    ALARMS,
+    ALL_CLEARS,
+    ARRIVALS,
+    CALLS,
+    CONCERNS,
+    ENDS,
+    GRACE_S,
+    Fact,
+    Message,
+    Record,
+)
+from tests.evenings.stories import clock
+
+Findings = Iterator[tuple[object, str, float]]
+_SOON_S = 65
+"""Further calls for help are passed on once a minute."""
+
+
+@dataclass
+class Verdict:
+    exercised: set[str] = field(default_factory=set)
+    faults: dict[str, str] = field(default_factory=dict)
+
+
+def _walker_knew(r: Record, end: Fact, press: Fact) -> bool:
+    if press.made <= end.made:
+        return True
+    if end.has_count or press.at > end.at:
+        return False
+    # An old app sends no count, so it is taken to know what its session was last answered.
+    answers = [
+        f.at
+        for f in r.of(end.about, "pressed", "ended")
+        if f.by == end.by and f.alert == end.alert and f.at < end.at
+    ]
+    return max(answers, default=math.inf) >= press.at
+
+
+def _contact_knew(r: Record, answer: Fact, since: float) -> bool:
+    if answer.knew is not None:
+        return answer.knew >= since
+    # An SMS or an old app has no count, so it is taken to know what had been sent to its sender.
+    lost = [
+        f for f in r.of(answer.about, "lost") if f.who == answer.who and since <= f.at <= answer.at
+    ]
+    return bool(lost or r.sent(answer.about, ALARMS, answer.who, since, answer.at))
+
+
+def _taken_back(r: Record, press: Fact, until: float) -> bool:
+    ends = [
+        f
+        for f in r.of(press.about, "ended", "said_home")
+        if press.at < f.at <= until and not f.is_forced
+    ]
+    return any(f.kind == "said_home" or _walker_knew(r, f, press) for f in ends)
+
+
+def calls_are_told(r: Record, her: str) -> Findings:
+    for press in r.of(her, "pressed"):
+        due = r.after(press.at, _SOON_S)
+        if due > r.until or _taken_back(r, press, due):
+            continue
+        for who in r.contacts(her, press.at, due):
+            told = r.sent(her, CALLS | {"resolved_after_call"}, who, press.at, due)
+            looks = [f for f in r.of(her, "looked") if f.who == who and press.at <= f.at <= due]
+            yield told or looks, "a call for help was not told", press.at
+            pages = [r.pages[m.alert] for m in told if m.alert in r.pages]
+            if press.words and pages:
+                words = [each["text"] for page in pages for each in page["messages"]]
+                yield press.words in words, "her words were lost", press.at
+    for joined in r.of(her, "accepted"):
+        due = r.after(joined.at, _SOON_S)
+        ends = r.of(her, "ended", "closed", "said_home")
+        since = max((f.at for f in ends if f.at <= due), default=0)
+        is_open = any(
+            since < f.at < joined.at for f in r.of(her, "pressed") + r.sent(her, CONCERNS)
+        )
+        if is_open and due <= r.until and joined.who in r.contacts(her, joined.at, due):
+            yield (
+                r.sent(her, ALARMS, joined.who, joined.at, due),
+                "a late contact was not told",
+                joined.at,
+            )
+    for m in r.sent(her, CALLS):
+        presses = [f.made for f in r.of(her, "pressed") if f.at <= m.at and f.alert == m.alert]
+        if presses and m.place is not None:
+            trail = [f for f in r.of(her, "was_at") if f.at <= m.at]
+            places = (
+                [f for f in trail if f.at >= max(presses) - 60] + trail[-1:] + r.of(her, "jumped")
+            )
+            yield (
+                any(abs(f.place - m.place) < 250 for f in places),
+                "help was sent to the wrong place",
+                m.at,
+            )
+
+
+def missing_walkers_are_reported(r: Record, her: str) -> Findings:
+    if not (walks := r.of(her, "set_out")):
+        return
+    deadline = max(walk.due for walk in walks)
+    for sign in r.of(her, "checked_in", "ended"):
+        if sign.kind == "checked_in" or sign.looks_over:
+            deadline = max(deadline, r.after(sign.at, 900 if sign.wants_time else 660))
+    due = r.after(deadline, 2 * GRACE_S + 90)
+    if due > r.until or any(f.at <= due for f in r.of(her, "got_home")):
+        return
+    signs = [
+        f.at for f in r.of(her, "checked_in", "ended") if f.kind == "checked_in" or f.looks_over
+    ]
+    # A contact who closes the alarm after her arrival time has had the report.
+    since = max(min(walk.due for walk in walks), 0) if signs else deadline
+    for who in r.contacts(her, walks[0].at, due):
+        reports = r.sent(her, ALARMS | {"ended_without_code"}, who, until=due)
+        closed = {f.alert for f in r.of(her, "closed") if f.is_over and f.at >= since}
+        is_told = any(m.alert in closed or r.ended_at(her, m.alert) >= deadline for m in reports)
+        yield is_told, "a missing walker was not reported", due
+
+
+def _is_vouched_for(r: Record, m: Message) -> bool:
+    """Return whether the author of this good news knew of every call for help before it."""
+    answers = r.of(
+        m.about, *(("helped", "chatted") if m.template == "acknowledged" else ("closed",))
+    )
+    answers = [f for f in answers if f.at <= m.at]
+    presses = [f for f in r.of(m.about, "pressed") if f.at < m.at]
+    if m.template == "acknowledged":
+        presses = [f for f in presses if f.alert == m.alert]
+    elif m.template in ("cancelled", "resolved"):
+        if not any(f.at <= m.at and not f.is_forced for f in r.of(m.about, "ended", "said_home")):
+            return False
+        answers = answers or [Fact(knew=0)]
+    return bool(answers) and all(
+        _taken_back(r, press, m.at) or any(_contact_knew(r, f, press.at) for f in answers)
+        for press in presses
+    )
+
+
+def good_news_is_true(r: Record, her: str) -> Findings:
+    for m in r.sent(her, ARRIVALS):
+        yield any(f.at <= m.at for f in r.of(her, "got_home")), "an arrival was not true", m.at
+    for m in r.sent(her, ALL_CLEARS):
+        yield _is_vouched_for(r, m), "an all-clear was out of date", m.at
+    for m in r.sent(her, {"acknowledged"}):
+        yield _is_vouched_for(r, m), "nobody who knew was helping", m.at
+    for left in r.of(her, "withdrew"):
+        due = r.after(left.at, _SOON_S)
+        helpers = {f.who for f in r.of(her, "helped", "chatted", "closed") if f.at <= due}
+        for who in (
+            r.contacts(her, left.at, due) if helpers == {left.who} and due <= r.until else ()
+        ):
+            news = r.sent(her, ALARMS | ENDS | {"acknowledged"}, who, until=due)
+            if news:
+                yield news[-1].template != "acknowledged", "the only helper left unnoticed", left.at
+
+
+def home_wakes_nobody(r: Record, her: str) -> Findings:
+    calls = r.of(her, "pressed") + [f for f in r.of(her, "ended") if f.is_forced]
+    for said in r.of(her, "said_home")[:1]:
+        # If the server was off, her answer must count from when she gave it.
+        since = (
+            said.at if r.sent(her, ALARMS, until=said.made) or r.of(her, "lost") else said.made + 1
+        )
+        woken = r.sent(her, (CONCERNS if calls else ALARMS) | {"ended_without_code"}, since=since)
+        earlier = {f.alert for f in calls} | {m.alert for m in r.sent(her, CALLS)}
+        yield (
+            all(m.alert in earlier for m in woken),
+            "she was home, and somebody was woken",
+            said.at,
+        )
+    for m in r.sent(her, CALLS) if not calls else ():
+        yield False, "an SOS was raised that she did not mean", m.at
+
+
+def one_story(r: Record, her: str) -> Findings:
+    hidden = {m.alert for m in r.sent(her, {"duress", "duress_walk"})}
+    hidden |= {f.alert for f in r.of(her, "ended") if f.is_forced}
+    for who in r.contacts(her, r.until, r.until):
+        alarms = r.sent(her, ALARMS, who)
+        for one, next_one in pairwise(m for m in alarms if m.alert not in hidden):
+            if one.alert != next_one.alert:
+                ended = r.ended_at(her, one.alert)
+                yield ended <= r.after(next_one.at, 1), "one emergency had two alarms", next_one.at
+                if one.template not in CALLS and next_one.template in CONCERNS:
+                    yield (
+                        _has_news(r, her, one.alert, ended),
+                        "a contact was woken twice",
+                        next_one.at,
+                    )
+        at_once = [(m.at, m.channel, m.alert) for m in alarms if not m.is_retry]
+        for each in at_once:
+            yield at_once.count(each) == 1, "messages came in a burst", each[0]
+        for alert in dict.fromkeys(m.alert for m in alarms):
+            ended = r.ended_at(her, alert)
+            if r.after(ended, 5) <= r.until:
+                heard = [m for m in r.sent(her, ENDS, who) if m.alert == alert]
+                saw = [
+                    f
+                    for f in r.of(her, "closed")
+                    if f.who == who and f.alert == alert and f.is_over
+                ]
+                yield heard or saw, "a contact never heard of the end", ended
+        for m in r.sent(her, ARRIVALS, who)[1:]:
+            yield False, "an arrival was told twice", m.at
+
+
+def _has_news(r: Record, her: str, alert: str, closed_at: float) -> bool:
+    """Return whether anything justifies another alarm of her watch, after this one was closed."""
+    began = min(m.at for m in r.sent(her, ALARMS) if m.alert == alert)
+    return bool(
+        r.of(her, "pressed", "checked_in", "ended", "jumped")
+        or any(
+            f.due + 2 * GRACE_S > closed_at or r.after(f.due, 2 * GRACE_S) > closed_at
+            for f in r.of(her, "set_out")
+        )
+        or any(f.at > began - 300 for f in r.of(her, "was_at"))
+    )
+
+
+def silence_is_kept(r: Record, her: str) -> Findings:
+    presses = r.of(her, "pressed")
+    for press in presses:
+        if press.is_silent:
+            ends = [f.at for f in presses if f.is_silent is False and f.made > press.made]
+            ends += [f.at for f in r.of(her, "ended", "said_home") if f.at > press.at]
+            until = min([r.ended_at(her, press.alert), *ends])
+            yield (
+                not r.sent(her, None, her, press.at, until),
+                "a silent alarm made a sound",
+                press.at,
+            )
+
+
+PROMISES = {
+    "1. Every call for help is told": calls_are_told,
+    "2. A walker who does not get home is reported": missing_walkers_are_reported,
+    "3. Good news is true": good_news_is_true,
+    "4. A walker who is home wakes nobody": home_wakes_nobody,
+    "5. One emergency is one story": one_story,
+    "6. A silent alarm is silent": silence_is_kept,
+}
+
+
+def judge(record: Record, walkers: list[str]) -> Verdict:
+    verdict = Verdict()
+    for promise, check in PROMISES.items():
+        for her in walkers:
+            for is_kept, fault, at in check(record, her):
+                verdict.exercised.add(promise)
+                if not is_kept:
+                    verdict.faults.setdefault(fault, f"{her} at {clock(at)}, promise {promise[0]}")
+    return verdict

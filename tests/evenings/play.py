@@ -1,0 +1,75 @@
+"""Plays a story, and tells a failed one in words."""
+
+from functools import partial
+from itertools import permutations
+
+from tests.evenings.caller import Caller
+from tests.evenings.evening import Evening
+from tests.evenings.judge import Verdict, judge
+from tests.evenings.record import ALARMS, Message, Record
+from tests.evenings.server import Server
+from tests.evenings.stories import Step, clock, shrink
+
+
+def play(server: Server, steps: list[Step]) -> tuple[Verdict, Record]:
+    evening = Evening(server)
+    people = {s.who: Caller(evening, s.who, **s.how) for s in steps if s.does == "joins"}
+    walkers = [
+        n
+        for n in people
+        if any(s.who == n and s.does in ("sets_out", "presses_sos") for s in steps)
+    ]
+    for one, other in permutations(people.values(), 2):
+        if one.name in walkers:
+            one.invite(other)
+    for person in people.values():
+        if not person.traits.get("undecided"):
+            person.accepts()
+    actors = {**people, "Server": evening, "Provider": evening}
+    for step in steps:
+        is_needless = (
+            step.does == "accepts"
+            and step.who in people
+            and not people[step.who].traits.get("undecided")
+        )
+        if step.does != "joins" and step.who in actors and not is_needless:
+            evening.plan(step.at, partial(getattr(actors[step.who], step.does), **step.how))
+            evening.last_until(
+                step.at + step.how.get("late", 0) + step.how.get("again_after", 0) + 120
+            )
+    evening.run()
+    for name in walkers:
+        _read_pages(people[name])
+    verdict = judge(evening.record, walkers)
+    verdict.faults |= {"the server logged a warning": text for text in server.warnings}
+    return verdict, evening.record
+
+
+def _read_pages(walker: Caller) -> None:
+    """Record what her contacts' links show, and the warnings that her app was sent."""
+    record, server, name = walker.record, walker.server, walker.name
+    if not record.of(name, "pressed"):
+        return
+    for message in record.sent(name, ALARMS):
+        if message.alert not in record.pages and message.to in record.contacts(
+            name, server.now, server.now
+        ):
+            record.pages[message.alert] = server.call("api.alert_by_link", token=message.token)
+    for entry in walker.rpc("alerts_since")["alerts"]:
+        if entry["type"] == "watch":
+            record.messages.append(
+                Message(server.seconds(entry["at"]), name, name, entry["event"], "app")
+            )
+
+
+def shortest_story(server: Server, steps: list[Step], fault: str) -> str:
+    """Shrink a story that has this fault. What people were sent is added as comments."""
+    steps = shrink(steps, lambda fewer: fault in play(server, fewer)[0].faults)
+    verdict, record = play(server, steps)
+    lines = [(step.at, str(step)) for step in steps] + [
+        (m.at, f"#   {clock(m.at)} {m.channel} to {m.to}: {m.template} ({m.about})")
+        for m in record.messages
+        if m.template != "contact_invitation"
+    ]
+    lines.sort(key=lambda line: line[0])
+    return "\n".join([f"# {fault}: {verdict.faults.get(fault)}", *(text for _, text in lines)])

@@ -1,0 +1,89 @@
+"""What the judge may know: what truly happened, and what people were sent or answered."""
+
+import math
+from dataclasses import dataclass, field
+from types import SimpleNamespace
+from typing import Any
+
+GRACE_S = 120
+CALLS = {"alert_sos", "called_again", "duress", "duress_walk"}
+CONCERNS = {
+    f"alert_{cause}" for cause in ("overdue", "silence", "deviation", "stopped", "poor_positions")
+}
+ALARMS = CALLS | CONCERNS | {"escalated", "no_news", "helper_left"}
+ALL_CLEARS = {
+    "cancelled",
+    "resolved",
+    "resolved_by_name",
+    "resolved_by_contact",
+    "resolved_after_call",
+}
+ENDS = ALL_CLEARS | {"no_all_clear", "other_alarm_open", "lapsed"}
+ARRIVALS = {"arrived", "last_seen_at_destination"}
+WARNINGS = {"pre_warning", "pre_warning_alone", "arrival_due", "warning_call"}
+
+
+class Fact(SimpleNamespace):
+    """Something true about a walker. For a call, `made` is when it left and `at` when it came."""
+
+    def __getattr__(self, name: str) -> None:
+        return None
+
+
+@dataclass
+class Message:
+    at: float
+    to: str
+    about: str
+    template: str
+    channel: str = "sms"
+    alert: str | None = None
+    token: str = ""
+    place: complex | None = None
+    key: str | None = None
+    is_retry: bool = False
+
+
+@dataclass
+class Record:
+    facts: list[Fact] = field(default_factory=list)
+    messages: list[Message] = field(default_factory=list)
+    delays: list[tuple[float, float]] = field(default_factory=list)
+    """The periods in which the server was off, or the provider held a message that it then lost."""
+    pages: dict[str, dict[str, Any]] = field(default_factory=dict)
+    """What each alert's link showed at the end of the evening, if anybody could still open it."""
+    until: float = 0
+
+    def of(self, about: str, *kinds: str) -> list[Fact]:
+        return [fact for fact in self.facts if fact.kind in kinds and fact.about == about]
+
+    def sent(self, about, templates=None, to=None, since=0.0, until=math.inf) -> list[Message]:
+        return [
+            m
+            for m in self.messages
+            if m.about == about
+            and (templates is None or m.template in templates)
+            and to in (None, m.to)
+            and since <= m.at <= until
+        ]
+
+    def after(self, start: float, seconds: float) -> float:
+        """Return when the server and the provider have worked for that long since `start`."""
+        end = start + seconds
+        for since, until in sorted(self.delays):
+            if since <= end and until > start:
+                end += until - max(since, start)
+        return end
+
+    def contacts(self, about: str, since: float, until: float) -> list[str]:
+        """Return who was her accepted contact for this whole period."""
+        left = {f.who for f in self.of(about, "withdrew") if f.at <= until}
+        return [f.who for f in self.of(about, "accepted") if f.at <= since and f.who not in left]
+
+    def ended_at(self, about: str, alert: str) -> float:
+        """Return when somebody was first answered or sent that this alert had ended."""
+        answers = [
+            f.at for f in self.of(about, "ended", "closed") if f.alert == alert and f.is_over
+        ]
+        news = [m.at for m in self.sent(about, ENDS) if m.alert == alert]
+        return min(answers + news, default=math.inf)

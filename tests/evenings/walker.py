@@ -1,0 +1,236 @@
+"""Where a walker truly is, what her devices report, and how she answers her watch."""
+
+import json
+from functools import partial
+from itertools import pairwise
+from random import Random
+
+from bench.alerts.simulated_walks import allowed_seconds, drifted, walking_speed
+from tests.evenings.contact import Contact
+from tests.evenings.evening import degrees
+from tests.evenings.record import GRACE_S, WARNINGS
+
+START, HOME = -450 + 20j, 0j
+"""Places are metres east and north of her home."""
+_PAST_HOME = [200 + 20j, 200 - 20j, HOME]
+_FIX_S, _UPLOAD_S = 20, 60
+_TRACK = "select calls[1] from core.store_reports(array[%s], '{osmand}', '{f}', %s)"
+_ASKED = WARNINGS | {"are_you_home", "own_alarm_raised"}
+
+
+class Walker(Contact):
+    def __init__(self, *given, **traits) -> None:
+        super().__init__(*given, **traits)
+        self.place, self.ahead, self.walks = START, [], []
+        self.is_missing = self.is_dead = self.is_locked = False
+        self._chance, self._error, self._fixes = Random(0), 0j, []
+        self._rests_until = self._moved_at = 0
+        self.evening.note("was_at", self.name, place=START)
+
+    @property
+    def is_home(self):
+        return self.place == HOME and not self.ahead
+
+    def clock(self):
+        return self.server.time(self.evening.now + self.traits.get("clock", 0))
+
+    def fix(self, place):
+        error = (
+            drifted(axis, 4, _FIX_S, self._chance) for axis in (self._error.real, self._error.imag)
+        )
+        self._error = complex(*error)
+        return {"recorded_at": self.clock(), **degrees(place + self._error), "accuracy_m": 10}
+
+    def sets_out(self, route="straight", checks=False, locked=False, overshoots=False, pace=0):
+        self._chance.seed(pace)
+        self._speed, self.is_locked = walking_speed(self._chance), locked
+        self.ahead = list(_PAST_HOME) if route == "past_home" else [HOME]
+        self._has_route, self._checks = route != "none", checks
+        self._start("phone")
+        if overshoots:  # She is followed, and does not dare to stop at her door.
+            self.ahead.append(-300j if route == "past_home" else 300)
+        self.evening.plan(self.evening.now + _FIX_S, self._move)
+
+    def starts_again(self):
+        if self.walks and HOME in self.ahead and abs(self.place) > 150 and not self.is_missing:
+            self._upload()
+            self._start("laptop")
+
+    def _start(self, device):
+        if not self.evening.is_online:
+            return
+        walk, corners = (
+            self.evening.new_id(),
+            [self.place, *self.ahead[: self.ahead.index(HOME) + 1]],
+        )
+        due = self.evening.now + allowed_seconds(
+            sum(abs(b - a) for a, b in pairwise(corners)) / 1.35
+        )
+        line = [list(degrees(corner).values()) for corner in corners]
+        ends = dict(
+            zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + line[-1], strict=True)
+        )
+        self.rpc("start_journey", device, journey_id=walk, **ends)
+        self.rpc(
+            "watch_journey", device, journey_id=walk, expected_at=self.server.time(due),
+            route=json.dumps({"type": "LineString", "coordinates": line}) if self._has_route else None,
+            silence_after="6 minutes" if self._checks else None,
+            still_after="5 minutes" if self._checks else None,
+            deviation_m=100 if self._checks else None,
+            grace=f"{GRACE_S} seconds", tell_arrival=True,
+        )  # fmt: skip
+        self.walks.append(walk)
+        self.evening.note("set_out", self.name, due=due)
+        self.evening.last_until(due + 2 * GRACE_S + 100)
+        self.evening.send(lambda: None)
+
+    def _move(self):
+        now = self.evening.now
+        if self.ahead and now >= self._rests_until:
+            way, metres = self.ahead[0] - self.place, self._speed * _FIX_S
+            self.place = (
+                self.ahead.pop(0) if abs(way) <= metres else self.place + way / abs(way) * metres
+            )
+            self._moved_at = now
+            self.evening.note("was_at", self.name, place=self.place)
+            if self.is_home:
+                self.evening.note("got_home", self.name)
+        self._fixes.append(self.fix(self.place))
+        if len(self._fixes) * _FIX_S >= _UPLOAD_S:
+            self._upload()
+        if self.ahead or self._fixes or now < self._moved_at + 100:
+            self.evening.plan(now + _FIX_S, self._move)
+
+    def _upload(self):
+        fixes, self._fixes = self._fixes, []
+        if fixes and self.walks and not self.is_dead:
+            if not self.is_locked:
+                self.evening.send(
+                    partial(self.rpc, "record_points", journey_id=self.walks[-1], points=fixes)
+                )
+            if self.traits.get("tracker"):
+                self.evening.send(partial(self._track, "pocket", fixes))
+        self.hear_spare_tracker()
+
+    def hear_spare_tracker(self):
+        if where := self.traits.get("tracker_at"):
+            place = degrees(HOME if where == "home" else START)
+            fix = {"recorded_at": self.server.time(self.evening.now + 2), **place, "accuracy_m": 10}
+            self.evening.send(partial(self._track, "spare", [fix]), late=2)
+
+    def _track(self, name, fixes):
+        if left := self.server.run(_TRACK, self.tracker(name), json.dumps([fixes]))[0]:
+            self.rpc("record_points", **left)
+
+    def _is_at_door(self):
+        """Return whether no position could tell her from a walker who is about to go in."""
+        is_passing = self.walks and self._has_route and _PAST_HOME[0] in self.ahead
+        return abs(self.place) < 120 and not is_passing
+
+    def stops(self):
+        if abs(self.place) > 120:
+            self._rests_until = self.evening.now + 400
+
+    def rides(self):
+        if self.ahead == [HOME] and abs(self.place) > 120:
+            self.ahead, self._speed = [self.place + 1200j, HOME], 8
+
+    def loses_battery(self):
+        if not self._is_at_door() or self.ahead in ([], [HOME]):
+            self._upload()
+            self.is_dead = True
+
+    def gps_jumps(self, to_door=False):
+        if self.ahead and abs(self.place) > 200 and self._speed < 2:
+            place = HOME if to_door else self.place + 2000j
+            self._fixes.append(self.fix(place))
+            self.evening.note("jumped", self.name, place=place)
+
+    def goes_missing(self):
+        if self.ahead and not self._is_at_door():
+            self.loses_battery()
+            self.ahead, self.is_missing = [], True
+
+    def sleeps_over(self):
+        if abs(self.place) > 120:
+            self.ahead = []
+
+    def unlocks_phone(self):
+        self._fixes.append(self.fix(self.place))
+        self._upload()
+        self.evening.last_until(self.evening.now + 900)
+
+    def is_robbed(self):
+        """Let somebody without her code answer her warning and end her walk."""
+        warning = self.read(self.name, WARNINGS)
+        if self.is_missing and self.code and warning and self.evening.is_online:
+            self._by_link(warning, "more_time")
+            self.evening.send(
+                partial(self.rpc, "end_journey", journey_id=self.walks[-1], arrived=True)
+            )
+
+    def _by_link(self, message, answer, **more):
+        found = self.server.call("api.check_in_by_link", token=message.token, answer=answer, **more)
+        if answer != "home":
+            self.evening.note("checked_in", self.name, wants_time=answer == "more_time")
+        return found
+
+    def _by_key(self, call, digit):
+        return self.server.call("tasks.note_keypress", p_delivery_id=call.key, p_digits=digit)
+
+    def says_ok(self, by="phone", **network):
+        warning = self.read(self.name, WARNINGS, by == "key")
+        if not warning or self.is_dead:
+            return
+
+        def answered(_):
+            self.evening.note("checked_in", self.name)
+
+        if by == "sms":
+            self.text("OK", answered, **network)
+        elif by == "key":
+            self.evening.send(lambda: answered(self._by_key(warning, "1")), **network)
+        elif by == "phone":
+            self.evening.send(
+                lambda: answered(self.rpc("check_in", journey_id=self.walks[-1])), **network
+            )
+        else:
+            self.evening.send(
+                partial(self._by_link, warning, "ok" if by == "link" else by), **network
+            )
+        self.evening.last_until(self.evening.now + 1000 + 2 * GRACE_S)
+
+    def says_home(self, by="phone", **network):
+        if not self.is_home or not self.walks:
+            return
+        asked, made = (
+            self.read(self.name, _ASKED, by == "key"),
+            self.evening.now + network.get("late", 0),
+        )
+
+        def answered(answer):
+            if "code" not in answer:
+                self.evening.note("said_home", self.name, made=made)
+
+        def follow_link(answer):
+            if not self.code:
+                answered(answer)
+            elif token := answer.get("link", "").partition("#")[2]:
+                self.server.call("api.check_in_by_link", token=token, answer="home", code=self.code)
+                self.evening.note("said_home", self.name, made=self.evening.now)
+
+        def end_in_app():
+            walk = self.rpc("my_journeys", by)[0]["journey_id"] if by == "laptop" else self.walks[0]
+            answered(self.rpc("end_journey", by, journey_id=walk, arrived=True, code=self.code))
+
+        if by == "sms":
+            self.text("Home", follow_link, **network)
+        elif by == "key" and asked:
+            self.evening.send(lambda: follow_link(self._by_key(asked, "2")), **network)
+        elif by == "link" and asked:
+            self.evening.send(
+                lambda: answered(self._by_link(asked, "home", code=self.code)), **network
+            )
+        else:
+            self.evening.send(end_in_app, **network)
+        self.evening.last_until(made + 700 + 2 * GRACE_S)
