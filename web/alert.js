@@ -11,6 +11,8 @@ var isWaiting = false;
 var isConfirming = false;
 // Whether the server has left the alert open although this contact tried to close it.
 var isNotClosed = false;
+// Whether bad news has come since the page was opened, and this contact has not answered it.
+var hasNews = false;
 var shownMessages = "";
 // The street addresses of the walk's start and destination, by their coordinates.
 var addresses = {};
@@ -58,7 +60,7 @@ function showBanner(alert) {
   put("drill", alert.drill ? words.drill : "");
   put("title", title);
   put("duress", isDuress(alert) ? fill(words.duress, name) : "");
-  put("cause", isOver || isSos ? "" : fill(words["alert_" + alert.cause] || words.concern, name));
+  put("cause", isOver || (isSos && !alert.concern) ? "" : fill(words["alert_" + (alert.concern || alert.cause)] || words.concern, name));
   if (isOver) {
     put("time", alert.ended_at ? clock(alert.ended_at, alert.time_zone) + " (" + ago(alert.ended_at) + ")" : "");
   } else if (isLate) {
@@ -161,7 +163,7 @@ function showButtons(alert) {
 
 function outcome(alert) {
   var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
-  var state = fill((!isOver && own) || stateText(alert), { name: alert.from_name });
+  var state = fill((!isOver && (hasNews ? words.has_news : own)) || stateText(alert), { name: alert.from_name });
   if (alert.ended_by === "contact" && !isOutlived(alert)) {
     // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
     var isYou = alert.closed_by_you && !alert.ended_by_name;
@@ -215,7 +217,11 @@ function ask(name, isByItself) {
   askedAt = Date.now();
   isWaiting = true;
   last = name;
-  (isByItself ? post : call)(name, function (status, answer) {
+  // An answer covers only the bad news that this page has shown.
+  var seen = known && name !== "alert_by_link" ? { news: known.news } : {};
+  (isByItself ? post : call)(name, take, seen);
+
+  function take(status, answer) {
     if (number !== asks) {
       return; // Ignore this response: a newer request has been sent since.
     }
@@ -223,6 +229,13 @@ function ask(name, isByItself) {
     if (status === 200 && answer.alert_id) {
       if (!known && !isLocated(answer)) {
         findCommonNumber();
+      }
+      if (known && answer.news > known.news) {
+        // The question "Is she safe?" was asked before this news.
+        isConfirming = false;
+        hasNews = true;
+      } else if (seen.news) {
+        hasNews = false;
       }
       known = answer;
       isOver = ["resolved", "cancelled", "lapsed"].indexOf(answer.state) >= 0;
@@ -255,7 +268,7 @@ function ask(name, isByItself) {
     } else if (known && Date.now() - heardAt > STALE_MS) {
       show(known);
     }
-  });
+  }
 }
 
 // Polls the alert's state, so that a contact does not set out to help after the alert has ended.

@@ -126,6 +126,9 @@ def _time(at: datetime, today: datetime | None, words: Texts, *, is_spoken: bool
         half="AM" if at.hour < 12 else "PM",
         minute=at.minute,
     )
+    if today is not None and at.utcoffset() != today.utcoffset():
+        # The clocks have changed in between, so the earlier time could look like the later one.
+        time += f" {at.tzname()}"
     if today is None or at.date() == today.date():
         return time
     return _phrase(words, "day", time=time, day=at.day, month=words["months"][at.month - 1])

@@ -42,6 +42,7 @@ _ALERT: dict[str, Any] = {
     "silent": FLAG,
     "drill": FLAG,
     "left_out": nullable(list_of(TEXT)),
+    "news": WHOLE,
 }
 _EVENT_FIELDS = {
     "seq": WHOLE,
@@ -67,6 +68,8 @@ COMPONENTS: dict[str, Schema] = {
         acknowledged_at=nullable(TIME),
         acknowledged_by_you=FLAG,
         closed_by_you=FLAG,
+        news=WHOLE,
+        concern=nullable(TEXT),
         other_alarm_open=FLAG,
         other_alarm=nullable(one_of("duress", "sos", "watch")),
         only_start=FLAG,

@@ -44,7 +44,7 @@ _TRACKER = record(
     added_at=TIME,
     **nullables(TIME, "last_heard_at", "last_position_at"),
     last_result=nullable(
-        one_of("walk", "no_walk", "before_walk", "no_position", "unreadable", "alert")
+        one_of("walk", "no_walk", "before_walk", "no_position", "unreadable", "alert", "elsewhere")
     ),
     format=nullable(one_of("osmand", "traccar_json", "owntracks", "overland")),
 )

@@ -61,6 +61,7 @@ _WATCH: dict[str, Any] = {
     "located_at": nullable(TIME),
     "is_at_destination": FLAG,
     "tell_arrival": FLAG,
+    "was_late": FLAG,
     "would_tell": list_of(record(contact_id=ID, name=TEXT, channel=TEXT)),
     "notice": nullable(TEXT),
 }

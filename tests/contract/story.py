@@ -261,14 +261,14 @@ class Story:
         robin.call(
             "record_alert_points", points=[{**self._points()[-1], "recorded_at": minutes_ago(0)}]
         )
-        self.anybody.call("alert_by_link", token=token)
-        self.anybody.call("acknowledge_by_link", token=token)
-        sam.call("acknowledge_alert", **first)
+        news = self.anybody.call("alert_by_link", token=token)["news"]
+        self.anybody.call("acknowledge_by_link", token=token, news=news)
+        sam.call("acknowledge_alert", **first, news=news)
         self.database.execute(_SENDING)
         self.database.execute("select core.escalate(100)")
         robin.call("alert_status", **first)
         for one in (sam, robin):
-            one.call("resolve_alert", **first)
+            one.call("resolve_alert", **first, news=news)
         self.anybody.call("resolve_by_link", token=token)
         robin.call("end_all_alerts")
         self.database.execute("select core.escalate(100)")

@@ -24,7 +24,7 @@ WITHOUT_VALUE = {
     *("FoundPlace.address", "PlaceInWords.area", "PlaceInWords.park"),
     *("AlertNews.ended_by_name", "ToldAlert.ended_by_name", "ToldAlert.other_alarm"),
     *("NewTracker.format", "NewTracker.last_heard_at", "NewTracker.last_position_at"),
-    *("warning_by_link.due_at", "check_in_by_link.due_at"),
+    *("warning_by_link.due_at", "check_in_by_link.due_at", "ToldAlert.concern"),
     *("NewTracker.last_result", "who_can_see_me.sessions", "Session"),
     *(
         f"Session.{name}"

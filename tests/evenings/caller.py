@@ -3,7 +3,6 @@
 import json
 
 from tests.evenings.evening import degrees
-from tests.evenings.record import Message
 from tests.evenings.walker import Walker
 from tests.life_cycle.walker import DURESS_CODE
 
@@ -26,16 +25,13 @@ class Caller(Walker):
         def answered(answer):
             if not any(fact.made == made for fact in self.record.of(self.name, "pressed")):
                 evening.note(
-                    "pressed", self.name, made=made, words=words, by=by, place=place,
+                    "pressed", self.name, made=made, words=words, by=by,
+                    looks_old=evening.now - made - self.traits.get("clock", 0) > 1,
                     is_silent=silent if by in ("phone", "laptop") else None,
                     alert=answer.get("joined_alert_id") or answer.get("alert_id"),
                 )  # fmt: skip
                 if self.walks:
                     self.hear_spare_tracker()
-            if "result" in answer:
-                self.record.messages.append(
-                    Message(evening.now, self.name, self.name, answer["result"])
-                )
 
         def by_app():
             self._screens[by] = self.rpc(

@@ -10,6 +10,9 @@ from tests.life_cycle.walker import CANCEL_CODE, DURESS_CODE
 
 _SIGN_UP = """insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
 values (%s, %s, now(), '$argon2id$', 'en') returning 1"""
+_OLD_CONTACT = """insert into core.contacts
+(contact_id, user_id, name, from_name, channel, address, language, priority, state)
+values (%s, %s, %s, %s, %s, %s, 'en', 1, 'accepted') returning 1"""
 _OLDEST_S = 1200
 """People answer messages up to this age."""
 
@@ -41,8 +44,14 @@ class Contact:
         """Return the argument with which an app says what it has shown. An old app has none."""
         return {} if self.traits.get("old_app") else {"news": answer.get("news")}
 
-    def invite(self, other):
+    def invite(self, other, has_accepted):
+        """Invite a contact. One who has accepted long ago is only stored, which is faster."""
         channel = "email" if "@" in other.address else "sms"
+        if has_accepted:
+            ids = self.evening.new_id(), self.user_id
+            self.server.run(_OLD_CONTACT, *ids, other.name, self.name, channel, other.address)
+            self.evening.note("accepted", self.name, who=other.name)
+            return
         given = {"name": other.name, "channel": channel, "address": other.address}
         self.rpc("add_contact", contact_id=self.evening.new_id(), from_name=self.name, **given)
         [other.invitations[self.name]] = self.server.run(
@@ -61,6 +70,10 @@ class Contact:
                 self.server.call("tasks.note_reply", p_provider="twilio", p_at=polled, **given)
             )
             if len(answers) == 1:
+                if result := answers[0].get("result"):
+                    self.record.messages.append(
+                        Message(evening.now, self.name, self.name, f"reply_{result}")
+                    )
                 then(answers[0])
 
         evening.send(arrive, **network)

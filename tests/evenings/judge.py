@@ -61,7 +61,7 @@ def _contact_knew(r: Record, answer: Fact, since: float) -> bool:
 def _taken_back(r: Record, press: Fact, until: float) -> bool:
     ends = [
         f
-        for f in r.of(press.about, "ended", "said_home")
+        for f in r.of(press.about, "ended") + r.of(press.about, "said_home")[:1]
         if press.at < f.at <= until and not f.is_forced
     ]
     return any(f.kind == "said_home" or _walker_knew(r, f, press) for f in ends)
@@ -77,7 +77,7 @@ def calls_are_told(r: Record, her: str) -> Findings:
             looks = [f for f in r.of(her, "looked") if f.who == who and press.at <= f.at <= due]
             yield told or looks, "a call for help was not told", press.at
             pages = [r.pages[m.alert] for m in told if m.alert in r.pages]
-            if press.words and pages:
+            if press.words and pages and not looks:
                 words = [each["text"] for page in pages for each in page["messages"]]
                 yield press.words in words, "her words were lost", press.at
     for joined in r.of(her, "accepted"):
@@ -100,6 +100,8 @@ def calls_are_told(r: Record, her: str) -> Findings:
             places = (
                 [f for f in trail if f.at >= max(presses) - 60] + trail[-1:] + r.of(her, "jumped")
             )
+            # A tracker left at the start is believed until there is a newer position.
+            places += trail[:1] if any(f.looks_old for f in r.of(her, "pressed")) else []
             yield (
                 any(abs(f.place - m.place) < 250 for f in places),
                 "help was sent to the wrong place",
@@ -114,14 +116,16 @@ def missing_walkers_are_reported(r: Record, her: str) -> Findings:
     for sign in r.of(her, "checked_in", "ended"):
         if sign.kind == "checked_in" or sign.looks_over:
             deadline = max(deadline, r.after(sign.at, 900 if sign.wants_time else 660))
-    due = r.after(deadline, 2 * GRACE_S + 90)
+    # The warnings begin again after she has passed her door, where she might have gone in.
+    at_door = [f.at + 60 for f in r.of(her, "was_at") if abs(f.place) < 100]
+    due = r.after(max([deadline, *at_door]), 2 * GRACE_S + 90)
     if due > r.until or any(f.at <= due for f in r.of(her, "got_home")):
         return
     signs = [
         f.at for f in r.of(her, "checked_in", "ended") if f.kind == "checked_in" or f.looks_over
     ]
     # A contact who closes the alarm after her arrival time has had the report.
-    since = max(min(walk.due for walk in walks), 0) if signs else deadline
+    since = min(walk.due for walk in walks) if signs else deadline
     for who in r.contacts(her, walks[0].at, due):
         reports = r.sent(her, ALARMS | {"ended_without_code"}, who, until=due)
         closed = {f.alert for f in r.of(her, "closed") if f.is_over and f.at >= since}
@@ -204,7 +208,7 @@ def one_story(r: Record, her: str) -> Findings:
             yield at_once.count(each) == 1, "messages came in a burst", each[0]
         for alert in dict.fromkeys(m.alert for m in alarms):
             ended = r.ended_at(her, alert)
-            if r.after(ended, 5) <= r.until:
+            if r.after(ended, _SOON_S) <= r.until:
                 heard = [m for m in r.sent(her, ENDS, who) if m.alert == alert]
                 saw = [
                     f
@@ -221,10 +225,7 @@ def _has_news(r: Record, her: str, alert: str, closed_at: float) -> bool:
     began = min(m.at for m in r.sent(her, ALARMS) if m.alert == alert)
     return bool(
         r.of(her, "pressed", "checked_in", "ended", "jumped")
-        or any(
-            f.due + 2 * GRACE_S > closed_at or r.after(f.due, 2 * GRACE_S) > closed_at
-            for f in r.of(her, "set_out")
-        )
+        or any(r.after(f.due, 2 * GRACE_S) > closed_at for f in r.of(her, "set_out"))
         or any(f.at > began - 300 for f in r.of(her, "was_at"))
     )
 

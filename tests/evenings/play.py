@@ -21,7 +21,8 @@ def play(server: Server, steps: list[Step]) -> tuple[Verdict, Record]:
     ]
     for one, other in permutations(people.values(), 2):
         if one.name in walkers:
-            one.invite(other)
+            withdraws = any((s.who, s.does) == (other.name, "withdraws") for s in steps)
+            one.invite(other, has_accepted=not withdraws and not other.traits.get("undecided"))
     for person in people.values():
         if not person.traits.get("undecided"):
             person.accepts()
@@ -41,7 +42,8 @@ def play(server: Server, steps: list[Step]) -> tuple[Verdict, Record]:
     for name in walkers:
         _read_pages(people[name])
     verdict = judge(evening.record, walkers)
-    verdict.faults |= {"the server logged a warning": text for text in server.warnings}
+    if server.warnings:
+        verdict.faults["the server logged a warning"] = server.warnings[0]
     return verdict, evening.record
 
 

@@ -70,10 +70,11 @@ class Walker(Contact):
         ends = dict(
             zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + line[-1], strict=True)
         )
+        route = json.dumps({"type": "LineString", "coordinates": line})
         self.rpc("start_journey", device, journey_id=walk, **ends)
         self.rpc(
             "watch_journey", device, journey_id=walk, expected_at=self.server.time(due),
-            route=json.dumps({"type": "LineString", "coordinates": line}) if self._has_route else None,
+            route=route if self._has_route else None,
             silence_after="6 minutes" if self._checks else None,
             still_after="5 minutes" if self._checks else None,
             deviation_m=100 if self._checks else None,
@@ -87,10 +88,11 @@ class Walker(Contact):
     def _move(self):
         now = self.evening.now
         if self.ahead and now >= self._rests_until:
-            way, metres = self.ahead[0] - self.place, self._speed * _FIX_S
-            self.place = (
-                self.ahead.pop(0) if abs(way) <= metres else self.place + way / abs(way) * metres
-            )
+            metres = self._speed * _FIX_S
+            while self.ahead and abs(way := self.ahead[0] - self.place) <= metres:
+                self.place, metres = self.ahead.pop(0), metres - abs(way)
+            if self.ahead:
+                self.place += way / abs(way) * metres
             self._moved_at = now
             self.evening.note("was_at", self.name, place=self.place)
             if self.is_home:

@@ -179,7 +179,8 @@ class Evenings(RuleBasedStateMachine):
                 evening.send(x, y, 600 if how.endswith("masts only") else 8)
             elif how == "useless positions":
                 self.report("mast")
-        assert evening.one("select alert_id from core.watches") in evening.open_alerts()
+        alert_id = evening.one("select (core.alert_of_watch(w)).alert_id from core.watches as w")
+        assert alert_id in evening.open_alerts()
         self.proven["reported"] += 1
 
     @precondition(lambda self: not self.is_over)

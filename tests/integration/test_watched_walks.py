@@ -184,6 +184,7 @@ def test_concurrent_sweeps_handle_each_walk_once(
     db: psycopg.Connection, primary: Primary, worker: psycopg.Connection
 ) -> None:
     """Each of 200 walks passes through every state once, and gets one alert."""
+    worker.execute("update core.site set sos_joins_within = '0'")  # They have the same walker.
     worker.execute(
         """select core.start_journey(%(user)s, j, 13.4, 52.5, 13.41, 52.5, %(at)s),
             core.watch_journey(%(user)s, j, %(at)s, %(at)s + interval '1 minute', null, null,

@@ -32,6 +32,7 @@ WATCHED = "b3686be3-c3b9-4006-b67d-035efea0a512"
 CALLS_FOR_HELP = "7763a880-94f3-476c-9f87-e83feb17dd17"
 RENEWED = {
     # Reference data that each release replaces. Customized rows are tested separately.
+    "core.alert_transitions",
     "core.countries",
     "core.crime_category_names",
     "core.endpoint_classes",
@@ -44,6 +45,7 @@ RENEWED = {
     "core.plan_prices",
     "core.plan_quantities",
     "core.user_data",
+    "core.watch_transitions",
 }
 CHANGED = {
     # Columns that a migration changes on purpose.
@@ -52,6 +54,7 @@ CHANGED = {
     # values.
     "core.city_risk": {"categories", "coverage_digest", "reference_density", "refreshed_at"},
     "core.edge_risk": {"is_covered"},
+    "core.owed_kinds": {"description"},
     "core.plan_limits": {"meaning", "remedy"},
     "core.risk_factors": {"all_factors", "street_factors", "mean_risk"},
     "core.road_links": {"all_density", "street_density"},
@@ -380,3 +383,29 @@ def test_hidden_alerts_stay_open_and_hidden_until_they_lapse(migrated: psycopg.C
     migrated.execute("update core.owed_messages set due_at = now() where kind = 'lapse'")
     migrated.execute("select tasks.escalate()")
     assert migrated.execute(query).fetchall() == []
+
+
+@only("a8386df.dump")
+def test_open_alerts_and_walks_go_on_with_their_links(migrated: psycopg.Connection):
+    def column(query, *values):
+        return [row[0] for row in migrated.execute(query, values)]
+
+    assert column("select tasks.sweep_journeys()")[0]["failed"] == 0
+    # The dump has only the digests of its links, so give one link of each alert a known token.
+    tokens = column("""
+        update core.alert_links set digest = sha256(alert_id::text::bytea), made_at = now()
+        where digest in (
+            select distinct on (a.alert_id) l.digest
+            from core.alerts as a
+            inner join core.alert_links as l using (alert_id)
+            inner join core.alert_deliveries as d using (delivery_id)
+            where a.ended_at is null
+                and core.has_consent(a.alert_id, d.contact_id, d.recipient_id, d.address)
+            order by a.alert_id, l.made_at desc
+        )
+        returning alert_id::text
+    """)
+    pages = [column("select api.acknowledge_by_link(%s)", token)[0] for token in tokens]
+    assert {page["state"] for page in pages} == {"acknowledged"}
+    assert any(page["duress"] for page in pages)
+    assert any(page["other_alarm_open"] for page in pages)

@@ -31,7 +31,7 @@ let shownRefusal = "";
 /** @param {import("./tracking.js").Walk} walk */
 function isPlainlyThere(walk) {
   const { watch, failure, deliveredAt } = tracking;
-  if (failure || watch?.state !== "active" || now() > Date.parse(watch.expected_at)) {
+  if (failure || watch?.state !== "active" || (watch.was_late && !watch.is_at_destination) || now() > Date.parse(watch.expected_at)) {
     return false;
   }
   const fix = lastFix(FRESH_MS);

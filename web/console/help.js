@@ -91,7 +91,9 @@ async function addPosition(id, fix) {
   if (isUnconfirmed()) {
     await outbox.locateSos(id, { lon: fix.lon, lat: fix.lat, accuracy_m: fix.accuracy });
   } else if (["countdown", "active"].includes(alert.state)) {
-    followUp = rpc("raise_sos", newCall(fix)).catch(() => null);
+    followUp = rpc("raise_sos", newCall(fix))
+      .then(({ news }) => update(id, { news }))
+      .catch(() => undefined);
   }
 }
 
@@ -246,7 +248,12 @@ async function end(name) {
       outbox.flush();
     } else {
       await followUp;
-      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code })), isStale: false });
+      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news })), isStale: false });
+      if (isOpen()) {
+        openDialog();
+        say(byId("help-trouble"), t("help_goes_on"));
+        return;
+      }
       tracking.endedAlertId = alert_id;
       refreshWatch();
       if (!alert.drill && (await offerArrival(code))) {

@@ -85,7 +85,8 @@ function drawWatch(walk) {
   say(byId("way-to"), walkingTo(walk.to));
   say(byId("watch-state"), text);
   byId("watch-state").classList.toggle("fine", isFine);
-  const willAsk = watch?.expected_at && watch.state !== "alarm" && watch.reason !== "alert_closed";
+  const isExcused = watch?.reason === "alert_closed" && Date.parse(watch.arrival_due_at) <= Date.parse(watch.state_since);
+  const willAsk = watch?.expected_at && watch.state !== "alarm" && !isExcused;
   say(byId("watch-times"), willAsk ? t("asks_at", { time: clock(watch.arrival_due_at ?? watch.expected_at) }) : "");
   say(byId("way-watch-by"), t(`by_${walk.watchBy ?? "screen"}_short`));
   byId("longer").hidden = byId("watch-times").hidden;

@@ -183,7 +183,8 @@ export async function refreshWatch() {
   try {
     const watch = await rpc("my_watch", { journey_id: walk.journey_id });
     if (walk.watchBy === "tracker") {
-      const sending = (await rpc("my_trackers")).filter(({ last_result }) => !["no_walk", "before_walk", "alert"].includes(last_result));
+      const unused = ["no_walk", "before_walk", "alert", "elsewhere"];
+      const sending = (await rpc("my_trackers")).filter(({ last_result }) => !unused.includes(last_result));
       tracking.trackedAt = Math.max(0, ...sending.map(({ last_position_at }) => Date.parse(last_position_at) || 0));
     }
     if (writes === before) {

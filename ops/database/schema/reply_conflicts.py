@@ -63,7 +63,7 @@ def _conflicts(every: list[_Phrase]) -> Iterator[tuple[_Phrase, list[_Phrase]]]:
     """Yield phrases, each with the other phrases that would hide it, if there are any."""
     harmless = [each for each in every if each.meaning == "harmless"]
     stops = {each.words: [each] for each in every if each.meaning == "stop"}
-    others = {each.words: [each] for each in every if each.meaning != "help"}
+    others = {each.words: [each] for each in every if each.meaning not in ("help", "own_help")}
     calm = {}
     for each in every:
         if each.meaning in ("yes", "filler") and each.sender != "contact":

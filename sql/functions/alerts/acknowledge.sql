@@ -1,11 +1,15 @@
-create or replace function core.acknowledge(p_alert_id uuid, p_contact_id uuid, p_means text) returns boolean
+create or replace function core.acknowledge(p_alert_id uuid, p_contact_id uuid, p_means text, p_news integer) returns text
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_alert constant core.alerts := core.lock_alert(p_alert_id);
 begin
-    if v_alert.ended_at is null and core.knows_of_duress(v_alert, p_contact_id) and not core.has_acknowledged(v_alert, p_contact_id) then
+    if v_alert.ended_at is not null then
+        return 'ended';
+    elsif not core.takes_answer(v_alert, p_contact_id, p_news) then
+        return 'outdated';
+    elsif not core.has_acknowledged(v_alert, p_contact_id) then
         -- Mark this contact's deliveries as acknowledged, or cancel them if sending has not begun.
         update core.alert_deliveries as d set
             state = case when d.attempts > 0 then 'acknowledged' else 'cancelled' end,
@@ -16,10 +20,10 @@ begin
         perform core.apply_alert_event(v_alert, 'acknowledged', 'contact', jsonb_build_object('contact_id', p_contact_id, 'means', p_means));
         perform core.enqueue_task('alarm', 'escalate', '[]');
     end if;
-    return v_alert.ended_at is null;
+    return 'acknowledged';
 end
 $$;
 
-comment on function core.acknowledge(uuid, uuid, text) is
-'Records that a contact is responding to an alert. p_means is app, link or a channel. Returns false, and writes nothing, if the alert has ended. A repeat by the same contact changes nothing, unless it answers a reminder.';
-grant execute on function core.acknowledge(uuid, uuid, text) to saferoute_api, saferoute_tasks;
+comment on function core.acknowledge(uuid, uuid, text, integer) is
+'Records that a contact is responding to an alert. p_means is app, link or a channel. Returns acknowledged, ended, or outdated if p_news does not cover the alert (core.takes_answer). A repeat by the same contact changes nothing, unless it answers a reminder.';
+grant execute on function core.acknowledge(uuid, uuid, text, integer) to saferoute_api, saferoute_tasks;

@@ -1,4 +1,4 @@
-create or replace function core.add_deliveries(p_alert core.alerts, p_tier smallint default null) returns void
+create or replace function core.add_deliveries(p_alert core.alerts, p_tiers int4range default '(,)') returns void
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -19,7 +19,7 @@ begin
         inner join core.channels as k on k.step = any(s.channels)
         inner join core.contact_channels(p_alert.user_id, case when p_alert.holds_contacts then p_alert.alert_id end) as w
             on w.channel = k.channel and (s.who = 'everyone' or w.is_first = (s.who = 'first'))
-        where (p_tier is null or s.tier = p_tier) and w.contact_id <> all(p_alert.closed_by)
+        where s.tier::integer <@ p_tiers and w.contact_id <> all(p_alert.closed_by)
         order by w.contact_id, w.channel, w.address, s.tier
     ) as w
     order by w.tier, w.priority
@@ -27,6 +27,6 @@ begin
 end
 $$;
 
-comment on function core.add_deliveries(core.alerts, smallint) is
-'Inserts the deliveries (one message to one contact on one channel) for escalation tier p_tier of an alert. If p_tier is null, it inserts a delivery for every contact and channel, each in the first tier that includes that contact and channel.';
-grant execute on function core.add_deliveries(core.alerts, smallint) to saferoute_api, saferoute_tasks;
+comment on function core.add_deliveries(core.alerts, int4range) is
+'Inserts the deliveries (one message to one contact on one channel) for these tiers of an alert. Each contact and channel gets only one, in the first of the tiers that includes them.';
+grant execute on function core.add_deliveries(core.alerts, int4range) to saferoute_api, saferoute_tasks;

@@ -25,7 +25,7 @@ begin
             'message', a.message,
             'silent', a.is_silent,
             'drill', a.is_drill,
-            'left_out', e.content -> 'left_out'
+            'left_out', e.content -> 'left_out', 'news', coalesce(e.content -> 'news', '1')
         )
         from core.shown_alerts as a
         inner join core.alert_events as e using (alert_id)

@@ -8,7 +8,7 @@ select json_build_object(
     'from_phone', a.kept_facts -> 'phone',
     'language', d.language,
     'journey_id', case when a.ended_at is null then a.journey_id end,
-    'cause', a.cause,
+    'cause', a.cause, 'concern', a.concern, 'news', a.news,
     'state', a.state,
     'duress', a.is_duress,
     'drill', a.is_drill,

@@ -1,5 +1,5 @@
 create or replace function core.answer_alert(
-    p_alert_id uuid, p_contact_id uuid, p_event text, p_means text
+    p_alert_id uuid, p_contact_id uuid, p_event text, p_means text, p_news integer default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -18,8 +18,8 @@ begin
                 then 'Another alarm of this person is still open. Answer the newest message.'
         end);
     elsif p_event = 'acknowledged' then
-        perform core.acknowledge(p_alert_id, p_contact_id, p_means);
-    elsif core.knows_of_duress(v_alert, p_contact_id) then
+        perform core.acknowledge(p_alert_id, p_contact_id, p_means, p_news);
+    elsif core.takes_answer(v_alert, p_contact_id, p_news) then
         if v_alert.is_duress then
             perform set_config('request.reads_contacts', 'on', true);
             select case
@@ -38,6 +38,6 @@ begin
 end
 $$;
 
-comment on function core.answer_alert(uuid, uuid, text, text) is
+comment on function core.answer_alert(uuid, uuid, text, text, integer) is
 'Applies a contact''s answer, acknowledged or resolved, and returns the alert as that contact sees it. A duress alert is resolved only if two different people say so, or the only contact does. Raises SR090 if p_contact_id is null, and SR092 if the alert has ended in another way.';
-grant execute on function core.answer_alert(uuid, uuid, text, text) to saferoute_api;
+grant execute on function core.answer_alert(uuid, uuid, text, text, integer) to saferoute_api;

@@ -9,6 +9,7 @@ declare
     v_now timestamptz;
     v_is_new constant boolean := p_alert.state is null;
     v_contact_id constant uuid := p_content ->> 'contact_id';
+    v_is_call constant boolean := p_event in ('called', 'called_again');
     v_ends boolean;
     v_freezes boolean;
 begin
@@ -34,8 +35,8 @@ begin
         where d.alert_id = p_alert.alert_id and d.state = 'queued' and case
             when v_ends or v_freezes then coalesce(d.claimed_until <= v_now, true)
             -- The alert goes on, so the messages that are due now are still sent. Those that were only planned or
-            -- postponed (core.repeat_waits_until) are not, and neither is the news that somebody is helping.
-            else d.attempts = 0 and (d.kind = 'acknowledged' or d.error is null and d.next_attempt_at > v_now
+            -- postponed (core.repeat_waits_until) are not.
+            else d.attempts = 0 and (d.error is null and d.next_attempt_at > v_now
                 or d.kind = core.alert_kind(p_alert) and d.tier > p_alert.tier)
         end;
     end if;
@@ -53,6 +54,18 @@ begin
     p_alert.state := case v_step.next_state when 'duress' then 'active' when 'duress_acknowledged' then 'acknowledged' else v_step.next_state end;
     p_alert.is_duress := p_alert.is_duress is true or p_event = 'duress_code';
     p_alert.tier := coalesce((p_content ->> 'tier')::smallint, p_alert.tier, 0);
+    p_alert.news := coalesce(p_alert.news, 0) + (p_event in ('called', 'called_again', 'duress_code', 'alarm', 'alarm_again'))::integer;
+    p_alert.call_news := case when v_is_call then p_alert.news when v_is_new then 0 else p_alert.call_news end;
+    if v_is_call then
+        p_content := p_content || jsonb_build_object('news', p_alert.news);
+    elsif p_actor = 'watch' then
+        p_alert.concern := p_content ->> 'cause';
+    elsif p_event = 'call_cancelled' then
+        select p_alert.concern, 0, false into p_alert.cause, p_alert.call_news, p_alert.is_silent;
+    end if;
+    if p_actor = 'walker' and core.current_user_id() = p_alert.user_id then
+        p_alert.session_news := coalesce(p_alert.session_news, '{}') || jsonb_build_object(coalesce(core.current_session_id(), ''), p_alert.news);
+    end if;
     if p_event = 'acknowledged' then
         -- A contact who offers help takes back an earlier "she is safe".
         p_alert.closed_by := array_remove(p_alert.closed_by, v_contact_id);
@@ -62,6 +75,7 @@ begin
         p_alert.ended_by := v_contact_id;
         p_alert.ended_by_role := case p_actor when 'contacts' then 'contact' else p_actor end;
         p_alert.kept_facts := null;
+        p_alert.session_news := null;
     elsif p_event = 'resolved' then
         p_alert.closed_by := p_alert.closed_by || v_contact_id;
     elsif p_event = 'acknowledged' and v_step.state <> v_step.next_state then
@@ -85,12 +99,12 @@ begin
     if v_is_new then
         insert into core.alerts (
             alert_id, user_id, journey_id, cause, state, is_silent, is_drill, is_duress, geom, message, raised_at, due_at,
-            pressed_at, position_at, accuracy_m, headline, shown_state, shown_ended_at, kept_facts
+            pressed_at, position_at, accuracy_m, headline, shown_state, shown_ended_at, kept_facts, call_news, concern, session_news
         ) values (
             p_alert.alert_id, p_alert.user_id, p_alert.journey_id, p_alert.cause, p_alert.state, p_alert.is_silent,
             p_alert.is_drill, p_alert.is_duress, p_alert.geom, p_alert.message, p_alert.raised_at, p_alert.due_at,
             p_alert.pressed_at, p_alert.position_at, p_alert.accuracy_m, p_alert.headline, p_alert.shown_state,
-            p_alert.shown_ended_at, p_alert.kept_facts
+            p_alert.shown_ended_at, p_alert.kept_facts, p_alert.call_news, p_alert.concern, p_alert.session_news
         )
         on conflict do nothing
         returning * into p_alert;
@@ -104,7 +118,9 @@ begin
             due_at = p_alert.due_at, headline = p_alert.headline, acknowledged_at = p_alert.acknowledged_at,
             acknowledged_by = p_alert.acknowledged_by, closed_by = p_alert.closed_by, ended_at = p_alert.ended_at,
             ended_by = p_alert.ended_by, ended_by_role = p_alert.ended_by_role, shown_state = p_alert.shown_state,
-            shown_ended_at = p_alert.shown_ended_at, kept_facts = p_alert.kept_facts
+            shown_ended_at = p_alert.shown_ended_at, kept_facts = p_alert.kept_facts,
+            news = p_alert.news, call_news = p_alert.call_news, concern = p_alert.concern, session_news = p_alert.session_news,
+            cause = p_alert.cause, is_silent = p_alert.is_silent
         where a.alert_id = p_alert.alert_id;
     end if;
 

@@ -22,7 +22,7 @@ begin
     );
     if v_new_contacts is not null then
         -- These contacts get an alert of their own. An intruder may be on either side, and can then end only his own.
-        joined := core.open_alert(p_call, 'called', p_position_from, p_left_out);
+        joined := core.open_alert(p_call, case p_call.cause when 'sos' then 'called' else 'alarm' end, p_position_from, p_left_out);
         update core.alerts as a set holds_contacts = true, shown_holds_contacts = true where a.alert_id = joined.alert_id
         returning a.* into joined;
         perform core.copy_contacts(array[joined.alert_id], p_call.user_id, n.contact_id) from unnest(v_new_contacts) as n (contact_id);

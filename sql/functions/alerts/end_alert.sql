@@ -1,13 +1,33 @@
-create or replace function core.end_alert(p_user_id uuid, p_alert_id uuid, p_code text, p_state text) returns json
+create or replace function core.end_alert(p_user_id uuid, p_alert_id uuid, p_code text, p_state text, p_news integer) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_told constant record := core.visible_alert_id(p_user_id, p_alert_id);
     v_summary json;
+    v_alert core.alerts;
+    v_event text;
+    v_code text;
 begin
     if v_told.contact_id is not null then
         perform core.fail('SR090', format('alert %s', p_alert_id));
+    end if;
+    v_alert := core.lock_alert(v_told.alert_id);
+    select core.uncovered_event(v_alert, p_alert_id, p_state, p_news) into v_event from core.shown_open_alerts as o where o.alert_id = v_alert.alert_id;
+    if v_event is not null then
+        v_code := core.try_code(p_user_id, p_code);
+        if v_code = 'wrong' then
+            return core.refuse_code(p_user_id);
+        elsif v_code = 'duress' then
+            perform core.raise_hidden_alert(p_user_id, null);
+            -- The warning links to the hidden alert, whose page needs her words.
+            perform core.append_alert_event(h.alert_id, 'replied', null, jsonb_build_object('message', m -> 'text', 'pressed_at', m -> 'at'))
+            from core.alerts as h, json_array_elements(core.alert_messages(v_alert.alert_id)) as m
+            where h.user_id = p_user_id and h.ended_at is null and h.is_duress and not h.is_drill;
+        end if;
+        perform core.apply_alert_event(v_alert, v_event, 'walker');
+        perform core.enqueue_task('alarm', 'escalate', '[]');
+        return core.alert_summary(v_told.alert_id, p_alert_id);
     end if;
     if core.end_alerts(p_user_id, v_told.alert_id, p_code, p_state) is null then
         return core.refuse_code(p_user_id);
@@ -17,6 +37,6 @@ begin
 end
 $$;
 
-comment on function core.end_alert(uuid, uuid, text, text) is
-'Ends a walker''s own alert through core.end_alerts, and returns its summary. Raises SR090 if it is not theirs. Returns the error SR093 for a wrong code, and SR092 if somebody has already ended the alert in another way. These errors are not raised, so that the code is counted or takes effect.';
-grant execute on function core.end_alert(uuid, uuid, text, text) to saferoute_api;
+comment on function core.end_alert(uuid, uuid, text, text, integer) is
+'Ends a walker''s own alert through core.end_alerts, and returns its summary. The alert stays open if her answer does not cover it (core.uncovered_event). Raises SR090 if it is not theirs. Returns the error SR093 for a wrong code, and SR092 if somebody has already ended the alert in another way. These errors are not raised, so that the code is counted or takes effect.';
+grant execute on function core.end_alert(uuid, uuid, text, text, integer) to saferoute_api;

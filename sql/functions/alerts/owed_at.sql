@@ -7,7 +7,7 @@ begin
         return p_alert.due_at + (select min(s.after) from core.alert_steps(p_alert) as s where s.tier > p_alert.tier);
     elsif p_kind = 'updated' then
         -- Texts are rendered when they are sent, so a first tier that is still due will have the new information.
-        return case when p_alert.tier > p_alert.tier_offset then greatest(clock_timestamp(), interval '1 minute' + (
+        return case when p_alert.tier > p_alert.tier_offset or p_alert.state = 'acknowledged' then greatest(clock_timestamp(), interval '1 minute' + (
             select max(d.due_at) from core.alert_deliveries as d
             where d.alert_id = p_alert.alert_id and d.state <> 'cancelled' and d.due_at <= clock_timestamp()
                 and d.channel in (select k.channel from core.channels as k where k.takes_news)

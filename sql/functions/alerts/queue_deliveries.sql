@@ -19,6 +19,10 @@ begin
     if v_deliveries is null then
         return '{}';
     end if;
+    if p_alert.news > 1 then
+        update core.alert_deliveries as d set news = p_alert.news
+        where d.alert_id = p_alert.alert_id and d.kind = p_kind and d.tier = p_tier and d.state = 'queued' and d.attempts = 0;
+    end if;
     with sent as (
         update core.alert_deliveries as d set state = 'sent', sent_at = clock_timestamp(), attempts = 1
         where d.alert_id = p_alert.alert_id and d.kind = p_kind and d.tier = p_tier

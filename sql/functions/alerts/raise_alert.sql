@@ -37,7 +37,8 @@ begin
     v_call.journey_id := p_journey_id;
     v_call.cause := p_cause;
     v_call.message := p_message;
-    v_call.is_silent := coalesce(p_is_silent, false);
+    -- Only an app can say whether a call is silent. Any other source leaves that as it is.
+    v_call.is_silent := coalesce(p_is_silent, core.is_hiding(p_user_id));
     -- The SOS of the self-test is marked as a drill, which keeps it out of every figure about people.
     v_call.is_drill := coalesce(p_is_drill, false) or p_user_id = core.self_test_user();
     v_call.raised_at := clock_timestamp();
@@ -67,14 +68,14 @@ begin
         on conflict do nothing;
         perform core.apply_alert_event(v_hidden, 'called', 'walker', core.call_content(v_call, v_left_out));
     end loop;
-    -- An SOS joins the alert that the walker sees as open, unless its newest call is so old that this is another incident.
+    -- Every cause joins the alert that the walker sees as open, unless its newest call is so old that this is another incident.
     select a.* into v_joined
     from core.shown_open_alerts as o
     inner join core.alerts as a using (alert_id)
     cross join core.site as s
-    where p_cause = 'sos' and not v_call.is_drill and o.user_id = p_user_id and not o.is_drill
+    where not v_call.is_drill and o.user_id = p_user_id and not o.is_drill
         and s.sos_joins_within > '0' and greatest(a.raised_at, a.last_called_at) > v_call.raised_at - s.sos_joins_within
-    order by a.cause = 'sos' desc, a.raised_at desc
+    order by a.raised_at desc
     limit 1;
     if v_joined.holds_contacts then
         select h.* into v_held from ops.call_held_alerts(v_joined, v_call, v_read.position_from, v_left_out) as h;
@@ -114,5 +115,5 @@ begin
 end
 $$;
 comment on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) is
-'Raises an alert for a user and returns its summary. The transaction reaches a standby before the response is sent. An SOS call is never rate-limited or rejected, and unusable arguments are ignored (see core.checked_sos_call). If the user has a recent open alert, the SOS call joins it. A retry with the same p_alert_id returns the current state of the alert. If the id belongs to a different alert, the new alert gets a generated id. p_pressed_at is when the walker pressed the button, by the phone''s clock. p_position_at is when the position was measured, if that was before the press. p_countdown_s is the minimum countdown of a new alert.';
+'Raises an alert for a user and returns its summary. The transaction reaches a standby before the response is sent. An SOS call is never rate-limited or rejected, and unusable arguments are ignored (see core.checked_sos_call). If the user has a recent open alert, the call or the watch''s alarm joins it. A retry with the same p_alert_id returns the current state of the alert. If the id belongs to a different alert, the new alert gets a generated id. p_pressed_at is when the walker pressed the button, by the phone''s clock. p_position_at is when the position was measured, if that was before the press. p_countdown_s is the minimum countdown of a new alert.';
 grant execute on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) to saferoute_api, saferoute_tasks;

@@ -7,6 +7,7 @@ as $$
 declare
     v_kind text;
     v_tier smallint;
+    v_tiers int4range;
     v_entries core.inbox_entries [] := '{}';
 begin
     loop
@@ -14,26 +15,40 @@ begin
         where o.alert_id = p_alert.alert_id and o.kind = (
             select f.kind from core.owed_messages as f
             where f.alert_id = p_alert.alert_id and f.due_at <= clock_timestamp()
-            order by f.due_at, f.kind
+            -- After an outage, a tier or a restart makes an update or a reminder needless.
+            order by array_position('{review,updated,acknowledged,reminder}', f.kind) nulls first, f.due_at, f.kind
             limit 1
         )
         returning o.kind into v_kind;
         exit when not found;
         if v_kind in ('tier', 'duress') then
-            select min(s.tier) into v_tier from core.alert_steps(p_alert) as s where s.tier > p_alert.tier;
+            -- Tiers that were missed in an outage go out as one.
+            select greatest(min(s.tier), max(s.tier) filter (where p_alert.due_at + s.after <= clock_timestamp())) into v_tier
+            from core.alert_steps(p_alert) as s where s.tier > p_alert.tier;
             continue when v_tier is null; -- An operator has removed the tier.
+            v_tiers := int4range(p_alert.tier, v_tier, '(]');
             if not p_is_new then
                 -- Include the contacts who have accepted in the meantime, and leave out those who are gone.
-                perform core.add_deliveries(p_alert, v_tier);
+                perform core.add_deliveries(p_alert, v_tiers);
                 update core.alert_deliveries as d set state = 'cancelled'
-                where d.alert_id = p_alert.alert_id and d.state = 'queued' and d.attempts = 0 and d.tier = v_tier
+                where d.alert_id = p_alert.alert_id and d.state = 'queued' and d.attempts = 0 and d.tier::integer <@ v_tiers
                     and not core.has_consent(d.alert_id, d.contact_id, d.recipient_id, d.address);
             end if;
             p_alert := core.apply_alert_event(p_alert, 'tier_due', 'time', jsonb_build_object('tier', v_tier));
-            v_entries := v_entries || core.queue_deliveries(p_alert, core.alert_kind(p_alert), v_tier);
+            for v_each in lower(v_tiers)..v_tier loop
+                v_entries := v_entries || core.queue_deliveries(p_alert, core.alert_kind(p_alert), v_each::smallint);
+            end loop;
             p_is_new := false;
         elsif v_kind = 'lapse' then
             p_alert := core.apply_alert_event(p_alert, 'lapsed', 'time');
+        elsif v_kind = 'review' and p_alert.state = 'acknowledged' and not exists (
+            select from core.alert_contacts(p_alert.user_id, case when p_alert.holds_contacts then p_alert.alert_id end) as c
+            where c.contact_id = p_alert.acknowledged_by or core.has_acknowledged(p_alert, c.contact_id)
+        ) then
+            p_alert := core.apply_alert_event(p_alert, 'helper_left', 'contact');
+            v_entries := v_entries || core.notify_walker(p_alert, 'resumed');
+        elsif v_kind in ('updated', 'review') then
+            v_entries := v_entries || core.send_news(p_alert);
         elsif v_kind = 'no_news' then
             p_alert := core.apply_alert_event(p_alert, 'no_news', 'time');
             v_entries := v_entries || core.notify_walker(p_alert, 'resumed');

@@ -10,6 +10,7 @@ begin
         -- The walker has already removed this contact, who is left only in the snapshots of contacts that open alerts
         -- keep (core.held_contacts). Record the withdrawal there.
         update core.held_contacts as h set state = 'withdrawn' where (select core.shown_link()) = any(h.link_digests);
+        perform ops.review_alerts(v_contact.user_id);
         v_contact.state := 'withdrawn';
         return core.invitation_summary(v_contact);
     end if;

@@ -18,6 +18,7 @@ begin
     returning c.* into v_contact;
     update core.held_contacts as h set state = p_state where h.user_id = v_contact.user_id and h.address = v_contact.address;
     perform core.record_consent(v_contact, case p_state when 'accepted' then 'given' else p_state end, p_means);
+    perform ops.review_alerts(v_contact.user_id);
     if p_state = 'withdrawn' then
         perform ops.report_lost_contact(v_contact.contact_id);
     end if;

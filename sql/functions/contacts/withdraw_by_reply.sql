@@ -33,6 +33,7 @@ begin
             );
         end loop;
         update core.held_contacts as h set state = 'withdrawn' where h.address = any(v_numbers);
+        perform ops.review_alerts(h.user_id) from core.held_contacts as h where h.address = any(v_numbers);
     end if;
     if v_blocks then
         perform core.note_blocked_number(n, p_sender) from unnest(v_numbers) as n;

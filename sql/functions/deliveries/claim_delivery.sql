@@ -16,6 +16,8 @@ begin
         return null;
     end if;
     if not core.has_consent(v_delivery.alert_id, v_delivery.contact_id, v_delivery.recipient_id, v_delivery.address, true)
+        -- "Someone is helping" is no longer true once the escalation has begun again.
+        or v_delivery.kind = 'acknowledged' and not exists (select from core.alerts as a where a.alert_id = v_delivery.alert_id and a.state = 'acknowledged')
         or v_delivery.channel in (select k.channel from core.channels as k where k.address_kind in ('topic', 'chat'))
         and core.messenger_address(v_delivery) is null
     then
@@ -24,6 +26,11 @@ begin
         return null;
     end if;
     v_waits_until := core.repeat_waits_until(v_delivery);
+    if v_delivery.kind in ('cancelled', 'resolved') then
+        -- If she has pressed again, only the end of that countdown shows whether the all-clear is true.
+        select max(a.due_at) + interval '3 seconds' into v_waits_until from core.alerts as a
+        where a.user_id = v_delivery.user_id and a.state = 'countdown' and not a.is_drill;
+    end if;
     if v_waits_until > clock_timestamp() then
         update core.alert_deliveries as d set attempts = d.attempts - 1, claimed_until = null, next_attempt_at = v_waits_until
         where d.delivery_id = p_delivery_id;

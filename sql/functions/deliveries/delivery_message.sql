@@ -14,6 +14,7 @@ declare
     v_is_only_start boolean;
     v_destination geometry;
     v_template text;
+    v_earlier record;
     v_ended jsonb;
     v_called_at timestamptz;
     v_received_at timestamptz;
@@ -37,25 +38,29 @@ begin
     if v_is_only_start or v_alert.ended_at is null and v_alert.position_at < now() - interval '5 minutes' then
         v_destination := st_point((v_alert.kept_facts #>> '{walk,destination,0}')::float8, (v_alert.kept_facts #>> '{walk,destination,1}')::float8, 4326);
     end if;
+    select max(d.news) as news, bool_or(d.kind = 'alert' and d.tier > v_alert.tier_offset) as is_repeat into v_earlier
+    from core.alert_deliveries as d
+    where p_delivery.kind in ('alert', 'updated') and d.alert_id = p_delivery.alert_id and d.contact_id = p_delivery.contact_id
+        and d.address_digest = p_delivery.address_digest and d.kind in ('alert', 'updated') and d.state <> 'cancelled' and d.due_at < p_delivery.due_at;
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case
         when v_warned.alert_id is not null then case
             when (select a.is_duress from core.alerts as a where a.alert_id = v_warned.alert_id) then 'no_all_clear' else 'other_alarm_open'
         end
+        when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact'
+            and core.news_sent_to(v_alert.alert_id, p_delivery.contact_id) < v_alert.call_news then 'resolved_after_call'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by_name' is not null then 'resolved_by_name'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact' then 'resolved_by_contact'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'operator' then 'resolved_by_operator'
-        when p_delivery.kind = 'updated' then 'called_again'
         -- Every tier of a duress alert repeats the warning. One that the walker never saw may have begun with the end of a walk.
         when p_delivery.kind = 'duress' and v_alert.shown_ended_at = '-infinity'
             and exists (select from core.journeys as j where j.journey_id = v_alert.journey_id and j.ended_at is not null) then 'duress_walk'
-        when p_delivery.kind <> 'alert' then p_delivery.kind
-        when exists (
-            select from core.alert_deliveries as d
-            where d.alert_id = p_delivery.alert_id and d.contact_id = p_delivery.contact_id
-                and d.channel = p_delivery.channel and d.kind = 'alert' and d.tier < p_delivery.tier
-                and d.tier > v_alert.tier_offset
-        ) then 'escalated'
-        else coalesce(v_alert.headline, 'alert_' || v_alert.cause)
+        when p_delivery.kind not in ('alert', 'updated') then p_delivery.kind
+        -- A message leads with the gravest news that its channel has not carried yet.
+        when v_earlier.news < v_alert.call_news then 'called_again'
+        when v_earlier.news < v_alert.news then 'alert_' || coalesce(v_alert.concern, v_alert.cause)
+        when v_earlier.is_repeat then 'escalated'
+        when v_alert.headline in ('no_news', 'helper_left') or v_alert.headline = 'called_again' and v_alert.cause = 'sos' then v_alert.headline
+        else 'alert_' || v_alert.cause
     end;
     if v_template = 'called_again' then
         v_called_at := v_alert.last_called_at;

@@ -13,6 +13,7 @@ declare
     v_ended_at constant timestamptz := coalesce(p_ended_at, now());
     v_code text;
     v_needs_code boolean;
+    v_ended_alerts integer;
 begin
     perform core.lock_walker(p_user_id);
     v_journey := core.own_journey(p_user_id, p_journey_id);
@@ -34,7 +35,18 @@ begin
     where j.journey_id = p_journey_id
     returning j.* into v_journey;
     v_needs_code := core.end_watch(v_journey, p_has_arrived, v_code, clock_timestamp());
-    if v_code = 'duress' and (v_needs_code or p_code <> '') then
+    -- "I am home" answers the alarm of her watch. A call for help needs an answer of its own.
+    if p_has_arrived and v_code <> 'wrong' and not exists (
+        select from core.shown_open_alerts as a where a.user_id = p_user_id and a.cause = 'sos' and not a.is_drill
+    ) then
+        select max(core.end_alerts(p_user_id, a.alert_id, p_code, 'resolved')) into v_ended_alerts
+        from core.shown_open_alerts as a
+        where a.user_id = p_user_id and not a.is_drill and (
+            select bool_and(w.ended_at is not null) and max(w.ended_at) >= now() from core.watches as w
+            where w.user_id = p_user_id and w.alert_id is not null and (core.alert_of_watch(w)).alert_id = a.alert_id
+        );
+    end if;
+    if v_code = 'duress' and v_ended_alerts is null and (v_needs_code or p_code <> '') then
         perform core.raise_hidden_alert(p_user_id, p_journey_id);
     end if;
     return core.journey_summary(v_journey);

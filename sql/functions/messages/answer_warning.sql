@@ -14,7 +14,7 @@ begin
         -- A check-in never ends an alert, because somebody else may be holding the phone.
         when exists (
             select from core.shown_open_alerts as a
-            where a.user_id = p_link.user_id and a.journey_id = p_link.journey_id and not a.is_silent and not a.is_drill
+            where a.user_id = p_link.user_id and not a.is_silent and not a.is_drill
         ) then 'alarm_raised'
         when coalesce(v_state, 'ended') = 'ended' then 'walk_ended'
         else 'checked_in'

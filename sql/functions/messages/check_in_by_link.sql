@@ -33,14 +33,11 @@ begin
             where v_answer is null and p_code <> '';
             v_result := case when v_answer is null then core.answer_warning(v_link) end;
         when 'help' then
-            perform core.raise_alert(null, v_link.user_id, v_link.journey_id, 'sos', p_lon, p_lat, null, false, false, p_accuracy_m => p_accuracy_m);
+            perform core.raise_alert(null, v_link.user_id, v_link.journey_id, 'sos', p_lon, p_lat, null, null, false, p_accuracy_m => p_accuracy_m);
             -- The page now sends her positions, so the link lasts as long as one that was sent with an alarm.
             update core.check_in_links as l set expires_at = greatest(l.expires_at, l.made_at + interval '12 hours') where l.digest = v_link.digest;
-            -- Otherwise the deadline would send her contacts a second, weaker alarm a few minutes later.
-            perform core.extend_watch(v_link.user_id, w.journey_id, greatest(w.expected_at, now() + interval '1 hour'), clock_timestamp())
-            from core.watches as w
-            where w.journey_id = v_link.journey_id and w.state in ('active', 'late', 'overdue') and w.expected_at < now() + interval '1 hour'
-                and w.starts_at > now() - interval '22 hours';
+            -- She has answered this warning, so the next one must not follow it.
+            perform core.answer_warning(v_link);
             v_result := 'alarm_raised';
         else
             perform core.fail('SR018', 'answer must be ok, home, more_time or help.');

@@ -34,6 +34,16 @@ begin
         perform core.note_message_failed(v_message.claim_id, 'withheld because an alert is open', null, true);
         return null;
     end if;
+    if v_message.parameters #>> '{event,type}' in ('watch', 'alert', 'contact', 'sos_received') and core.is_hiding(v_message.user_id) then
+        perform core.note_message_failed(v_message.claim_id, 'withheld because a silent alert is open', null, true);
+        return null;
+    end if;
+    -- A notice of new access still matters afterwards, so it waits.
+    if starts_with(v_message.template, 'new_') and core.is_hiding(v_message.user_id) then
+        update core.outbound_messages as m set status = 'queued', attempts = m.attempts - 1, claimed_until = null, next_attempt_at = clock_timestamp() + interval '1 minute'
+        where m.message_id = p_message_id;
+        return null;
+    end if;
     if v_message.channel = 'voice' and not exists (
         select from core.watches as w
         where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.state = 'overdue'
@@ -65,6 +75,6 @@ end
 $$;
 
 comment on function tasks.claim_message(uuid, interval) is
-'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, and the call for a warning that is over.';
+'Claims a due message for p_lease, like tasks.claim_delivery. A message that has expired, or whose recipient is gone or has withdrawn consent, is given up instead. So is the news of an arrival while an alert is open, a warning or notice to a walker whose silent alert is open, and the call for a warning that is over.';
 alter function tasks.claim_message(uuid, interval) owner to saferoute_tasks;
 grant execute on function tasks.claim_message(uuid, interval) to worker;

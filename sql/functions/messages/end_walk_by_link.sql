@@ -20,19 +20,21 @@ begin
     end if;
     if v_code = 'wrong' then
         return core.refuse_code(p_link.user_id);
-    elsif v_code = 'right' or v_code = 'duress' and exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id) then
+    elsif (v_warning ->> 'can_end')::boolean
+        and (v_code = 'right' or v_code = 'duress' and exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id)) then
         -- A code ends all her alerts. Without one that is open, core.end_journey raises the hidden alert, with its walk.
         perform core.end_alerts(p_link.user_id, null, p_code, 'resolved');
     end if;
-    if (v_warning ->> 'can_end')::boolean then
-        perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved')
-        from core.shown_open_alerts as a
-        where a.user_id = p_link.user_id and a.journey_id = p_link.journey_id and not a.is_silent and not a.is_drill;
-        -- During an alarm the button reads "I am safe", which does not say where she is. Her last position then decides on the arrival.
-        perform core.end_journey(p_link.user_id, j.journey_id, null, case when v_warning ->> 'state' <> 'alarm' then true end, p_code)
-        from core.journeys as j
-        where j.journey_id = p_link.journey_id and j.erasing_since is null;
-    end if;
+    perform core.end_alerts(p_link.user_id, a.alert_id, p_code, 'resolved')
+    from core.shown_open_alerts as a
+    where (v_warning ->> 'can_end')::boolean and a.user_id = p_link.user_id and not a.is_silent and not a.is_drill;
+    -- During an alarm the button reads "I am safe", which does not say where she is. Her last position then decides on the arrival.
+    perform core.end_journey(p_link.user_id, j.journey_id, null, case when v_warning ->> 'state' <> 'alarm' then true end, p_code)
+    from core.journeys as j where j.journey_id = p_link.journey_id and j.erasing_since is null;
+    -- Even without an arrival, another watch of the same walk must not raise the next alarm.
+    perform core.apply_watch_event(t, 'ended', clock_timestamp())
+    from core.watches as w, core.twin_watches(w) as t
+    where w.journey_id = p_link.journey_id and v_warning ->> 'state' = 'alarm';
     return null;
 end
 $$;

@@ -3,7 +3,10 @@ language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    if core.is_reassuring(p_template) and (not p_watch.tell_arrival or core.shows_open_alert(p_watch.user_id, null)) then
+    if core.is_reassuring(p_template) and (not p_watch.tell_arrival or core.shows_open_alert(p_watch.user_id, null) or exists (
+        -- Watches that end together send one message.
+        select from core.watches as w where w.user_id = p_watch.user_id and w.journey_id <> p_watch.journey_id and w.ended_at = p_now and w.tell_arrival
+    )) then
         return;
     end if;
     perform core.enqueue_message(

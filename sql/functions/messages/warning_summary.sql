@@ -7,25 +7,29 @@ select json_build_object(
         when a.alert_id is not null then 'alarm'
         when coalesce(w.state, 'ended') = 'ended' then 'ended'
         when w.state in ('late', 'overdue') then 'warned'
-        when core.watch_stage(w) = 'paused' or core.has_closed_sos(w) then 'paused'
+        when core.watch_stage(w) = 'paused' and (core.next_concern(w)).due_at is null then 'paused'
         else 'watching'
     end,
     'reason', coalesce(a.cause, w.reason),
     'due_at', case
         when w.state in ('late', 'overdue') then core.warning_due_at(w, w.state)
-        when core.watch_stage(w) = 'active' and not core.has_closed_sos(w) then (core.next_concern(w)).due_at
+        when core.watch_stage(w) in ('active', 'paused') then (core.next_concern(w)).due_at
     end,
     'time_zone', c.time_zone,
     'emergency_number', (core.city_facts(c)).emergency_number,
     'has_contacts', exists (select from core.alert_contacts(p_link.user_id, null)),
     'needs_code', s.has_code and (a.alert_id is not null or w.state <> 'ended' and w.reason is distinct from 'at_destination') is true,
     -- The link also goes to a mailbox that somebody else may read, so it ends an SOS only together with the code.
-    'can_end', a.alert_id is null or a.cause <> 'sos' or s.has_code,
+    'can_end', (a.alert_id is null or a.cause <> 'sos' or s.has_code)
+        -- The page repeats an answer that got no response. That must not end a call which she has made since.
+        and not exists (
+            select from core.shown_alerts as l inner join core.alert_events as e using (alert_id)
+            where l.user_id = p_link.user_id and not l.is_drill and e.event in ('raised', 'joined') and e.at > w.ended_at and j.ended_at is not null
+        ),
     'is_far', exists (
-        -- Without positions, core.last_position returns the walk's start, which cannot contradict an arrival.
+        -- Without positions, core.last_position returns the walk's start, which counts too.
         select from core.last_position(p_link.user_id, p_link.journey_id) as p
-        where w.state <> 'ended' and p.journey_id is not null
-            and core.is_far_from(p, coalesce(st_transform(w.destination_m, 4326), j.destination), now())
+        where w.state <> 'ended' and core.is_far_from(p, coalesce(st_transform(w.destination_m, 4326), j.destination), now())
     )
 )
 from (select (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean) as s (has_code)
@@ -35,7 +39,7 @@ left join lateral core.place_at(coalesce(w.last_position, j.origin)) as c on tru
 left join lateral (
     -- A silent alert is left out, because somebody else may be holding the phone.
     select o.alert_id, o.cause from core.shown_open_alerts as o
-    where o.user_id = p_link.user_id and o.journey_id = p_link.journey_id and not o.is_silent and not o.is_drill
+    where o.user_id = p_link.user_id and not o.is_silent and not o.is_drill
     order by o.cause = 'sos' desc
     limit 1
 ) as a on true

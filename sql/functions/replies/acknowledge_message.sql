@@ -22,7 +22,7 @@ begin
     ) then
         return case when core.has_acknowledged(v_alert, p_delivery.contact_id) then 'acknowledged' else 'outdated' end;
     end if;
-    return case when core.acknowledge(p_delivery.alert_id, p_delivery.contact_id, p_delivery.channel) then 'acknowledged' else 'ended' end;
+    return core.acknowledge(p_delivery.alert_id, p_delivery.contact_id, p_delivery.channel, p_delivery.news);
 end
 $$;
 

@@ -11,11 +11,12 @@ declare
     v_text constant text := nullif(btrim(left(p_text, 1000)), '');
 begin
     select w.* into v_watch from core.watches as w where w.journey_id = p_link.journey_id for no key update;
-    if p_meaning = 'yes' then
+    if p_meaning = 'home' and ops.end_walk_by_reply(p_link) then
+        return jsonb_build_object('result', core.answer_warning(p_link));
+    elsif p_meaning in ('yes', 'home') then
         v_result := core.answer_warning(p_link);
-        -- A yes to "Are you home?" ends no walk, because an SMS has no code and its sender can be forged. She must learn
-        -- that before she falls asleep.
-        if v_result = 'checked_in' and (v_watch.reason = 'overdue' or v_watch.expected_at <= now()) then
+        -- Her walk goes on, and she must learn that before she falls asleep.
+        if p_meaning = 'home' and v_result <> 'walk_ended' or v_result = 'checked_in' and (v_watch.reason = 'overdue' or v_watch.expected_at <= now()) then
             return jsonb_build_object(
                 'result', v_result, 'template', 'reply_not_ended', 'link', core.make_check_in_link(v_watch, p_link.expires_at)
             );
@@ -23,7 +24,7 @@ begin
         return jsonb_build_object('result', v_result);
     end if;
     if p_meaning = 'help' then
-        v_alert := core.raise_alert(null, p_link.user_id, p_link.journey_id, 'sos', null, null, v_text, false, false, p_at);
+        v_alert := core.raise_alert(null, p_link.user_id, p_link.journey_id, 'sos', null, null, v_text, null, false, p_at);
         return jsonb_build_object('result', case when (v_alert ->> 'told')::integer > 0 then 'sos_raised' else 'sos_alone' end);
     end if;
     if v_text is not null then
@@ -45,5 +46,5 @@ end
 $$;
 
 comment on function core.answer_walker(core.check_in_links, text, text, timestamptz) is
-'Acts on the SMS with which a walker answers the warning that had this link, and returns our answer. If she was not warned, p_link has only user_id. A yes checks her in. A cry for help raises an SOS with her words. An unclear reply leaves the watch as it is: she gets a new link, and her words are kept for the contacts.';
+'Acts on the SMS with which a walker answers the warning that had this link, and returns our answer. If she was not warned, p_link is made up. A yes checks her in, and "home" ends the walk unless she has a cancel code. A cry for help raises an SOS with her words. An unclear reply leaves the watch as it is: she gets a new link, and her words are kept for the contacts.';
 grant execute on function core.answer_walker(core.check_in_links, text, text, timestamptz) to saferoute_tasks;

@@ -8,7 +8,7 @@ declare
         select distinct row(core.reply_words(replace(p.phrase, '{name}', n.name)), p.language, p.meaning, p.sender)::core.reply_phrases
         from core.reply_phrases as p
         cross join unnest(case when p.phrase like '%{name}%' then array[p_name, split_part(p_name, ' ', 1)] else '{""}' end) as n (name)
-        where p.sender in ('anybody', p_sender) and n.name is not null
+        where p.sender in ('anybody', p_sender) and p.meaning not in ('home', 'own_help') and n.name is not null
     );
     v_harmless text;
 begin

@@ -20,7 +20,7 @@ begin
         select min(s.tier) into v_tier from core.alert_steps(v_alert) as s where s.tier <= v_alert.tier;
         continue when v_tier is null;
         select count(*) into v_before from core.alert_deliveries as d where d.alert_id = v_alert.alert_id;
-        perform core.add_deliveries(v_alert, v_tier);
+        perform core.add_deliveries(v_alert, int4range(v_tier, v_tier, '[]'));
         if v_before < (select count(*) from core.alert_deliveries as d where d.alert_id = v_alert.alert_id) then
             perform core.add_inbox_entries(core.queue_deliveries(v_alert, core.alert_kind(v_alert), v_tier));
         elsif v_before = 0 then

@@ -20,7 +20,7 @@ begin
     loop
         v_alert := core.raise_alert(
             v_alert_id, v_tracker.user_id, v_journey_id, 'sos', (p_point ->> 'lon')::float8, (p_point ->> 'lat')::float8,
-            null, false, false, p_pressed_at,
+            null, null, false, p_pressed_at,
             p_position_at => (p_point ->> 'recorded_at')::timestamptz, p_accuracy_m => (p_point ->> 'accuracy_m')::real
         );
         -- If the alert with this id had already ended when the button was pressed, this is a new SOS, so derive a new

@@ -14,11 +14,11 @@ begin
     with reports as materialized (
         select
             r.nth, r.format, t.tracker_id, t.user_id, p.newest_at,
-            case when f.user_id is not null then json_build_object('user_id', f.user_id, 'points', r.points, 'until', f.until) end as followed,
+            case when f.user_id is not null and s.is_hers then json_build_object('user_id', f.user_id, 'points', r.points, 'until', f.until) end as followed,
             coalesce(r.format <> coalesce(t.format, ''), false) as is_new_format,
-            case when p.points is not null then json_build_object('journey_id', j.journey_id, 'points', p.points) end as call,
+            case when p.points is not null and s.is_hers then json_build_object('journey_id', j.journey_id, 'points', p.points) end as call,
             case
-                when p.points is not null then 'walk'
+                when p.points is not null then case when s.is_hers then 'walk' else 'elsewhere' end
                 when r.is_unreadable then 'unreadable'
                 when p.newest_at is null then 'no_position'
                 when f.user_id is not null and exists (select from core.shown_open_alerts as a where a.user_id = t.user_id offset 0) then 'alert'
@@ -31,7 +31,8 @@ begin
         left join lateral (
             -- OFFSET 0 forces one index lookup per message. Without it, the planner could choose a hash join that reads
             -- all trackers.
-            select i.tracker_id, i.user_id, i.format from core.trackers as i where i.digest = r.digest offset 0
+            select i.tracker_id, i.user_id, i.format, i as tracker, i.last_heard_at, i.last_heard_at - i.last_position_at as lag
+            from core.trackers as i where i.digest = r.digest offset 0
         ) as t on true
         -- Find the owner's open alert. A key that was removed during the alert still serves that alert.
         left join lateral (
@@ -48,15 +49,23 @@ begin
         cross join lateral (
             select
                 -- Accept points from up to a minute before the walk began, because the phone's clock may be a little
-                -- slow.
-                json_agg(e.point) filter (where e.recorded_at >= j.started_at - interval '1 minute') as points,
+                -- slow. It is known to be slower if the last message was as late as this one, unlike in a backlog.
+                json_agg(e.point) filter (where e.recorded_at >= j.started_at - interval '1 minute' - e.slow_by) as points,
                 max(e.recorded_at) as newest_at
             from (
-                select a.point, (a.point ->> 'recorded_at')::timestamptz as recorded_at
-                from json_array_elements(r.points) as a (point)
+                select a.point, c.recorded_at, case
+                    when t.last_heard_at < now() - interval '10 seconds' and t.lag < interval '10 minutes'
+                        and now() - c.recorded_at - t.lag between '-5 seconds' and '5 seconds' then t.lag
+                    else '0'
+                end as slow_by
+                from json_array_elements(r.points) as a (point), cast(a.point ->> 'recorded_at' as timestamptz) as c (recorded_at)
                 offset 0
             ) as e
         ) as p
+        cross join lateral (
+            select t.user_id is null or p.points is null and f.user_id is null or core.is_with_walker(t.tracker, j.journey_id, r.points) as is_hers
+            offset 0
+        ) as s
     ),
 
     heard as (
@@ -85,6 +94,6 @@ end
 $$;
 
 comment on function core.route_reports(bytea[], text[], boolean[], json) is
-'Assigns the messages of tracker apps to journeys, and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points in any case (core.add_alert_positions). All other points are discarded, not quarantined.';
+'Assigns the messages of tracker apps to journeys, and updates each tracker''s last-heard time. Each argument and each result has one element per message, and p_points is an array of arrays of points. The result user_ids has the owner of each key, or null if the key is not valid. are_new_formats says whether the tracker has just begun to use this message format. The result "calls" has the arguments for record_points (the open journey and the points recorded since its start), or null if there is nothing to store. An open alert gets the points too (core.add_alert_positions). Neither gets those of a tracker that is not with her (core.is_with_walker). All other points are discarded, not quarantined.';
 alter function core.route_reports(bytea[], text[], boolean[], json) owner to saferoute_ingest;
 grant execute on function core.route_reports(bytea[], text[], boolean[], json) to authenticator;

@@ -32,10 +32,10 @@ begin
             v_watch, 'battery_ok', null, null, jsonb_build_object('battery_pct', v_watch.battery_pct), p_now
         );
     end if;
-    if v_followed.has_arrived and not core.shows_open_alert(v_watch.user_id, v_watch.journey_id) then
+    if v_followed.has_arrived and not core.shows_open_alert(v_watch.user_id, null) then
         -- An arrival would close the walk's share links and make apps stop sending, so an open alert holds it back.
         perform core.store_watches(array[v_watch]);
-        return (core.apply_watch_event(v_watch, 'arrived', p_now)).watch;
+        return core.arrive(v_watch, p_now);
     end if;
     if coalesce(abs(extract(epoch from v_watch.eta - v_watch.told_eta)) > 120, v_watch.told_eta is null and v_watch.eta is not null)
     then

@@ -20,7 +20,7 @@ begin
         return;
     end if;
     v_from := watch.state;
-    if v_step.state in ('alarm', 'paused') and v_step.next_state = 'active' then
+    if (v_step.state = 'alarm' or watch.excused_until is not null) and v_step.next_state = 'active' then
         -- Otherwise the concerns that caused the alarm would start the next one.
         watch := core.clear_concerns(watch, p_now);
     end if;
@@ -28,13 +28,19 @@ begin
         update core.watches as w set warned_for = core.check_in_warning_at(w) where w.journey_id = watch.journey_id returning w.* into watch;
         watch := core.note_journey_event(watch, p_event, null, 'check_in', null, p_now);
     elsif v_step.next_state = 'alarm_due' then
-        update core.watches as w set is_alarm_due = true, reason = p_reason where w.journey_id = watch.journey_id returning w.* into watch;
+        update core.watches as w set
+            state = 'overdue', state_since = case w.state when 'overdue' then w.state_since else p_now end,
+            is_alarm_due = true, was_late = true, reason = p_reason
+        where w.journey_id = watch.journey_id returning w.* into watch;
     else
         update core.watches as w set
             state = case v_step.next_state when 'paused' then 'active' when 'at_door' then 'late' else v_step.next_state end,
             reason = coalesce(v_step.reason, p_reason, p_event),
             state_since = p_now,
             is_alarm_due = false,
+            was_late = w.was_late or v_step.next_state = 'late',
+            excused_until = case when v_step.next_state = 'paused' then least((core.alert_of_watch(w)).ended_at, p_now) else w.excused_until end,
+            still_at = case when v_step.next_state = 'paused' then w.last_position else w.still_at end,
             alert_id = case when v_step.next_state = 'alarm' then core.alarm_id(w) else w.alert_id end,
             next_look_at = case when v_step.next_state <> 'ended' then p_now end,
             ended_at = case when v_step.next_state = 'ended' then p_now end

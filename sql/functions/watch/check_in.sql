@@ -6,9 +6,12 @@ declare
     v_watch core.watches := core.clear_concerns(core.own_watch(p_user_id, p_journey_id), p_now);
 begin
     v_watch := core.note_journey_event(v_watch, 'check_in', null, null, null, p_now);
-    if core.watch_stage(v_watch) = 'at_door' and v_watch.arriving_since is not null and not core.shows_open_alert(p_user_id, p_journey_id) then
-        return core.watch_summary((core.apply_watch_event(v_watch, 'arrived', p_now)).watch);
+    if core.watch_stage(v_watch) = 'at_door' and v_watch.arriving_since is not null
+        -- A walker who is still moving may be passing her door, and answering an earlier warning.
+        and coalesce(v_watch.stop_since <= p_now - interval '1 minute', true) and not core.shows_open_alert(p_user_id, p_journey_id) then
+        return core.watch_summary(core.arrive(v_watch, p_now));
     end if;
+    perform core.settle_watch(core.clear_concerns(t, p_now), 'check_in', p_now) from core.twin_watches(v_watch) as t;
     v_watch := (core.apply_watch_event(v_watch, 'started', p_now, 'check_in')).watch;
     return core.watch_summary(core.settle_watch(v_watch, 'check_in', p_now));
 end

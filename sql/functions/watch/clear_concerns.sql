@@ -8,6 +8,8 @@ begin
         starts_at = least(w.starts_at, p_now),
         checked_in_at = greatest(w.checked_in_at, p_now),
         is_straying_known = w.is_straying_known or w.strayed_at is not null,
+        nearest_m = case when w.strayed_at is not null then core.metres_apart(w.last_position, st_transform(w.destination_m, 4326)) else w.nearest_m end,
+        excused_until = null,
         strayed_at = null,
         crossed_at = null
     where w.journey_id = p_watch.journey_id

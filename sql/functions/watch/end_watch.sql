@@ -7,11 +7,12 @@ as $$
 declare
     v_watch core.watches;
     v_point constant core.journey_points := core.last_position(p_journey.user_id, p_journey.journey_id);
-    -- Without positions, v_point is the walk's start, which cannot contradict an arrival.
+    -- Without positions, v_point is the walk's start.
     v_is_measured constant boolean := v_point.journey_id is not null;
     v_is_there boolean;
     v_is_far boolean;
     v_needs_code boolean;
+    v_event text;
 begin
     select w.* into v_watch from core.watches as w where w.journey_id = p_journey.journey_id for no key update;
     v_is_far := core.is_far_from(v_point, coalesce(st_transform(v_watch.destination_m, 4326), p_journey.destination), least(p_journey.ended_at, p_now));
@@ -30,13 +31,18 @@ begin
     v_is_there := ((core.follow_points(
         v_watch, case when v_is_measured and v_point.recorded_at >= v_watch.starts_at then array[v_point] else '{}' end
     )).watch).arriving_since is not null;
-    v_needs_code := v_watch.state not in ('planned', 'ended') and not v_is_there and (v_is_far or v_watch.state <> 'active');
-    perform core.apply_watch_event(v_watch, case
+    v_needs_code := v_watch.state not in ('planned', 'ended') and not v_is_there and (v_is_far or v_watch.was_late or v_watch.state <> 'active' or exists (select from core.twin_watches(v_watch) as t where t.was_late));
+    v_event := case
         when v_needs_code and p_code = 'wrong' then 'ended_without_code'
         when not coalesce(p_has_arrived, v_is_there) or core.shows_open_alert(v_watch.user_id, v_watch.journey_id) then 'ended'
-        when v_is_far and v_is_measured then 'ended_elsewhere'
+        when v_is_far then 'ended_elsewhere'
         else 'arrived'
-    end, p_now);
+    end;
+    perform core.apply_watch_event(v_watch, v_event, p_now);
+    if coalesce(p_has_arrived, v_is_there) and v_event <> 'ended_without_code' and v_watch.state not in ('planned', 'ended') then
+        perform core.apply_watch_event(t, v_event, p_now) from core.twin_watches(v_watch) as t
+        where t.starts_at <= p_journey.ended_at + core.clock_tolerance();
+    end if;
     return v_needs_code;
 end
 $$;

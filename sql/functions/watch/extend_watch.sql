@@ -15,6 +15,7 @@ begin
         expected_at = p_expected_at,
         -- A walker who answers "Are you home?" with a new arrival time is not home, so the watch continues.
         arriving_since = case when w.reason is distinct from 'at_destination' then w.arriving_since end,
+        stop_m = case when w.reason is distinct from 'at_destination' then w.stop_m end,
         checked_in_at = case when w.reason = 'at_destination' then p_now else w.checked_in_at end
     where w.journey_id = p_journey_id
     returning w.* into v_watch;

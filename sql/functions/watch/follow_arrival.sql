@@ -14,6 +14,8 @@ declare
     v_length_m float8;
     v_step geometry;
     v_reach_m float8;
+    v_is_approach boolean;
+    v_moved_m constant float8 := st_distance(p_watch.stop_m, p_at_m);
 begin
     watch := p_watch;
     has_arrived := false;
@@ -42,16 +44,35 @@ begin
     end if;
     if v_away_m - v_accuracy_m > c_gone then
         watch.arriving_since := null;
+        watch.stop_m := null;
+        if watch.last_leg is not null and st_distance(watch.route_m, p_at_m) <= 50 and st_linelocatepoint(watch.route_m, p_at_m) > watch.last_leg then
+            watch.last_leg := null;
+        end if;
     elsif v_away_m <= c_door and core.position_quality(p_point.accuracy_m) = 'good'
         and watch.start_m is null and watch.checkpoints_m is null
     then
-        watch.arriving_since := coalesce(watch.arriving_since, p_point.recorded_at);
-        has_arrived := p_point.recorded_at >= watch.arriving_since + interval '60 seconds';
+        -- She must have come at a pace like her own. A position that has jumped here counts only once she walks on or stays.
+        v_is_approach := coalesce(v_moved_m > 15, not core.is_leap(
+            coalesce(watch.last_position, st_transform(p_watch.start_m, 4326)),
+            coalesce(watch.located_at, (select j.started_at from core.journeys as j where j.journey_id = watch.journey_id)),
+            p_point.geom, p_point.recorded_at, greatest(2.5, 2 * watch.pace_mps)
+        ), true);
+        -- Indoors, positions scatter. At the end of her route that is likelier than that she walks on.
+        if coalesce(v_moved_m > greatest(25, v_accuracy_m * case when watch.route_m is not null and watch.last_leg is null then 2.5 else 1 end), true) then
+            watch.stop_m := p_at_m;
+            watch.stop_since := p_point.recorded_at;
+        end if;
+        -- With a part of the route still ahead, the stop must be longer than a wait at the lights.
+        has_arrived := p_point.recorded_at >= watch.stop_since + case when watch.last_leg is null then interval '1 minute' else '3 minutes' end
+            or (p_point.recorded_at >= watch.arriving_since + interval '150 seconds') is true;
+        if has_arrived or v_is_approach and watch.last_leg is null then
+            watch.arriving_since := coalesce(watch.arriving_since, p_point.recorded_at);
+        end if;
     end if;
 end
 $$;
 
 comment on function core.follow_arrival(core.watches, geometry, core.journey_points) is
-'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. After a minute at the destination they have arrived. Returns the updated watch without storing it.';
+'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it, after a plausible approach on the last leg of the route. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. They have arrived once they have stopped there. Returns the updated watch without storing it.';
 grant execute on function core.follow_arrival(core.watches, geometry, core.journey_points)
 to saferoute_api, saferoute_tasks;

@@ -28,7 +28,7 @@ begin
             v_at_m := st_transform(v_point.geom, st_srid(watch.destination_m));
             -- Skip core.follow_arrival while the walker has left the start but is not yet near the destination. It
             -- would change nothing there, and each call copies the whole watch row.
-            if coalesce(watch.start_m, watch.checkpoints_m) is not null or watch.arriving_since is not null
+            if coalesce(watch.start_m, watch.checkpoints_m, watch.stop_m) is not null or watch.arriving_since is not null or watch.last_leg is not null
                 or st_distance(watch.destination_m, v_at_m) <= 100
             then
                 v_arrival := core.follow_arrival(watch, v_at_m, v_point);
@@ -41,6 +41,11 @@ begin
         if v_away_m - coalesce(v_point.accuracy_m, 0) > watch.deviation_m then
             watch.off_route_points := watch.off_route_points + 1;
             watch.off_route_since := coalesce(watch.off_route_since, v_point.recorded_at);
+            if watch.is_straying_known then
+                -- Her "I'm OK" does not cover being taken further and further from her destination.
+                watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
+                watch.is_straying_known := st_distance(watch.destination_m, v_at_m) - coalesce(v_point.accuracy_m, 0) <= watch.nearest_m + 500;
+            end if;
             if watch.off_route_points >= 3 and not watch.is_straying_known
                 and v_point.recorded_at >= watch.off_route_since + interval '30 seconds'
             then
@@ -61,7 +66,7 @@ begin
         watch.last_position := v_point.geom;
         watch.located_at := v_point.recorded_at;
         v_located_m := v_at_m;
-        if watch.still_after is not null
+        if (watch.still_after is not null or watch.excused_until is not null)
             and coalesce(core.metres_apart(watch.still_at, v_point.geom) > greatest(50, 2 * v_point.accuracy_m), true)
         then
             watch.still_at := v_point.geom;

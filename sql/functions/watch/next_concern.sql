@@ -13,7 +13,7 @@ declare
         -- Once the walker is at the destination, measure the phone's silence from when they got there, not from its
         -- last position. Indoors a phone still sends an occasional inaccurate position, which would otherwise postpone
         -- the question "Are you home?" for ever.
-        else greatest(coalesce(p_watch.arriving_since, p_watch.heard_at), v_known_at) + p_watch.silence_after
+        else greatest(coalesce(p_watch.arriving_since, greatest(p_watch.heard_at, p_watch.heard_elsewhere_at)), v_known_at) + p_watch.silence_after
     end;
     -- Fall back to heard_at for a watch that began before the upgrade that added located_at.
     v_located_at constant timestamptz := coalesce(
@@ -35,7 +35,10 @@ begin
     end if;
     -- Use plain PL/pgSQL expressions for speed. core.sweep_journeys runs this function twice per journey, and as a
     -- query it took 45 microseconds.
-    due_at := least(v_check_in, v_overdue, v_silence, v_unlocated, v_stopped, p_watch.strayed_at, p_watch.crossed_at);
+    due_at := case
+        when p_watch.excused_until is null then least(v_check_in, v_overdue, v_silence, v_unlocated, v_stopped, p_watch.strayed_at, p_watch.crossed_at)
+        else least(case when v_check_in > p_watch.excused_until then v_check_in end, case when v_overdue > p_watch.excused_until then v_overdue end)
+    end;
     cause := case
         when due_at is not null and p_watch.arriving_since is not null then 'at_destination'
         when due_at = v_check_in then 'check_in'

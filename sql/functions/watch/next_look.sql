@@ -11,12 +11,13 @@ declare
     end;
     v_concern record;
     v_warning_at timestamptz;
+    v_due_at timestamptz;
 begin
     if p_watch.state = 'planned' then
         return p_watch.starts_at;
     elsif p_watch.state in ('late', 'overdue') then
-        return least(v_soon, p_watch.state_since + p_watch.grace);
-    elsif core.watch_stage(p_watch) = 'active' then
+        v_due_at := greatest(p_watch.state_since + p_watch.grace, p_watch.answer_by);
+    elsif core.watch_stage(p_watch) in ('active', 'paused') then
         v_concern := core.next_concern(p_watch);
         -- Ignore the deadline for asking "Are you home?" once it has passed. While an alert is open, core.step_watch
         -- does not ask that question, so the deadline stays in the past. Returning it would make every run of
@@ -25,9 +26,13 @@ begin
             return v_soon;
         end if;
         v_warning_at := core.check_in_warning_at(p_watch);
-        return least(v_soon, v_concern.due_at, case when v_warning_at > p_now then v_warning_at end);
+        v_due_at := least(v_concern.due_at, case when v_warning_at > p_now then v_warning_at end);
     end if;
-    return v_soon;
+    -- The deadline of a warning that a silent alert holds back stays in the past too.
+    if v_due_at <= p_now and not p_watch.is_alarm_due then
+        v_due_at := case when not core.is_hiding(p_watch.user_id) then v_due_at end;
+    end if;
+    return least(v_soon, v_due_at);
 end
 $$;
 

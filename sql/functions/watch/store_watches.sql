@@ -25,9 +25,11 @@ begin
         battery_pct = n.battery_pct,
         is_battery_low = n.is_battery_low,
         next_look_at = n.next_look_at,
-        failed_at = n.failed_at
+        failed_at = n.failed_at,
+        answer_by = n.answer_by, heard_elsewhere_at = n.heard_elsewhere_at, last_leg = n.last_leg, stop_m = n.stop_m,
+        stop_since = n.stop_since, nearest_m = n.nearest_m
     from unnest(p_watches) as n
-    where w.journey_id = n.journey_id;
+    where w.journey_id = n.journey_id and w.ended_at is null;
 end
 $$;
 

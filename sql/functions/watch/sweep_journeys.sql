@@ -14,6 +14,7 @@ declare
     v_stepped record;
     v_checked core.watches [] := '{}';
     v_warnings core.inbox_entries [] := '{}';
+    v_arrived uuid [] := '{}';
     v_changed integer := 0;
     v_failed integer := 0;
 begin
@@ -31,10 +32,18 @@ begin
         from unnest(v_claimed) as w
         left join core.unseen_points(v_journey_ids, v_heard_at, v_now, c_most_points) as n on w.journey_id = n.journey_id
     loop
+        -- An arrival may have ended her other watches since they were read. The next sweep checks those that are left.
+        continue when (v_due.watch).user_id = any(v_arrived);
         -- Most checks write nothing in this block, so its subtransaction is cheap.
         begin
             v_watch := v_due.watch;
             v_watch.failed_at := null;
+            -- If the checks have stood still, her answer could not reach us either. She gets a minute, but only once, so
+            -- that slow workers cannot put the alarm off for ever. A caller who passes p_now skips time on purpose.
+            if p_now is null and v_watch.state = 'overdue' and v_watch.next_look_at < v_now - interval '1 minute'
+                and coalesce(v_watch.answer_by <= v_watch.state_since + v_watch.grace, true) then
+                v_watch.answer_by := v_now + interval '1 minute';
+            end if;
             if v_due.points is not null then
                 v_watch := core.apply_points_to_watch(v_watch, v_due.geofences, v_due.points, v_now);
             end if;
@@ -67,10 +76,21 @@ begin
         end;
         if v_watch.state <> 'ended' then
             v_checked := array_append(v_checked, v_watch);
+        elsif v_watch.reason <> 'given_up' then
+            v_arrived := v_arrived || v_watch.user_id;
         end if;
         v_changed := v_changed + (v_watch.last_seq <> (v_due.watch).last_seq)::integer;
     end loop;
     perform core.store_watches(v_checked);
+    if p_now is null and not v_is_more then
+        -- A running watch is checked every 15 s, so a later check was planned by a former primary whose clock was fast.
+        update core.watches as w set next_look_at = v_now
+        where w.journey_id = any(array(
+            select i.journey_id from core.watches as i
+            where i.next_look_at > v_now + interval '30 seconds' and i.state <> 'planned'
+            for no key update skip locked
+        ));
+    end if;
     -- Add the warnings to the walkers' inboxes last, because that locks the inboxes until the transaction ends.
     perform core.add_inbox_entries(v_warnings);
     return json_build_object('looked', cardinality(v_claimed) - v_failed, 'changed', v_changed, 'failed', v_failed, 'is_more', v_is_more);

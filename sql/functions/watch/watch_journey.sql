@@ -64,6 +64,7 @@ begin
         destination_m = v_new.destination_m,
         start_m = v_new.start_m,
         checkpoints_m = v_new.checkpoints_m,
+        last_leg = v_new.last_leg,
         arriving_since = v_new.arriving_since,
         tell_arrival = v_new.tell_arrival,
         off_route_since = v_new.off_route_since,

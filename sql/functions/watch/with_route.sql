@@ -49,7 +49,8 @@ begin
                 from generate_series(1, 24) as n (nth)
             )
         end;
-        if p_watch.checkpoints_m is not null or st_distance(p_watch.destination_m, st_transform(p_watch.last_position, v_srid)) > 100 then
+        p_watch.last_leg := case when p_watch.checkpoints_m is null then core.last_leg(p_watch.route_m, p_watch.destination_m) end;
+        if p_watch.checkpoints_m is not null or p_watch.last_leg is not null or st_distance(p_watch.destination_m, st_transform(p_watch.last_position, v_srid)) > 100 then
             p_watch.arriving_since := null;
         end if;
     end if;

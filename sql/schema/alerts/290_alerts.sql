@@ -32,6 +32,10 @@ create table if not exists core.alerts (
     closed_by uuid[] not null default '{}',
     kept_facts jsonb,
     shown_holds_contacts boolean not null default false,
+    news integer not null default 1,
+    call_news integer not null default 1,
+    concern text,
+    session_news jsonb,
     check ((ended_at is not null) = (state in ('resolved', 'cancelled', 'lapsed')))
 );
 comment on table core.alerts is 'All alerts. Only core.apply_alert_event changes their state. When they expire or their user is erased, they are anonymised but not deleted, so that the hash chain in core.alert_events stays intact.';
@@ -65,6 +69,10 @@ comment on column core.alerts.ended_by_role is 'Who ended the alert: walker, con
 comment on column core.alerts.closed_by is 'The contacts who have said that the walker is safe. A duress alert needs two, and sends no further tier to the first.';
 comment on column core.alerts.shown_holds_contacts is 'The value of holds_contacts when the alert ended on the walker''s side. A later change of contacts must not show, because only a hidden alert notices it.';
 comment on column core.alerts.kept_facts is 'The walker''s phone number and walk (start, destination, route) as they were when the alert began, so that whoever holds the phone cannot take them from the contacts. It is cleared when the alert ends.';
+comment on column core.alerts.news is 'The count of bad news: calls for help, duress codes and alarms of a watch. An answer covers only the count that its sender knew.';
+comment on column core.alerts.call_news is 'The value of news at the newest call for help; 0 if there is none, or if the walker has cancelled it.';
+comment on column core.alerts.concern is 'The cause of the newest alarm of a watch within this alert; null if there is none.';
+comment on column core.alerts.session_news is 'The count that each of the walker''s sessions was last answered, for apps that send none. It is cleared when the alert ends.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
 create index if not exists alerts_journey on core.alerts (journey_id);
 
@@ -113,6 +121,7 @@ create table if not exists core.alert_deliveries (
     endpoint_id uuid,
     from_name text,
     shown jsonb,
+    news integer not null default 1,
     unique (alert_id, kind, tier, contact_id, channel, address_digest)
 );
 comment on table core.alert_deliveries is 'Messages about alerts, one row per alert, recipient and channel. This table is the authoritative queue, and a task in the message broker only wakes a worker. A row that is due and unclaimed is sent even if its task was lost.';
@@ -144,6 +153,7 @@ comment on column core.alert_deliveries.read_at is 'When the message was opened,
 comment on column core.alert_deliveries.acknowledged_at is 'When the recipient acknowledged the alert.';
 comment on column core.alert_deliveries.endpoint_id is 'The browser, native app or webhook in core.notification_endpoints; null for other channels.';
 comment on column core.alert_deliveries.from_name is 'The name by which the contact knows the walker; null once the walker is erased.';
+comment on column core.alert_deliveries.news is 'The value of core.alerts.news when the message was queued.';
 comment on column core.alert_deliveries.shown is 'The delivery''s progress at the moment when the alert ended for the walker, who is shown this from then on. It is null before that moment, and for later deliveries.';
 -- The statistics usually say that no delivery is queued, so the planner prefers this index wherever it can use it, and
 -- would read a whole backlog to find one row. The second condition keeps it to the queries that look at due times, and
@@ -308,11 +318,11 @@ insert into core.user_data (relation, user_column, erase_order, erase_with, desc
 ),
 (
     'core.alert_deliveries', 'user_id', 64, 'erase_alert_deliveries', 'Who was to be told of your alerts, and how.',
-    '{recipient_id,address_digest,next_attempt_at,claimed_until,claim_id,is_dead,endpoint_id,shown}'
+    '{recipient_id,address_digest,next_attempt_at,claimed_until,claim_id,is_dead,endpoint_id,shown,news}'
 ),
 (
     'core.alerts', 'user_id', 65, 'erase_alerts', 'Your calls for help, and the alerts that were raised for you.',
-    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts,shown_holds_contacts}'
+    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts,shown_holds_contacts,news,call_news,concern,session_news}'
 ),
 (
     'core.alert_settings', 'user_id', 66, null, 'How you want your calls for help handled.',

@@ -13,7 +13,8 @@ comment on column core.owed_kinds.description is 'What happens when the row is d
 insert into core.owed_kinds (kind, after, after_in_drill, description) values
 ('tier', null, null, 'The next tier of the escalation plan is sent.'),
 ('duress', null, null, 'The first tier of the duress warning is sent.'),
-('updated', null, null, 'The contacts learn of a further SOS, a minute after their last message.'),
+('updated', null, null, 'The contacts learn of further bad news, a minute after their last message.'),
+('review', '0', '0', 'Contacts who lack the newest bad news get it now. If no helper is left, the event helper_left is applied.'),
 ('acknowledged', '0', '0', 'The walker and the other contacts learn that somebody is helping.'),
 ('reminder', '30 minutes', null, 'The contacts who are helping are asked to close the alarm or to confirm.'),
 ('no_news', '40 minutes', null, 'The event no_news is applied.'),
@@ -51,7 +52,7 @@ comment on column core.alert_transitions.actor is 'Who made it happen: walker, w
 comment on column core.alert_transitions.next_state is 'The state after the event.';
 comment on column core.alert_transitions.owes is 'The rows of core.owed_messages that are added, or rescheduled if they exist.';
 comment on column core.alert_transitions.drops is 'The rows of core.owed_messages that are no longer owed.';
-comment on column core.alert_transitions.headline is 'If set, the escalation starts again from its first tier, with this message template.';
+comment on column core.alert_transitions.headline is 'If set, the escalation starts again from its first tier, with this message template unless there is bad news to tell.';
 comment on column core.alert_transitions.ledger_event is 'The name under which core.alert_events records the event; null if only its messages are recorded.';
 
 delete from core.alert_transitions;
@@ -63,7 +64,7 @@ select
     coalesce(t.next_state, s.state) as next_state,
     t.owes::text[],
     -- An alert that ends owes nothing but the news of its end.
-    coalesce(t.drops, '{tier,duress,updated,acknowledged,reminder,no_news,lapse}')::text[] as drops,
+    coalesce(t.drops, '{tier,duress,updated,review,acknowledged,reminder,no_news,lapse}')::text[] as drops,
     t.headline,
     t.ledger_event
 from (
@@ -74,13 +75,24 @@ from (
     ('new', 'duress_code', 'walker', 'duress', '{duress,lapse}', '{}', 'duress', 'raised'),
     ('countdown active', 'tier_due', 'time', 'active', '{tier}', '{}', null, null),
     ('duress', 'tier_due', 'time', null, '{tier}', '{}', null, null),
+    ('duress_acknowledged', 'tier_due', 'time', null, '{}', '{}', null, null),
     -- A further SOS is "called_again" while the tiers of an SOS are running, and otherwise "called".
     ('countdown', 'called_again', 'walker', null, '{lapse}', '{}', null, 'joined'),
     ('active', 'called_again', 'walker', null, '{updated,lapse}', '{}', null, 'joined'),
     ('countdown active acknowledged', 'called', 'walker', 'active', '{tier,lapse}', '{tier,updated,acknowledged,reminder,no_news}', 'called_again', 'joined'),
+    -- The alarm of a watch is news within an open alert. It restarts only tiers that have run out without an answer.
+    ('countdown active acknowledged', 'alarm_again', 'watch', null, '{updated,lapse}', '{}', null, 'alarm_joined'),
+    ('active', 'alarm', 'watch', null, '{tier,lapse}', '{tier,updated}', 'alarm', 'alarm_joined'),
+    ('countdown active acknowledged', 'call_cancelled', 'walker', null, '{review}', '{}', null, 'call_cancelled'),
+    -- An answer that does not cover the newest bad news only makes that news go out at once.
+    ('countdown active acknowledged', 'outdated', 'walker', null, '{review}', '{}', null, 'outdated'),
+    ('active acknowledged', 'outdated', 'contact', null, '{review}', '{}', null, 'outdated'),
+    ('active acknowledged duress duress_acknowledged', 'consent_changed', 'contact', null, '{review}', '{}', null, null),
+    ('acknowledged', 'helper_left', 'contact', 'active', '{tier}', '{tier,acknowledged,reminder,no_news}', 'helper_left', 'resumed'),
+    ('duress_acknowledged', 'helper_left', 'contact', 'duress', '{tier}', '{tier,acknowledged,reminder,no_news}', 'duress', 'resumed'),
     -- The walker sees a new alert. The contacts of her hidden one, who may since have been removed, are warned again.
     ('duress duress_acknowledged', 'called', 'walker', 'duress', '{duress,lapse}', '{tier,acknowledged,reminder,no_news}', 'duress', 'called_while_hidden'),
-    ('active', 'acknowledged', 'contact', 'acknowledged', '{acknowledged,reminder,no_news,lapse}', '{tier,updated}', null, 'acknowledged'),
+    ('active', 'acknowledged', 'contact', 'acknowledged', '{review,acknowledged,reminder,no_news,lapse}', '{tier,updated}', null, 'acknowledged'),
     ('duress', 'acknowledged', 'contact', 'duress_acknowledged', '{acknowledged,reminder,no_news,lapse}', '{tier}', null, 'acknowledged'),
     ('acknowledged duress_acknowledged', 'acknowledged', 'contact', null, '{reminder,no_news,lapse}', '{}', null, 'acknowledged'),
     ('acknowledged', 'no_news', 'time', 'active', '{tier}', '{reminder}', 'no_news', 'resumed'),

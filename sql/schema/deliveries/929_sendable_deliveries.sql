@@ -1,4 +1,4 @@
--- This view is the single definition of which deliveries may be sent now. The code that claims, queues or counts
+-- This view is the only definition of which deliveries may be sent now. The code that claims, queues or counts
 -- deliveries uses it.
 create or replace view core.sendable_deliveries with (security_invoker = true) as
 select d.*

@@ -2,14 +2,14 @@
 create table if not exists core.reply_phrases (
     phrase text not null check (phrase <> ''),
     language text not null,
-    meaning text not null check (meaning in ('yes', 'filler', 'help', 'harmless')),
+    meaning text not null check (meaning in ('yes', 'filler', 'help', 'harmless', 'home', 'own_help')),
     sender text not null check (sender in ('anybody', 'contact', 'walker')),
     primary key (phrase, meaning, sender)
 );
 comment on table core.reply_phrases is 'The known phrases of SMS replies. You can add rows, and reinstalling keeps them. The defaults are model-written, and no native speaker has checked them.';
 comment on column core.reply_phrases.phrase is 'The phrase. Case, accents and punctuation do not matter. {name} stands for the name of the walker who needs help.';
 comment on column core.reply_phrases.language is 'The language of the phrase. A reply may mix languages.';
-comment on column core.reply_phrases.meaning is 'yes (agreement), filler (may accompany a yes), help (a cry for help, wherever it stands in a reply) or harmless (contains a word of "help" without being a cry for help).';
+comment on column core.reply_phrases.meaning is 'yes (agreement), filler (may accompany a yes), help (a cry for help, wherever it stands in a reply) or harmless (contains a word of "help" without being a cry for help). Two more refine these (core.reply_is): home (a yes that ends the walk) and own_help (a cry that can only be for the sender).';
 comment on column core.reply_phrases.sender is 'From whom the phrase has that meaning: anybody, a contact, or a walker who was warned.';
 grant select on core.reply_phrases to saferoute_tasks;
 

@@ -8,7 +8,7 @@ create table if not exists core.trackers (
     added_at timestamptz not null default now(),
     last_heard_at timestamptz,
     last_position_at timestamptz,
-    last_result text check (last_result in ('walk', 'no_walk', 'before_walk', 'no_position', 'unreadable', 'alert')),
+    last_result text check (last_result in ('walk', 'no_walk', 'before_walk', 'no_position', 'unreadable', 'alert', 'elsewhere')),
     format text check (format in ('osmand', 'traccar_json', 'owntracks', 'overland')),
     revoked_at timestamptz,
     confirmed_sos_id uuid,
@@ -27,7 +27,7 @@ comment on column core.trackers.digest is 'SHA-256 of the tracker''s secret key;
 comment on column core.trackers.added_at is 'When it was added.';
 comment on column core.trackers.last_heard_at is 'When its last message arrived, with or without a position; null before the first.';
 comment on column core.trackers.last_position_at is 'The time of the newest position that it has sent, whether or not that was stored.';
-comment on column core.trackers.last_result is 'The outcome of the tracker''s last message: walk (added to the open walk), alert (used only for an open alert), no_walk (no walk was open), before_walk (its positions were older than the walk), no_position or unreadable.';
+comment on column core.trackers.last_result is 'The outcome of the tracker''s last message: walk (added to the open walk), alert (used only for an open alert), no_walk (no walk was open), before_walk (its positions were older than the walk), elsewhere (the tracker was not with her), no_position or unreadable.';
 comment on column core.trackers.format is 'The format of its last readable message: osmand (query or form), traccar_json, owntracks or overland.';
 comment on column core.trackers.revoked_at is 'When the owner removed the tracker. The row is kept, so that the key can be revoked again after a backup is restored.';
 comment on column core.trackers.confirmed_sos_id is 'The id of the tracker''s last alert for which the owner was sent a confirmation. It prevents a second confirmation of the same alert.';

@@ -32,16 +32,19 @@ from (
     values
     ('planned', 'started', 'time', 'active', null, null, null),
     ('active', 'check_in_due', 'time', 'active', null, 'check_in_due', null),
-    ('active at_door', 'concern', 'time', 'late', null, 'late', null),
+    ('active paused at_door', 'concern', 'time', 'late', null, 'late', null),
     ('late', 'grace_over', 'time', 'overdue', null, 'overdue', null),
     ('overdue', 'grace_over', 'time', 'alarm_due', null, null, null),
+    -- A walker with a silent alert is not warned. The time of both warnings passes without them.
+    ('active paused late at_door overdue', 'silent_grace_over', 'time', 'alarm_due', null, null, null),
     ('alarm_due', 'alert_raised', 'alert', 'alarm', null, null, null),
     ('late at_door overdue alarm_due', 'cleared', 'walker', 'active', null, null, null),
-    ('active late overdue alarm_due', 'quiet_at_destination', 'time', 'at_door', 'at_destination', 'late', null),
+    ('active paused late overdue alarm_due', 'quiet_at_destination', 'time', 'at_door', 'at_destination', 'late', null),
     ('at_door', 'grace_over', 'time', 'ended', 'last_seen_at_destination', null, 'last_seen_at_destination'),
+    ('active paused late at_door overdue alarm_due alarm', 'seen_on_other_walk', 'time', 'ended', 'last_seen_at_destination', null, 'last_seen_at_destination'),
     ('alarm', 'alert_ended', 'alert', 'active', 'alert_ended', null, null),
-    -- If somebody else has closed an alert, a phone that stays silent must not raise the next one.
-    ('active late at_door overdue alarm_due alarm', 'alert_closed', 'alert', 'paused', 'alert_closed', null, null),
+    -- If somebody else has closed an alert, only a deadline that was still ahead may raise the next one.
+    ('alarm', 'alert_closed', 'alert', 'paused', 'alert_closed', null, null),
     ('paused', 'heard_again', 'walker', 'active', 'alert_ended', null, null),
     ('active paused alarm', 'given_up', 'time', 'ended', 'given_up', null, null),
     ('planned active paused late at_door overdue alarm_due alarm', 'arrived', 'walker', 'ended', 'arrived', null, 'arrived'),

@@ -45,6 +45,14 @@ create table if not exists core.watches (
     still_since timestamptz,
     still_at geometry (point, 4326),
     failed_at timestamptz,
+    was_late boolean not null default false,
+    excused_until timestamptz,
+    answer_by timestamptz,
+    heard_elsewhere_at timestamptz,
+    last_leg real,
+    stop_m geometry,
+    stop_since timestamptz,
+    nearest_m real,
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -78,7 +86,7 @@ comment on column core.watches.arriving_since is 'When the walker reached the de
 comment on column core.watches.off_route_since is 'The time since which every position has been off the route.';
 comment on column core.watches.off_route_points is 'The number of consecutive positions off the route.';
 comment on column core.watches.strayed_at is 'When it became certain that the walker had left the route; null if they have not, or have checked in since.';
-comment on column core.watches.is_straying_known is 'Whether the walker has checked in while off the route. If so, they are not warned about a deviation again until they have returned to the route and left it once more.';
+comment on column core.watches.is_straying_known is 'Whether the walker has checked in while off the route. If so, they are not warned about a deviation again until they have returned to the route, or have moved 500 m further from the destination.';
 comment on column core.watches.crossed_at is 'The earliest crossed_at among the walk''s geofences.';
 comment on column core.watches.battery_pct is 'The phone''s last reported battery level, in per cent.';
 comment on column core.watches.is_battery_low is 'Whether the battery has fallen below battery_floor and has not yet recovered to 5 points above it.';
@@ -95,8 +103,16 @@ comment on column core.watches.checkpoints_m is 'For a round trip, the points al
 comment on column core.watches.tell_arrival is 'Whether contacts get a message when the walker arrives.';
 comment on column core.watches.still_after is 'How long the walker may stay in one place before they are warned; null if this is not checked.';
 comment on column core.watches.still_since is 'When the walker reached still_at.';
-comment on column core.watches.still_at is 'The place that the walker has not left since still_since, WGS 84; null if still_after is not set.';
+comment on column core.watches.still_at is 'The place that the walker has not left since still_since, WGS 84; null unless still_after is set or the watch has been paused.';
 comment on column core.watches.failed_at is 'When the last check of the watch raised an error; null if it succeeded.';
+comment on column core.watches.was_late is 'Whether a concern has ever been due. Ending the walk then needs the cancel code, unless positions show the walker at her destination.';
+comment on column core.watches.excused_until is 'When somebody else closed the watch''s alarm. Until the walker acts or moves on, only deadlines after this time count.';
+comment on column core.watches.answer_by is 'The end of the extra minute that a warned walker gets after an outage.';
+comment on column core.watches.heard_elsewhere_at is 'The time of the newest position of the walker''s other walks to this destination. It is read only when this walk seems silent.';
+comment on column core.watches.last_leg is 'If the route passes the destination before its end, the fraction of the route at which it last does so. It becomes null once the walker is seen beyond that point.';
+comment on column core.watches.stop_m is 'The spot near the destination where the walker has been since stop_since, in UTM coordinates.';
+comment on column core.watches.stop_since is 'When the walker reached stop_m.';
+comment on column core.watches.nearest_m is 'The walker''s least distance from the destination since she checked in off her route.';
 create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
 create index if not exists watches_user on core.watches (user_id);
@@ -196,7 +212,7 @@ grant select (
 grant select on core.cities, core.road_edges, core.road_links to saferoute_live;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values
-('core.watches', 'user_id', 70, null, 'What you had your walks watched for, and how that stood.', '{route_m,destination_m,start_m,checkpoints_m}'),
+('core.watches', 'user_id', 70, null, 'What you had your walks watched for, and how that stood.', '{route_m,destination_m,start_m,checkpoints_m,stop_m}'),
 ('core.journey_events', 'user_id', 71, null, 'What happened on your watched walks.', '{}'),
 ('core.journey_shares', 'user_id', 72, null, 'Links by which others could watch your walks.', '{digest}'),
 ('core.geofences', 'user_id', 73, null, 'Areas of your watched walks.', '{}')

@@ -227,6 +227,22 @@ async def test_a_contact_sees_the_walk_and_all_messages_and_closes_the_alarm(
     )
 
 
+async def test_a_page_cannot_close_a_call_that_it_has_not_shown(town: Town, page: Page) -> None:
+    walk = town.walk()
+    link, _ = _alarm(town, walk)
+    await page.goto(link)
+
+    async def press_again_first(route):
+        town.call("raise_sos", walk, message="He has a knife")
+        await route.continue_()
+
+    await page.route("**/rpc/resolve_by_link", press_again_first, times=1)
+    for shown in ("newer bad news", "is safe"):
+        await page.get_by_role("button", name=SAFE).click()
+        await page.get_by_role("button", name="Yes, close the alarm").click()
+        await expect(page.get_by_role("status")).to_contain_text(shown)
+
+
 async def test_one_contact_cannot_close_a_duress_alarm(town: Town, page: Page) -> None:
     walk = town.walk()
     link, _ = _alarm(town, walk)
@@ -234,17 +250,13 @@ async def test_one_contact_cannot_close_a_duress_alarm(town: Town, page: Page) -
     town.call("cancel_sos", walk, alert_id=walk.journey_id, code="4321")
     await page.set_viewport_size(PHONE)
     await page.goto(link)
-    # The server ignores a contact who has not been sent the duress warning yet.
-    for is_warned, outcome in ((False, "still open"), (True, "until a second contact")):
-        if is_warned:
-            _send_owed(town, walk, "duress")
-        safe = page.get_by_role("button", name=SAFE)
-        await page.set_viewport_size({"width": 375, "height": 560})
-        await safe.evaluate("button => button.scrollIntoView(false)")
-        await safe.click()
-        await expect(page.get_by_role("button", name="Yes, close the alarm")).to_be_in_viewport()
-        await page.get_by_role("button", name="Yes, close the alarm").click()
-        await expect(page.get_by_role("status")).to_contain_text(outcome)
+    safe = page.get_by_role("button", name=SAFE)
+    await page.set_viewport_size({"width": 375, "height": 560})
+    await safe.evaluate("button => button.scrollIntoView(false)")
+    await safe.click()
+    await expect(page.get_by_role("button", name="Yes, close the alarm")).to_be_in_viewport()
+    await page.get_by_role("button", name="Yes, close the alarm").click()
+    await expect(page.get_by_role("status")).to_contain_text("until a second contact")
     await expect(page.get_by_role("heading", level=1)).to_have_text("Zoë needs help")
     await expect(page.get_by_role("button", name=SAFE)).to_be_visible()
     await Phone(page, town.api.url).check("alert-4-duress")

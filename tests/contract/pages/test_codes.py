@@ -88,17 +88,29 @@ async def test_a_queued_end_with_a_wrong_code_brings_the_walk_back(
     assert of_watch(town, phone, "state") == "ended"
 
 
-async def test_arriving_on_time_needs_no_code(town: Town, phone: Phone) -> None:
+async def test_a_walk_that_was_late_keeps_needing_the_code(town: Town, phone: Phone) -> None:
     page = phone.page
     town.call("set_alert_settings", phone.walker, **CODES)
     await set_out(town, phone, "screen")
     change_watch(town, phone.walker, "concern", "stopped")
     await wake(page)
     await expect(page.get_by_role("alertdialog")).to_contain_text("You haven’t moved for a while.")
-    change_watch(town, phone.walker, "alert_closed")
+    for event in ("silent_grace_over", "alert_raised", "alert_closed"):
+        change_watch(town, phone.walker, event)
     await wake(page)
     await expect(page.locator("#watch-state")).to_contain_text("Our checks are paused")
     town.call("check_in", phone.walker, journey_id=str(of_watch(town, phone, "journey_id")))
+    await phone.move(*HOME)
+    await page.reload()
+    await expect(page.locator("#watch-state")).to_contain_text("Last position received")
+    await phone.tap("I’ve arrived")
+    await expect(page.locator("dialog[open] input")).to_be_visible()
+
+
+async def test_arriving_on_time_needs_no_code(town: Town, phone: Phone) -> None:
+    page = phone.page
+    town.call("set_alert_settings", phone.walker, **CODES)
+    await set_out(town, phone, "screen")
     await phone.move(*HOME)
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("Last position received")

@@ -57,6 +57,10 @@ async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) ->
     town.database.execute(
         "delete from core.journey_points where user_id = %s", [phone.walker.person]
     )
+    town.database.execute(
+        "update core.journeys set started_at = started_at - interval '28 min' where user_id = %s",
+        [phone.walker.person],
+    )
     for later in minutes:
         sweep(town, later)
     await phone.page.goto(town.one(LINK, phone.walker.person, template))

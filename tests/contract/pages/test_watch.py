@@ -36,11 +36,16 @@ async def test_a_friend_watches_a_walk_until_the_link_is_revoked(town: Town, pag
     await expect(page.locator("#length")).to_contain_text("about 300 m")
     await expect(page.locator("#way")).to_have_attribute("points", "50.0,95.0 50.0,5.0")
 
-    for event, reason, text in (
-        ("concern", "stopped", "Has stopped moving."),
-        ("alert_closed", None, "checks of this walk are paused"),
+    for events, reason, text in (
+        (["concern"], "stopped", "Has stopped moving."),
+        (
+            ["silent_grace_over", "alert_raised", "alert_closed"],
+            None,
+            "checks of this walk are paused",
+        ),
     ):
-        change_watch(town, walk, event, reason)
+        for event in events:
+            change_watch(town, walk, event, reason)
         await page.reload()
         await expect(state).to_contain_text(text)
 

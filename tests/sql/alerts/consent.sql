@@ -56,7 +56,7 @@ select throws_ok(
     'the link sent to a contact''s old address stays invalid after the new address accepts'
 );
 select tests.pass('61 seconds');
-select is(pg_temp.work(), '{25 alert_sos}', 'only the remaining contact is called');
+select is(pg_temp.work(), '{25 alert_sos,kim@mail.example alert_sos}', 'only the remaining contact is called, and the new address is told');
 select api.withdraw_contact(tests.sent_token('+442079460125'));
 reset role;
 select is(

@@ -10,7 +10,7 @@ select concat_ws(' ', d.channel, d.address, d.tier, d.state, extract(epoch from 
 from core.alert_deliveries as d inner join core.alerts as a using (alert_id)
 where d.alert_id = p_alert_id order by d.tier, d.channel, d.address
 $$;
-create function pg_temp.tasks() returns bigint language sql security definer as $$select count(*) from pgmq.q_alarm$$;
+create function pg_temp.tasks() returns bigint language sql security definer as $$select count(*) from pgmq.q_alarm where message #>> '{headers,task}' = 'deliver'$$;
 
 -- The walker has no accepted contact.
 select tests.zoe();
@@ -116,7 +116,7 @@ select is(
     ::jsonb - '{raised_at,received_at,told_from}'::text[],
     '{"alert_id": "00000000-0000-7000-8000-000000000003", "cause": "sos", "journey_id": null, "state": "active", "told": 2,
     "acknowledged_at": null, "ended_at": null, "lon": null, "lat": null, "position_at": null, "time_zone": null, "position_from": null, "message": null,
-    "joined_alert_id": null, "accuracy_m": null, "silent": false, "drill": false, "left_out": ["journey_id", "position"]}'::jsonb,
+    "joined_alert_id": null, "accuracy_m": null, "silent": false, "drill": false, "left_out": ["journey_id", "position"], "news": 1}'::jsonb,
     'invalid coordinates and an unknown walk are ignored and listed in left_out'
 );
 select is(

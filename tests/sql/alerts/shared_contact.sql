@@ -1,5 +1,5 @@
 -- One reply of a contact whom two walkers share answers the right alert, or none.
-select plan(11);
+select plan(12);
 
 create function pg_temp.states() returns text[] language sql security definer as $$
 select array_agg(a.state order by a.alert_id) from core.alerts as a where a.ended_at is null
@@ -32,6 +32,9 @@ select is(pg_temp.states(), '{acknowledged,acknowledged}', 'the name acknowledge
 select pg_temp.both_call(3, true);
 select is(tests.reply('+442079460125', 'OK, on my way to Zoe', 'SM2'), 'acknowledged', 'a repeated callback gets the same answer');
 select is(pg_temp.states(), '{active,active}', 'a repeated callback does not acknowledge a newer alert');
+select is(tests.reply('+442079460125', 'Ok thanks'), 'which', 'a plain OK may answer the other walker''s all-clear');
+reset role;
+update core.alert_deliveries set sent_at = sent_at - interval '31 minutes';
 select tests.reply('+442079460125', 'OK');
 select is(pg_temp.states(), '{acknowledged,active}', 'a real alert comes before a newer drill');
 

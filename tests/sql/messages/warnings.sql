@@ -60,11 +60,11 @@ select is((select w.state from core.watches as w), 'late', 'the watch stays late
 select is(pg_temp.reply('Alles gut, danke'), 'checked_in', 'an affirmative reply checks in');
 select pg_temp.warn('late', 'overdue');
 create temporary table answers as
-select tasks.note_reply('twilio', '+442079460100', 'I''m home') as answer;
+select tasks.note_reply('twilio', '+442079460100', 'almost home') as answer;
 select
     matches(
         t.body, 'NOT ended.*[{]link[}]',
-        'a walker who replies that she is home learns that her walk has not ended'
+        'a walker who replies that she is almost home learns that her walk has not ended'
     )
 from answers as a
 left join core.message_templates as t on t.template = a.answer ->> 'template' and t.language = 'en' and t.channel = 'sms';

@@ -2,6 +2,8 @@
 -- arrival. A "concern" is a problem that makes the watch late, and leads to an alert unless it clears or the walker
 -- reacts. The functions take the current time as an argument, so the tests never have to wait.
 select plan(53);
+-- The walks of this file leave their alerts open, and each needs one of its own.
+update core.site set sos_joins_within = '0';
 
 create function pg_temp.sweep(p_minutes float8) returns text language plpgsql as $$
 begin
@@ -139,12 +141,13 @@ select cmp_ok(
         where w.journey_id = tests.walk_id(4)
     ), '<', 5::numeric, 'the ETA is estimated from the remaining distance and the pace'
 );
-select pg_temp.at_place(11, 960);
+select core.end_alerts(tests.walker(), null, null, 'resolved');
+select pg_temp.at_place(11, 980);
 select is(pg_temp.sweep(11), 'active started', 'a first position within 50 m of the destination does not count as arriving');
 select pg_temp.at_place(11.5, 1000);
 select is(pg_temp.sweep(20), 'active started', 'half a minute within 50 m of the destination does not count as arriving');
-select pg_temp.at_place(12, 1010);
-select is(pg_temp.sweep(21), 'ended arrived', 'a minute within 50 m of the destination counts as arriving');
+select pg_temp.at_place(12, 1002);
+select is(pg_temp.sweep(21), 'ended arrived', 'a stop of a minute at the destination counts as arriving');
 
 -- Geofences and the battery. The walker should reach one area (arrive), stay inside another (leave) and keep out of a
 -- third (enter).

@@ -46,21 +46,24 @@ select is(
 
 -- A contact closes that alarm, and the phone stays dead.
 select api.resolve_by_link(tests.link('+442079460125'));
+reset role;
+update core.alerts set shown_ended_at = now() + interval '15 minutes'
+where ended_by_role = 'contact';
 select is(
     array(select distinct pg_temp.sweep(m) from generate_series(15, 480, 15) as m), '{active alert_closed}',
     'a dead phone raises no new alarm after a contact has closed one'
 );
-update core.watches set heard_at = now() + interval '481 minutes';
+update core.watches set heard_at = now() + interval '481 minutes', still_since = now() + interval '481 minutes';
 select is(
     array(select pg_temp.sweep(m) from unnest('{482,493}'::integer[]) as m), '{active alert_ended,late overdue}',
-    'the watch resumes when the phone is heard again'
+    'the watch resumes when she moves on'
 );
 
 select pg_temp.walk(3);
 select api.raise_sos();
 select tests.work();
 select api.resolve_by_link(tests.link('+442079460125'));
-select is(pg_temp.sweep(8), 'active alert_closed', 'a dead phone raises no alarm after a contact has closed an SOS either');
+select is(pg_temp.sweep(8), 'overdue overdue', 'a contact who closes an SOS does not switch off her deadline');
 
 select pg_temp.walk(4);
 select pg_temp.sweep(8);
@@ -70,7 +73,7 @@ create temporary view call as
 select m.message_id from core.outbound_messages as m
 where m.channel = 'voice'
 order by m.created_at desc limit 1;
-select is(tasks.note_keypress((select message_id from call), '2') ->> 'result', 'not_understood', 'another key does not check in');
+select is(tasks.note_keypress((select message_id from call), '5') ->> 'result', 'not_understood', 'another key does not check in');
 select is(tasks.note_keypress((select message_id from call), '1') ->> 'result', 'checked_in', 'key 1 checks in');
 
 -- Two devices, whose pushes fail one after the other.

@@ -1,5 +1,5 @@
 -- What a friend reads on a night with a locked phone, when there is no position or more than one alarm.
-select plan(20);
+select plan(19);
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
     v_walk constant uuid := gen_random_uuid();
@@ -44,17 +44,18 @@ select pg_temp.sets_out();
 select api.raise_sos(lon => -1.98, lat => 51.21);
 select tests.work();
 select set_config('tests.first', tests.link('+442079460123'), true);
+select tests.pass('61 seconds');
 select ok('23 alert_overdue' = any(pg_temp.misses_deadline()), 'a missed deadline after an SOS is news to her contacts');
 select ok(pg_temp.sms() @> '{"only_start": false, "lon": -1.98}', 'its SMS has the position of the SOS');
 select ok(pg_temp.page() @> '{"only_start": false, "lon": -1.98}', 'and so has its page');
-select is(pg_temp.page() ->> 'other_alarm', 'sos', 'the page of the weaker alarm does not hide the SOS');
+select ok(pg_temp.page() @> '{"cause": "sos", "concern": "overdue", "other_alarm": null}', 'one page shows the SOS and the missed deadline');
 select set_config('tests.hers', pg_temp.her_link(), true);
 select tests.call_anonymously();
-select is(
-    api.resolve_by_link(current_setting('tests.first')) ->> 'other_alarm_open', 'true', 'the page of the closed alarm warns of the open one'
-);
-select ok('23 other_alarm_open' = any(tests.work()), 'the friend who closed it gets the link of the open one');
-select is(api.resolve_by_link(tests.link('+442079460123')) ->> 'other_alarm_open', 'false', 'closing that one is the all-clear');
+select is(api.resolve_by_link(current_setting('tests.first'), 1) ->> 'state', 'active', 'a page that has shown only the SOS cannot close the alarm');
+select is(api.resolve_by_link(current_setting('tests.first'), 2) ->> 'state', 'resolved', 'the same link closes it once the friend has seen the news');
+reset role;
+update core.watches set expected_at = now()
+where state = 'alarm';
 select ok('00 own_alarm_resolved' = any(tests.work_after('15 minutes')), 'she is told that somebody has closed her alarm');
 select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'paused', 'and her link does not claim that she is watched');
 

@@ -1,11 +1,11 @@
 -- The link in a warning can end the walk and its alarm, ask for more time and call for help.
-select plan(24);
+select plan(23);
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
     v_walk constant uuid := gen_random_uuid();
 begin
     perform tests.work(), tests.zoe();
-    perform api.start_journey(v_walk, -1.99, 51.21, -1.97, 51.21);
+    perform api.start_journey(v_walk, -1.99, 51.21, -1.97, 51.21, now() - interval '20 minutes');
     perform api.watch_journey(v_walk, now() + interval '1 minute', tell_arrival => true);
     perform tests.call_anonymously();
 end
@@ -56,8 +56,7 @@ select pg_temp.answers('help');
 select set_config('tests.hers', tests.link('+442079460100'), true);
 select tests.work();
 select api.resolve_by_link(tests.link('+442079460123'));
-select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'paused', 'after a contact has closed her SOS, no check is promised');
-select is(api.check_in_by_link(current_setting('tests.hers')) ->> 'state', 'watching', 'until she answers');
+select is(api.warning_by_link(current_setting('tests.hers')) ->> 'state', 'watching', 'after a contact has closed her SOS, her walk is still watched');
 select api.check_in_by_link(current_setting('tests.hers'), 'home');
 
 select
@@ -67,7 +66,7 @@ select pg_temp.answers('help');
 select ok('23 alert_sos' = any(tests.work()), 'she can call for help');
 select is(pg_temp.answers('home'), 'alarm', 'without a code, whoever reads her messages cannot end an SOS');
 
-select ok(not array_to_string(tests.work_after('30 minutes'), ',') ~ 'arrival_due', 'after her call for help, the deadline raises no second alarm');
+select ok(not array_to_string(tests.work_after('8 minutes'), ',') ~ 'pre_warning', 'her call for help has answered the warning');
 
 select tests.zoe();
 select api.end_all_alerts();
@@ -76,10 +75,13 @@ select pg_temp.sets_out();
 select throws_ok($$select pg_temp.answers('home')$$, 'SR054', null, 'the link of an earlier walk cannot say that all is over during the next one');
 
 select tests.zoe();
+select tests.work_after('2 minutes');
 select api.raise_sos(silent => true);
-select tests.work_after(t) from unnest('{2 minutes,8 minutes,14 minutes}'::interval[]) as t;
+select is_empty(
+    $$select m from unnest('{8 minutes,14 minutes}'::interval[]) as t, unnest(tests.work_after(t)) as m where m like '00 %'$$,
+    'during a silent SOS, she gets no further warning'
+);
 select pg_temp.answers('home', '5555');
-select ok('23 other_alarm_open' = any(tests.work()), 'during a silent SOS, the end of the watch''s alarm is no all-clear');
 select tests.zoe();
 select is(api.end_all_alerts() ->> 'ended', '1', 'and a made-up code does not end that SOS');
 

@@ -1,0 +1,35 @@
+create or replace function core.uncovered_event(
+    p_alert core.alerts,
+    p_asked_id uuid,
+    p_state text,
+    p_news integer
+) returns text
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    if p_news is null then
+        -- A session that has not called can know the alert only by reading it, and reads leave no record.
+        p_news := p_alert.session_news ->> coalesce(core.current_session_id(), '');
+        -- The retry of an outdated answer looks like a new answer, so it must not overtake the news.
+        if exists (
+            select from core.alert_events as e
+            where e.alert_id = p_alert.alert_id and e.event = 'outdated' and e.content ->> 'by' = 'walker'
+                and (e.at > clock_timestamp() - interval '2 seconds' or p_alert.tier = p_alert.tier_offset and p_alert.due_at > clock_timestamp())
+        ) then
+            return 'outdated';
+        end if;
+    end if;
+    return case
+        when p_news < p_alert.call_news then 'outdated'
+        when p_state = 'cancelled' and p_alert.concern is not null and (
+            select bool_and(w.alert_id <> p_asked_id) from core.watches as w
+            where w.user_id = p_alert.user_id and w.state = 'alarm' and (core.alert_of_watch(w)).alert_id = p_alert.alert_id
+        ) then 'call_cancelled'
+    end;
+end
+$$;
+
+comment on function core.uncovered_event(core.alerts, uuid, text, integer) is
+'Returns null if a walker''s cancel or all-clear covers her whole alert, and otherwise the event that applies instead. It is outdated if she has called again since the count p_news. It is call_cancelled if she cancels a call while a watch''s alarm is part of the alert.';
+grant execute on function core.uncovered_event(core.alerts, uuid, text, integer) to saferoute_api;

@@ -1,0 +1,16 @@
+create or replace function ops.end_walk_by_reply(p_link core.check_in_links) returns boolean
+language plpgsql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+begin
+    perform core.lock_walker(p_link.user_id);
+    if (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean then
+        return false;
+    end if;
+    return core.end_walk_by_link(p_link, null) is null;
+end
+$$;
+
+comment on function ops.end_walk_by_reply(core.check_in_links) is
+'Treats a walker''s "home" by SMS or key like the button of her link, unless she has a cancel code. Returns false if she has one. It is SECURITY DEFINER because replies run as a role that may not end journeys.';
+grant execute on function ops.end_walk_by_reply(core.check_in_links) to saferoute_tasks;

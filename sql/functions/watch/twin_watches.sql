@@ -1,0 +1,18 @@
+create or replace function core.twin_watches(p_watch core.watches) returns setof core.watches
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    return query
+    select w.* from core.watches as w
+    where w.user_id = p_watch.user_id and w.journey_id <> p_watch.journey_id and w.state not in ('planned', 'ended')
+        and core.metres_apart(st_transform(w.destination_m, 4326), st_transform(p_watch.destination_m, 4326)) <= 100
+        -- A walk that began after she had got there is a new one.
+        and w.starts_at <= least(p_watch.arriving_since, p_watch.ended_at, 'infinity')
+    order by w.created_at;
+end
+$$;
+
+comment on function core.twin_watches(core.watches) is
+'Returns the walker''s other running watches with the same destination. They watch the same walk, which she has started again on another device.';
+grant execute on function core.twin_watches(core.watches) to saferoute_api, saferoute_tasks;

@@ -1,0 +1,56 @@
+"""A sample of evenings, and the shortest story of each known fault, keep the six promises."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.evenings.judge import PROMISES
+from tests.evenings.play import play, shortest_story
+from tests.evenings.server import server_on
+from tests.evenings.stories import draw, read
+
+STORIES = (Path(__file__).parent / "faults.txt").read_text().split("\n\n")
+
+
+@pytest.fixture(scope="module")
+def server(primary, renew_template):
+    with server_on(primary, "evenings", renew_template().template_dbname) as running:
+        yield running
+
+
+def check(server, steps):
+    verdict, _ = play(server, steps)
+    assert not verdict.faults, shortest_story(server, steps, next(iter(verdict.faults)))
+    return verdict.exercised
+
+
+@pytest.mark.parametrize("story", STORIES, ids=lambda story: story.splitlines()[0][2:])
+def test_a_known_fault_stays_mended(server, story):
+    check(server, read(story))
+
+
+def test_seeded_evenings_keep_every_promise(server):
+    assert set().union(*(check(server, draw(seed)) for seed in range(60))) == set(PROMISES)
+
+
+def test_a_broken_rule_is_found_and_shrunk_to_a_short_story(primary, renew_template):
+    fault = "a late contact was not told"
+    with server_on(primary, "broken", renew_template().template_dbname) as broken:
+        broken.database.execute(
+            "delete from evening.alert_transitions where event = 'consent_changed'"
+        )
+        steps = next(s for s in map(draw, range(60)) if fault in play(broken, s)[0].faults)
+        story = read(shortest_story(broken, steps, fault))
+    assert len(story) <= 5 < len(steps)
+    assert "accepts" in [step.does for step in story]
+
+
+def test_no_caller_can_set_the_clock(shared_db):
+    shared_db.execute("set evening.now = '0'; select tests.zoe()")
+    [age] = shared_db.execute(
+        "select statement_timestamp() - (api.raise_sos() ->> 'received_at')::timestamptz"
+    ).fetchone()
+    assert abs(age.total_seconds()) < 3600
+    query = """select proname from pg_proc
+        where pronamespace = 'api'::regnamespace and proargnames && '{now,p_now}'"""
+    assert shared_db.execute(query).fetchall() == []
