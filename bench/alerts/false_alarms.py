@@ -23,7 +23,6 @@ from bench.risk.washington import SHARED, STREETS
 from ops.database.schema import sources
 from ops.loading.streets import command as streets
 
-BEFORE = "9f1e343"
 GPX = SHARED / "data" / "gps" / "gpx" / "movingpandas_walk_2019-02-18.gpx"
 SWEEP_S = 30
 EVENING_S = 3 * 3600
@@ -144,22 +143,25 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--walks", type=int, default=3000, help="walks that end well")
     parser.add_argument("--missing", type=int, default=250, help="walks that do not")
-    parser.add_argument("--before", default=BEFORE, help="the commit to compare with")
+    parser.add_argument("--before", help="an earlier commit to compare with")
     parser.add_argument("--try", dest="is_try", action="store_true", help="record nothing")
     given = parser.parse_args()
     with bench_server({"fsync": "off", "synchronous_commit": "off"}) as server:
-        versions = server.conninfo(), install_commit(server, given.before)
+        versions = [server.conninfo()]
+        if given.before:
+            versions.append(install_commit(server, given.before))
         streets.load(server.conninfo(), STREETS, "Washington")
         with psycopg.connect(server.conninfo(), autocommit=True) as db:
             walks = simulate(db, recorded_noise(GPX), given.walks, given.missing)
         with ThreadPoolExecutor() as threads:
             outcomes = list(threads.map(play, versions, (walks, walks), (_STILL_AFTER, "")))
-    for name, outcome in zip(("now", given.before), outcomes, strict=True):
+    for name, outcome in zip(("now", given.before), outcomes, strict=False):
         alarmed = [w for w in walks if w.story in ENDINGS and outcome[w.journey_id][1] is not None]
         print(f"false alarms, {name}:", dict(Counter(walk.story for walk in alarmed)))
         missed = [w for w in walks if w.story in TROUBLES and outcome[w.journey_id][1] is None]
         print(f"never reported, {name}:", [(w.story, outcome[w.journey_id][0]) for w in missed])
-    now, before = (figures(walks, outcome) for outcome in outcomes)
+    now = figures(walks, outcomes[0])
+    before = figures(walks, outcomes[1]) if given.before else {}
     results = []
     for (measure, unit), value in now.items():
         goal = {"false": "<= 1", "missing": "<= 0"}.get(measure.split()[0])
