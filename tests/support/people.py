@@ -67,6 +67,7 @@ EVERYWHERE = {
     "alert_settings": 1,
     "notification_endpoints": 1,
     "trackers": 1,
+    "left_trackers": 1,
     "idempotency_keys": 1,
     "users": 1,
     "saved_places": 1,
@@ -266,6 +267,11 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
     db.execute(
         """insert into core.trackers (tracker_id, user_id, name, digest)
         values (gen_random_uuid(), %s, 'Phone', sha256(uuid_send(gen_random_uuid())))""",
+        [user_id],
+    )
+    db.execute(
+        """insert into core.left_trackers (tracker_id, user_id, geom, noted_at)
+        values (gen_random_uuid(), %s, st_point(-1.99, 51.21, 4326), now())""",
         [user_id],
     )
     db.execute(
