@@ -1,5 +1,5 @@
 -- What a friend reads on a night with a locked phone, when there is no position or more than one alarm.
-select plan(19);
+select plan(23);
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
     v_walk constant uuid := gen_random_uuid();
@@ -68,6 +68,24 @@ select tests.call_anonymously();
 select api.check_in_by_link(pg_temp.her_link(), 'home', '9999', -1.976, 51.21);
 select tests.work();
 select ok(pg_temp.sms() @> '{"only_start": false, "lon": -1.976}', 'the first warning of duress says where she entered the code');
+
+-- If the operator has turned joining off, the SOS and the missed deadline are two alerts.
+reset role;
+update core.site set sos_joins_within = '0';
+select pg_temp.sets_out();
+select api.raise_sos(lon => -1.98, lat => 51.21);
+select tests.work();
+select set_config('tests.first', tests.link('+442079460123'), true);
+select pg_temp.misses_deadline();
+select is(pg_temp.page() ->> 'other_alarm', 'sos', 'the page of the weaker alarm does not hide the SOS');
+select tests.call_anonymously();
+select is(
+    api.resolve_by_link(current_setting('tests.first')) ->> 'other_alarm_open', 'true', 'the page of the closed alarm warns of the open one'
+);
+select ok('23 other_alarm_open' = any(tests.work()), 'the friend who closed it gets the link of the open one');
+select is(api.resolve_by_link(tests.link('+442079460123')) ->> 'other_alarm_open', 'false', 'closing that one is the all-clear');
+reset role;
+update core.site set sos_joins_within = default;
 
 -- The link in her warning.
 select pg_temp.sets_out();
