@@ -72,7 +72,7 @@ class Caller(Walker):
         def arrive():
             answer = self.rpc(function, device, alert_id=shown["alert_id"], **given)
             self.evening.note(
-                "ended", self.name, made=made, by=device, function=function, is_forced=is_forced,
+                "ended", self.name, made=made, by=device, is_forced=is_forced,
                 alert=shown.get("joined_alert_id") or shown["alert_id"], has_count="news" in given,
                 looks_over=bool(answer.get("ended_at")),
                 is_over=bool(answer.get("ended_at")) and not is_forced,

@@ -106,9 +106,8 @@ class Contact:
         if not message:
             return
 
-        def answered(answer, knew=None):
-            is_taken = answer.get("result") == "acknowledged"
-            self.evening.note("helped", about, who=self.name, knew=knew, is_taken=is_taken)
+        def answered(_, knew=None):
+            self.evening.note("helped", about, who=self.name, knew=knew)
 
         def ask_again(answer):
             answered(answer)
@@ -153,7 +152,7 @@ class Contact:
             page = self.server.call(f"api.{function}", token=message.token, **count)
             self.evening.note(
                 kind, message.about, who=self.name, alert=message.alert, knew=knew,
-                is_over=bool(page.get("ended_at")), is_taken=page.get("acknowledged_by_you"),
+                is_over=bool(page.get("ended_at")),
             )  # fmt: skip
 
         self.evening.send(arrive, **network)

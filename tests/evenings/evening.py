@@ -26,7 +26,7 @@ class Evening:
         server.clear()
         self.server, self.record = server, Record()
         self.owners: dict[str, str] = {}
-        """Who reads each address."""
+        """Maps each address to the name of the person who reads it."""
         self._agenda: list[tuple[float, int, Callable[[], Any]]] = []
         self._numbers = count(1)
         self._off_until, self._work_at, self._until_loss = 0.0, math.inf, -1
@@ -113,9 +113,7 @@ class Evening:
         report = {"p_provider": "twilio", "p_provider_id": claim["claim_id"], "p_status": "failed"}
         self.record.delays.append((self.now, self.now + _REPORT_S + 15))
         to, about = self.owners[claim["address"]], claim["parameters"]["from_name"]
-        self.note(
-            "lost", about, who=to, template=claim["template"], alert=claim["event"]["alert_id"]
-        )
+        self.note("lost", about, who=to)
 
         def fail() -> None:
             self.server.run("select setseed(0)")  # The delay of a retry is random.

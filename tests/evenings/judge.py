@@ -113,17 +113,14 @@ def missing_walkers_are_reported(r: Record, her: str) -> Findings:
     if not (walks := r.of(her, "set_out")):
         return
     deadline = max(walk.due for walk in walks)
-    for sign in r.of(her, "checked_in", "ended"):
-        if sign.kind == "checked_in" or sign.looks_over:
-            deadline = max(deadline, r.after(sign.at, 900 if sign.wants_time else 660))
+    signs = [f for f in r.of(her, "checked_in", "ended") if f.kind == "checked_in" or f.looks_over]
+    for sign in signs:
+        deadline = max(deadline, r.after(sign.at, 900 if sign.wants_time else 660))
     # The warnings begin again after she has passed her door, where she might have gone in.
     at_door = [f.at + 60 for f in r.of(her, "was_at") if abs(f.place) < 100]
     due = r.after(max([deadline, *at_door]), 2 * GRACE_S + 90)
     if due > r.until or any(f.at <= due for f in r.of(her, "got_home")):
         return
-    signs = [
-        f.at for f in r.of(her, "checked_in", "ended") if f.kind == "checked_in" or f.looks_over
-    ]
     # A contact who closes the alarm after her arrival time has had the report.
     since = min(walk.due for walk in walks) if signs else deadline
     for who in r.contacts(her, walks[0].at, due):

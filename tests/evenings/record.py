@@ -1,4 +1,4 @@
-"""What the judge may know: what truly happened, and what people were sent or answered."""
+"""The judge reads only this record of true events, messages and the answers of calls."""
 
 import math
 from dataclasses import dataclass, field
@@ -51,7 +51,7 @@ class Record:
     delays: list[tuple[float, float]] = field(default_factory=list)
     """The periods in which the server was off, or the provider held a message that it then lost."""
     pages: dict[str, dict[str, Any]] = field(default_factory=dict)
-    """What each alert's link showed at the end of the evening, if anybody could still open it."""
+    """Maps each alert's id to its page at the end of the evening, if a contact could open it."""
     until: float = 0
 
     def of(self, about: str, *kinds: str) -> list[Fact]:

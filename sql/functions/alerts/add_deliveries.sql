@@ -11,16 +11,13 @@ begin
     )
     select
         core.uuid_v7(), p_alert.alert_id, p_alert.user_id, w.contact_id, w.contact_user_id, core.alert_kind(p_alert), w.channel,
-        w.address, sha256(uuid_send(p_alert.alert_id) || convert_to(concat_ws(' ', w.channel, w.address), 'UTF8')), w.language,
+        w.address, w.address_digest, w.language,
         w.tier, p_alert.due_at + w.after, p_alert.due_at + w.after, w.endpoint_id, w.from_name
     from (
-        select distinct on (w.contact_id, w.channel, w.address) w.*, s.tier, s.after
-        from core.alert_steps(p_alert) as s
-        inner join core.channels as k on k.step = any(s.channels)
-        inner join core.contact_channels(p_alert.user_id, case when p_alert.holds_contacts then p_alert.alert_id end) as w
-            on w.channel = k.channel and (s.who = 'everyone' or w.is_first = (s.who = 'first'))
-        where s.tier::integer <@ p_tiers and w.contact_id <> all(p_alert.closed_by)
-        order by w.contact_id, w.channel, w.address, s.tier
+        select distinct on (w.contact_id, w.channel, w.address) w.*
+        from core.tier_recipients(p_alert) as w
+        where w.tier::integer <@ p_tiers
+        order by w.contact_id, w.channel, w.address, w.tier
     ) as w
     order by w.tier, w.priority
     on conflict do nothing;

@@ -19,7 +19,7 @@ begin
         select a.* from core.alerts as a
         where a.user_id = p_user_id and a.ended_at is null
             and (a.is_duress or not v_is_retry and (p_code <> '' or a.alert_id = coalesce(p_alert_id, a.alert_id)))
-            -- Nor must it end a later alert that she has since been forced to cancel.
+            -- A retry must not end a later alert that she has since been forced to cancel.
             and not exists (
                 select from core.shown_alerts as l, core.alerts as e
                 where l.alert_id = a.alert_id and e.alert_id = p_alert_id and e.ended_at < l.raised_at

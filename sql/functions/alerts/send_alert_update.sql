@@ -18,8 +18,8 @@ begin
     from core.alert_deliveries as d
     where d.alert_id = p_alert.alert_id and d.kind in ('alert', 'duress', 'updated')
         and d.channel in (select k.channel from core.channels as k where k.takes_news)
-        -- Include every delivery that was attempted, even one that a worker is still sending, because it may arrive. An
-        -- end that is not the walker's own is also reported to contacts whom no message has reached.
+        -- Include every delivery that was attempted, even one that a worker is still sending, because it may arrive. A
+        -- lapse, or a close by another contact, is also reported to contacts whom no message has reached.
         and (d.attempts > 0 or p_kind = 'lapsed' or p_alert.ended_by_role = 'contact' and d.tier <= p_alert.tier and d.due_at <= p_alert.ended_at)
         -- Skip accounts that have been deleted in the meantime.
         and coalesce(d.address, d.recipient_id::text) is not null

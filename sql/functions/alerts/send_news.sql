@@ -24,20 +24,17 @@ begin
         select distinct on (w.contact_id, w.channel, w.address)
             core.uuid_v7(), p_alert.alert_id, p_alert.user_id, w.contact_id, w.contact_user_id,
             case when t.is_first then core.alert_kind(p_alert) else 'updated' end, w.channel, w.address,
-            sha256(uuid_send(p_alert.alert_id) || convert_to(concat_ws(' ', w.channel, w.address), 'UTF8')), w.language,
+            w.address_digest, w.language,
             case when t.is_first then p_alert.tier else v_count end, clock_timestamp(), clock_timestamp(), w.endpoint_id, w.from_name
-        from core.alert_steps(p_alert) as s
-        inner join core.channels as k on k.step = any(s.channels) and k.takes_news
-        inner join core.contact_channels(p_alert.user_id, case when p_alert.holds_contacts then p_alert.alert_id end) as w
-            on w.channel = k.channel and (s.who = 'everyone' or w.is_first = (s.who = 'first'))
+        from core.tier_recipients(p_alert) as w
         cross join lateral (
             select max(d.news) as news, count(*) = 0 or p_alert.is_duress as is_first
             from core.alert_deliveries as d
             where d.alert_id = p_alert.alert_id and d.contact_id = w.contact_id and d.channel = w.channel and d.state <> 'cancelled'
                 and d.address is not distinct from w.address and (d.kind = 'updated' or d.kind = core.alert_kind(p_alert) and d.tier <= p_alert.tier)
         ) as t
-        where coalesce(t.news < p_alert.news, s.tier <= greatest(p_alert.tier, p_alert.tier_offset + 1) and not core.has_acknowledged(p_alert, w.contact_id))
-            and w.contact_id <> all(p_alert.closed_by)
+        where coalesce(t.news < p_alert.news, w.tier <= greatest(p_alert.tier, p_alert.tier_offset + 1) and not core.has_acknowledged(p_alert, w.contact_id))
+            and w.takes_news
         on conflict (alert_id, kind, tier, contact_id, channel, address_digest) do update set
             state = 'queued', due_at = excluded.due_at, next_attempt_at = excluded.next_attempt_at
         where n.state = 'cancelled'

@@ -101,12 +101,12 @@ begin
         inner join core.alerts as a using (user_id)
         where u.phone = any(core.sender_numbers(p_from)) and a.ended_at is null and not a.is_drill and btrim(p_text) <> '';
     end if;
-    update core.taken_replies as r set answer = v_answer - case when v_answer ? 'link' then '{link,template}' else '{from_name}' end::text [], delivery_ids = v_alerts.delivery_ids
-    where r.provider = p_provider and r.reply_id = p_reply_id;
+    -- No answer is stored for a walker with a silent alert, so a repeated callback gets none either.
     if core.is_hiding((v_own.link).user_id) then
-        update core.taken_replies as r set answer = null where r.provider = p_provider and r.reply_id = p_reply_id;
         return null;
     end if;
+    update core.taken_replies as r set answer = v_answer - case when v_answer ? 'link' then '{link,template}' else '{from_name}' end::text [], delivery_ids = v_alerts.delivery_ids
+    where r.provider = p_provider and r.reply_id = p_reply_id;
     -- A phone that replies automatically would answer each of our answers, without end and at our cost.
     if v_answer ->> 'result' not in ('acknowledged', 'checked_in', 'sos_raised', 'sos_alone') and (
         select count(*) > 5 from core.taken_replies as r

@@ -33,7 +33,7 @@ begin
             'located_at', p_watch.located_at,
             'is_at_destination', p_watch.arriving_since is not null,
             'tell_arrival', p_watch.tell_arrival,
-            'was_late', p_watch.was_late or exists (select from core.twin_watches(p_watch) as t where t.was_late),
+            'was_late', core.walk_was_late(p_watch),
             'would_tell', coalesce(c.contacts, '[]'),
             'notice', case
                 when c.contacts is null and p_watch.state <> 'ended'
