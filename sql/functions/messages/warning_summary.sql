@@ -21,10 +21,10 @@ select json_build_object(
     'needs_code', s.has_code and (a.alert_id is not null or w.state <> 'ended' and w.reason is distinct from 'at_destination') is true,
     -- The link also goes to a mailbox that somebody else may read, so it ends an SOS only together with the code.
     'can_end', (a.alert_id is null or a.cause <> 'sos' or s.has_code)
-        -- The page repeats an answer that got no response. That must not end a call which she has made since.
+        -- A late or repeated answer must not end an alarm that has begun since this watch ended.
         and not exists (
             select from core.shown_alerts as l inner join core.alert_events as e using (alert_id)
-            where l.user_id = p_link.user_id and not l.is_drill and e.event in ('raised', 'joined') and e.at > w.ended_at and j.ended_at is not null
+            where l.user_id = p_link.user_id and not l.is_drill and e.event in ('raised', 'joined') and e.at > w.ended_at
         ),
     'is_far', exists (
         -- Without positions, core.last_position returns the walk's start, which counts too.
