@@ -14,13 +14,14 @@ from ops.cli.command_groups import GroupedByTask
 from ops.cli.demo import analyze as demo_analyze
 from ops.cli.demo import walk as demo_walk
 from ops.cli.reference import command as reference
-from ops.database import psql, quarantine, risk
+from ops.database import quarantine, risk
 from ops.database.analysts import counts as analytics
 from ops.database.analysts import export
 from ops.database.backups import command as backup
 from ops.database.schema import command as migrate
 from ops.deployment import (
     checklist,
+    psql,
     replicas,
     roll_command,
     run,

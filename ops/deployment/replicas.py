@@ -33,9 +33,8 @@ def status(as_json: console.AsJson = False) -> None:
     the WAL that the primary retains for that server. The views ops.replication_health and
     ops.replay_health document each column.
     """
-    is_managed = _is_managed()
-    found = replica_status.look(members.names() if is_managed else local_replicas.names())
-    if is_managed:
+    found = replica_status.look(names())
+    if _is_managed():
         members.judge(found)
     if as_json:
         console.show([seen.facts for seen in found], as_json)
@@ -141,6 +140,11 @@ def switchover(
     with profile.lock():
         seconds = local_replicas.switch_over(profile, target)
     typer.echo(f"{target.name} is the primary. Writes were interrupted for {seconds:.1f} s.")
+
+
+def names() -> dict[str, str]:
+    """Map each server's `host:port` to its name. Raises OperatorError for your own database."""
+    return members.names() if _is_managed() else local_replicas.names()
 
 
 def _is_managed() -> bool:

@@ -126,6 +126,7 @@ def test_a_standby_does_not_hold_a_superusers_password(stack: Stack, name: str) 
     [
         ((), "primary|saferoute_owner"),
         (("standby",), "replica|saferoute_owner"),
+        (("replica",), "replica|saferoute_owner"),
         (("analysts",), "analysts|analyst"),
         (("analysts", "-U", "postgres"), "analysts|postgres"),
     ],
@@ -137,8 +138,8 @@ def test_psql_reaches_each_server(stack: Stack, words: tuple[str, ...], expected
 
 
 def test_psql_names_the_servers_if_it_gets_another_word(stack: Stack) -> None:
-    done = saferoute("psql", "replica", **stack.environment)
-    assert (done.returncode, "primary, standby or analysts" in done.stderr) == (2, True)
+    done = saferoute("psql", "replica9", **stack.environment)
+    assert (done.returncode, "primary, standby, analysts, replica" in done.stderr) == (2, True)
 
 
 def test_logs_shows_one_program_or_one_kind(stack: Stack) -> None:

@@ -8,7 +8,9 @@ import psycopg
 import typer
 from psycopg.conninfo import conninfo_to_dict
 
+from common.addresses import host_and_port
 from common.settings import settings
+from ops.deployment import replicas
 from ops.shared.errors import OperatorError
 
 PASSES_OPTIONS = {"ignore_unknown_options": True}
@@ -21,7 +23,8 @@ def psql(
         list[str] | None,
         typer.Argument(
             metavar="[SERVER] [OPTIONS OF PSQL]",
-            help="`primary` (the default), `standby` or `analysts`, and then any options of psql.",
+            help="`primary` (the default), `standby`, `analysts` or a name from `saferoute "
+            "replicas status`, and then any options of psql.",
         ),
     ] = None,
     username: Annotated[
@@ -40,8 +43,6 @@ def psql(
     """
     words = arguments or []
     server = words.pop(0) if words and not words[0].startswith("-") else "primary"
-    if server not in _SERVERS:
-        raise OperatorError(f"{server} is not a server: choose primary, standby or analysts")
     program = shutil.which("psql")
     if program is None:
         raise OperatorError("psql is not installed: install the Debian package postgresql-client")
@@ -63,12 +64,24 @@ def _variables(server: str, role: str) -> dict[str, str]:
         "analyst": values.analyst_password,
     }
     parts = conninfo_to_dict(values.conninfo(role, passwords.get(role)))
-    if server == "standby":
+    named = {} if server in _SERVERS else _named_servers()
+    if server in named or server == "analysts":
+        host, port = named.get(server) or values.analyst_host
+        parts |= {"host": host, "port": port, "target_session_attrs": "any"}
+    elif server in ("standby", "replica"):
         if len(values.hosts) == 1:
             raise OperatorError("this platform has no standby: use `saferoute psql primary`")
         parts["target_session_attrs"] = "standby"
-    elif server == "analysts":
-        host, port = values.analyst_host
-        parts |= {"host": host, "port": port, "target_session_attrs": "any"}
+    elif server != "primary":
+        known = ", ".join(dict.fromkeys([*_SERVERS, *named]))
+        raise OperatorError(f"{server} is not a server: choose one of {known}")
     names = {each.keyword: each.envvar for each in psycopg.pq.Conninfo.get_defaults()}
     return {(names[key.encode()] or b"").decode(): str(value) for key, value in parts.items()}
+
+
+def _named_servers() -> dict[str, tuple[str, int]]:
+    """Return each server's host and port by the name that `saferoute replicas status` shows."""
+    try:
+        return {name: host_and_port(address) for address, name in replicas.names().items()}
+    except OperatorError:  # The servers of your own database have no names.
+        return {}
