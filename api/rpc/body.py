@@ -30,6 +30,7 @@ _GZIP = 16 + zlib.MAX_WBITS
 _INVALID_CHARACTERS = re.compile("[\0\ud800-\udfff]")
 JSON_TYPE = b"application/json"
 FORM = b"application/x-www-form-urlencoded"
+JSON_HINT = "To send JSON, set the header Content-Type: application/json."
 
 
 async def json_body(received: dict[bytes, bytes], receive: Receive, contents: Contents) -> bytes:
@@ -71,7 +72,9 @@ async def whole_body(
 def unacceptable(kind: bytes) -> RequestError:
     """Return the error for an unsupported content type."""
     name = kind.decode("latin-1")
-    return RequestError(400, "PGRST102", f"Content-Type not acceptable: {name}")
+    # curl and fetch() send the first two types if the caller names none.
+    hint = JSON_HINT if kind in (FORM, b"text/plain", b"") else None
+    return RequestError(400, "PGRST102", f"Content-Type not acceptable: {name}", hint=hint)
 
 
 def parsed(text: bytes) -> Any:

@@ -126,7 +126,7 @@ class Dispatcher:
         found = None if endpoint is None else plan(endpoint, Asked(named, arguments))
         if endpoint is None or found is None:
             contents = self._catalogue.contents
-            raise not_found(contents, SCHEMA, name, named, caller.role, JSON_TYPE)
+            raise not_found(contents, SCHEMA, name, Asked(named, None, JSON_TYPE), caller.role)
         result = await self.call(
             Call(
                 endpoint,

@@ -110,7 +110,7 @@ class Rpc(BareEndpoint):
                 contents = self._catalogue.contents
         if endpoint is None:
             sent = await read(method, received, receive, query, None, contents)
-            raise not_found(contents, schema, name, sent.named, caller.role, sent.content_type)
+            raise not_found(contents, schema, name, sent, caller.role)
         running.function = endpoint.name
         if method == "POST" and endpoint.functions[0].is_view:
             raise _read_only_error(method)
@@ -182,9 +182,8 @@ class Rpc(BareEndpoint):
         renewed = await self._catalogue.endpoint(endpoint.schema, endpoint.name)
         found = None if renewed is None else plan(renewed, asked)
         if found is None:
-            named, kind = asked.named, asked.content_type
             contents = self._catalogue.contents
-            raise not_found(contents, endpoint.schema, endpoint.name, named, caller.role, kind)
+            raise not_found(contents, endpoint.schema, endpoint.name, asked, caller.role)
         return found
 
     async def _call(self, call: Call) -> Result:

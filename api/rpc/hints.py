@@ -1,32 +1,27 @@
 """The PGRST202 error (no matching function), with a hint at the function that was meant."""
 
-from collections.abc import Iterable
 from difflib import get_close_matches
 
 from api.errors import RequestError
 from api.rpc.body import JSON_TYPE
 from api.rpc.catalogue import Contents
 from api.rpc.functions import Function
+from api.rpc.read import Asked
 
 _MIN_SIMILARITY = 0.6
-# Compare at most this many names, so that a typo cannot block the event loop.
+# Compare at most this many names and characters, so that a typo cannot block the event loop.
 _MAX_CANDIDATES = 500
+_MAX_COMPARED = 200
 
 
-def not_found(
-    contents: Contents,
-    schema: str,
-    name: str,
-    names: Iterable[str],
-    role: str,
-    content_type: bytes | None = None,
-) -> RequestError:
+def not_found(contents: Contents, schema: str, name: str, asked: Asked, role: str) -> RequestError:
     """Return the 404 error for a call that matches no function.
 
-    If `content_type` is given, the error also says that we looked for a function that takes the
+    If `asked` has a content type, the error also says that we looked for a function that takes the
     whole request body as its only, unnamed parameter.
     """
-    called, given = f"{schema}.{name}", ", ".join(sorted(names))
+    called, given = f"{schema}.{name}", ", ".join(sorted(asked.named))
+    content_type = asked.content_type
     whole = content_type and content_type.decode().rpartition("/")[2]
     is_named = content_type in (None, JSON_TYPE)
     if is_named:
@@ -47,7 +42,7 @@ def not_found(
         f"Could not find the function {message} in the schema cache",
         f"Searched for the function {called} {searched}, but no matches were found in the schema "
         "cache.",
-        _suggestion(contents, schema, name, given, role) if is_named else None,
+        asked.hint or (_suggestion(contents, schema, name, given, role) if is_named else None),
     )
 
 
@@ -59,7 +54,13 @@ def _suggestion(contents: Contents, schema: str, name: str, given: str, role: st
         known = {
             _signature(function): function for function in same.functions if role in function.roles
         }
-        alike = get_close_matches(f"({given})", known, 1, _MIN_SIMILARITY)
+        # Optional parameters make a signature unlike even a nearly correct call, so any similarity
+        # will do. The exception is a lone JSON parameter, for which PostgREST gives no hint.
+        takes_document = all(
+            len(each.types) == len(each.json_names) == 1 for each in known.values()
+        )
+        cutoff = _MIN_SIMILARITY if takes_document else 0
+        alike = get_close_matches(f"({given[:_MAX_COMPARED]})", known, 1, cutoff)
         return (
             f"Perhaps you meant to call the function {schema}.{name}{alike[0]}" if alike else None
         )

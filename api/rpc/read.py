@@ -13,6 +13,7 @@ from starlette.types import Receive
 from api.errors import RequestError
 from api.rpc.body import (
     FORM,
+    JSON_HINT,
     JSON_TYPE,
     content_type,
     given_anyhow,
@@ -47,6 +48,8 @@ class Asked:
     content_type: bytes | None = None
     """The body's content type, if the body could be passed to an unnamed parameter."""
     shape: Shape = WHOLE
+    hint: str | None = None
+    """Advice for the caller if no function matches: the body looks like mislabelled JSON."""
 
 
 async def read(
@@ -96,9 +99,10 @@ async def read(
     if kind != FORM and kind not in _WHOLE_TYPES:
         raise unacceptable(kind)
     body = await whole_body(received, receive, contents, limit)
+    hint = JSON_HINT if body.lstrip().startswith((b"{", b"[")) else None
     if kind == FORM:
-        return Asked(_named(_pairs(body), endpoint), None, shape=wanted)
-    return Asked({}, _json_of(body, kind), kind, wanted)
+        return Asked(_named(_pairs(body, hint), endpoint), None, shape=wanted, hint=hint)
+    return Asked({}, _json_of(body, kind), kind, wanted, hint)
 
 
 def in_address(query: bytes, endpoint: Endpoint | None) -> dict[str, Any]:
@@ -154,11 +158,11 @@ def _split(query: bytes, endpoint: Endpoint | None, method: str) -> tuple[Pairs,
     return arguments, choices
 
 
-def _pairs(query: bytes) -> Pairs:
+def _pairs(query: bytes, hint: str | None = None) -> Pairs:
     try:
         return parse_qsl(query.decode("ascii"), True, errors="strict")
     except ValueError:
-        raise RequestError(400, "PGRST102", "The query string is not in UTF-8") from None
+        raise RequestError(400, "PGRST102", "The query string is not in UTF-8", hint=hint) from None
 
 
 def _named(pairs: Iterable[tuple[str, str]], endpoint: Endpoint | None) -> dict[str, Any]:

@@ -137,6 +137,41 @@ def test_an_unknown_function_gives_404(
 
 
 @pytest.mark.parametrize(
+    ("name", "names"),
+    [
+        ("safe_routes", ["from_lng", "from_lat", "to_lng", "to_lat"]),
+        ("safe_routes", ["from_lon"]),
+        ("risk_at", ["longitude", "latitude"]),
+        ("risk_at", ["x", "y"]),
+        ("risk_at", []),
+        ("echo", ["WORDS"]),
+    ],
+)
+def test_wrong_or_missing_arguments_get_the_signature_as_a_hint(
+    client: httpx.Client, name: str, names: list[str]
+) -> None:
+    path, arguments = f"/rpc/{name}", dict.fromkeys(names, 1)
+    for response in (client.post(path, json=arguments), client.get(path, params=arguments)):
+        hint = assert_error(response, 404, "PGRST202")["hint"]
+        assert str(hint).startswith(f"Perhaps you meant to call the function api.{name}(")
+
+
+def test_a_hint_does_not_reveal_a_function_that_the_caller_may_not_call(
+    client: httpx.Client,
+) -> None:
+    assert "journey_id" not in client.post("/rpc/end_journey", json={"journey": 1}).text
+
+
+@pytest.mark.parametrize("kind", ["application/x-www-form-urlencoded", "text/plain;charset=UTF-8"])
+@pytest.mark.parametrize("body", ['{"words": "x"}', ' [{"words": "a=b&c"}]', '{"words": "Straße"}'])
+def test_json_with_the_default_content_type_of_curl_or_fetch_gets_a_hint(
+    client: httpx.Client, kind: str, body: str
+) -> None:
+    response = client.post("/rpc/echo", content=body, headers={"content-type": kind})
+    assert "Content-Type: application/json" in str(response.json()["hint"])
+
+
+@pytest.mark.parametrize(
     "body",
     [
         b'{"words": NaN}',

@@ -68,7 +68,7 @@ def test_bad_input_is_refused(
 
 def test_other_bodies_methods_and_paths_are_refused(client: httpx.Client) -> None:
     form = client.post("/auth/sign-in", data={"phone": "+351912345678", "password": "x"})
-    assert_error(form, 400, "PGRST102")
+    assert "Content-Type: application/json" in str(assert_error(form, 400, "PGRST102")["hint"])
     headers = {"content-type": "application/json"}
     broken = client.post("/auth/sign-in", content=b'{"phone": "', headers=headers)
     assert_error(broken, 400, "PGRST102")
