@@ -131,7 +131,7 @@ def sensitivity(
     if form is Format.table:
         found = found[:10]
     first = ", ".join(str(row["input"]) for row in found[:3])
-    notes = [f"The three that matter most: {first}.", *_warnings(known, provider)]
+    notes = [f"The three that matter most: {first}.", *_closing_notes(known, wish)]
     show(found, f"What {quantity} depends on", form, notes)
 
 
@@ -217,7 +217,7 @@ def explain(
             print(f"{indent}{name} = {value} ({source})")
 
     trace(quantity, 0)
-    for note in _warnings(known, provider):
+    for note in _closing_notes(known, wish):
         print(note)
 
 
@@ -268,7 +268,7 @@ def optimise(
         f"{best['cores']:.0f} cores of {best['provider']} that are up to {best['utilisation']:.0%} "
         f"busy, for {number(float(str(best['USD_a_month'])))} USD a month."
     )
-    show(rows, title, chosen(as_json, as_csv), [first, *_warnings(known, provider)])
+    show(rows, title, chosen(as_json, as_csv), [first, *_closing_notes(known, wish)])
 
 
 @app.command(name="charts")
@@ -308,10 +308,13 @@ def _show(known: Model, wish: Wish, title: str, form: Format, *, of_money: bool)
     shape = wish.shape_of(known)
     notes = [f"Shape {shape.shape}: {shape.meaning}"]
     if of_money:
+        low, median, high = (number(found.share("total_cost", share)) for share in (10, 50, 90))
+        if form is Format.table:
+            title += f": {median} a month ({low} to {high})"
         notes += _price_notes(known, wish)
     worst = limits.reached(known, wish, [limits.busiest_scenario(known, wish)])
     notes += [f"What breaks first: {each}" for each in worst[:1]]
-    show(rows, title, form, [*notes, *_warnings(known, wish.provider)])
+    show(rows, title, form, [*notes, *_closing_notes(known, wish)])
 
 
 def _price_notes(known: Model, wish: Wish) -> list[str]:
@@ -345,6 +348,14 @@ def _check_quantity(known: Model, quantity: str) -> None:
         raise OperatorError(
             f"there is no quantity {quantity}: choose one of {', '.join(sorted(known.quantities))}"
         )
+
+
+def _closing_notes(known: Model, wish: Wish) -> list[str]:
+    """Return the warnings for a forecast of one tier, and say how to choose another tier."""
+    return [
+        *_warnings(known, wish.provider),
+        f"This is for {wish.tier} monthly active users. --tier takes {', '.join(known.tiers)}.",
+    ]
 
 
 def _warnings(known: Model, provider: str) -> list[str]:

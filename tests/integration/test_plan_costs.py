@@ -9,7 +9,7 @@ from common.settings import Settings
 from ops.plan import model
 from ops.plan.model import likeliest
 from ops.plan.model_prices import with_listed_prices
-from tests.support.command import owners_environment
+from tests.support.command import owners_environment, saferoute_here
 from tests.support.plans import asked, refusal, rows
 from worker.models.gemini import Gemini
 
@@ -33,6 +33,17 @@ def test_the_plan_for_a_thousand_users_is_one_small_server_by_default(where):
     assert "No walk is watched while it is down" in answer["notes"][0]
     cluster = rows(where, "cost", "--tier", "1k", "--shape", "cluster")
     assert cluster["app_cores"]["p50"] + cluster["database_cores"]["p50"] == 14
+
+
+@pytest.mark.parametrize("command", ["cost", "traffic", "sensitivity", "optimise", "explain calls"])
+def test_a_forecast_says_how_to_choose_the_number_of_users(where, command):
+    printed = " ".join(saferoute_here("plan", *command.split(), **where).stdout.split())
+    assert "for 100k monthly active users. --tier takes 1k, 10k, 100k, 1M, 10M" in printed
+
+
+def test_the_cost_table_begins_with_the_total(where):
+    total = rows(where, "cost")["total_cost"]["p50"]
+    assert f"{total:,.0f} a month" in saferoute_here("plan", "cost", **where).stdout.splitlines()[0]
 
 
 def test_sql_and_python_agree_on_every_shape(shared_db, known):
