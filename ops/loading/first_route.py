@@ -13,6 +13,7 @@ import psycopg
 from rich.console import Console
 from rich.table import Table
 
+from ops.shared.console import print_table
 from ops.shared.errors import OperatorError
 
 # Select up to ten pairs of road junctions as the start and end of the sample walk. Pairs that are 1
@@ -97,7 +98,7 @@ def show(url: str, trip: dict[str, float], answer: dict[str, Any]) -> None:
         f"\n[bold]{answer['city']}[/], from {trip['from_lat']}, {trip['from_lon']} "
         f"to {trip['to_lat']}, {trip['to_lon']}, leaving {leaving} local time"
     )
-    console.print(_table(answer["features"]))
+    print_table(_table(answer["features"]))
     if answer.get("notice"):
         console.print(answer["notice"], markup=False)
     if answer.get("data_from"):

@@ -14,6 +14,7 @@ from rich.table import Table
 
 from ops.plan import origin
 from ops.plan.model import Model, Price
+from ops.shared.console import PIPE_WIDTH, print_table
 
 _OLD = timedelta(days=365)
 Row = Mapping[str, Any]
@@ -39,13 +40,11 @@ def show(rows: Sequence[Row], title: str, form: Format, notes: Sequence[str] = (
         for note in notes:
             print(note, file=sys.stderr)
         return
-    console = Console(highlight=False, width=None if sys.stdout.isatty() else 140)
-    table = Table(title=title, title_justify="left", box=box.SIMPLE_HEAD, pad_edge=False)
+    console = Console(highlight=False, width=None if sys.stdout.isatty() else PIPE_WIDTH)
+    table = Table(title=title, title_justify="left", box=box.SIMPLE_HEAD)
     for name in rows[0]:
         is_number = all(isinstance(row[name], int | float | None) for row in rows)
-        table.add_column(
-            name.replace("_", " "), justify="right" if is_number else "left", overflow="fold"
-        )
+        table.add_column(name.replace("_", " "), justify="right" if is_number else "left")
     part = None
     for row in rows:
         cells = [
@@ -57,7 +56,7 @@ def show(rows: Sequence[Row], title: str, form: Format, notes: Sequence[str] = (
             cells[0] = "" if row["component"] == part else cells[0]
             part = row["component"]
         table.add_row(*cells)
-    console.print(table)
+    print_table(table, is_prose=True)
     for note in notes:
         console.print(note, markup=False)
 

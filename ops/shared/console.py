@@ -9,8 +9,13 @@ from typing import Annotated, Any
 
 import typer
 from rich import box
+from rich.cells import cell_len
 from rich.console import Console
 from rich.table import Table
+
+PIPE_WIDTH = 120
+"""The width in characters that output aims for in a pipe or a file."""
+_UNLIMITED = 100_000
 
 DryRun = Annotated[bool, typer.Option("--dry-run", help="Say what would be done; change nothing.")]
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of a table.")]
@@ -27,7 +32,7 @@ def show(rows: Sequence[Mapping[str, Any]], as_json: bool, title: str | None = N
     table = Table(*rows[0], title=title, title_justify="left", box=box.SIMPLE_HEAD)
     for row in rows:
         table.add_row(*(_shown(value) for value in row.values()))
-    _print(table)
+    print_table(table)
 
 
 def confirm(question: str) -> None:
@@ -49,13 +54,41 @@ def print_summary(title: str, figures: Mapping[str, int | str], rejected: Counte
     table.add_row("rejected", _shown(rejected.total()))
     for reason, count in sorted(rejected.items(), key=lambda item: (-item[1], item[0])):
         table.add_row(f"  {reason}", _shown(count))
-    _print(table)
+    print_table(table)
 
 
-def _print(table: Table) -> None:
-    # Use a very wide console for a file or a pipe, so that Rich does not truncate columns.
-    width = None if sys.stdout.isatty() else 1000
-    Console(markup=False, emoji=False, soft_wrap=True, width=width).print(table)
+def print_table(table: Table, *, is_prose: bool = False) -> None:
+    """Print a table without cutting any value. Its cells are plain text, not Rich markup.
+
+    In a pipe or a file, each row stays on one line so that grep finds all of it. If `is_prose` is
+    set, cells wrap between words instead.
+    """
+    if table.box:  # The box already puts one space between the columns.
+        table.padding = (0, 0, 0, 1)
+    for column in table.columns:
+        column.overflow = "fold"
+    if sys.stdout.isatty():
+        Console(markup=False, emoji=False, soft_wrap=True).print(table)
+        return
+    _narrow(table, is_prose)
+    output = Console(markup=False, emoji=False, soft_wrap=True, width=_UNLIMITED)
+    with output.capture() as captured:
+        output.print(table)
+    typer.echo("\n".join(line.rstrip() for line in captured.get().splitlines()))
+
+
+def _narrow(table: Table, is_prose: bool) -> None:
+    """Bring a table as close to PIPE_WIDTH as wrapping its headings, and any prose, allows."""
+    least, spare = [], []
+    for column in table.columns:
+        heading, cells = str(column.header), [str(cell) for cell in column.cells]
+        unbroken = heading.split() + (" ".join(cells).split() if is_prose else cells)
+        least.append(max(map(cell_len, unbroken), default=0))
+        spare.append(max(map(cell_len, [heading, *cells])) - least[-1])
+    while any(spare) and sum(least) + sum(spare) + 2 * len(least) > PIPE_WIDTH:
+        spare[spare.index(max(spare))] -= 1
+    for column, needed, extra in zip(table.columns, least, spare, strict=True):
+        column.max_width = needed + extra
 
 
 def _shown(value: Any) -> str:

@@ -10,11 +10,13 @@ import psycopg
 from rich.console import Console
 from rich.markup import escape
 from rich.table import Table
+from rich.text import Text
 
 from common.settings import settings
 from ops.cli.demo.people import Mail, Person
 from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
+from ops.shared.console import print_table
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 
@@ -74,13 +76,13 @@ def _show(analysis: dict[str, Any]) -> None:
     table.columns[0].justify = table.columns[1].justify = "right"
     for stretch in analysis["stretches"]:
         writer = stretch["written_by"]
-        by = escape(writer["model"]) if writer else "from the figures"
+        by = writer["model"] if writer else "from the figures"
         table.add_row(
             f"{stretch['from_m']:.0f} to {stretch['to_m']:.0f}",
             f"{stretch['risk']:.2f}" if stretch["covered_share"] else "?",
-            f"{escape(stretch['text'])} [dim]{by}[/]",
+            Text.assemble(stretch["text"], " ", (by, "dim")),
         )
-    _console.print(table)
+    print_table(table, is_prose=True)
     if analysis["notice"]:
         _console.print(f"[yellow]{escape(analysis['notice'])}[/]")
 

@@ -24,6 +24,7 @@ from common.settings import settings
 from ops.cli.demo.people import Mail, Person
 from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
+from ops.shared.console import print_table
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
 from saferoute_client import Alert, LiveClient, Position
@@ -252,7 +253,7 @@ def _show(status: dict[str, Any], told: dict[tuple[str, str], float], called: fl
     for name, event in (("Sam", "raised"), ("Robin", "acknowledged"), ("Sam", "resolved")):
         at = told.get((name, event))
         _add(table, name, "the app, live", f"shown: {event}", at - called if at else None)
-    _console.print(table)
+    print_table(table)
 
 
 def _add(table: Table, who: str, how: str, what: str, after: float | None) -> None:

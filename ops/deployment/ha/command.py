@@ -5,13 +5,13 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
-from rich.console import Console
 from rich.table import Table
 
 from common import signing_keys
 from ops.deployment.ha import cluster, files, identities, inventory, place, secrets, startup, units
 from ops.deployment.ha.cluster import Cluster
 from ops.shared import public_address
+from ops.shared.console import print_table
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(
@@ -113,7 +113,7 @@ def _show(found: Cluster) -> None:
         running = [process.name for process in there if process.runs]
         missing = [each.name for each in found.programs(host) if each.name not in running]
         table.add_row(host.name, str(host.address), " ".join(running), " ".join(missing))
-    Console(soft_wrap=True).print(table)
+    print_table(table)
     typer.echo(
         f"The public address is {found.url}. Settings and passwords are in "
         f"{found.state}/saferoute.env"

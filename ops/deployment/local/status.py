@@ -4,12 +4,12 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
 import typer
-from rich.console import Console
 from rich.table import Table
 
 from ops.deployment.local.profile import Profile
 from ops.servers.processes import answers
 from ops.shared import logins, public_address
+from ops.shared.console import print_table
 
 _SILENT = "does not answer"
 _NOT_STREAMING = "not streaming"
@@ -39,7 +39,7 @@ def show(profile: Profile) -> list[str]:
             table.add_row(name, process.state.lower(), address, pid, up_for, said)
         else:
             table.add_row(name, process.state.lower() if process else "stopped", address)
-    Console().print(table)
+    print_table(table)
     admin = " ".join(
         f"{process.name} {process.admin_port}"
         for process in profile.processes
