@@ -90,7 +90,7 @@ def cost(
         typer.echo(json.dumps(found, default=str, indent=2))
         return
     titles = {
-        "budgets": "Budgets",
+        "budgets": "Budgets, in US dollars",
         "calls": f"Calls of {begins:%Y-%m-%d}" if period == "day" else f"Calls of {begins:%Y-%m}",
         "reviews": "What the strong model adds",
     }

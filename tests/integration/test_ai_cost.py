@@ -171,6 +171,7 @@ def test_cost_shows_spent_and_remaining_amounts(operator: Callable[..., tuple[in
     found = json.loads(operator("cost", "2026-11-20", "--json")[1])
     assert [call["spent"] for call in found["calls"]] == [2]
     assert "Calls of " in operator("cost")[1]
+    assert "Budgets, in US dollars" in operator("cost")[1]
     for words in (["--day", "--month"], ["--month", "2026-11-20"], ["November"]):
         assert operator("cost", *words)[0] == 2
 

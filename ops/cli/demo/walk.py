@@ -84,7 +84,7 @@ def _meet(robin: Person, sam: Person, mail: Mail) -> None:
         sam.call("accept_contact", token=found[1])
         if name == "Sam":
             sam.call("connect_contact", token=found[1])
-    _console.print("Robin, Sam and Alex have signed up, and agreed to be there for Robin.")
+    _console.print("Sam and Alex have agreed to be Robin's emergency contacts.")
 
 
 async def _play(
