@@ -64,6 +64,11 @@ def test_gpx_has_streets_as_tracks_and_cells_as_waypoints(run, tmp_path: Path):
     assert cells.waypoints
 
 
+def test_a_view_may_be_named_with_its_schema(run, tmp_path):
+    done = run("export", "analytics.sources", tmp_path / "x.csv")
+    assert "rows of sources" in done.stdout, done.stderr
+
+
 def test_a_misspelt_city_is_pointed_out(run, tmp_path):
     done = run("export", "risk_by_street", tmp_path / "x.csv", "--city", "Wexborne")
     assert "no rows for the city 'Wexborne'. Its cities are: Wexbourne" in done.stderr

@@ -60,6 +60,7 @@ def export(
             f"the file type of {file.name} is not supported: use one of "
             f"{', '.join(export_files.WRITERS)}"
         )
+    view = view.removeprefix("analytics.")
     conninfo = analysts_conninfo()
     wanted = _find(conninfo, view, {"city": city, "month": month and _first_day(month)})
     if file.suffix.lower() == ".gpx" and "geom" not in wanted.columns:
