@@ -1,10 +1,12 @@
 """The standard Python client for PostgREST works with our API."""
 
 from collections.abc import Iterator
+from uuid import uuid4
 
 import pytest
 from postgrest import APIError, CountMethod, SyncPostgrestClient
 
+from common.places import REPOSITORY
 from tests.support.serving import Api, bearer
 
 
@@ -72,3 +74,15 @@ def test_another_schema_is_refused(api: Api) -> None:
     with SyncPostgrestClient(api.url, schema="core") as client, pytest.raises(APIError) as raised:
         client.rpc("rows", {}).execute()
     assert raised.value.code == "PGRST106"
+
+
+def test_the_manuals_hook_sends_the_consistency_token_back(api: Api) -> None:
+    page = (REPOSITORY / "docs/explanations/consistency.md").read_text()
+    with SyncPostgrestClient(api.url, headers=bearer(sub=str(uuid4()))) as client:
+        exec(page.partition("```python")[2].partition("```")[0], {"api": client})
+        sent = []
+        client.session.event_hooks["request"].append(sent.append)
+        ends = {"from_lon": 0, "from_lat": 51, "to_lon": 0.01, "to_lat": 51}
+        client.rpc("start_journey", {"journey_id": str(uuid4()), **ends}).execute()
+        client.rpc("my_journeys", {}).execute()
+    assert ["x-consistency-token" in request.headers for request in sent] == [False, True]
