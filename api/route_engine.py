@@ -35,9 +35,8 @@ OSRM_PATH = "/route/v1"
 _TELL_BRIEFLY = "select routing.format_walks($1, $2, p_is_brief => true) /*action='safe_routes'*/"
 """The second statement for a call at OSRM_PATH. It skips what OSRM's format does not show."""
 _SEARCH_TIMEOUT = 3.0
-"""The timeout of a search, in seconds. The first search in each hour, or after an import, computes
-the streets' costs. That takes 0.1 s in Porto, but over a second for a million links.
-"""
+"""Seconds after which the engine counts as hung. It gives up a long search earlier by itself."""
+_MOST_IDLE = 16
 _RECONNECT_INTERVAL = 0.5
 _UNKNOWN = b"null"
 _PING = b""
@@ -55,7 +54,11 @@ logger = logging.getLogger("saferoute.api")
 
 
 class RouteEngine:
-    """One API process's connection to the route engine."""
+    """One API process's connections to the route engine.
+
+    One connection only shows that the engine is up. Each running search has another, so that it
+    never waits behind a slow one.
+    """
 
     def __init__(self, servers: Servers, path: Path, connections: int) -> None:
         """`path` is the engine's Unix socket, and `connections` is the size of this process's
@@ -66,7 +69,8 @@ class RouteEngine:
         self._servers = servers
         self._path = path
         self._sql_searches = asyncio.Semaphore(max(1, connections // 3))
-        self._connection: _PipelinedConnection | None = None
+        self._connection: _Connection | None = None
+        self._idle: list[_Connection] = []
         self._connect_task: asyncio.Task[None] | None = None
         UP.set_function(lambda: self.is_up)
 
@@ -126,8 +130,7 @@ class RouteEngine:
             return None
         try:
             [[question]] = await self._servers.read(plan, [arguments], timeout, after=after)
-            line = self._connection
-            found = await line.ask(question.encode()) if question and line else _UNKNOWN
+            found = await self._ask(question.encode()) if question else _UNKNOWN
             if found == _UNKNOWN:
                 return None
             search = [question, found.decode()]
@@ -136,12 +139,35 @@ class RouteEngine:
             return None
         return str(answer) if answer is not None else None
 
-    async def _stay_connected(self) -> None:
+    async def _ask(self, question: bytes) -> bytes:
+        if (watched := self._connection) is None:
+            return _UNKNOWN
+        try:
+            line = self._idle.pop() if self._idle else await self._connect()
+        except OSError:
+            return _UNKNOWN
+        try:
+            found = await line.ask(question)
+        except asyncio.CancelledError:
+            line.abort()
+            raise
+        if line.is_lost.is_set():
+            watched.abort()
+        elif watched.is_lost.is_set() or len(self._idle) >= _MOST_IDLE:
+            line.abort()
+        else:
+            self._idle.append(line)
+        return found
+
+    async def _connect(self) -> "_Connection":
         loop = asyncio.get_running_loop()
+        return (await loop.create_unix_connection(_Connection, str(self._path)))[1]
+
+    async def _stay_connected(self) -> None:
         while True:
             line = None
             try:
-                _, line = await loop.create_unix_connection(_PipelinedConnection, str(self._path))
+                line = await self._connect()
                 await line.ask(_PING)
                 if not line.is_lost.is_set():
                     self._connection = line
@@ -155,13 +181,15 @@ class RouteEngine:
                 pass
             finally:
                 self._connection = None
+                while self._idle:
+                    self._idle.pop().abort()
                 if line is not None:
                     line.abort()
             await asyncio.sleep(_RECONNECT_INTERVAL)
 
 
-class _PipelinedConnection(asyncio.Protocol):
-    """A pipelined connection: each request is one line, and responses arrive in the same order."""
+class _Connection(asyncio.Protocol):
+    """A connection on which each request and each response is one line."""
 
     def __init__(self) -> None:
         self.is_lost = asyncio.Event()
@@ -186,9 +214,7 @@ class _PipelinedConnection(asyncio.Protocol):
             timeout.cancel()
 
     def abort(self) -> None:
-        """Abort the connection. Pending and new searches then fall back to PostgreSQL until the
-        engine is connected again.
-        """
+        """Abort the connection. A pending search then falls back to PostgreSQL."""
         self.is_lost.set()
         self._transport.abort()
 

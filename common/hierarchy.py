@@ -7,6 +7,7 @@ processor that cannot run it, `common.portable_search` takes its place.
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import cast
 
 import numpy as np
 from numpy.typing import NDArray
@@ -31,6 +32,11 @@ def node_order(
     # 50 % longer if it is given both.
     order = compute_order_inertial(len(x), source.tolist(), target.tolist(), y.tolist(), x.tolist())
     return np.array(order, np.int64)
+
+
+def _as_list(numbers: Numbers) -> list[int]:
+    """Return a view that RoutingKit reads like a list, which would take 40 bytes a number."""
+    return cast(list[int], numbers.data)
 
 
 @dataclass(slots=True)
@@ -61,7 +67,7 @@ class Hierarchy:
         self.heads: Sequence[int] = heads.astype(np.int32).data
         self.cch: CCH | None = None
         if processor.missing_feature() is None:
-            self.cch = CCH(order.tolist(), tails.tolist(), heads.tolist(), False)
+            self.cch = CCH(_as_list(order), _as_list(tails), _as_list(heads), False)
 
 
 class Weights:
@@ -72,7 +78,7 @@ class Weights:
         self._hierarchy = hierarchy
         self._portable = None
         if hierarchy.cch is not None:
-            self._query = CCHQuery(CCHMetric(hierarchy.cch, costs.tolist()))
+            self._query = CCHQuery(CCHMetric(hierarchy.cch, _as_list(costs)))
             return
         # Import the fallback search only when it is needed, because it loads SciPy, which uses a
         # lot of memory.

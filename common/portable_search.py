@@ -1,4 +1,4 @@
-"""Shortest paths with SciPy's Dijkstra, for processors that cannot run RoutingKit."""
+"""Shortest paths with SciPy's Dijkstra, which needs no preparation and runs on any processor."""
 
 from collections.abc import Sequence
 
@@ -27,31 +27,28 @@ class PortableSearch:
         more.
         """
         self._never = never
-        # If several arcs join the same two nodes in the same direction, keep only the cheapest,
-        # because SciPy's matrix has one entry per pair of nodes.
         arcs = np.flatnonzero(costs < never)
-        arcs = arcs[np.lexsort((costs[arcs], heads[arcs], tails[arcs]))]
-        _, first = np.unique(tails[arcs] * nodes + heads[arcs], return_index=True)
-        arcs = arcs[first]
+        arcs = arcs[np.argsort(tails[arcs], kind="stable")]
         self._arcs: Sequence[int] = arcs.astype(np.int32).data
-        self._first_radius = _FIRST_RADIUS * float(np.median(costs[arcs])) if len(arcs) else never
+        sample = costs[arcs[:: 1 + len(arcs) // 1000]]
+        self._first_radius = _FIRST_RADIUS * float(np.median(sample)) if len(arcs) else never
         # To search from several starts at once, we add a virtual origin node with an arc to each
         # start. It is the last row of the matrix.
         self._origin = nodes
         self._costs = costs[arcs].astype(np.float64)
         self._heads = heads[arcs].astype(np.int32)
-        self._rows = np.searchsorted(tails[arcs], np.arange(nodes + 1)).astype(np.int32)
+        self._rows = np.bincount(tails[arcs] + 1, minlength=nodes + 1).cumsum(dtype=np.int32)
 
     def search(
-        self, starts: list[tuple[int, int]], ends: list[tuple[int, int]]
+        self, starts: list[tuple[int, int]], ends: list[tuple[int, int]], radius: float = 0
     ) -> tuple[int, list[int], int, int] | None:
         """Return the cheapest path as (cost, arcs, first node, last node), or None if there is no
         path.
 
         `starts` and `ends` hold pairs of a node and the extra cost of beginning or ending at that
-        node.
+        node. `radius` overrides the cost limit of the first attempt.
         """
-        graph, radius = self._with_origin(starts), self._first_radius
+        graph, radius = self._with_origin(starts), radius or self._first_radius
         while True:
             reached, before = dijkstra(
                 graph, indices=self._origin, limit=radius, return_predecessors=True
@@ -67,10 +64,9 @@ class PortableSearch:
         arcs, node = [], last
         previous, rows, heads = before.data, self._rows.data, self._heads.data
         while (tail := previous[node]) != self._origin:
-            place = rows[tail]
-            while heads[place] != node:
-                place += 1
-            arcs.append(self._arcs[place])
+            # If several arcs join the two nodes, the search has taken the cheapest.
+            places = (each for each in range(rows[tail], rows[tail + 1]) if heads[each] == node)
+            arcs.append(self._arcs[min(places, key=self._costs.item)])
             node = tail
         return int(cost), arcs[::-1], node, last
 

@@ -229,10 +229,11 @@ class Settings(OwnServers, Providers):
         "processes and workers of its host. Without it, `routing.sock` beside the file of these "
         "settings.",
     )
-    routing_memory_mb: int = Field(
-        default=512,
+    routing_memory_mb: int | None = Field(
+        default=None,
         ge=16,
-        description="MiB that the route engine may use for costs of streets. Streets need more.",
+        description="MiB that the route engine may use for costs of streets, by default an eighth "
+        "of the machine's memory. Streets need more.",
     )
     otlp_endpoint: str | None = Field(
         default=None,

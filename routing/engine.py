@@ -4,82 +4,98 @@ The domain rules are in SQL: routing.plan_walks builds the request, and routing.
 describes the result. If the engine cannot handle a request, the search runs in PostgreSQL instead.
 """
 
+import math
+import time
 from bisect import bisect_left
-from collections import OrderedDict
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import pairwise
 from typing import Any
 
 import orjson
 
-from common.hierarchy import Weights
+from routing.area import Area, AreaTooSmallError, links_around
+from routing.closures import NOTHING, Closed
+from routing.cost_sets import CostSets, Key
 from routing.network import Network
 from routing.walks import Piece, Point, least_walk
 
 UNKNOWN = b"null"
 """The response to a request that the engine cannot handle. The search then runs in SQL."""
-_BYTES_PER_ARC, _BYTES_PER_NODE = 12, 30
-"""Bytes per arc and per node of the contraction hierarchy, for estimating the memory of a cost set
-(`_Costs`).
-
-For Porto the estimate is 4.5 MiB, and we measured 4.3 MiB.
-"""
-_Key = tuple[int, int, bool, float, tuple[int, ...], tuple[int, ...]]
+_STALE_S = 600
+"""For how many seconds older risk is used. Loading takes far less, unless it keeps failing."""
 
 
-@dataclass(frozen=True)
-class _Costs:
-    """A cost set: the cost of every link (street segment) in a city.
+class OverBudgetError(Exception):
+    """A request needs more work or time than its budget allows."""
 
-    The costs apply to one hour of the week and one risk aversion, which is the weight of risk
-    relative to distance.
-    """
 
-    exact: Sequence[float]
-    weights: Weights
-    size: int
+@dataclass(slots=True)
+class Budget:
+    """What one request may still spend on searches without a cost set."""
+
+    links: float = math.inf
+    deadline: float = math.inf
+    """A value of `time.monotonic`."""
+
+    def spend(self, links: int) -> None:
+        """Account for reading this many links. Raises OverBudgetError."""
+        self.links -= links
+        if self.links <= 0 or time.monotonic() > self.deadline:
+            raise OverBudgetError
+
+
+@dataclass(slots=True)
+class _Request:
+    """The state that all searches of one request share."""
+
+    budget: Budget
+    area: Area | None = None
+    """The latest area, which other hours and aversions reuse."""
+    area_of: tuple[int, int, int] | None = None
+    """The city, the first link and the last link around which `area` lies."""
+    attempt: int = 0
+    misses: dict[Key, int] = field(default_factory=dict)
+    """The number of links that were read for lack of each cost set."""
 
 
 @dataclass(slots=True)
 class _Trip:
     """A search request, with edge ids translated to the network's link indexes."""
 
+    request: _Request
     network: Network
     week_hour: int
     is_dark: bool
+    month: int
+    minutes: list[tuple[int, int]]
     stops: list[Point]
-    closed: list[int]
-    """The links that are closed at any time during the walk."""
-    gates: list[int]
+    closed: Closed
+    """What is closed at any time during the walk."""
     avoided: list[int]
 
     @property
     def is_free(self) -> bool:
         """Whether the trip has no closed ways, closed gates or streets to avoid."""
-        return not (self.closed or self.gates or self.avoided)
+        return not (self.closed.links or self.closed.gates or self.avoided)
 
 
 class Engine:
-    """Holds the networks of all cities and an LRU cache of cost sets."""
+    """Holds the networks of all cities and their cost sets."""
 
     def __init__(self, memory: int) -> None:
         """Start without networks. `memory` is the size limit of the cost cache, in bytes."""
-        self._memory = memory
         self._networks: dict[int, Network] = {}
-        self._costs: OrderedDict[_Key, _Costs] = OrderedDict()
-        self.size = 0
-        """The current size of the cost cache, in bytes."""
+        self._stale_since: dict[int, float] = {}
+        self.costs = CostSets(self._networks, memory)
+        self.on_miss: Callable[[Key, int], object] = self.costs.count_miss
+        """Is called with each cost set that a request lacked, and the number of links read."""
 
     @property
     def versions(self) -> dict[int, str]:
         """The version of each loaded network, by city id."""
         return {city_id: network.version for city_id, network in self._networks.items()}
-
-    @property
-    def sets(self) -> int:
-        """The number of cached cost sets: one per city, hour, aversion and set of closures."""
-        return len(self._costs)
 
     def get(self, city_id: int) -> Network | None:
         """Return a city's network, if it is loaded."""
@@ -93,28 +109,44 @@ class Engine:
     def remove(self, city_id: int) -> None:
         """Remove a city's network and its cached costs."""
         self._networks.pop(city_id, None)
-        for key in [key for key in self._costs if key[0] == city_id]:
-            self.size -= self._costs.pop(key).size
+        self._stale_since.pop(city_id, None)
+        self.costs.drop(city_id)
 
-    def answer(self, question: bytes) -> bytes:
+    def answer(self, question: bytes, budget: Budget | None = None) -> bytes:
         """Take a JSON search request, and return a JSON array of walks, or `UNKNOWN` if SQL must
         search.
 
         If `question` is an array of requests, return one array of walks per request, or `UNKNOWN`
-        if any of them needs SQL.
+        if any of them needs SQL. Raises OverBudgetError.
         """
-        asked = orjson.loads(question)
-        if isinstance(asked, list):
-            answers = [self._walks(each) for each in asked]
-            return UNKNOWN if None in answers else orjson.dumps(answers)
-        return orjson.dumps(self._walks(asked))
+        asked, request = orjson.loads(question), _Request(budget or Budget())
+        try:
+            if isinstance(asked, list):
+                answers = [self._walks(request, each) for each in asked]
+                return UNKNOWN if None in answers else orjson.dumps(answers)
+            return orjson.dumps(self._walks(request, asked))
+        finally:
+            for key, links in request.misses.items():
+                self.on_miss(key, links)
 
-    def _walks(self, asked: dict[str, Any]) -> list[dict[str, Any]] | None:
+    def is_usable(self, network: Network, version: str) -> bool:
+        """Return whether the network has this version, or may be used while that one is loaded.
+
+        The first call with another version starts the time limit.
+        """
+        if network.version == version:
+            self._stale_since.pop(network.city_id, None)
+            return True
+        now = time.monotonic()
+        since = self._stale_since.setdefault(network.city_id, now)
+        return now - since < _STALE_S and network.can_stand_in_for(version)
+
+    def _walks(self, request: _Request, asked: dict[str, Any]) -> list[dict[str, Any]] | None:
         """Return the walks that core.find_walks would find, or None if SQL must search."""
         network = self._networks.get(asked["city_id"])
-        if network is None or network.version != asked["version"]:
+        if network is None or not self.is_usable(network, asked["version"]):
             return None
-        trip = _trip(network, asked)
+        trip = _trip(request, network, asked)
         if trip is None:
             return None
         found: dict[float, dict[str, Any]] = {}
@@ -160,59 +192,69 @@ class Engine:
         return [piece for piece in found if piece[1] != piece[2]] or found[:1]
 
     def _part(self, trip: _Trip, aversion: float, start: Point, end: Point) -> list[Piece] | None:
-        costs = self._cost_set(trip, aversion)
-        walk = least_walk(trip.network, costs.weights, costs.exact, start, end)
+        key = Key.of(trip.network.city_id, trip.week_hour, trip.is_dark, aversion)
+        walk = self._search(trip, key, start, end)
         if walk is None or trip.is_free:
             return walk
-        if end[0] in trip.closed:
+        if end[0] in trip.closed.links:
             return None  # The destination is closed. Only SQL has the rules for that case.
         # The search above ignored closures. Repeat it with closures only if its walk uses a closed
         # link, a link to avoid or a closed gate. Otherwise that walk is still the best, because
         # closures can only make other walks more expensive.
         if not _is_barred(trip, walk, start, end):
             return walk
-        if not _corners(trip.network, (start, end)).isdisjoint(trip.gates):
+        if not _corners(trip.network, (start, end)).isdisjoint(trip.closed.gates):
             return None  # SQL handles walks that start or end at a closed gate
-        costs = self._cost_set(trip, aversion, with_closures=True)
-        return least_walk(trip.network, costs.weights, costs.exact, start, end)
+        if trip.avoided:  # Such costs serve only one caller, so they never get a cost set.
+            barred = replace(trip.closed, links=trip.closed.links.union(trip.avoided))
+            return _search_area(trip, key, start, end, barred)[0]
+        key = replace(key, closures=trip.closed.digest, month=trip.month, minutes=trip.minutes)
+        return self._search(trip, key, start, end)
 
-    def _cost_set(self, trip: _Trip, aversion: float, *, with_closures: bool = False) -> _Costs:
-        """Return the cost set for this trip and aversion, computing and caching it if necessary.
-
-        If the cache is full, the least recently used cost sets are evicted.
-        """
-        network = trip.network
-        closed = tuple(sorted({*trip.closed, *trip.avoided})) if with_closures else ()
-        gates = tuple(trip.gates) if with_closures else ()
-        # At aversion 0 the costs do not depend on the hour, so all hours share one cost set.
-        week_hour, is_dark = (trip.week_hour, trip.is_dark) if aversion else (0, False)
-        key = (network.city_id, week_hour, is_dark, aversion, closed, gates)
-        costs = self._costs.get(key)
-        if costs is not None:
-            self._costs.move_to_end(key)
-            return costs
-        hierarchy = network.hierarchy
-        size = _BYTES_PER_ARC * hierarchy.arcs + _BYTES_PER_NODE * hierarchy.nodes
-        while self._costs and self.size + size > self._memory:
-            self.size -= self._costs.popitem(last=False)[1].size
-        exact = network.costs(week_hour, aversion, is_dark=is_dark)
-        costs = _Costs(exact.data, network.weights(exact, closed, gates), size)
-        self._costs[key] = costs
-        self.size += size
-        return costs
+    def _search(self, trip: _Trip, key: Key, start: Point, end: Point) -> list[Piece] | None:
+        """Search with the cost set if it is ready, and otherwise in the area around the points."""
+        if costs := self.costs.ready.get(key):
+            ends = costs.exact[start[0]], costs.exact[end[0]]
+            return least_walk(trip.network, costs.weights.search, ends, start, end)
+        walk, links = _search_area(trip, key, start, end, trip.closed if key.closures else NOTHING)
+        trip.request.misses[key] = trip.request.misses.get(key, 0) + links
+        return walk
 
 
-def _trip(network: Network, asked: dict[str, Any]) -> _Trip | None:
+def _search_area(
+    trip: _Trip, key: Key, start: Point, end: Point, closed: Closed
+) -> tuple[list[Piece] | None, int]:
+    """Search ever larger areas. Return the best walk, and the number of links in the last one."""
+    network, request = trip.network, trip.request
+    request.budget.spend(0)
+    if request.area_of != (place := (network.city_id, start[0], end[0])):
+        request.area, request.area_of, request.attempt = None, place, 0
+    while True:
+        area = request.area
+        links = area.links if area else links_around(network, start[0], end[0], request.attempt)
+        request.budget.spend(len(links))
+        area = request.area = area or Area(network, links)
+        exact = network.costs(key.week_hour, key.aversion, links, is_dark=key.is_dark)
+        search = partial(area.search, network.rounded(exact, closed, links))
+        first, last = exact[links.searchsorted([start[0], end[0]])].tolist()
+        try:
+            return least_walk(network, search, (first, last), start, end), len(links)
+        except AreaTooSmallError:
+            request.area = None
+            request.attempt += 1
+
+
+def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip | None:
     """Translate a request to link indexes. Return None if it names an unknown edge."""
     edges, known = asked["edge_ids"] + asked["avoided"], network.links.edge_id
     links = [bisect_left(known, edge, hi=len(known) - 1) for edge in edges]
     if [known[link] for link in links] != edges:
         return None
-    closed, gates = network.closures.during(asked["month"], asked["minutes"])
+    closed = network.closures.during(asked["month"], asked["minutes"])
     count = len(asked["edge_ids"])
     stops = list(zip(links[:count], asked["fractions"], strict=True))
-    is_dark = bool(asked.get("is_dark"))
-    return _Trip(network, asked["week_hour"], is_dark, stops, closed, gates, links[count:])
+    when = asked["week_hour"], bool(asked.get("is_dark")), asked["month"], asked["minutes"]
+    return _Trip(request, network, *when, stops, closed, links[count:])
 
 
 def _corners(network: Network, points: Iterable[Point]) -> set[int]:
@@ -231,10 +273,10 @@ def _is_barred(trip: _Trip, walk: list[Piece], start: Point, end: Point) -> bool
     destination.
     """
     passed = {link for link, _, _ in walk} - {start[0], end[0]}
-    if not passed.isdisjoint(trip.closed + trip.avoided):
+    if not (passed.isdisjoint(trip.closed.links) and passed.isdisjoint(trip.avoided)):
         return True
     reached = _corners(trip.network, ((link, until) for link, _, until in walk))
-    return not (reached - _corners(trip.network, (start, end))).isdisjoint(trip.gates)
+    return not (reached - _corners(trip.network, (start, end))).isdisjoint(trip.closed.gates)
 
 
 def _serialize(network: Network, walk: list[Piece]) -> dict[str, Any]:

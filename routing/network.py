@@ -6,9 +6,11 @@ from dataclasses import dataclass, field
 import numpy as np
 from numpy.typing import NDArray
 
-from common.hierarchy import NEVER, Hierarchy, Numbers, Weights
+from common.hierarchy import NEVER, Hierarchy, Numbers
+from routing.closures import Closed, Closures
 
 Floats = NDArray[np.float64]
+_ALL = slice(None)
 _FINEST = 1000
 """The highest scale factor from metres to cost units.
 
@@ -38,36 +40,6 @@ class Hour:
 NO_CRIME_KNOWN = Hour(np.zeros(0), np.zeros(0), 0.0)
 
 
-@dataclass(frozen=True)
-class Closures:
-    """The closures of ways and gates from core.road_closures, with one row per time range."""
-
-    month: Numbers
-    link: Numbers
-    """The index of the closed link, or -1 if the row closes a gate."""
-    node: Numbers
-    """The index of the closed gate's node, or -1 if the row closes a way."""
-    begins: Numbers
-    """The start of the closure, in minutes since Monday 00:00."""
-    ends: Numbers
-
-    def during(self, month: int, minutes: list[tuple[int, int]]) -> tuple[list[int], list[int]]:
-        """Return the links and the gate nodes that are closed at any time in `minutes`, as sorted
-        lists.
-
-        `minutes` holds (begin, end) ranges in minutes since Monday 00:00. Only closures that apply
-        in `month` count.
-        """
-        if not minutes:  # The search request has no time ranges if the city has no closures.
-            return [], []
-        is_closed = np.zeros(len(self.month), bool)
-        for begin, end in minutes:
-            is_closed |= (self.begins < end) & (self.ends > begin)
-        is_closed &= self.month == month
-        links, nodes = self.link[is_closed], self.node[is_closed]
-        return np.unique(links[links >= 0]).tolist(), np.unique(nodes[nodes >= 0]).tolist()
-
-
 @dataclass(frozen=True, slots=True)
 class Links:
     """A network's columns as memoryviews, for reading single values quickly.
@@ -93,6 +65,11 @@ class Network:
     edge_ids: Numbers
     source: Numbers
     target: Numbers
+    x: NDArray[np.float32]
+    """With `y`, the position of the link's source, in metres."""
+    y: NDArray[np.float32]
+    degree: Numbers
+    """The number of links at each node."""
     direction: Numbers
     """Which way the link can be walked: 0 in both directions, 1 only from source to target, -1 only
     from target to source.
@@ -132,38 +109,57 @@ class Network:
         links = Links(*(column.data for column in (*columns, self.arc_link)))
         object.__setattr__(self, "links", links)
 
-    def risk(self, week_hour: int) -> Floats:
+    def can_stand_in_for(self, version: str) -> bool:
+        """Return whether `version` has the same streets, and this network has some risk too.
+
+        A walk that was found without any crime data must not be offered as the safest.
+        """
+        return self.version.partition("/")[0] == version.partition("/")[0] and bool(
+            self.hours and self.is_known.any()
+        )
+
+    def risk(self, week_hour: int, links: Numbers | slice = _ALL) -> Floats:
         """Return the risk of each link, by the formula of core.assumed_risk."""
         hour = self.hours.get(week_hour, NO_CRIME_KNOWN)
-        known = (self.neighbourhood <= len(hour.all_factors)) & ~np.isnan(self.all_density)
-        place = np.where(known, self.neighbourhood - 1, 0)
-        found = np.full(len(self.edge_ids), hour.mean_risk)
+        neighbourhood, all_density = self.neighbourhood[links], self.all_density[links]
+        known = (neighbourhood <= len(hour.all_factors)) & ~np.isnan(all_density)
+        place = np.where(known, neighbourhood - 1, 0)
+        found = np.full(len(known), hour.mean_risk)
         if known.any():
             sums = (
-                self.all_density * hour.all_factors[place]
-                + self.street_density * hour.street_factors[place]
+                all_density * hour.all_factors[place]
+                + self.street_density[links] * hour.street_factors[place]
             )
             found = np.where(known & ~np.isnan(sums), sums, hour.mean_risk)
-        risk: Floats = np.clip(found, np.where(self.is_known, 0, hour.mean_risk), 1)
+        risk: Floats = np.clip(found, np.where(self.is_known[links], 0, hour.mean_risk), 1)
         return risk
 
-    def costs(self, week_hour: int, aversion: float, *, is_dark: bool = False) -> Floats:
+    def costs(
+        self,
+        week_hour: int,
+        aversion: float,
+        links: Numbers | slice = _ALL,
+        *,
+        is_dark: bool = False,
+    ) -> Floats:
         """Return the cost of each whole link in cost units, by the formula of core.link_cost."""
-        risk = self.risk(week_hour) * (1 + 8 * self.crossing_penalty) + self.crossing_penalty
-        risk += self.base_penalty + (self.night_penalty if is_dark else 0)
+        crossing = self.crossing_penalty[links]
+        risk = self.risk(week_hour, links) * (1 + 8 * crossing) + crossing
+        risk += self.base_penalty[links] + (self.night_penalty[links] if is_dark else 0)
         units = min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
-        return units * self.length_m * (1 + aversion * risk)
+        return units * self.length_m[links] * (1 + aversion * risk)
 
-    def weights(self, costs: Floats, closed: Sequence[int], gates: Sequence[int]) -> Weights:
-        """Round `costs` to the integer weights that the search needs.
+    def rounded(self, costs: Floats, closed: Closed, links: Numbers | slice = _ALL) -> Numbers:
+        """Round the `costs` of `links` to the integers that the search needs.
 
-        The links in `closed`, and all links that touch a node in `gates`, become impassable.
+        The closed links, and all links that touch a closed gate, become impassable.
         """
-        whole = np.maximum(1, np.rint(costs)).astype(np.int64)
-        whole[list(closed)] = NEVER
-        if gates:
-            whole[np.isin(self.source, gates) | np.isin(self.target, gates)] = NEVER
-        return Weights(self.hierarchy, whole[self.arc_link])
+        whole: Numbers = np.maximum(1, np.rint(costs)).astype(np.int64)
+        if closed.links:
+            whole[np.isin(self.edge_ids[links], self.edge_ids[list(closed.links)])] = NEVER
+        if gates := list(closed.gates):
+            whole[np.isin(self.source[links], gates) | np.isin(self.target[links], gates)] = NEVER
+        return whole
 
 
 def arcs(direction: Numbers) -> tuple[Numbers, Numbers]:

@@ -9,7 +9,9 @@ from numpy.typing import NDArray
 from common import processor
 from common.hierarchy import Hierarchy, Numbers
 from common.node_order import computing
-from routing.network import Closures, Hour, Network, arcs
+from routing.closures import Closures, Schedule
+from routing.cost_sets import Key
+from routing.network import Hour, Network, arcs
 
 _PAGE = 20_000
 """Links are read in pages of this size, because a Python object for each row would be slow."""
@@ -41,6 +43,15 @@ def versions(connection: psycopg.Connection) -> dict[int, str]:
     return dict(connection.execute("select city_id, version from routing.networks()").fetchall())
 
 
+def expected_costs(connection: psycopg.Connection) -> tuple[list[Key], list[Key]]:
+    """Return the cost sets that most walks need now, and those that they need within an hour."""
+    current: list[Key] = []
+    coming: list[Key] = []
+    for *key, is_current in connection.execute("select * from routing.expected_costs()"):
+        (current if is_current else coming).append(Key.of(*key))
+    return current, coming
+
+
 def read(
     connection: psycopg.Connection, city_id: int, earlier: Network | None = None
 ) -> Network | None:
@@ -54,7 +65,9 @@ def read(
         if version is None:
             return None
         links = _links(connection, city_id)
-        closures = connection.execute("select * from routing.closures(%s)", [city_id]).fetchall()
+        schedules = connection.execute(
+            "select * from routing.closure_schedules(%s)", [city_id]
+        ).fetchall()
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
     if not len(links["edge_id"]):
@@ -65,13 +78,15 @@ def read(
     source, target = np.split(ends, 2)
     stored = order[0] if order else None
     is_known = ~np.isnan(links["all_density"])
-    month, edge_id, vertex_id, begins, until = np.array(closures, np.int64).reshape(-1, 5).T.copy()
     return Network(
         city_id=city_id,
         version=version,
         edge_ids=links["edge_id"],
         source=source,
         target=target,
+        x=links["source_x"].astype(np.float32),
+        y=links["source_y"].astype(np.float32),
+        degree=np.bincount(ends),
         direction=links["direction"],
         length_m=links["length_m"],
         neighbourhood=links["neighbourhood"],
@@ -86,11 +101,15 @@ def read(
             for hour, every, street, mean in hours
         },
         closures=Closures(
-            month=month,
-            link=_index(links["edge_id"], edge_id),
-            node=_index(vertices, vertex_id),
-            begins=begins,
-            ends=until,
+            [
+                Schedule(
+                    month,
+                    [(each.lower, each.upper) for each in closed],
+                    _indexes(links["edge_id"], edge_ids),
+                    _indexes(vertices, vertex_ids),
+                )
+                for month, closed, edge_ids, vertex_ids in schedules
+            ]
         ),
         hierarchy=earlier.hierarchy
         if earlier and _has_same_arcs(earlier, source, target, links["direction"])
@@ -132,10 +151,10 @@ def _hierarchy(
     return Hierarchy(order, tails, heads)
 
 
-def _index(known: Numbers, wanted: Numbers) -> Numbers:
-    """Return the index of each of `wanted` in the sorted array `known`, or -1 if it is missing."""
+def _indexes(known: Numbers, wanted: list[int]) -> Numbers:
+    """Return the indexes of those of `wanted` that are in the sorted array `known`."""
     found = np.minimum(np.searchsorted(known, wanted), len(known) - 1)
-    return np.where(known[found] == wanted, found, -1)
+    return np.extract(known[found] == wanted, found)
 
 
 def _links(connection: psycopg.Connection, city_id: int) -> dict[str, NDArray[Any]]:

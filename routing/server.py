@@ -1,19 +1,26 @@
-"""The engine's Unix socket server.
+"""The engine's Unix socket server, which passes requests on to the searchers.
 
-Each request and each response is one line of JSON. Responses are sent in the order of the requests.
+Each request and each response is one line of JSON. Responses are sent in the order of the requests,
+so a client needs a connection for each request that must not wait for another.
 """
 
 import asyncio
-import logging
 import os
+import socket
+import time
+from collections import deque
+from contextlib import closing, suppress
 from pathlib import Path
-from time import perf_counter
 from typing import cast
 
-from prometheus_client import Counter, Histogram
+import orjson
+from prometheus_client import Counter, Gauge, Histogram
 
-from routing.engine import UNKNOWN, Engine
+from routing.engine import UNKNOWN
+from routing.searchers import FAILED, LANES, OVER_BUDGET
 
+_DEADLINE_S = 2.5
+"""A search is given up after this time, because after 3 s the API takes the engine for dead."""
 LONGEST = 2**23
 """The size limit of a request in bytes. A request may list tens of thousands of edges to avoid."""
 ANSWERS = Counter(
@@ -23,32 +30,105 @@ ANSWERS = Counter(
 )
 SECONDS = Histogram(
     "saferoute_routing_seconds",
-    "Time to find all walks of a trip. The first ones of an hour take longer: costs change.",
+    "Time to find all walks of a trip. It is longer if their costs are not prepared.",
     buckets=(0.0001, 0.0002, 0.0005, 0.001, 0.002, 0.005, 0.02, 0.1, 0.5, 2),
 )
 _FOUND, _LEFT, _FAILED = (ANSWERS.labels(outcome) for outcome in ("found", "left", "failed"))
-
-logger = logging.getLogger("saferoute.routing")
-
-
-async def listen(engine: Engine, path: Path) -> asyncio.Server:
-    """Listen on the socket at `path`, replacing any socket that an earlier engine left behind."""
-    draft = path.with_name(f"{path.name}.{os.getpid()}")
-    draft.unlink(missing_ok=True)
-    server = await asyncio.get_running_loop().create_unix_server(
-        lambda: _Connection(engine), str(draft)
-    )
-    draft.chmod(0o600)
-    draft.replace(path)
-    return server
+_GAUGES = {
+    "networks": Gauge("saferoute_routing_networks", "Cities that can be searched."),
+    "cost_sets": Gauge(
+        "saferoute_routing_cost_sets",
+        "Costs in memory: one set for each city, hour, aversion and what is closed.",
+    ),
+    "cost_bytes": Gauge("saferoute_routing_cost_bytes", "Memory that they take."),
+    "cost_bytes_limit": Gauge("saferoute_routing_cost_bytes_limit", "Memory that they may take."),
+}
 
 
-class _Connection(asyncio.Protocol):
-    """The connection of one API process."""
+class Server:
+    """Keeps the clients' connections open while searchers come and go."""
 
-    def __init__(self, engine: Engine) -> None:
-        self._engine = engine
-        self._buffer = bytearray()
+    def __init__(self) -> None:
+        """Start without searchers, so that every request is left to PostgreSQL."""
+        self._lanes: list[_Lane] = []
+
+    async def listen(self, path: Path) -> asyncio.Server:
+        """Listen on the socket at `path`, replacing any socket that an earlier engine left."""
+        draft = path.with_name(f"{path.name}.{os.getpid()}")
+        draft.unlink(missing_ok=True)
+        server = await asyncio.start_unix_server(
+            self._serve, str(draft), limit=LONGEST, backlog=socket.SOMAXCONN
+        )
+        draft.chmod(0o600)
+        draft.replace(path)
+        return server
+
+    async def follow(self, keeper: socket.socket) -> None:
+        """Switch to each set of searchers that the keeper sends. Return when the keeper ends."""
+        loop = asyncio.get_running_loop()
+        with suppress(ConnectionError):
+            while True:
+                figures, lines, *_ = await asyncio.to_thread(
+                    socket.recv_fds, keeper, 4096, len(LANES)
+                )
+                if not figures:
+                    return
+                lanes = [
+                    (await loop.create_unix_connection(_Lane, sock=socket.socket(fileno=line)))[1]
+                    for line in lines
+                ]
+                for lane in self._lanes:
+                    lane.retire()
+                self._lanes = lanes
+                for name, value in orjson.loads(figures).items():
+                    _GAUGES[name].set(value)
+                keeper.send(b".")
+
+    async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        # Python 3.11 logs an error for a handler that is cancelled when the engine stops.
+        ends = ConnectionError, EOFError, asyncio.LimitOverrunError, asyncio.CancelledError
+        with closing(writer), suppress(*ends):
+            while True:
+                question = await reader.readuntil()
+                # An empty line is a health check.
+                answer = b"" if question == b"\n" else await self._answer(question)
+                if writer.is_closing():
+                    return
+                writer.write(answer + b"\n")
+
+    async def _answer(self, question: bytes) -> bytes:
+        begun, answer = time.monotonic(), UNKNOWN
+        request = b"%f %b" % (begun + _DEADLINE_S, question)
+        with suppress(TimeoutError):
+            async with asyncio.timeout(_DEADLINE_S):
+                # Look each lane up anew, because the searchers may be replaced in between.
+                for number in range(len(self._lanes)):
+                    if (answer := await self._lanes[number].ask(request)) != OVER_BUDGET:
+                        break
+        SECONDS.observe(time.monotonic() - begun)
+        is_found = answer.startswith(b"[")
+        (_FOUND if is_found else _FAILED if answer == FAILED else _LEFT).inc()
+        return answer if is_found else UNKNOWN
+
+
+class _Lane(asyncio.Protocol):
+    """The connection to one searcher. If that has died, its requests go on to the next lane."""
+
+    def __init__(self) -> None:
+        self._waiting: deque[asyncio.Future[bytes]] = deque()
+        self._buffer = b""
+
+    async def ask(self, request: bytes) -> bytes:
+        if self._transport.is_closing():
+            return OVER_BUDGET
+        self._transport.write(request)
+        self._waiting.append(asyncio.get_running_loop().create_future())
+        return await self._waiting[-1]
+
+    def retire(self) -> None:
+        """Let the searcher answer the requests that it has, and then exit."""
+        if not self._transport.is_closing():
+            self._transport.write_eof()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         # Use a cast instead of an isinstance check, because uvloop's transport is not a subclass of
@@ -56,32 +136,14 @@ class _Connection(asyncio.Protocol):
         self._transport = cast(asyncio.Transport, transport)
 
     def data_received(self, data: bytes) -> None:
-        self._buffer += data
-        *questions, rest = bytes(self._buffer).split(b"\n")
-        if len(rest) > LONGEST:
-            self._transport.abort()
-            return
-        self._buffer = bytearray(rest)
-        for question in questions:
-            self._answer(question)
+        *answers, self._buffer = (self._buffer + data).split(b"\n")
+        for answer in answers:
+            self._resolve(answer)
 
-    def _answer(self, question: bytes) -> None:
-        if not question:  # an empty line is a health check
-            self._transport.write(b"\n")
-            return
-        begun = perf_counter()
-        try:
-            answer = self._engine.answer(question)
-            outcome = _LEFT if answer == UNKNOWN else _FOUND
-        except Exception as error:  # Keep serving. The caller falls back to searching in SQL.
-            logger.error(
-                "[routing.search_failed] A route search failed (%s), so PostgreSQL finds this "
-                "route instead. If this recurs, report it as a bug.",
-                type(error).__name__,
-            )
-            answer, outcome = UNKNOWN, _FAILED
-        seconds = perf_counter() - begun
-        self._transport.write(answer + b"\n")
-        # Record metrics after the write, so that the caller does not wait.
-        SECONDS.observe(seconds)
-        outcome.inc()
+    def connection_lost(self, exc: Exception | None) -> None:
+        while self._waiting:
+            self._resolve(OVER_BUDGET)
+
+    def _resolve(self, answer: bytes) -> None:
+        if not (waiting := self._waiting.popleft()).done():  # It may have timed out.
+            waiting.set_result(answer)

@@ -4,9 +4,9 @@ A walk is a plain list of `Piece` tuples, because for a hundred links NumPy's ov
 longer than the search itself.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable
 
-from common.hierarchy import Weights
+from common.hierarchy import Path
 from routing.network import Network
 
 Piece = tuple[int, float, float]
@@ -15,18 +15,23 @@ fraction of the link's length, measured from its source node.
 """
 Point = tuple[int, float]
 """A position on a link: (link index, fraction of the link's length from its source node)."""
+Search = Callable[[list[tuple[int, int]], list[tuple[int, int]]], Path | None]
+"""A function like `Weights.search`."""
 
 
 def least_walk(
-    network: Network, weights: Weights, costs: Sequence[float], start: Point, end: Point
+    network: Network, search: Search, costs: tuple[float, float], start: Point, end: Point
 ) -> list[Piece] | None:
-    """Return the least-cost walk from one point to another, or None if there is no walk."""
-    leave, firsts = _connect_to_nodes(network, costs, start, is_start=True)
-    arrive, lasts = _connect_to_nodes(network, costs, end, is_start=False)
-    path = weights.search(leave, arrive) if leave and arrive else None
+    """Return the least-cost walk from one point to another, or None if there is no walk.
+
+    `costs` are those of the whole links on which `start` and `end` lie.
+    """
+    leave, firsts = _connect_to_nodes(network, costs[0], start, is_start=True)
+    arrive, lasts = _connect_to_nodes(network, costs[1], end, is_start=False)
+    path = search(leave, arrive) if leave and arrive else None
     (link, begin), (last_link, until) = start, end
     if link == last_link and network.links.direction[link] * (until - begin) >= 0:
-        cost = abs(until - begin) * costs[link]
+        cost = abs(until - begin) * costs[0]
         if path is None or cost <= path.cost:
             return [(link, begin, until)]
     if path is None:
@@ -37,7 +42,7 @@ def least_walk(
 
 
 def _connect_to_nodes(
-    network: Network, costs: Sequence[float], point: Point, *, is_start: bool
+    network: Network, cost: float, point: Point, *, is_start: bool
 ) -> tuple[list[tuple[int, int]], dict[int, Piece]]:
     """Connect a start or a destination to the nodes at both ends of its link.
 
@@ -52,6 +57,6 @@ def _connect_to_nodes(
         # Never walk a one-way link in the forbidden direction. A point that lies exactly on a node
         # (end == begin) is connected to that node whatever the link's direction.
         if links.direction[link] * (end - begin) >= 0:
-            found.append((node, round(abs(end - begin) * costs[link])))
+            found.append((node, round(abs(end - begin) * cost)))
             pieces[node] = (link, begin, end)
     return found, pieces

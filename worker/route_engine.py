@@ -11,11 +11,7 @@ from common.settings import settings
 from worker import database
 
 _TIMEOUT_S = 1.0
-"""The timeout for a route search.
-
-It is generous, because even the slowest search takes only 0.1 s. The slowest is the first search
-for a given hour of the day, for which the engine must compute that hour's street costs.
-"""
+"""The timeout for a route search. Only a very long walk at an unusual hour takes longer."""
 
 
 def walks(route: str, at: str | None) -> Any:

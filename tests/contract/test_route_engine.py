@@ -9,6 +9,7 @@ from typing import Any
 from uuid import uuid4
 
 import httpx
+import psutil
 import psycopg
 import pytest
 
@@ -116,6 +117,73 @@ def test_errors_are_the_same_with_the_engine(
     told = [(answer.status_code, answer.json()) for answer in alone]
     assert [(answer.status_code, answer.json()) for answer in together] == told
     assert {status for status, _ in told} <= {400, 422}
+
+
+def settled(pid: int, port: int) -> list[psutil.Process]:
+    """Wait until two hours are prepared. Return the keeper, and the searchers in lane order."""
+    [keeper] = psutil.Process(pid).children()
+    eventually(lambda: metric(port, "cost_sets") >= 5 and len(keeper.children()) == 3)
+    return [keeper, *sorted(keeper.children(), key=lambda each: (each.create_time(), each.pid))]
+
+
+def metric(port: int, name: str) -> float:
+    page = httpx.get(f"http://127.0.0.1:{port}/metrics").text
+    return float(page.partition(f"\nsaferoute_routing_{name} ")[2].split()[0])
+
+
+def test_walks_wait_neither_for_loading_nor_for_a_slow_search(served, primary, folder):
+    api, _ = served
+    port = free_port()
+    with engine(primary, "walks", folder, port) as process, ThreadPoolExecutor(1) as other:
+        keeper, *_, last_lane = settled(process.pid, port)
+        eventually(lambda: is_up(api))
+        before = searches(api, "engine")
+        try:
+            keeper.suspend()
+            last_lane.suspend()
+            slow, walks = other.submit(ask, api, "safest_departure", hours=3), 0
+            while not slow.done():
+                assert ask(api, depart_at=None).status_code == 200
+                walks += 1
+        finally:
+            keeper.resume()
+            last_lane.resume()
+        assert slow.result().status_code == 200, "PostgreSQL takes over after the deadline"
+        assert searches(api, "engine") == before + walks
+        assert metric(port, 'answers_total{outcome="left"}') == 1
+
+
+def test_a_dead_searcher_is_replaced_and_no_walk_is_lost(served, primary, folder):
+    api, _ = served
+    port = free_port()
+    with engine(primary, "walks", folder, port) as process:
+        _, first_lane, *others = settled(process.pid, port)
+        eventually(lambda: is_up(api))
+        before = searches(api, "postgresql")
+        first_lane.kill()
+        eventually(lambda: ask(api, depart_at=None) and not any(p.is_running() for p in others))
+        assert searches(api, "postgresql") == before
+
+
+@pytest.mark.parametrize(
+    ("victim", "sign", "code"),
+    [(0, signal.SIGTERM, 0), (0, signal.SIGKILL, -9), (1, signal.SIGKILL, 1)],
+    ids=["server stopped", "server killed", "keeper killed"],
+)
+@pytest.mark.usefixtures("served")
+def test_the_processes_of_the_engine_end_together(primary, folder, victim, sign, code):
+    def has_ended(member: psutil.Process) -> bool:
+        try:
+            return member.status() == psutil.STATUS_ZOMBIE
+        except psutil.NoSuchProcess:
+            return True
+
+    port = free_port()
+    with engine(primary, "walks", folder, port) as process:
+        family = [psutil.Process(process.pid), *settled(process.pid, port)]
+        family[victim].send_signal(sign)
+        eventually(lambda: all(map(has_ended, family)))
+        assert process.wait() == code
 
 
 def test_slow_searches_in_postgresql_leave_connections_to_other_calls(served, primary):

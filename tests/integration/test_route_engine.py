@@ -12,7 +12,8 @@ import psycopg
 import pytest
 
 from routing import reader
-from routing.engine import UNKNOWN, Engine
+from routing.cost_sets import Key
+from routing.engine import UNKNOWN, Budget, Engine, OverBudgetError
 from tests.support.postgres import Primary, conninfo
 
 pytestmark = pytest.mark.xdist_group("washington")
@@ -204,42 +205,79 @@ def test_walks_pass_the_requested_places(city: psycopg.Connection) -> None:
     assert by_engine(city, engine, wish | {"via": via}) == by_postgresql(city, wish)
 
 
-def test_the_engine_does_not_answer_if_its_copy_of_the_city_is_out_of_date(
-    city: psycopg.Connection,
-) -> None:
-    engine = known(city)
-    trip = trips(city, 5)[0]
-    plan = "select routing.plan_walks(%s)::text"
-    question = city.execute(plan, [json.dumps(trip)]).fetchone()[0]
-    found = engine.answer(question.encode())
-    assert found != UNKNOWN
+def planned(connection: psycopg.Connection, trip: dict[str, Any]) -> bytes:
+    [[question]] = connection.execute("select routing.plan_walks(%s)::text", [json.dumps(trip)])
+    return question.encode()
+
+
+def test_older_risk_is_used_for_a_while_but_an_older_map_never(city, monkeypatch):
+    engine, trip = known(city), trips(city, 5)[0]
+    question = planned(city, trip)
+    found = engine.answer(question)
+    tell = "select routing.format_walks(%s, %s) is not null", [question.decode(), found.decode()]
+    with city.transaction(force_rollback=True):
+        city.execute("update core.cities set imported_at = now()")
+        assert engine.answer(planned(city, trip)) == UNKNOWN
+        assert city.execute(*tell).fetchone() == (False,)
     city.execute("update core.city_risk set refreshed_at = now()")
-    newer = city.execute(plan, [json.dumps(trip)]).fetchone()[0]
-    assert engine.answer(newer.encode()) == UNKNOWN
-    told = city.execute(
-        "select routing.format_walks(%s, %s)", [question, found.decode()]
-    ).fetchone()
-    assert told == (None,), "nor is a path of before described as if it were of now"
+    assert engine.answer(planned(city, trip)) == found != UNKNOWN
+    assert city.execute(*tell).fetchone() == (True,)
+    with monkeypatch.context() as later:
+        later.setattr("routing.engine._STALE_S", 0)
+        assert engine.answer(planned(city, trip)) == UNKNOWN
+    engine.put(replace(engine.get(*engine.versions), hours={}))
+    assert engine.answer(planned(city, trip)) == UNKNOWN, "no risk is no substitute for new risk"
 
 
-def test_the_engine_stays_within_its_memory_limit(city: psycopg.Connection) -> None:
+def test_walks_are_the_same_with_and_without_cost_sets(city):
+    def ways(answer: bytes) -> list[tuple[str, float]]:
+        return [(walk["edge_ids"], walk["length_m"]) for walk in json.loads(answer) or []]
+
     engine = known(city)
-    trip = trips(city, 7)[0]
-    sizes = []
-    for hour in range(24):
-        asked = trip | {"depart_at": (AT + timedelta(hours=hour)).isoformat(), "aversions": [7]}
-        assert by_engine(city, engine, asked) is not None
-        sizes.append(engine.size)
-    one, limit = sizes[0], 5 * sizes[0]
-    assert sizes == sorted(sizes)
-    small = Engine(limit)
-    for network in engine._networks.values():
-        small.put(network)
-    for hour in range(24):
-        asked = trip | {"depart_at": (AT + timedelta(hours=hour)).isoformat(), "aversions": [7]}
-        assert by_engine(city, small, asked) is not None
-        assert small.size <= limit
-    assert small.size > limit - 2 * one
+    engine.on_miss = lambda key, _: engine.costs.prepare(key)
+    for number, trip in enumerate(trips(city, 13)):
+        # Shorten most trips, so that their areas are only a part of the city.
+        for axis in ("lon", "lat"):
+            start = trip[f"from_{axis}"]
+            trip[f"to_{axis}"] = start + (trip[f"to_{axis}"] - start) / (1 + number)
+        question = planned(city, trip)
+        engine.costs.ready.clear()
+        with pytest.raises(OverBudgetError):
+            engine.answer(question, Budget(links=0))
+        assert ways(engine.answer(question)) == ways(engine.answer(question, Budget(links=0)))
+
+
+def test_frequent_requests_get_cost_sets_within_the_limit_and_evict_no_pinned_one(city):
+    roomy = known(city)
+    [city_id] = roomy.versions
+    pinned = [Key.of(city_id, 1, True, aversion) for aversion in range(9)]
+    roomy.costs.prepare(pinned[0])
+    engine = Engine(4 * roomy.costs.size)
+    engine.put(roomy.get(city_id))
+    assert engine.costs.pin(pinned) == pinned[:4]
+    assert not engine.costs.prepare(pinned[4])
+    for key in engine.costs.pin(pinned[:2]):
+        engine.costs.prepare(key)
+    for aversion in (20, 21, 22):
+        question = planned(city, trips(city, 7)[0] | {"aversions": [aversion]})
+        engine.answer(question)
+        assert aversion not in {key.aversion for key in engine.costs.ready}
+        for _ in range(30):
+            engine.answer(question)
+        assert engine.answer(question, Budget(links=0)) != UNKNOWN
+    assert len(engine.costs.ready) == 4
+    assert engine.costs.pin(pinned[:2]) == []
+
+
+def test_the_costs_of_a_walk_are_expected_an_hour_before(city):
+    expected = "select week_hour, is_dark, aversion from routing.expected_costs(%s)"
+    for trip in trips(city, 9):
+        short = trip | {"to_lon": trip["from_lon"], "to_lat": trip["from_lat"]}
+        asked = json.loads(planned(city, short))
+        needed = {(asked["week_hour"], asked["is_dark"], each) for each in asked["asked"]}
+        for hours in (0, 1):
+            at = datetime.fromisoformat(trip["depart_at"]) - timedelta(hours=hours)
+            assert needed <= set(city.execute(expected, [at]))
 
 
 def test_a_reload_has_every_link_and_reuses_the_hierarchy_only_for_the_same_streets(

@@ -14,7 +14,8 @@ begin
         array(select w from json_populate_recordset(null::core.found_walk, p_found -> (q.n::integer - 1)) as w),
         core.departure_aversions(), (q.question ->> 'max_detour')::float8) as f on true;
     if not exists (
-        select from core.network_versions as v where v.city_id = v_trips[1].city_id and v.version = p_questions -> 0 ->> 'version'
+        select from core.network_versions as v
+        where v.city_id = v_trips[1].city_id and split_part(v.version, '/', 1) = split_part(p_questions -> 0 ->> 'version', '/', 1)
     ) then
         return null;
     end if;
@@ -24,5 +25,5 @@ $$;
 
 alter function routing.format_departures(json, json) owner to saferoute_api;
 comment on function routing.format_departures(json, json) is
-'Build the response of api.safest_departure from the requests of routing.plan_departures and the route engine''s results. Returns null if this server''s network version differs from the engine''s.';
+'Build the response of api.safest_departure from the requests of routing.plan_departures and the route engine''s results. Returns null if this server''s map differs from the engine''s.';
 grant execute on function routing.format_departures(json, json) to authenticator;

@@ -22,7 +22,7 @@ select
     concat_ws('/', extract(epoch from c.imported_at), extract(epoch from r.refreshed_at)) as version
 from core.cities as c
 left join core.city_risk as r on c.city_id = r.city_id;
-comment on view core.network_versions is 'The version of each city''s street network. It changes when the streets or their risk change. A walk that the route engine computed from a different version is discarded.';
+comment on view core.network_versions is 'The version of each city''s street network. The part before the slash changes with the streets, and the rest with their risk. A walk that the route engine found on other streets is discarded.';
 grant select on core.network_versions to saferoute_api;
 
 -- Types that the routing functions pass to each other, and to and from the route engine.

@@ -1,0 +1,75 @@
+"""Searches without a cost set, with Dijkstra's algorithm on the links around a trip.
+
+All junctions at which a link leaves the area are merged into one node, as if walking outside cost
+nothing. If the best path still avoids that node, it is the best in the whole city.
+"""
+
+import numpy as np
+
+from common.hierarchy import NEVER, Numbers, Path
+from common.portable_search import PortableSearch
+from routing.network import Network, arcs
+
+
+class AreaTooSmallError(Exception):
+    """A better path may lead through links outside the area."""
+
+
+def links_around(network: Network, first: int, last: int, attempt: int) -> Numbers:
+    """Return the sorted links of a rectangle around two links, which grows with each attempt."""
+    x, y = network.x[[first, last]], network.y[[first, last]]
+    # Reaching the border from both ends must cost more than the walk, which needs a margin of over
+    # half its length.
+    margin = (200 + 0.7 * float(np.hypot(np.ptp(x), np.ptp(y)))) * 1.6**attempt
+    strip = np.flatnonzero((network.x >= x.min() - margin) & (network.x <= x.max() + margin))
+    north = network.y[strip]
+    found: Numbers = strip[(north >= y.min() - margin) & (north <= y.max() + margin)]
+    return found
+
+
+class Area:
+    """The graph of some links of a network, without costs."""
+
+    def __init__(self, network: Network, links: Numbers) -> None:
+        """Build the graph of `links`, which must be sorted."""
+        self.links = links
+        self._network = network
+        ends = np.concatenate([network.source[links], network.target[links]])
+        self._nodes, ends, degree = np.unique(ends, return_inverse=True, return_counts=True)
+        self._outside = len(self._nodes)
+        is_inner = degree == network.degree[self._nodes]
+        self._merged = np.where(is_inner, np.arange(self._outside), self._outside)
+        source, target = np.split(self._merged[ends], 2)
+        forth, back = arcs(network.direction[links])
+        tails = np.concatenate([source[forth], target[back]])
+        order = np.argsort(tails, kind="stable")
+        self._tails = tails[order]
+        self._heads = np.concatenate([target[forth], source[back]])[order]
+        self._arc_link = np.concatenate([forth, back])[order]
+        self._is_forth = order < len(forth)
+
+    def search(
+        self, costs: Numbers, starts: list[tuple[int, int]], ends: list[tuple[int, int]]
+    ) -> Path | None:
+        """Search like `Weights.search`, with one cost for each of `links`.
+
+        Nodes and arcs are numbered as in the whole network. Raises AreaTooSmallError.
+        """
+        graph = PortableSearch(
+            self._outside + 1, self._tails, self._heads, costs[self._arc_link], NEVER
+        )
+        found = graph.search(self._own(starts), self._own(ends), radius=NEVER)
+        if found is None:
+            return None
+        cost, path, first, last = found
+        if first == self._outside or self._outside in self._heads[path]:
+            raise AreaTooSmallError
+        links = self.links[self._arc_link[path]]
+        forth, back = np.split(self._network.arc_link, [self._network.forth])
+        numbers = np.where(
+            self._is_forth[path], forth.searchsorted(links), len(forth) + back.searchsorted(links)
+        )
+        return Path(cost, numbers.tolist(), int(self._nodes[first]), int(self._nodes[last]))
+
+    def _own(self, nodes: list[tuple[int, int]]) -> list[tuple[int, int]]:
+        return [(int(self._merged[self._nodes.searchsorted(node)]), cost) for node, cost in nodes]
