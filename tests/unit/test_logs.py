@@ -109,6 +109,21 @@ def test_every_logger_writes_json_lines_without_secrets() -> None:
         assert secret not in process.stderr
 
 
+def test_our_own_counts_are_not_redacted() -> None:
+    program = """
+import logging
+from common import logs
+logs.configure()
+logging.error("[city.loaded] %s edges on port %s for %s", 1551887, 18000, "493027")
+logging.error("a library got %s", 493027)
+"""
+    done = subprocess.run([sys.executable, "-c", program], capture_output=True, check=True)
+    assert [json.loads(line)["message"] for line in done.stderr.splitlines()] == [
+        f"1,551,887 edges on port 18000 for {REDACTED}",
+        f"a library got {REDACTED}",
+    ]
+
+
 def test_every_log_call_begins_with_an_event_name() -> None:
     log_call = re.compile(
         r"(\b_?log|logger|logging|getLogger\(.*\))\.(debug|info|warning|error|exception|critical|log)\b",

@@ -54,7 +54,7 @@ def prepare_texts() -> None:
     """Queue explanations for the busiest streets, and submit as many as today's budget allows."""
     if our_provider() is not None:
         queued = database.call("prepare_segment_texts", _TEXTS)
-        _LOG.info("[batch.queued] Queued %d risk explanations for the overnight batch.", queued)
+        _LOG.info("[batch.queued] Queued %s risk explanations for the overnight batch.", queued)
         fetch_texts()
 
 
