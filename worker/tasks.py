@@ -9,6 +9,7 @@ it cannot, `sweep` finds that row and queues a new task.
 
 import asyncio
 import logging
+import signal
 import threading
 import time
 from collections.abc import Callable, Mapping
@@ -338,9 +339,12 @@ def _saferoute(*words: str, timeout_s: float) -> None:
     """Run the `saferoute` command, and log the end of its error output if it fails."""
     done = command.saferoute(*words, timeout_s=timeout_s)
     if done.returncode:
+        is_killed = done.returncode == -signal.SIGKILL
         _LOG.error(
             "[command.failed] The scheduled command `saferoute %s` failed. Fix the cause, and run "
             "it again: %s",
             " ".join(words),
-            done.stderr.strip()[-500:],
+            "it was killed, probably for lack of memory"
+            if is_killed
+            else done.stderr.strip()[-500:],
         )

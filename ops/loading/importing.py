@@ -13,6 +13,7 @@ from contextlib import contextmanager
 
 import psycopg
 
+from ops.shared import priority
 from ops.shared.errors import OperatorError
 
 _DETECT_DISCONNECT = """
@@ -32,6 +33,7 @@ def importing(conninfo: str) -> Iterator[psycopg.Connection]:
     """
     with (
         _sigterm_as_ctrl_c(),
+        priority.killed_first(),
         psycopg.connect(
             conninfo, autocommit=True, application_name="saferoute import"
         ) as connection,

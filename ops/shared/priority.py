@@ -1,4 +1,4 @@
-"""Lowers the CPU priority of the PostgreSQL process that does a command's long work.
+"""Makes a command's long work give way to calls and alarms, in CPU time and in memory.
 
 A risk refresh is one statement that keeps a core busy for minutes, so it cannot pause between
 steps. PostgreSQL has no priorities of its own, but the kernel's apply to its processes.
@@ -6,7 +6,9 @@ steps. PostgreSQL has no priorities of its own, but the kernel's apply to its pr
 
 import os
 import socket
-from contextlib import suppress
+import threading
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 import psycopg
@@ -23,6 +25,24 @@ select exists (
 """
 
 
+@contextmanager
+def killed_first() -> Iterator[None]:
+    """Have the kernel kill this process before any other if memory runs out during the block.
+
+    It would otherwise choose the largest process. If that is one of PostgreSQL's, the whole server
+    restarts. The setting is restored afterwards, because servers that we start would inherit it.
+    Only the main thread changes it, as the blocks of several threads need not end in order.
+    """
+    score = Path("/proc/self/oom_score_adj")
+    with ExitStack() as restoring:
+        if threading.current_thread() is threading.main_thread():
+            with suppress(OSError):
+                before = score.read_text()
+                score.write_text("1000")
+                restoring.callback(score.write_text, before)
+        yield
+
+
 def give_way(connection: psycopg.Connection) -> None:
     """Let calls go first for the rest of this session, which must take no lock that they need.
 
@@ -31,7 +51,7 @@ def give_way(connection: psycopg.Connection) -> None:
     """
     pid = connection.info.backend_pid
     with suppress(OSError):
-        if _is_local(connection) and connection.execute(_IS_SERVING).fetchone() == (True,):
+        if is_local(connection) and connection.execute(_IS_SERVING).fetchone() == (True,):
             os.setpriority(
                 os.PRIO_PROCESS, pid, max(NICENESS, os.getpriority(os.PRIO_PROCESS, pid))
             )
@@ -40,7 +60,7 @@ def give_way(connection: psycopg.Connection) -> None:
             _lower_autogroup(pid)
 
 
-def _is_local(connection: psycopg.Connection) -> bool:
+def is_local(connection: psycopg.Connection) -> bool:
     """Return whether the local process with the backend's id names our socket in its title.
 
     If the server is on another machine or in a container, that id belongs to an unrelated process.
