@@ -20,12 +20,16 @@ _BARE_HOURS = re.compile(
 
 
 class Schedule(NamedTuple):
-    """The columns of core.places that hold opening hours. All are None if the hours are unknown."""
+    """The columns of core.places that hold opening hours. All are None if the hours are unknown.
 
-    open_minutes: list[str] | None = None
-    unknown_minutes: list[str] | None = None
+    Arrays are in PostgreSQL's text form. Many places share a schedule, and psycopg would convert
+    a list again for each of them.
+    """
+
+    open_minutes: str | None = None
+    unknown_minutes: str | None = None
     first_week: date | None = None
-    week_schedules: list[int] | None = None
+    week_schedules: str | None = None
 
 
 class PlaceHours:
@@ -53,11 +57,16 @@ class PlaceHours:
         weeks = [tuple(days[monday : monday + 7]) for monday in range(0, len(days), 7)]
         numbers = {week: number for number, week in enumerate(dict.fromkeys(weeks), start=1)}
         return Schedule(
-            [_multirange(day.open for day in week) for week in numbers],
-            [_multirange(day.unknown for day in week) for week in numbers],
+            _array(_multirange(day.open for day in week) for week in numbers),
+            _array(_multirange(day.unknown for day in week) for week in numbers),
             None if is_weekly else self._monday,
-            None if is_weekly else [numbers[week] for week in weeks],
+            None if is_weekly else _array(numbers[week] for week in weeks),
         )
+
+
+def _array(items: Iterable[int | str]) -> str:
+    """Return a PostgreSQL array of items that contain no quote or backslash."""
+    return "{" + ",".join(f'"{item}"' for item in items) + "}"
 
 
 def _multirange(days: Iterable[int]) -> str:

@@ -17,6 +17,7 @@ from ops.loading.places.hours import PlaceHours, Schedule
 from ops.loading.places.reader import MapObject, ObjectReader
 from ops.loading.places.sea import sea
 from ops.loading.schedule import Clock
+from ops.shared import heap
 
 READER = 3
 """The version of the code that reads places. Increase it if a change yields different places from
@@ -65,8 +66,10 @@ def replace(
             copy.write_row(row)
             if number % 1000 == 0:
                 bars.update(reading, completed=number)
-    bars.update(reading, description="Storing and indexing places")
+    heap.trim()
+    bars.update(reading, description="Storing places")
     connection.execute("select core.store_places(%s)", [city_id])
+    bars.remove_task(reading)
 
 
 def summary(connection: psycopg.Connection, city_id: int | None) -> dict[str, int | str]:

@@ -2,7 +2,7 @@
 
 import struct
 from collections.abc import Iterable, Iterator
-from itertools import groupby
+from itertools import groupby, islice
 from typing import Any, NamedTuple
 
 import osmium
@@ -74,8 +74,7 @@ class ObjectReader:
         ]
         # A relation without a name takes that of its street.
         ways = {way for name, streets, _ in relations if not name for way in streets}
-        found = self._read(osmium.osm.WAY, osmium.filter.IdFilter(ways)) if ways else []
-        names = {way.id: way.tags.get("name") for way in found}
+        names = {way.id: way.tags.get("name") for way in self._ways_among(ways)}
         return {
             house: street
             for name, streets, houses in relations
@@ -84,7 +83,8 @@ class ObjectReader:
         }
 
     def _tags(self, entity: Any) -> Tags:
-        tags = dict(entity.tags)
+        # islice avoids iterating past the end, where osmium would throw a slow C++ exception.
+        tags = dict(islice(entity.tags, len(entity.tags)))
         if self._street_of and (street := self._street_of.get((entity.type_str(), entity.id))):
             tags.setdefault("addr:street", street)
         return tags
@@ -92,6 +92,11 @@ class ObjectReader:
     def _read(self, kinds: Any, *handlers: Any) -> Iterable[Any]:
         with osmium.io.Reader(self._file, kinds) as reader:
             yield from osmium.OsmFileIterator(reader, *handlers)
+
+    def _ways_among(self, ids: set[int], *handlers: Any) -> Iterator[Any]:
+        # osmium's IdFilter would take 175 MB, a bit for every way in the world.
+        if ids:
+            yield from (way for way in self._read(osmium.osm.WAY, *handlers) if way.id in ids)
 
     def _ways_carry_positions(self) -> bool:
         for way in self._read(osmium.osm.WAY):
@@ -133,9 +138,7 @@ class ObjectReader:
         self, relations: list[tuple[Tags, list[int]]], handlers: list[Any]
     ) -> Iterator[MapObject]:
         wanted = {way for _, ways in relations for way in ways}
-        if not wanted:
-            return
-        members = self._read(osmium.osm.WAY, osmium.filter.IdFilter(wanted), *handlers)
+        members = self._ways_among(wanted, *handlers)
         lines = {way.id: wkb for way in members if (wkb := self._line(way))}
         for tags, ways in relations:
             if found := [lines[way] for way in ways if way in lines]:
