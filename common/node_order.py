@@ -41,6 +41,7 @@ def computing(
         # reports that failure.
         with suppress(BrokenPipeError), process.stdin as given:
             given.write(network.getbuffer())
+        del network, source, target, x, y  # They would stay in memory until the block ends.
         output = process.stdout
 
         def order() -> Numbers | None:

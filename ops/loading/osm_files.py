@@ -31,6 +31,8 @@ _SAMPLED_NODES = 500_000
 They are a fair sample, because nodes are sorted by creation time and not by position.
 """
 _HEAD_BYTES = 4096
+_TIMES_PBF = {"pbf": 1, "o5m": 2, "osm": 20, "osm.gz": 2, "osm.bz2": 1.5}
+"""Roughly how much larger a map is in each format than as PBF."""
 _PACKED: dict[bytes, tuple[str, Callable[[Path], Any]]] = {
     b"\x1f\x8b": ("gz", gzip.GzipFile),
     b"BZh": ("bz2", bz2.BZ2File),
@@ -42,8 +44,6 @@ def open_map(path: Path) -> osmium.io.File:
 
     Raises OperatorError if it is not a map, is a history file, or covers more than a city.
     """
-    if path.stat().st_size == 0:
-        raise OperatorError(f"{path} is empty")
     kind = _format(path)
     if kind == "osm":
         _refuse_marked(path)
@@ -57,10 +57,25 @@ def open_map(path: Path) -> osmium.io.File:
     return file
 
 
+def map_size(path: Path) -> tuple[float, int]:
+    """Return the rough size of a map as PBF, in bytes, and its number of ways tagged `highway`.
+
+    Raises OperatorError as `open_map` does, and if the file is damaged.
+    """
+    try:
+        ways = osmium.FileProcessor(open_map(path), osmium.osm.WAY)
+        streets = sum(1 for _ in ways.with_filter(osmium.filter.KeyFilter("highway")))
+    except (RuntimeError, UnicodeDecodeError) as error:
+        raise not_whole(path, error) from None
+    return path.stat().st_size / _TIMES_PBF[_format(path)], streets
+
+
 def _format(path: Path) -> str:
     """Return osmium's name for the file's format."""
     with path.open("rb") as file:
         head = file.read(_HEAD_BYTES)
+    if not head:
+        raise OperatorError(f"{path} is empty")
     packing = ""
     for magic, (name, unpacked) in _PACKED.items():
         if head.startswith(magic):

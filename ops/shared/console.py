@@ -46,14 +46,17 @@ def confirm(question: str) -> None:
         raise typer.Abort
 
 
-def print_summary(title: str, figures: Mapping[str, int | str], rejected: Counter[str]) -> None:
+def print_summary(
+    title: str, figures: Mapping[str, int | str], rejected: Counter[str] | None
+) -> None:
     """Print an import's summary: its figures, then the rejected rows by reason."""
     table = Table(title=title, title_justify="left", show_header=False, box=None)
     for label, figure in figures.items():
         table.add_row(label, _shown(figure))
-    table.add_row("rejected", _shown(rejected.total()))
-    for reason, count in sorted(rejected.items(), key=lambda item: (-item[1], item[0])):
-        table.add_row(f"  {reason}", _shown(count))
+    if rejected is not None:
+        table.add_row("rejected", _shown(rejected.total()))
+        for reason, count in sorted(rejected.items(), key=lambda item: (-item[1], item[0])):
+            table.add_row(f"  {reason}", _shown(count))
     print_table(table)
 
 

@@ -50,8 +50,9 @@ def _gates(streets: Streets) -> Iterator[tuple[None, int, TimedTags, Rule]]:
 
 
 def _ways(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
-    for edge, way in enumerate(streets.way.tolist()):
-        if hours := streets.ways[way].hours:
+    has_hours = np.array([way.hours is not None for way in streets.ways])
+    for edge in np.flatnonzero(has_hours[streets.way]).tolist():
+        if hours := streets.ways[streets.way[edge]].hours:
             yield edge, None, hours, _refuses
 
 

@@ -1,8 +1,11 @@
 """Load an OSM file as the streets of a city: `saferoute import osm`."""
 
+import dataclasses
+import gc
 import hashlib
 from collections import Counter
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
 from typing import Annotated
@@ -17,21 +20,23 @@ from typer import Argument, Option, echo
 from common import node_order
 from common.settings import settings
 from ops.database.partitions.regions import fill_after_import, remove_regions_of
+from ops.loading import needs
 from ops.loading.city_names import stored_name
 from ops.loading.importing import importing
-from ops.loading.osm_files import MOST_DEGREES, too_wide
+from ops.loading.osm_files import MOST_DEGREES, map_size, too_wide
 from ops.loading.places import loading as places
 from ops.loading.schedule import Clock
 from ops.loading.streets import replacing, tables
 from ops.loading.streets.closures import closures
 from ops.loading.streets.network import Streets, cut, read
+from ops.shared import heap
 from ops.shared.console import print_summary
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
 READER = 6
-"""The version of the code that reads streets. Increase it if a change yields different streets from
-the same file, so that the next import reads the file again.
+"""The version of the code that reads and rates streets. Increase it if a change yields different
+streets from the same file, so that `check` asks for a new import, which then reads the file again.
 """
 
 
@@ -46,7 +51,7 @@ class City:
 
 @dataclass(frozen=True)
 class Loaded:
-    """The result of a street import."""
+    """The result of a street import. The defaults are for a file that did not need to be read."""
 
     name: str
     city_id: int | None
@@ -54,13 +59,13 @@ class Loaded:
     edges: int
     vertices: int
     unchanged: bool
-    ways_read: int
-    closures: int
-    conditions_left_out: int
-    rejected: Counter[str]
-    places: dict[str, int | str]
-    broken_areas: int
-    replaced: dict[str, int]
+    places: dict[str, int | str] = field(default_factory=dict)
+    ways_read: int = 0
+    closures: int = 0
+    conditions_left_out: int = 0
+    rejected: Counter[str] = field(default_factory=Counter)
+    broken_areas: int = 0
+    replaced: dict[str, int] = field(default_factory=dict)
     """The number of the city's existing rows that this import replaces, such as "old edges"."""
 
 
@@ -113,19 +118,30 @@ def import_map(
     """Load the file as `load` does, fill the city's partitions, and print a summary."""
     conninfo = settings().owner_conninfo
     loaded = load(
-        conninfo, file, city, time_zone, dry_run=dry_run, streets_only=streets_only, replace=replace
+        conninfo,
+        file,
+        city,
+        time_zone,
+        dry_run=dry_run,
+        streets_only=streets_only,
+        replace=replace,
+        announce=echo,
     )
     if not dry_run:
         if replace:
             remove_regions_of(loaded.name)
         fill_after_import()
     verb = "unchanged" if loaded.unchanged else "to load" if dry_run else "loaded"
+    figures = {f"edges {verb}": loaded.edges, f"vertices {verb}": loaded.vertices}
+    title = f"{loaded.name}, {loaded.time_zone}"
+    if not loaded.ways_read and loaded.unchanged:
+        print_summary(title, {**figures, **loaded.places}, None)
+        return loaded
     print_summary(
-        f"{loaded.name}, {loaded.time_zone}",
+        title,
         {
             "ways read": loaded.ways_read,
-            f"edges {verb}": loaded.edges,
-            f"vertices {verb}": loaded.vertices,
+            **figures,
             **{
                 f"{what} {'to replace' if dry_run else 'replaced'}": count
                 for what, count in loaded.replaced.items()
@@ -149,11 +165,13 @@ def load(
     dry_run: bool = False,
     streets_only: bool = False,
     replace: bool = False,
+    announce: Callable[[str], object] = lambda _: None,
 ) -> Loaded:
     """Replace the city's streets with the file's walkable network, in one transaction.
 
-    Importing the same file again changes nothing, and a failure leaves the database as it was.
-    Concurrent imports run one after another. `conninfo` must log in as the owner.
+    The same file is not parsed again, except in a dry run. A failure leaves the database as it was.
+    Concurrent imports run one after another. `conninfo` must log in as the owner. `announce` gets
+    the estimate of what the import needs, before the work begins.
 
     A map that does not overlap the city's existing map is rejected, unless `replace` is true. In
     that case the existing city is removed first.
@@ -163,52 +181,92 @@ def load(
     if time_zone is not None:
         _check_time_zone(time_zone)
     digest, written = _digest(path, streets_only), path.stat().st_mtime_ns
-    with progress() as bars:
-        reading = bars.add_task("Reading ways", total=None)
-        streets = cut(read(path, lambda ways: bars.update(reading, completed=ways)))
+    with progress() as bars, importing(conninfo) as connection, connection.transaction():
+        # Lock before parsing, so that two maps are never in memory at once.
+        waiting = bars.add_task("Waiting for other imports", total=None)
+        connection.execute("set local idle_in_transaction_session_timeout = 0")
+        connection.execute("select pg_advisory_xact_lock(hashtext('saferoute import'))")
+        bars.remove_task(waiting)
+        bars.refresh()
+        name = stored_name(connection, name)
+        city = _find(connection, name)
+        unchanged = bool(city and city.osm_digest == digest and time_zone in (None, city.time_zone))
+        if city and unchanged and not dry_run:
+            return _as_stored(connection, name, city)
+        pbf_bytes, ways = map_size(path)
+        estimate = needs.of_map(pbf_bytes, ways)
+        announce(needs.describe(connection, estimate))
+        needs.require(connection, estimate.without_writing() if dry_run else estimate)
+        reading = bars.add_task("Reading ways", total=ways)
+        streets = cut(read(path, lambda done: bars.update(reading, completed=min(done, ways))))
         if path.stat().st_mtime_ns != written:
             raise OperatorError(f"{path} changed while it was read: wait until it is complete")
         bounds, centre = _bounds(streets, path)
-        with importing(conninfo) as connection, connection.transaction():
-            connection.execute("select pg_advisory_xact_lock(hashtext('saferoute import'))")
-            name = stored_name(connection, name)
-            city = _find(connection, name)
-            replaced: dict[str, int] = {}
-            if city is not None:
-                replaced, is_elsewhere = replacing.check(connection, city.city_id, bounds, replace)
-                if is_elsewhere:
-                    if not dry_run:
-                        connection.execute("select core.remove_city(%s)", [city.city_id])
-                    city = None
-            known_zone = city.time_zone if city else None
-            zone = time_zone or known_zone or tzfpy.get_tz(*centre)
-            clock = Clock(zone, *centre, since=date.today().replace(day=1))
-            closed, left_out = closures(streets, clock)
-            unchanged = city is not None and (city.osm_digest, known_zone) == (digest, zone)
-            city_id = city.city_id if city else None
-            if not unchanged and not dry_run:
-                city_id = _save(connection, name, zone, centre, bounds, digest)
-                # Compute the node order for the route engine's contraction hierarchy in a
-                # subprocess, while PostgreSQL loads the streets.
-                with node_order.computing(*tables.graph(streets)) as order:
-                    tables.replace(connection, city_id, streets, closed, order, bars)
-                places.replace(connection, city_id, None if streets_only else path, clock, bars)
-            stored = {} if dry_run else places.summary(connection, city_id)
-    return Loaded(
-        name=name,
-        city_id=city_id,
-        time_zone=zone,
-        edges=len(streets.first),
-        vertices=len(streets.vertices),
-        unchanged=unchanged,
-        ways_read=streets.ways_read,
-        closures=len(closed),
-        conditions_left_out=left_out,
-        rejected=streets.rejected,
-        places=stored,
-        broken_areas=sum(each.shape.is_empty for each in streets.surroundings),
-        replaced={} if unchanged else replaced,
+        replaced: dict[str, int] = {}
+        if city and not unchanged:
+            replaced, is_elsewhere = replacing.check(connection, city.city_id, bounds, replace)
+            if is_elsewhere:
+                if not dry_run:
+                    connection.execute("select core.remove_city(%s)", [city.city_id])
+                city = None
+        zone = time_zone or (city.time_zone if city else tzfpy.get_tz(*centre))
+        clock = Clock(zone, *centre, since=date.today().replace(day=1))
+        closed, left_out = closures(streets, clock)
+        bars.remove_task(reading)
+        loaded = Loaded(
+            name=name,
+            city_id=city.city_id if city else None,
+            time_zone=zone,
+            edges=len(streets.first),
+            vertices=len(streets.vertices),
+            unchanged=unchanged,
+            ways_read=streets.ways_read,
+            closures=len(closed),
+            conditions_left_out=left_out,
+            rejected=streets.rejected,
+            broken_areas=sum(each.wkb is None for each in streets.surroundings),
+            replaced=replaced,
+        )
+        if dry_run:
+            return loaded
+        city_id = _save(connection, name, zone, centre, bounds, digest)
+        heap.trim()
+        tables.stage(connection, city_id, streets, closed, bars)
+        graph = tables.graph(streets)
+        del streets, closed
+        gc.collect()
+        heap.trim()  # The next steps need that memory, in other processes.
+        # Compute the node order for the route engine's contraction hierarchy in a subprocess, while
+        # PostgreSQL rates the streets.
+        with node_order.computing(*graph) as order:
+            del graph
+            tables.store(connection, city_id, loaded.edges, order, bars)
+        places.replace(connection, city_id, None if streets_only else path, clock, bars)
+        stored = places.summary(connection, city_id)
+        bars.add_task("Indexing names for the search", total=None)  # The commit does that.
+    return dataclasses.replace(loaded, city_id=city_id, places=stored)
+
+
+def _as_stored(connection: psycopg.Connection, name: str, city: City) -> Loaded:
+    """Describe a city's unchanged map from its rows, and record that it is up to date."""
+    # A map without places is unchanged even if the rules for places are newer.
+    connection.execute(
+        "update core.cities set reader_version = %(version)s"
+        " where city_id = %(city)s and reader_version is distinct from %(version)s",
+        {"city": city.city_id, "version": reader_version()},
     )
+    query = """
+        select (select count(*) from core.road_edges where city_id = %(city)s),
+            (select count(*) from core.road_vertices where city_id = %(city)s)
+    """
+    [(edges, vertices)] = connection.execute(query, {"city": city.city_id})
+    found = places.summary(connection, city.city_id)
+    return Loaded(name, city.city_id, city.time_zone, edges, vertices, unchanged=True, places=found)
+
+
+def reader_version() -> int:
+    """Return a number that grows with `READER` and with `places.READER`."""
+    return READER + places.READER
 
 
 def _digest(path: Path, streets_only: bool) -> str:
@@ -273,15 +331,16 @@ def _save(
 ) -> int:
     """Insert or update the city's row, and return its id."""
     query = """
-        insert into core.cities (name, time_zone, utm_srid, walkable_bounds, osm_digest)
-        values (%s, %s, %s, st_makeenvelope(%s, %s, %s, %s, 4326), %s)
+        insert into core.cities (name, time_zone, utm_srid, walkable_bounds, osm_digest,
+            reader_version)
+        values (%s, %s, %s, st_makeenvelope(%s, %s, %s, %s, 4326), %s, %s)
         on conflict (name) do update set
             time_zone = excluded.time_zone, utm_srid = excluded.utm_srid,
             walkable_bounds = excluded.walkable_bounds, osm_digest = excluded.osm_digest,
-            imported_at = now()
+            reader_version = excluded.reader_version, imported_at = now()
         returning city_id
     """
-    values = [name, time_zone, utm_srid(*centre), *bounds, digest]
+    values = [name, time_zone, utm_srid(*centre), *bounds, digest, reader_version()]
     row = connection.execute(query, values).fetchone()
     assert row is not None
     return int(row[0])

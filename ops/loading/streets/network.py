@@ -15,6 +15,7 @@ from ops.loading.streets.squares import area_within
 from ops.loading.streets.squares import crossings as straight_lines
 from ops.loading.streets.surroundings import Surrounding, point_sets
 from ops.loading.streets.walkable import TimedTags
+from ops.shared import heap
 from ops.shared.errors import OperatorError
 
 Integers = NDArray[np.int64]
@@ -74,10 +75,7 @@ class Streets:
     ways_read: int
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
-    """The land use, buildings and roads around the streets.
-
-    If an area's outline does not close, its shape is empty.
-    """
+    """The land use, buildings and roads around the streets."""
 
     @property
     def is_connected(self) -> Flags:
@@ -95,7 +93,10 @@ def read(path: Path, advance: Callable[[int], object] = lambda _: None) -> Ways:
         reader.read(advance)
     except (RuntimeError, UnicodeDecodeError) as error:
         raise not_whole(path, error) from None
+    heap.trim()
     ways = _ways(reader)
+    del reader
+    heap.trim()
     if not len(ways.way):
         raise OperatorError(f"{path} holds no walkable way")
     return ways
@@ -165,13 +166,13 @@ def _surroundings(reader: MapReader, lonlat: Floats, start: Integers) -> Iterato
         if area.kind in signs:
             signs[area.kind] += outline
         elif area.kind:
-            yield Surrounding(area.kind, area_within(outline))
+            shape = area_within(outline)
+            yield Surrounding(area.kind, None if shape.is_empty else shape.wkb)
     for number, row in reader.other_lines:
         line = lonlat[start[number] : start[number + 1]]
         if len(known := line[~np.isnan(line[:, 0])]) > 1:
-            yield row._replace(shape=shapely.linestrings(known))
-    for kind, lon, lat in reader.crossings:
-        yield Surrounding(kind, shapely.Point(lon, lat))
+            yield row._replace(wkb=shapely.linestrings(known).wkb)
+    yield from reader.crossings
     for kind, parts in signs.items():
         places = np.concatenate(parts)
         # Drop nodes that the file lacks, whose coordinates are invalid.
@@ -179,7 +180,8 @@ def _surroundings(reader: MapReader, lonlat: Floats, start: Integers) -> Iterato
         if len(places) and len(streets_lon := lonlat[~np.isnan(lonlat[:, 0]), 0]):
             # Shift longitudes by 360 degrees if needed, to match streets that cross the date line.
             places[:, 0] += 360 * np.round((streets_lon[0] - places[:, 0]) / 360)
-            yield from point_sets(kind, places)
+            # Keep neighbours in one row, so that `core.survey_map` can merge their cells early.
+            yield from point_sets(kind, places[np.argsort(_z_order(places))])
 
 
 def _join_at_date_line(node: Integers, x: Integers, y: Integers) -> None:

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from itertools import islice, pairwise
+from sys import intern
 from typing import Any, NamedTuple
 
 import osmium
@@ -39,7 +40,7 @@ class Way(NamedTuple):
     speed_kmh: float | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, slots=True)
 class Area:
     """An area of the map that matters for walking.
 
@@ -94,12 +95,14 @@ class MapReader:
 
         Each array alternates x and y, in degrees times 10^7.
         """
-        self.crossings: list[tuple[str, float, float]] = []
-        """The kind (`surroundings.CROSSINGS`), longitude and latitude of lights and crossings."""
+        self.crossings: list[surroundings.Surrounding] = []
+        """Lights and crossings, of the kinds in `surroundings.CROSSINGS`."""
         self.other_lines: list[tuple[int, surroundings.Surrounding]] = []
         """Ferry routes, main roads, and roads that are not walkable. Each item is the line's index
         in `lines`, and a `Surrounding` whose shape is filled in later.
         """
+        self.ways_read = 0
+        """The number of streets read, walkable or not."""
         self._file = file
         self._versions: dict[int, int] = {}
         self._line_of: dict[int, int] = {}
@@ -114,11 +117,6 @@ class MapReader:
         self._positions.ignore_errors()
 
     @property
-    def ways_read(self) -> int:
-        """The number of streets read, walkable or not."""
-        return len(self._versions)
-
-    @property
     def rejected(self) -> Counter[str]:
         """The number of ways left out, by reason."""
         return Counter(self._reasons.values())
@@ -131,8 +129,13 @@ class MapReader:
         for count, way in enumerate(self._entities(osmium.osm.WAY, *handlers, wanted)):
             self._add(way)
             if count % 1000 == 0:
-                advance(self.ways_read)
+                advance(len(self._versions))
+        self.ways_read = len(self._versions)
+        self._versions.clear()
         self._read_outlines(handlers)
+        # Free the indexes now, because building the network is the peak of the import's memory.
+        self._line_of.clear()
+        self._table.clear()
         if min(self.lines.node, default=0) < 0:
             self._find_drawn_nodes()
 
@@ -222,7 +225,7 @@ class MapReader:
 
     def _add_crossing(self, kind: str, location: Any) -> None:
         if location.valid():
-            self.crossings.append((kind, location.lon, location.lat))
+            self.crossings.append(surroundings.point(kind, location.lon, location.lat))
 
     def _add_line(self, kind: str, way: Any) -> None:
         row = surroundings.Surrounding(
@@ -241,8 +244,9 @@ class MapReader:
         """Read the ways that outline areas, and mark the outlines of squares as walkable."""
         wanted = {member for area in self.areas for member in area.members} - self._line_of.keys()
         if wanted:
-            for way in self._entities(osmium.osm.WAY, *handlers, osmium.filter.IdFilter(wanted)):
-                if way.id not in self._line_of:
+            # osmium's IdFilter would take 175 MB, a bit for every way in the world.
+            for way in self._entities(osmium.osm.WAY, *handlers):
+                if way.id in wanted and way.id not in self._line_of:
                     self._line_of[way.id] = self.lines.add(way.nodes, None)
         for area in self.areas:
             for member in area.members:
@@ -272,8 +276,8 @@ def _way(number: int, tags: Tags) -> Way | None:
         return None
     return Way(
         number,
-        walkable.kind(tags) or "",
-        walkable.name(tags),
+        intern(walkable.kind(tags) or ""),
+        (name := walkable.name(tags)) and intern(name),
         walkable.is_lit(tags),
         walkable.direction(tags),
         walkable.hours(tags),

@@ -59,9 +59,9 @@ def crossings(outline: list[Floats], entrances: Integers) -> Integers:
         return pairs
     import shapely
 
-    is_within: NDArray[np.bool_] = shapely.covers(
-        area_within(outline), shapely.linestrings(places[pairs])
-    )
+    area = area_within(outline)
+    shapely.prepare(area)
+    is_within: NDArray[np.bool_] = shapely.covers(area, shapely.linestrings(places[pairs]))
     return pairs[is_within]
 
 

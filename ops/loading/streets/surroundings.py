@@ -1,11 +1,12 @@
 """The parts of a map around its streets: land use, buildings, shops, other roads and ferries.
 
-This module only extracts and stores them. The SQL function `core.rate_isolation` uses them to rate
+This module only extracts and stores them. The SQL function `core.mark_isolation` uses them to rate
 how isolated each street is, and `core.find_road_contacts` to find the crossings of main roads.
 """
 
+import struct
 from collections.abc import Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 import psycopg
@@ -63,10 +64,14 @@ _POINTS_IN_A_ROW = 1000
 
 
 class Surrounding(NamedTuple):
-    """A row of core.road_surroundings. `shape` is a Shapely geometry in degrees."""
+    """A row of core.road_surroundings.
+
+    `wkb` is its geometry in degrees, or None for an area whose outline does not close. Shapely's
+    objects would take several times the memory.
+    """
 
     kind: str
-    shape: Any
+    wkb: bytes | None
     name: str | None = None
     is_lit: bool | None = None
 
@@ -120,44 +125,39 @@ def is_ferry(tags: Tags) -> bool:
     return tags.get("route") == "ferry" and not forbids(tags)
 
 
-def point_sets(kind: str, places: Floats) -> Iterator[Surrounding]:
-    """Group points into multipoints, so that few rows are stored.
+def point(kind: str, lon: float, lat: float) -> Surrounding:
+    """Return a surrounding that is a single point."""
+    return Surrounding(kind, struct.pack("<BIdd", 1, 1, lon, lat))
 
-    No query needs the points singly: a city's points are always read all together.
-    """
+
+def point_sets(kind: str, places: Floats) -> Iterator[Surrounding]:
+    """Group points into multipoints, so that few rows are stored. No query needs them singly."""
     import shapely  # Imported late, so that other `saferoute` commands start faster.
 
     for begin in range(0, len(places), _POINTS_IN_A_ROW):
-        yield Surrounding(kind, shapely.multipoints(places[begin : begin + _POINTS_IN_A_ROW]))
+        yield Surrounding(kind, shapely.multipoints(places[begin : begin + _POINTS_IN_A_ROW]).wkb)
 
 
 def store(connection: psycopg.Connection, city_id: int, found: Sequence[Surrounding]) -> None:
-    """Insert the surroundings of a city.
+    """Insert the surroundings of a city, after `core.stage_map`.
 
     Invalid polygons are repaired, and large polygons are subdivided so that the spatial index is
     selective. Main roads and crossings go into the temporary table traffic_objects instead.
     """
-    connection.execute(
-        "create temporary table traffic_objects (kind text, name text, geom geometry)"
-        " on commit drop"
-    )
-    with connection.cursor() as cursor, cursor.copy("copy traffic_objects from stdin") as copy:
-        for each in found:
-            if each.kind in _TRAFFIC:
-                copy.write_row((each.kind, each.name, f"SRID=4326;{each.shape.wkb_hex}"))
-    connection.execute("create index on traffic_objects using gist (geom)")
-    connection.execute("analyze traffic_objects")
-    found = [each for each in found if each.kind not in _TRAFFIC]
-    if not found:
-        return
-    kinds, shapes, names, lit = zip(*found, strict=True)
+    with connection.cursor() as cursor:
+        with cursor.copy("copy traffic_objects from stdin") as copy:
+            for kind, wkb, name, _ in found:
+                if wkb and kind in _TRAFFIC:
+                    copy.write_row((kind, name, f"SRID=4326;{wkb.hex()}"))
+        with cursor.copy("copy new_surroundings from stdin") as copy:
+            for kind, wkb, name, is_lit in found:
+                if wkb and kind not in _TRAFFIC:
+                    copy.write_row((kind, name, is_lit, f"SRID=4326;{wkb.hex()}"))
     connection.execute(
         """
         insert into core.road_surroundings (city_id, kind, name, is_lit, geom)
-        select %s, u.kind, u.name, u.is_lit, part.geom
-        from unnest(%s::text[], %s::text[], %s::boolean[], %b::bytea[])
-            as u (kind, name, is_lit, wkb)
-        cross join lateral st_geomfromwkb(u.wkb, 4326) as whole (geom)
+        select %s, whole.kind, whole.name, whole.is_lit, part.geom
+        from new_surroundings as whole
         cross join lateral (
             select whole.geom where st_dimension(whole.geom) < 2
             union all
@@ -165,5 +165,5 @@ def store(connection: psycopg.Connection, city_id: int, found: Sequence[Surround
             where st_dimension(whole.geom) = 2
         ) as part (geom)
         """,
-        [city_id, list(kinds), list(names), list(lit), [shape.wkb for shape in shapes]],
+        [city_id],
     )

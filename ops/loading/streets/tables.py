@@ -2,8 +2,8 @@
 
 import struct
 from collections.abc import Callable, Iterator, Sequence
+from itertools import chain
 
-import numpy as np
 import psycopg
 from rich.progress import Progress
 
@@ -12,23 +12,24 @@ from ops.loading.streets.closures import Closure
 from ops.loading.streets.network import Floats, Integers, Streets
 
 IDS_PER_CITY = 10**9
-_VERTICES_AT_ONCE = 20_000  # Insert in batches, because PostgreSQL holds each batch in memory.
+BATCH = 10_000
+"""This many edges or vertices are converted, rated and stored at a time, to bound the memory."""
 
 
-def replace(
+def stage(
     connection: psycopg.Connection,
     city_id: int,
     streets: Streets,
     closed: Sequence[Closure],
-    order: Callable[[], Integers | None],
     bars: Progress,
 ) -> None:
-    """Replace the city's streets, then update its statistics, regions and risk."""
+    """Delete the city's streets, and hand the new ones to PostgreSQL. `store` must follow."""
+    working = bars.add_task("Replacing junctions and surroundings", total=None)
+    connection.execute("select core.stage_map()")
     tables = ("road_closures", "road_surroundings", "road_links", "road_edges", "road_vertices")
     for table in tables:
         connection.execute(f"delete from core.{table} where city_id = %s", [city_id])  # noqa: S608
     _insert_vertices(connection, city_id, streets)
-    _copy_edges(connection, city_id, streets, bars)
     _copy_closures(connection, city_id, closed)
     has_traffic_tags = any(way.speed_kmh or way.has_sidewalk is not None for way in streets.ways)
     connection.execute(
@@ -36,36 +37,35 @@ def replace(
         [has_traffic_tags, city_id],
     )
     surroundings.store(connection, city_id, streets.surroundings)
+    bars.remove_task(working)
+    _copy_edges(connection, city_id, streets, bars)
+
+
+def store(
+    connection: psycopg.Connection,
+    city_id: int,
+    edges: int,
+    order: Callable[[], Integers | None],
+    bars: Progress,
+) -> None:
+    """Rate and store the staged edges, then update the city's statistics, regions and risk."""
+    working = bars.add_task("Finding built-up areas and crossings", total=None)
+    connection.execute("select core.survey_map(%s)", [city_id])
+    connection.execute("select core.find_road_contacts(%s)", [city_id])
+    bars.update(working, description="Rating and storing edges", total=edges)
+    for done in range(0, edges, BATCH):
+        bars.update(working, completed=done)
+        first = city_id * IDS_PER_CITY + 1 + done
+        batch = [city_id, first, first + BATCH - 1]
+        connection.execute("select core.store_edges(%s, %s, %s)", batch)
+    bars.remove_task(working)
+    working = bars.add_task("Preparing the route search", total=None)
     # Analyze with a quarter of the usual sample, which is faster and is enough to plan the queries
     # below. Autovacuum takes a full sample later.
     connection.execute("set local default_statistics_target = 25")
     connection.execute("analyze core.road_vertices, core.road_edges, core.road_surroundings")
     connection.execute("analyze core.road_junctions (vertex_id)")
     connection.execute("set local default_statistics_target to default")
-    rating = bars.add_task("Finding sidewalks, crossings and isolated ways", total=None)
-    connection.execute("select core.find_sidewalks(%s)", [city_id])
-    connection.execute("select core.rate_isolation(%s)", [city_id])
-    connection.execute("select core.find_road_contacts(%s)", [city_id])
-    bars.remove_task(rating)
-    connection.execute(
-        """
-        insert into core.road_links (edge_id, city_id, source, target, walkable_direction,
-            length_m, bounds, source_at, target_at, component, night_penalty, is_fast,
-            base_penalty, quiet_penalty, crossing_penalty)
-        select e.edge_id, e.city_id, e.source, e.target, e.walkable_direction, e.length_m,
-            box(m.line), st_startpoint(m.line)::point, st_endpoint(m.line)::point, e.component,
-            core.night_penalty(e), core.fast_road_penalty(e) > 0, core.base_penalty(e),
-            core.quiet_penalty(e), core.crossing_penalty(e)
-        from core.road_edges as e
-        cross join lateral (
-            select st_transform(e.geom, (select utm_srid from core.cities where city_id = %(city)s))
-            offset 0 -- prevents inlining, which would transform the line three times
-        ) as m (line)
-        where e.city_id = %(city)s
-        order by e.edge_id
-        """,
-        {"city": city_id},
-    )
     connection.execute("analyze core.road_links")
     found = order()
     connection.execute(
@@ -75,7 +75,7 @@ def replace(
         """,
         [city_id, b"" if found is None else found.astype("<u4").tobytes()],
     )
-    working = bars.add_task("Creating partitions and computing risk", total=None)
+    bars.update(working, description="Creating partitions and computing risk")
     connection.execute("select core.add_city_regions(%s)", [city_id])
     connection.execute("select core.refresh_risk()")
     bars.remove_task(working)
@@ -84,14 +84,11 @@ def replace(
 def graph(streets: Streets) -> tuple[Integers, Integers, Floats, Floats]:
     """Return the street graph as the arrays (source, target, x, y) that `node_order` takes.
 
-    `x` and `y` are the longitude and latitude of each vertex that has an edge. `source` and
-    `target` give the two ends of each edge, as indexes into `x` and `y`.
+    `x` and `y` are the longitude and latitude of each vertex. `source` and `target` give the two
+    ends of each edge, as indexes into `x` and `y`.
     """
-    ends = np.concatenate([streets.source, streets.target])
-    used, numbers = np.unique(ends, return_inverse=True)
-    source, target = np.split(numbers, 2)
-    x, y = streets.vertices[used].T
-    return source, target, x, y
+    x, y = streets.vertices.T
+    return streets.source, streets.target, x, y
 
 
 def _insert_vertices(connection: psycopg.Connection, city_id: int, streets: Streets) -> None:
@@ -106,8 +103,8 @@ def _insert_vertices(connection: psycopg.Connection, city_id: int, streets: Stre
             offset 0 -- prevents inlining, which would transform the point twice
         ) as m
     """
-    for begin in range(0, len(streets.vertices), _VERTICES_AT_ONCE):
-        lon, lat = streets.vertices[begin : begin + _VERTICES_AT_ONCE].T.tolist()
+    for begin in range(0, len(streets.vertices), BATCH):
+        lon, lat = streets.vertices[begin : begin + BATCH].T.tolist()
         before = city_id * IDS_PER_CITY + begin
         connection.execute(statement, {"before": before, "lon": lon, "lat": lat, "city": city_id})
 
@@ -116,7 +113,7 @@ def _copy_edges(
     connection: psycopg.Connection, city_id: int, streets: Streets, bars: Progress
 ) -> None:
     statement = """
-        copy core.road_edges (edge_id, city_id, osm_way_id, source, target, highway, name, is_lit,
+        copy new_edges (edge_id, city_id, osm_way_id, source, target, highway, name, is_lit,
             walkable_direction, length_m, is_connected, component, geom, level, has_sidewalk,
             is_sidewalk, speed_kmh) from stdin
     """
@@ -145,15 +142,13 @@ def _copy_closures(connection: psycopg.Connection, city_id: int, closed: Sequenc
 def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
     """Yield the rows for core.road_edges, in the column order of `_copy_edges`."""
     base = city_id * IDS_PER_CITY + 1
-    columns = zip(
-        streets.way.tolist(),
-        streets.first.tolist(),
-        streets.last.tolist(),
-        (streets.source + base).tolist(),
-        (streets.target + base).tolist(),
-        streets.length_m.tolist(),
-        streets.component.tolist(),
-        strict=True,
+    arrays = (
+        *(streets.way, streets.first, streets.last, streets.source + base, streets.target + base),
+        *(streets.length_m, streets.component),
+    )
+    columns = chain.from_iterable(
+        zip(*(array[begin : begin + BATCH].tolist() for array in arrays), strict=True)
+        for begin in range(0, len(streets.first), BATCH)
     )
     for edge_id, column in enumerate(columns, start=base):
         way_index, first, last, source, target, length_m, component = column

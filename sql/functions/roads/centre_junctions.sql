@@ -1,5 +1,5 @@
 create or replace function core.centre_junctions(p_city_id integer) returns geometry
-language plpgsql stable strict parallel safe security invoker
+language plpgsql stable strict parallel restricted security invoker
 set search_path = core, public, pg_temp
 set jit = off
 as $$
@@ -10,12 +10,13 @@ declare
     v_fewest constant integer := 6;
     v_scale constant point := core.metres_per_degree(p_city_id);
 begin
+    perform 'PRAGMA:TABLE: new_edges (like core.road_edges)';
     return (
         with junctions as (
             select min(e.name) as one, max(e.name) as other, (array_agg(v.geom))[1] as geom
-            from core.road_edges as e
+            from new_edges as e
             cross join lateral (values (e.source, st_startpoint(e.geom)), (e.target, st_endpoint(e.geom))) as v (vertex_id, geom)
-            where e.city_id = p_city_id and e.name is not null and e.level = 0
+            where e.name is not null and e.level = 0
                 and e.highway in ('primary', 'secondary', 'tertiary', 'unclassified', 'pedestrian', 'road')
             group by v.vertex_id
             having count(*) > 2 and min(e.name) <> max(e.name)
@@ -47,4 +48,4 @@ end
 $$;
 
 comment on function core.centre_junctions(integer) is
-'Returns the junctions (EPSG:4326) that indicate a city centre, for maps that have no buildings. A junction of named, non-residential streets qualifies if the 600 m square around it has at least six such junctions. Returns null if there are none.';
+'Returns the junctions (EPSG:4326) in new_edges (see core.stage_map) that indicate a city centre, for maps that have no buildings. A junction of named, non-residential streets qualifies if the 600 m square around it has at least six such junctions. Returns null if there are none.';

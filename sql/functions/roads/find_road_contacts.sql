@@ -3,7 +3,9 @@ language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 set jit = off
 set enable_mergejoin = off
-set work_mem = '64MB'
+set enable_bitmapscan = off
+set work_mem = '16MB'
+set default_statistics_target = 10
 as $$
 declare
     -- Lights or markings this close count for a junction, because they are mapped where they stand, not at its centre.
@@ -11,7 +13,14 @@ declare
     v_median_m constant float8 := 30;
     v_scale constant point := core.metres_per_degree(p_city_id);
 begin
+    perform 'PRAGMA:TABLE: new_edges (like core.road_edges)';
     perform 'PRAGMA:TABLE: traffic_objects (kind text, name text, geom geometry)';
+    create index on traffic_objects using gist (geom) with (fillfactor = 20, buffering = on) where kind = 'main road';
+    analyze traffic_objects;
+    -- Markings count only on a main road, because those across a side street do not help.
+    delete from traffic_objects as o
+    where o.kind = 'markings' and not exists (select from traffic_objects as r where r.kind = 'main road' and st_intersects(r.geom, o.geom) offset 0);
+    create index on traffic_objects using gist (geom) where kind <> 'main road';
     -- An arm is a direction in which a main road leads away from one of its points.
     with arms as materialized (
         select st_x(p.geom) as x, st_y(p.geom) as y, o.name, core.bearing(p.geom::point, st_pointn(o.geom, p.path[1] + d)::point) as bearing
@@ -34,7 +43,7 @@ begin
         select p.edge_id, p.highway, (p.point).path[1] as n, p.last_n, m.x, m.y
         from (
             select e.edge_id, e.highway, st_npoints(e.geom) as last_n, st_dumppoints(e.geom) as point
-            from core.road_edges as e where e.city_id = p_city_id
+            from new_edges as e
         ) as p
         inner join (select distinct a.x, a.y from arms as a) as m on m.x = st_x((p.point).geom) and m.y = st_y((p.point).geom)
     ),
@@ -53,7 +62,7 @@ begin
             end as fraction,
             p.bearing + p.angle / 2 + case when w.angle between 0 and p.angle then 0 else 180 end as side
         from points as p
-        inner join core.road_edges as e on e.edge_id = p.edge_id
+        inner join new_edges as e on e.edge_id = p.edge_id
         cross join unnest('{-1,1}'::integer[]) as d
         cross join lateral (
             select core.turn_angle(p.bearing, core.bearing(point(p.x, p.y), st_pointn(e.geom, p.n + d)::point)) offset 0
@@ -61,8 +70,8 @@ begin
         where p.n + d between 1 and st_npoints(e.geom) and abs(w.angle) > 1 and abs(w.angle - p.angle) > 1
             -- A main road does not cross itself where it divides into two carriageways, or where its name changes.
             and (e.highway !~ '^(trunk|primary|secondary)' or p.has_one_name and p.name is distinct from e.name)
-        -- Where several main roads meet, take the one that lies across the edge.
-        order by p.edge_id, p.n, d, p.has_one_name desc, abs(sind(w.angle)) desc, p.name
+        -- Where several main roads meet, take the one that lies across the edge, and then the straightest.
+        order by p.edge_id, p.n, d, p.has_one_name desc, abs(sind(w.angle)) desc, p.name, p.angle desc, p.bearing
     ),
 
     -- A mouth is a point at which a main road or a slip road ends in a lesser street. Its cars turn across one of that
@@ -91,20 +100,18 @@ begin
         select m.edge_id, m.geom, null, null, null, null, 0.25 * m.parts from mouths as m
     )
 
-    update core.road_edges as e
+    update new_edges as e
     set road_contacts = f.contacts, crossing_share = f.share
     from (
         select
             c.edge_id, coalesce(sum(c.share) filter (where m.crossing = 'unmarked'), 0) as share,
-            array_agg((c.fraction, c.is_before, c.side, c.name, m.crossing)::core.road_contact order by c.fraction)
+            array_agg((c.fraction, c.is_before, c.side, c.name, m.crossing)::core.road_contact order by c.fraction, c.is_before desc)
             filter (where c.side is not null) as contacts
         from shares as c
         cross join lateral (
             select case
                 when bool_or(o.kind = 'no crossing' and st_equals(o.geom, c.geom)) then 'forbidden'
-                -- Markings count only on a main road, because those across a side street do not help.
-                when bool_or(o.kind = 'lights' or o.kind = 'markings' and exists (
-                    select from traffic_objects as r where r.kind = 'main road' and st_intersects(r.geom, o.geom))) then 'marked'
+                when bool_or(o.kind in ('lights', 'markings')) then 'marked'
                 else 'unmarked'
             end
             from traffic_objects as o
@@ -118,4 +125,4 @@ end
 $$;
 
 comment on function core.find_road_contacts(integer) is
-'Set road_contacts and crossing_share for the newly stored edges of a city. The temporary table traffic_objects holds the map''s main roads as lines (kind "main road"), and as points its traffic lights ("lights"), marked crossings ("markings") and places tagged crossing=no ("no crossing").';
+'Set road_contacts and crossing_share for the edges in new_edges (see core.stage_map). The temporary table traffic_objects holds the map''s main roads as lines (kind "main road"), and as points its traffic lights ("lights"), marked crossings ("markings") and places tagged crossing=no ("no crossing").';

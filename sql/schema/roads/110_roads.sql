@@ -62,9 +62,9 @@ comment on column core.road_edges.is_connected is 'Whether the edge is in the la
 comment on column core.road_edges.component is 'The number of the edge''s connected component within its city. Component 1 has the most vertices. 0 means that the edge is outside component 1 and was imported by an earlier release, which did not number the components.';
 comment on column core.road_edges.level is '-1 in a tunnel or underground, 1 on a bridge or an upper floor, 0 on the ground.';
 comment on column core.road_edges.has_sidewalk is 'Whether the street has a sidewalk, by OSM; null if the map does not say.';
-comment on column core.road_edges.is_sidewalk is 'Whether this way is the sidewalk of a street, according to its OSM tags or as detected by core.find_sidewalks.';
+comment on column core.road_edges.is_sidewalk is 'Whether this way is the sidewalk of a street, according to its OSM tags or as detected by core.mark_sidewalks.';
 comment on column core.road_edges.sidewalk_of is 'The name of the street that this sidewalk runs along.';
-comment on column core.road_edges.isolation is 'The share of the edge''s length that is isolated, 0 to 1. See core.rate_isolation.';
+comment on column core.road_edges.isolation is 'The share of the edge''s length that is isolated, 0 to 1. See core.mark_isolation.';
 comment on column core.road_edges.isolation_reason is 'The main reason why the edge is isolated; null if no part of it is.';
 comment on column core.road_edges.road_contacts is 'Where the edge meets a trunk, primary or secondary road; null if nowhere, or if an earlier release imported it.';
 comment on column core.road_edges.speed_kmh is 'The speed limit that the map gives or implies; null if it does not.';

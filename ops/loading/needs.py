@@ -1,0 +1,135 @@
+"""Estimate the memory, disk and time of an import, and refuse one that the machine cannot hold.
+
+The rates come from the table of sizes in docs/how-to/add-a-city.md.
+"""
+
+import math
+import os
+import shutil
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+import psycopg
+
+from common.memory import free_memory
+from ops.shared import priority
+from ops.shared.errors import OperatorError
+
+_BYTES_PER_STREET = 260
+"""The size of a map with all tags for each way tagged `highway`, as in central Helsinki."""
+_LOCAL_STANDBYS = """
+select count(*) from pg_stat_replication
+where client_port = -1 or client_addr in ('127.0.0.1', '::1', inet_server_addr())
+"""
+
+
+@dataclass(frozen=True)
+class Needs:
+    """What an import takes. Sizes are in bytes."""
+
+    what: str
+    memory: float
+    tables: float
+    """The growth of each copy of the database."""
+    transient: float
+    """WAL and temporary files."""
+    cpu_s: float
+    download: float = 0
+
+    def without_writing(self) -> "Needs":
+        """Return the needs of a run that stores nothing."""
+        return replace(self, tables=0, transient=0)
+
+
+def of_map(pbf_bytes: float, streets: float) -> Needs:
+    """Estimate a map from its size as PBF and its number of ways tagged `highway`.
+
+    The size alone says little: six maps had 26 to 112 bytes for each edge, but 1.8 to 2.4 edges
+    for each such way.
+    """
+    return Needs(
+        "the map",
+        memory=250e6 + 900 * streets + 2 * pbf_bytes,
+        tables=2200 * streets + 5.5 * pbf_bytes,
+        transient=4800 * streets + 12 * pbf_bytes,
+        cpu_s=5e-4 * streets + 5e-6 * pbf_bytes,
+    )
+
+
+def of_download(pbf_bytes: float, extract_bytes: float) -> Needs:
+    """Estimate a map that has yet to be cut out of an extract."""
+    city = of_map(pbf_bytes, pbf_bytes / _BYTES_PER_STREET)
+    cutting_s = 1e-6 * extract_bytes
+    return replace(city, cpu_s=city.cpu_s + cutting_s, download=extract_bytes + pbf_bytes)
+
+
+def of_crimes(rows: int) -> Needs:
+    """Estimate the first import of this many crimes, with the risk that follows from them."""
+    return Needs(
+        "the crimes",
+        memory=200e6 + 400 * min(rows, 1e6),
+        tables=1500 * rows,
+        transient=5100 * rows,
+        cpu_s=3e-4 * rows,
+        download=200 * rows,
+    )
+
+
+def describe(connection: psycopg.Connection, needs: Needs) -> str:
+    """Return the estimate as a line for the operator."""
+    disk = _database_bytes(connection, needs) + needs.download
+    unseen = "" if database_folder(connection) else " The database's disk cannot be checked here."
+    return (
+        f"Estimate for {needs.what}: {_size(needs.memory)} of memory, {_size(disk)} of disk and "
+        f"{math.ceil(needs.cpu_s / 60)} min of CPU.{unseen}"
+    )
+
+
+def require(connection: psycopg.Connection, needs: Needs, downloads: Path | None = None) -> None:
+    """Raise OperatorError if the memory, the database's disk or that of `downloads` is too full."""
+    if needs.memory > (free := free_memory()):
+        raise OperatorError(
+            f"importing {needs.what} needs about {_size(needs.memory)} of memory, but only "
+            f"{_size(free)} are available, so nothing was changed. Add memory, or import less"
+        )
+    by_device: dict[int, float] = {}
+    for folder, size, remedy in (
+        (downloads, needs.download, "Free some space, or name another folder in TMPDIR"),
+        (database_folder(connection), _database_bytes(connection, needs), "Free some space"),
+    ):
+        if folder is None:
+            continue
+        device = folder.stat().st_dev
+        by_device[device] = total = by_device.get(device, 0) + size
+        if total > (free := shutil.disk_usage(folder).free):
+            raise OperatorError(
+                f"importing {needs.what} needs about {_size(total)} on the disk of {folder}, but "
+                f"only {_size(free)} are free, so nothing was changed. {remedy}"
+            )
+
+
+def database_folder(connection: psycopg.Connection) -> Path | None:
+    """Return the server's data directory, or its nearest parent that we may see.
+
+    Return None if the server is not visible on this machine. The path comes from the postmaster's
+    command line, because the owner may not read the setting `data_directory`.
+    """
+    with suppress(OSError, ValueError):
+        if priority.is_local(connection):
+            stat = Path(f"/proc/{connection.info.backend_pid}/stat").read_text()
+            postmaster = stat.rpartition(")")[2].split()[1]
+            words = Path(f"/proc/{postmaster}/cmdline").read_text().split("\0")
+            if (data := Path(words[words.index("-D") + 1])).is_absolute():
+                return next(path for path in (data, *data.parents) if os.access(path, os.F_OK))
+    return None
+
+
+def _database_bytes(connection: psycopg.Connection, needs: Needs) -> float:
+    """Return the space on the primary's machine, where standbys are taken to share its disk."""
+    [(standbys,)] = connection.execute(_LOCAL_STANDBYS)
+    return float(needs.tables * (1 + standbys) + needs.transient)
+
+
+def _size(size: float) -> str:
+    return f"{size / 1e9:,.1f} GB" if size >= 1e9 else f"{math.ceil(size / 1e6)} MB"

@@ -1,0 +1,38 @@
+create or replace function core.store_edges(p_city_id integer, p_first_id bigint, p_last_id bigint) returns void
+language plpgsql volatile security invoker
+set search_path = core, public, pg_temp
+set jit = off
+set default_statistics_target = 2
+as $$
+declare
+    v_srid constant integer := (select c.utm_srid from core.cities as c where c.city_id = p_city_id);
+begin
+    perform 'PRAGMA:TABLE: new_edges (like core.road_edges)';
+    perform 'PRAGMA:TABLE: edge_batch (like core.road_edges)';
+    truncate edge_batch;
+    insert into edge_batch select * from new_edges as e where e.edge_id between p_first_id and p_last_id;
+    analyze edge_batch;
+    perform core.mark_sidewalks(p_city_id);
+    perform core.mark_isolation(p_city_id);
+
+    with stored as (
+        insert into core.road_edges as e
+        select * from edge_batch as b order by b.edge_id
+        returning
+            e.edge_id, e.source, e.target, e.walkable_direction, e.length_m, e.component, st_transform(e.geom, v_srid) as line,
+            core.night_penalty(e), core.fast_road_penalty(e), core.base_penalty(e), core.quiet_penalty(e), core.crossing_penalty(e)
+    )
+
+    insert into core.road_links (
+        edge_id, city_id, source, target, walkable_direction, length_m, bounds, source_at, target_at, component,
+        night_penalty, is_fast, base_penalty, quiet_penalty, crossing_penalty)
+    select
+        s.edge_id, p_city_id, s.source, s.target, s.walkable_direction, s.length_m,
+        box(s.line), st_startpoint(s.line)::point, st_endpoint(s.line)::point, s.component,
+        s.night_penalty, s.fast_road_penalty > 0, s.base_penalty, s.quiet_penalty, s.crossing_penalty
+    from stored as s;
+end
+$$;
+
+comment on function core.store_edges(integer, bigint, bigint) is
+'Rate the edges of new_edges whose ids are in this range, and store them with their links. Call core.survey_map and core.find_road_contacts first. The result does not depend on how the edges are divided into ranges.';
