@@ -2,9 +2,11 @@
 
 import csv
 import gzip
+import shutil
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import count
+from types import SimpleNamespace
 
 import pytest
 
@@ -216,6 +218,22 @@ def test_a_failure_adds_no_city_and_a_download_resumes_later(db, portal, run):
     portal.files["/crimes.csv"] = b"<!doctype html><html><body>Sorry</body></html>"
     assert "is a web page" in run("feeds", "add", "Twin", f"{portal.url}/crimes.csv", code=2)
     assert db.execute("select content from core.feeds").fetchall() == [("map",)]
+
+
+def test_a_small_disk_is_refused_before_the_download(db, portal, run, monkeypatch):
+    def refused(*words, free=10_000, code=2):
+        with monkeypatch.context() as patch:
+            patch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free))
+            return run(*words, code=code)
+
+    assert "no crimes: importing the crimes needs about" in refused(
+        "cities", "add", "Town", free=500_000, code=0
+    )
+    monkeypatch.delattr(web.Web, "download")
+    assert "importing the map needs about" in refused("cities", "add", "Town")
+    db.execute("update core.feeds set digest = 'older'")
+    assert "importing the map needs about" in refused("feeds", "refresh")
+    assert "are free" in run("feeds", "list")
 
 
 def test_a_city_that_is_removed_during_a_download_stays_removed(db, portal, run, tmp_path):

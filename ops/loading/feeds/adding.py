@@ -5,6 +5,7 @@ import sys
 
 import typer
 
+from ops.loading import needs
 from ops.loading.city_names import stored_name
 from ops.loading.feeds import catalogue, maps, sources, web
 from ops.loading.feeds import refresh as feeds
@@ -51,10 +52,13 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         typer.echo(f"Place: {place.full_name}")
         typer.echo(f"Map: {maps.CREDIT}, {extract.url}, {extract.size / 1e6:,.1f} MB")
         typer.echo(f"  Licence: {maps.LICENCE}.")
+        with upkeep.connect() as connection:
+            estimate = needs.of_download(maps.guessed_bytes(extract, place.box), extract.size)
+            typer.echo(f"  {needs.describe(connection, estimate)}")
+            maps.require_room(connection, extract, place.box)
         if with_crimes:
             typer.echo(f"Crimes: {entry or 'no feed is known, so the risk will be unknown.'}")
-        if entry:
-            typer.echo(f"  Size: {_size(client, entry, place)}.")
+        crimes = _show_size(client, entry, place) if entry else None
         if asks and sys.stdin.isatty() and not typer.confirm("Download?", default=True):
             raise OperatorError("cancelled; nothing was downloaded")
         with feeds.exclusive() as connection:
@@ -73,6 +77,8 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
             again = f"saferoute feeds add {shlex.quote(name)}"
             try:
                 if entry and not has_crimes:
+                    if crimes:
+                        needs.require(connection, crimes, web.downloads())
                     feeds.refresh(connection, client, entry.feed(name))
                 elif with_crimes and not has_crimes:
                     typer.echo(f"If you know a data set of its crimes, run: {again} ADDRESS")
@@ -109,10 +115,21 @@ def _other_name(name: str, place: maps.Place) -> str | None:
     return None
 
 
-def _size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> str:
-    """Ask the portal for the size of the crimes. A failure must not keep the city from its map."""
+def _show_size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> needs.Needs | None:
+    """Print the size of the crimes, and return what they need if the portal counts them.
+
+    A failure must not keep the city from its map.
+    """
     try:
         with sources.understood(entry.url):
-            return sources.look(client, entry.url, entry.where, place.box).size()
+            offer = sources.look(client, entry.url, entry.where, place.box)
+            typer.echo(f"  Size: {offer.size()}.")
     except OperatorError as error:
-        return f"not known, because {error}"
+        typer.echo(f"  Size: not known, because {error}.")
+        return None
+    if not offer.rows:
+        return None
+    estimate = needs.of_crimes(offer.rows)
+    with upkeep.connect() as connection:
+        typer.echo(f"  {needs.describe(connection, estimate)}")
+    return estimate

@@ -1,27 +1,31 @@
 """Find a place by its name, and download and cut the smallest map that covers it."""
 
 import hashlib
+import math
 import re
-from array import array
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-import osmium
+import psycopg
 import shapely
 from shapely.geometry import shape
 
 from common.settings import settings
+from ops.loading import needs
+from ops.loading.feeds.cutting import cut
 from ops.loading.feeds.datasets import Box
 from ops.loading.feeds.web import FeedError, Web, downloads, not_data
 from ops.loading.osm_files import MOST_DEGREES
-from ops.shared.progress import bar
+from ops.shared import priority
 
 CREDIT, LICENCE = "© OpenStreetMap contributors", "ODbL 1.0"
 _MARGIN_DEGREES = 0.01
 """How far the map reaches beyond the city, so that walks along its border are found."""
 _CLEAR_LEAD = 0.15
 """A place wins over its namesakes if its importance in Nominatim (0 to 1) is this much higher."""
+_BYTES_PER_KM2 = 50_000
+"""A guess at the size of a large city's map as PBF. London's has about 130 MB for 2,700 km²."""
 
 
 @dataclass(frozen=True)
@@ -128,6 +132,25 @@ def look(web: Web, url: str) -> Extract:
     return Extract(str(head.url), int(head.headers.get("Content-Length", 0)), md5)
 
 
+def guessed_bytes(extract: Extract, box: Box) -> float:
+    """Guess the size of the extract's part within `box`, which only cutting it out can tell."""
+    west, south, east, north = box
+    km2 = (east - west) * (north - south) * 111**2 * math.cos(math.radians(south))
+    return min(km2 * _BYTES_PER_KM2, extract.size)
+
+
+def require_room(
+    connection: psycopg.Connection, extract: Extract, box: Box, last_bytes: int | None = None
+) -> None:
+    """Raise OperatorError if the machine cannot hold the download and the import of a map.
+
+    `last_bytes` is the size of the city's previous map. Without it, only half of the guess must
+    fit, because the place may be rural. The import checks again with the real size.
+    """
+    size = last_bytes or guessed_bytes(extract, box) / 2
+    needs.require(connection, needs.of_download(size, extract.size), downloads())
+
+
 def fetch(web: Web, extract: Extract, box: Box, target: Path) -> None:
     """Download the extract, verify it, and write the part within `box` to `target`.
 
@@ -140,32 +163,9 @@ def fetch(web: Web, extract: Extract, box: Box, target: Path) -> None:
             found = hashlib.file_digest(file, lambda: hashlib.md5(usedforsecurity=False))
         if found.hexdigest() != extract.md5:
             raise FeedError(f"{extract.url} does not match its checksum: download it again later")
-        with bar("Cutting out the city"):
-            _cut(whole, box, target)
+        with priority.killed_first():
+            cut(whole, box, target)
     except RuntimeError as error:  # osmium raises this for a damaged file and for a full disk.
         raise FeedError(f"cannot cut the city out of {extract.url}: {error}") from error
     finally:
         whole.unlink()
-
-
-def _cut(whole: Path, box: Box, target: Path) -> None:
-    """Keep the nodes in the box, the whole ways that touch it, and the relations of both."""
-    west, south, east, north = (round(degrees * 1e7) for degrees in box)
-    kept = osmium.IdTracker()
-    entity: Any
-    for entity in osmium.FileProcessor(whole, osmium.osm.NODE):
-        at = entity.location
-        if west <= at.x <= east and south <= at.y <= north:
-            kept.add_node(entity.id)
-    # Add the ways' other nodes afterwards, or they would pull in ever more ways.
-    nodes = array("q")
-    for entity in osmium.FileProcessor(whole, osmium.osm.WAY).with_filter(kept.contains_filter()):
-        kept.add_way(entity.id)
-        nodes.extend(node.ref for node in entity.nodes)
-    relations = osmium.FileProcessor(whole, osmium.osm.RELATION).with_filter(kept.contains_filter())
-    for relation in [each.id for each in relations]:
-        kept.add_relation(relation)
-    for node in nodes:
-        kept.add_node(node)
-    with osmium.SimpleWriter(str(target)) as writer:
-        osmium.apply(str(whole), kept.id_filter(), writer)

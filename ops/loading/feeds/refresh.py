@@ -187,6 +187,7 @@ def _map(connection: psycopg.Connection, web: Web, feed: Feed, folder: Path) -> 
         return feed, False
     assert feed.bounds is not None
     file = folder / "city.osm.pbf"
+    maps.require_room(connection, extract, feed.bounds, feed.size)
     maps.fetch(web, extract, feed.bounds, file)
     size = file.stat().st_size
     _check(connection, feed, size, "bytes", "cities add")

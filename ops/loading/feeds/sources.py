@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import date
+from functools import cached_property
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
@@ -60,11 +61,16 @@ class Offer:
         """A value that changes whenever the data do, or None if the publisher has none."""
         return None if None in self.versions else " ".join(map(str, self.versions))
 
+    @cached_property
+    def rows(self) -> int | None:
+        """The number of rows, or None if the publisher does not count them."""
+        counts = [table.count() for table in self.tables if table.count]
+        return sum(counts) if counts else None
+
     def size(self) -> str:
         """Describe the size of the download, as far as the publisher tells it."""
-        counts = [table.count() for table in self.tables if table.count]
-        if counts:
-            return f"{sum(counts):,} rows"
+        if self.rows is not None:
+            return f"{self.rows:,} rows"
         return f"{self.file_bytes / 1e6:,.1f} MB" if self.file_bytes else "not published"
 
 
