@@ -15,6 +15,7 @@ from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
 from ops.loading.city_names import city_id_of, stored_name
 from ops.loading.feeds import adding
+from ops.loading.streets.outdated import outdated_maps
 from ops.shared import upkeep
 from ops.shared.console import AsJson, DryRun, show
 from ops.shared.errors import OperatorError
@@ -82,7 +83,8 @@ def add(
 def list_cities(as_json: AsJson = False) -> None:
     """List the cities, each with its crime sources and the details that appear in alerts."""
     with upkeep.connect() as connection:
-        show(upkeep.rows(connection, _LIST, {"name": None}), as_json)
+        cities, outdated = upkeep.rows(connection, _LIST, {"name": None}), outdated_maps(connection)
+    show([city | {"needs_import": city["name"] in outdated} for city in cities], as_json)
 
 
 @app.command()

@@ -1,4 +1,4 @@
-"""Checks of the cities: the age of their crimes, and their emergency numbers."""
+"""Checks of the cities: the age of their crimes and maps, and their emergency numbers."""
 
 import shlex
 from datetime import UTC, datetime, timedelta
@@ -7,6 +7,7 @@ from common.settings import Settings
 from ops.deployment.checklist.context import Verdicts, connect
 from ops.deployment.install.findings import Level
 from ops.loading.demo import city as demo_city
+from ops.loading.streets.outdated import outdated_maps
 
 _CRIMES_AGING = timedelta(days=120)
 """Warn if a city's newest crime data are older than this. The limit is four months, because police
@@ -47,6 +48,19 @@ def crime_data(_: Settings) -> Verdicts:
             else:
                 level: Level = "problem" if age > _CRIMES_TOO_OLD else "warning"
                 yield level, f"{text}: import newer ones"
+
+
+def maps(_: Settings) -> Verdicts:
+    """Name the maps that need a new import to get this release's ratings and places."""
+    with connect() as connection:
+        names = outdated_maps(connection)
+    for name in names:
+        city = shlex.quote(name)
+        yield (
+            "warning",
+            f"an earlier release imported the map of {name}, so it lacks the newer ratings: run "
+            f"`saferoute cities add {city}` or `saferoute import osm FILE --city {city}`",
+        )
 
 
 def emergency_numbers(_: Settings) -> Verdicts:

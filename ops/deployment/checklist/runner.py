@@ -37,6 +37,7 @@ def findings() -> list[Finding]:
                 "backups": capacity.backups,
                 "retention": configuration.retention,
                 "crime data": cities.crime_data,
+                "maps": cities.maps,
                 "emergency": cities.emergency_numbers,
             }
         ),
