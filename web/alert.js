@@ -104,7 +104,7 @@ function listMessages(id, messages, zone) {
 }
 
 function showMessages(alert) {
-  var messages = isOver ? [] : alert.messages || [];
+  var messages = isOver && alert.ended_by !== "contact" ? [] : alert.messages || [];
   put("wrote", messages.length ? words.wrote : "");
   put("wrote-later", messages.length > FIRST_MESSAGES ? words.wrote_later : "");
   // Rebuild the lists only if they have changed, so that a screen reader keeps its place.

@@ -51,6 +51,12 @@ class Caller(Walker):
         else:
             evening.send(by_tracker if by == "tracker" else by_app, **network)
 
+    def writes(self, **network):
+        """Send an SMS that has bad news, but no cry for help."""
+        if not self.is_missing and not self.is_home:
+            words = f"He is back ({int(self.evening.now)})"
+            self.text(words, lambda _: self.evening.note("wrote", self.name), **network)
+
     def cancels(self, by="phone", forced=False, **network):
         """Take back the press that this device shows, without looking for news."""
         if shown := self._screens.get(by):

@@ -137,7 +137,13 @@ def _is_vouched_for(r: Record, m: Message) -> bool:
     )
     answers = [f for f in answers if f.at <= m.at]
     presses = [f for f in r.of(m.about, "pressed") if f.at < m.at]
-    if m.template == "acknowledged":
+    if m.template.startswith(("resolved_by", "resolved_after")):
+        alarms = [each.at for each in r.sent(m.about, ALARMS) if each.alert == m.alert]
+        began, ended = min(alarms, default=math.inf), r.ended_at(m.about, m.alert)
+        texts = [f for f in r.of(m.about, "wrote") if began < f.at < ended]
+        if not all(any(_contact_knew(r, f, text.at) for f in answers) for text in texts):
+            return False
+    elif m.template == "acknowledged":
         presses = [f for f in presses if f.alert == m.alert]
     elif m.template in ("cancelled", "resolved"):
         if not any(f.at <= m.at and not f.is_forced for f in r.of(m.about, "ended", "said_home")):
@@ -221,9 +227,11 @@ def _has_news(r: Record, her: str, alert: str, closed_at: float) -> bool:
     """Return whether anything justifies another alarm of her watch, after this one was closed."""
     began = min(m.at for m in r.sent(her, ALARMS) if m.alert == alert)
     return bool(
-        r.of(her, "pressed", "checked_in", "ended", "jumped")
-        or any(r.after(f.due, 2 * GRACE_S) > closed_at for f in r.of(her, "set_out"))
-        or any(f.at > began - 300 for f in r.of(her, "was_at"))
+        any(r.after(f.due, 2 * GRACE_S) > closed_at for f in r.of(her, "set_out"))
+        or any(
+            f.at > began - 300
+            for f in r.of(her, "was_at", "jumped", "pressed", "checked_in", "ended")
+        )
     )
 
 
@@ -232,7 +240,11 @@ def silence_is_kept(r: Record, her: str) -> Findings:
     for press in presses:
         if press.is_silent:
             ends = [f.at for f in presses if f.is_silent is False and f.made > press.made]
-            ends += [f.at for f in r.of(her, "ended", "said_home") if f.at > press.at]
+            ends += [
+                f.at
+                for f in r.of(her, "ended")
+                if f.at > press.at and (f.looks_over or _walker_knew(r, f, press))
+            ]
             until = min([r.ended_at(her, press.alert), *ends])
             yield (
                 not r.sent(her, None, her, press.at, until),

@@ -150,7 +150,8 @@ class _Author(Random):
     def reaction(self, walker: str, at: int) -> Step:
         who = self.choice([name for name in self.people if name != walker])
         about = {"about": walker, "old_message": self.maybe(0.25)}
-        match self.choices(("helps", "closes", "ends", "chats", "withdraws"), (7, 4, 5, 3, 1))[0]:
+        weights = {"helps": 7, "closes": 4, "ends": 5, "chats": 3, "writes": 2, "withdraws": 1}
+        match self.choices(list(weights), weights.values())[0]:
             case "helps":
                 return self.call(at, who, "helps", **about, by=self.maybe(0.6, "sms", "sms", "key"))
             case "closes":
@@ -158,6 +159,8 @@ class _Author(Random):
             case "ends":
                 does, by = self.choice(("cancels", "says_safe")), self.maybe(0.2, "laptop")
                 return self.call(at, walker, does, by=by, forced=self.maybe(0.5))
+            case "writes":
+                return self.call(at, walker, "writes")
             case "chats":
                 return self.call(at, who, "chats", about=walker, shaken=self.maybe(0.5))
         return self.step(at, who, "withdraws", about=walker)

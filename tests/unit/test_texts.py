@@ -76,6 +76,15 @@ def test_a_delayed_sos_shows_when_it_was_pressed_and_when_it_arrived(
     assert (told["time"], told["position"]) == (time, f"28.61390,77.20900 {position}")
 
 
+def test_a_time_from_before_the_clocks_changed_names_its_zone() -> None:
+    given = DELHI | {
+        "time_zone": "Europe/London",
+        "raised_at": "2026-10-25T00:50:00+00:00",
+        "received_at": "2026-10-25T01:10:00+00:00",
+    }
+    assert shown(given, "en")["time"].startswith("Pressed at 01:50 BST ")
+
+
 def test_a_time_on_a_different_day_includes_the_date() -> None:
     given = DELHI | {
         "raised_at": "2026-08-19T17:30:00+00:00",

@@ -10,6 +10,7 @@ declare
     end;
     v_notice core.access_notices;
     v_token text;
+    v_purpose text;
     v_is_queued boolean;
 begin
     if v_due = '{}' then
@@ -22,14 +23,17 @@ begin
         order by n.happened_at, n.address for update skip locked
     loop
         v_token := case when v_notice.main_address is not null then core.random_token() end;
+        v_purpose := case
+            when v_notice.event = 'address_lost' then 'takeovers'
+            when v_token is not null or v_notice.event in ('code_reset_started', 'codes_removed') then 'recoveries'
+            else 'notices'
+        end;
         select bool_or('queued' = core.enqueue_message(
             v_notice.user_id, case when v_notice.address like '%@%' then 'email' else 'sms' end, v_notice.address, v_notice.event, l.language,
-            jsonb_build_object('link', (select s.public_url from core.site as s) || '/safety' || coalesce('#' || v_token, '')),
-            case
-                when v_notice.event = 'address_lost' then 'takeovers'
-                when v_token is not null or v_notice.event in ('code_reset_started', 'codes_removed') then 'recoveries'
-                else 'notices'
-            end
+            jsonb_build_object('link', (select s.public_url from core.site as s) || '/safety' || coalesce('#' || v_token, ''))
+                -- An intruder can raise a silent alert, so that must not delay a notice with which she keeps her account.
+                || jsonb_build_object('can_wait', v_purpose = 'notices'),
+            v_purpose
         )) into v_is_queued
         from (
             -- An intruder may have chosen a language that she cannot read, so use the earlier one too for a week.

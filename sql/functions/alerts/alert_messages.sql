@@ -15,4 +15,4 @@ $$;
 
 comment on function core.alert_messages(uuid) is
 'Returns the different messages of an alert''s walker as {at, text}, oldest first. Only the first 100 are listed, so that a flood of later ones cannot displace them.';
-grant execute on function core.alert_messages(uuid) to saferoute_api;
+grant execute on function core.alert_messages(uuid) to saferoute_api, saferoute_tasks;

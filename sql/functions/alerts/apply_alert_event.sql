@@ -54,9 +54,9 @@ begin
     p_alert.state := case v_step.next_state when 'duress' then 'active' when 'duress_acknowledged' then 'acknowledged' else v_step.next_state end;
     p_alert.is_duress := p_alert.is_duress is true or p_event = 'duress_code';
     p_alert.tier := coalesce((p_content ->> 'tier')::smallint, p_alert.tier, 0);
-    p_alert.news := coalesce(p_alert.news, 0) + (p_event in ('called', 'called_again', 'duress_code', 'alarm', 'alarm_again'))::integer;
+    p_alert.news := coalesce(p_alert.news, 0) + (p_event in ('called', 'called_again', 'duress_code', 'alarm', 'alarm_again', 'wrote'))::integer;
     p_alert.call_news := case when v_is_call then p_alert.news when v_is_new then 0 else p_alert.call_news end;
-    if v_is_call then
+    if v_is_call or p_event = 'wrote' then
         p_content := p_content || jsonb_build_object('news', p_alert.news);
     elsif p_actor = 'watch' then
         p_alert.concern := p_content ->> 'cause';
@@ -84,7 +84,7 @@ begin
     elsif v_step.headline is not null then
         -- Tier numbers continue. However often the walker presses, contacts get one more message a minute at most.
         select coalesce(max(d.tier) filter (where d.kind = core.alert_kind(p_alert)), 0), greatest(
-            v_now, interval '1 minute' + max(d.due_at) filter (where p_event = 'called' and d.state <> 'cancelled'
+            v_now, interval '1 minute' + max(d.due_at) filter (where p_event in ('called', 'wrote') and d.state <> 'cancelled'
                 and (d.kind in ('updated', 'duress') or d.kind = 'alert' and p_alert.tier_offset > 0 and d.tier > p_alert.tier_offset))
         ) into p_alert.tier, p_alert.due_at
         from core.alert_deliveries as d
@@ -92,7 +92,7 @@ begin
         p_alert.tier_offset := p_alert.tier;
         p_alert.headline := v_step.headline;
         p_alert.acknowledged_by := null;
-        p_alert.closed_by := case p_event when 'called' then '{}' else p_alert.closed_by end;
+        p_alert.closed_by := case when p_event in ('called', 'wrote') then '{}' else p_alert.closed_by end;
         p_alert.acknowledged_at := case when p_alert.is_duress then p_alert.acknowledged_at end;
     end if;
 

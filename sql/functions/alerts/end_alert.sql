@@ -21,8 +21,7 @@ begin
         elsif v_code = 'duress' then
             perform core.raise_hidden_alert(p_user_id, null);
             -- The warning links to the hidden alert, whose page needs her words.
-            perform core.append_alert_event(h.alert_id, 'replied', null, jsonb_build_object('message', m -> 'text', 'pressed_at', m -> 'at'))
-            from core.alerts as h, json_array_elements(core.alert_messages(v_alert.alert_id)) as m
+            perform core.copy_alert_messages(v_alert.alert_id, h.alert_id) from core.alerts as h
             where h.user_id = p_user_id and h.ended_at is null and h.is_duress and not h.is_drill;
         end if;
         perform core.apply_alert_event(v_alert, v_event, 'walker');

@@ -11,5 +11,5 @@ end
 $$;
 
 comment on function ops.review_alerts(uuid) is
-'Has a worker tell a new contact of the walker''s open alerts, and resume those whose last helper is gone. It is SECURITY DEFINER because the caller is a contact, who may not read those alerts.';
+'Has a worker tell a new contact of the walker''s open alerts, and resume those whose last helper is gone. It is SECURITY DEFINER because the caller may be a contact, who cannot read those alerts.';
 grant execute on function ops.review_alerts(uuid) to saferoute_api, saferoute_tasks;

@@ -15,6 +15,7 @@ begin
     if p_contact_id is not null then
         perform core.release_contact(p_user_id, p_contact_id, p_code);
     end if;
+    perform ops.review_alerts(p_user_id);
 end
 $$;
 

@@ -47,6 +47,7 @@ begin
         perform ops.report_access(p_user_id, 'new_contact');
     end if;
     perform core.release_contact(p_user_id, p_contact_id, p_code);
+    perform ops.review_alerts(p_user_id);
     return core.contact_summary(v_new);
 end
 $$;

@@ -15,6 +15,7 @@ declare
     v_destination geometry;
     v_template text;
     v_earlier record;
+    v_texts text [];
     v_ended jsonb;
     v_called_at timestamptz;
     v_received_at timestamptz;
@@ -33,7 +34,11 @@ begin
     if v_alert.ended_at is not null and p_delivery.address is not null then
         select d.* into v_warned from core.alert_deliveries as d
         where d.delivery_id = (select o.delivery_id from ops.other_open_alarm(v_alert.alert_id, p_delivery.contact_id, p_delivery.address) as o);
-        v_link := case when found then core.make_alert_link(v_warned) else v_link end;
+        if found then
+            v_link := core.make_alert_link(v_warned);
+            perform core.copy_alert_messages(v_alert.alert_id, v_warned.alert_id)
+            where v_alert.ended_by_role = 'contact' and core.news_sent_to(v_alert.alert_id, p_delivery.contact_id) < v_alert.news;
+        end if;
     end if;
     if v_is_only_start or v_alert.ended_at is null and v_alert.position_at < now() - interval '5 minutes' then
         v_destination := st_point((v_alert.kept_facts #>> '{walk,destination,0}')::float8, (v_alert.kept_facts #>> '{walk,destination,1}')::float8, 4326);
@@ -42,6 +47,10 @@ begin
     from core.alert_deliveries as d
     where p_delivery.kind in ('alert', 'updated') and d.alert_id = p_delivery.alert_id and d.contact_id = p_delivery.contact_id
         and d.address_digest = p_delivery.address_digest and d.kind in ('alert', 'updated') and d.state <> 'cancelled' and d.due_at < p_delivery.due_at;
+    if v_earlier.news < v_alert.news then
+        select array_agg(e.content ->> 'message' order by e.number desc) into v_texts from core.alert_events as e
+        where e.alert_id = v_alert.alert_id and e.event = 'replied' and (e.content ->> 'news')::integer > v_earlier.news;
+    end if;
     v_template := case when v_alert.is_drill then 'drill_' else '' end || case
         when v_warned.alert_id is not null then case
             when (select a.is_duress from core.alerts as a where a.alert_id = v_warned.alert_id) then 'no_all_clear' else 'other_alarm_open'
@@ -57,6 +66,7 @@ begin
         when p_delivery.kind not in ('alert', 'updated') then p_delivery.kind
         -- A message leads with the gravest news that its channel has not carried yet.
         when v_earlier.news < v_alert.call_news then 'called_again'
+        when v_earlier.news + cardinality(v_texts) = v_alert.news then 'wrote'
         when v_earlier.news < v_alert.news then 'alert_' || coalesce(v_alert.concern, v_alert.cause)
         when v_earlier.is_repeat then 'escalated'
         when v_alert.headline in ('no_news', 'helper_left') or v_alert.headline = 'called_again' and v_alert.cause = 'sos' then v_alert.headline
@@ -95,7 +105,7 @@ begin
             end,
             'battery_pct', case when v_point.battery_pct <= 15 then v_point.battery_pct end,
             'ended_by', v_ended -> 'ended_by_name',
-            'note', v_alert.message,
+            'note', case v_template when 'wrote' then v_texts[1] else v_alert.message end,
             'link', v_link
         ),
         'idempotency_key', p_delivery.delivery_id,

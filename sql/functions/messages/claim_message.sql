@@ -38,9 +38,11 @@ begin
         perform core.note_message_failed(v_message.claim_id, 'withheld because a silent alert is open', null, true);
         return null;
     end if;
-    -- A notice of new access still matters afterwards, so it waits.
-    if starts_with(v_message.template, 'new_') and core.is_hiding(v_message.user_id) then
-        update core.outbound_messages as m set status = 'queued', attempts = m.attempts - 1, claimed_until = null, next_attempt_at = clock_timestamp() + interval '1 minute'
+    -- A notice about access still matters afterwards, so it waits.
+    if v_message.parameters -> 'can_wait' = 'true' and core.is_hiding(v_message.user_id) then
+        update core.outbound_messages as m set
+            status = 'queued', attempts = m.attempts - 1, claimed_until = null,
+            next_attempt_at = clock_timestamp() + interval '1 minute', not_after = clock_timestamp() + interval '1 day'
         where m.message_id = p_message_id;
         return null;
     end if;
@@ -64,7 +66,7 @@ begin
         'language', v_message.language,
         'template', v_message.template,
         'text', core.message_text(v_message.template, v_message.channel, v_message.language, v_message.address),
-        'parameters', v_message.parameters - '{event,falls_back}'::text [],
+        'parameters', v_message.parameters - '{event,falls_back,can_wait}'::text [],
         'event', coalesce(v_message.parameters -> 'event', '{}'),
         'keys', json_strip_nulls(json_build_object('p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth)),
         'idempotency_key', v_message.message_id,

@@ -30,9 +30,7 @@ begin
     if v_text is not null then
         perform core.note_journey_event(v_watch, 'reply', null, null, jsonb_build_object('text', v_text), coalesce(p_at, clock_timestamp()))
         where v_watch.journey_id is not null;
-        perform core.append_alert_event(a.alert_id, 'replied', null, jsonb_build_object('message', v_text, 'pressed_at', p_at))
-        from core.alerts as a
-        where a.user_id = p_link.user_id and a.ended_at is null and not a.is_drill;
+        perform core.pass_on_text(p_link.user_id, v_text, p_at);
     end if;
     if exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id and not a.is_drill) then
         return '{"result": "passed_on"}';

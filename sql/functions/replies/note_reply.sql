@@ -95,12 +95,10 @@ begin
         )
         from core.alert_deliveries as d
         where d.delivery_id = any(v_alerts.delivery_ids);
-        -- The sender may have an open alert of her own, whose contacts these words could be meant for.
-        perform core.append_alert_event(a.alert_id, 'replied', null, jsonb_build_object('message', left(p_text, 1000), 'pressed_at', p_at))
-        from core.users as u
-        inner join core.alerts as a using (user_id)
-        where u.phone = any(core.sender_numbers(p_from)) and a.ended_at is null and not a.is_drill and btrim(p_text) <> '';
     end if;
+    -- The sender may have an open alert of her own, whose contacts these words could be meant for.
+    perform core.pass_on_text((v_own.link).user_id, p_text, p_at)
+    where v_about <> 'herself' and v_alerts.is_yes is not true and core.reply_meaning(p_text, 'walker') <> 'yes';
     -- No answer is stored for a walker with a silent alert, so a repeated callback gets none either.
     if core.is_hiding((v_own.link).user_id) then
         return null;

@@ -84,6 +84,8 @@ from (
     ('countdown active acknowledged', 'alarm_again', 'watch', null, '{updated,lapse}', '{}', null, 'alarm_joined'),
     ('active', 'alarm', 'watch', null, '{tier,lapse}', '{tier,updated}', 'alarm', 'alarm_joined'),
     ('countdown active acknowledged', 'call_cancelled', 'walker', null, '{review}', '{}', null, 'call_cancelled'),
+    ('countdown active acknowledged', 'wrote', 'walker', null, '{updated,lapse}', '{}', null, 'replied'),
+    ('duress duress_acknowledged', 'wrote', 'walker', 'duress', '{duress,lapse}', '{tier,acknowledged,reminder,no_news}', 'duress', 'replied'),
     -- An answer that does not cover the newest bad news only makes that news go out at once.
     ('countdown active acknowledged', 'outdated', 'walker', null, '{review}', '{}', null, 'outdated'),
     ('active acknowledged', 'outdated', 'contact', null, '{review}', '{}', null, 'outdated'),

@@ -35,3 +35,15 @@ on conflict (relation) do update set
     erase_with = excluded.erase_with,
     description = excluded.description,
     shown_as = excluded.shown_as;
+
+create or replace view core.contradicted_alerts as
+select a.alert_id
+from core.alerts as a
+inner join core.alert_events as e using (alert_id)
+cross join st_point((e.content ->> 'lon')::float8, (e.content ->> 'lat')::float8, 4326) as p (geom)
+where
+    e.event in ('raised', 'joined') and e.content ->> 'cause' = 'sos' and core.metres_apart(p.geom, a.geom) > 1000
+    and core.is_leap(p.geom, (e.content ->> 'position_at')::timestamptz, a.geom, a.position_at, 70);
+comment on view core.contradicted_alerts is 'The alerts whose position cannot be reached from that of another of their calls. One of the two is false, so neither can show that a tracker was left behind.';
+comment on column core.contradicted_alerts.alert_id is 'The alert.';
+grant select on core.contradicted_alerts to saferoute_ingest;

@@ -225,6 +225,7 @@ async def test_a_contact_sees_the_walk_and_all_messages_and_closes_the_alarm(
     await expect(page.get_by_role("status")).to_have_text(
         "Zoë is safe. The alarm is over. You ended it."
     )
+    await expect(page.get_by_text(texts[0])).to_be_visible()
 
 
 async def test_a_page_cannot_close_a_call_that_it_has_not_shown(town: Town, page: Page) -> None:

@@ -19,7 +19,7 @@ select is(
         select array_agg(distinct m.parameters::text) from core.outbound_messages as m
         where m.address = 'zoe@mail.example'
     ),
-    array['{"link": "http://127.0.0.1:18000/safety"}'], 'a notice has only the link to the safety check, and none of the intruder''s words'
+    array['{"link": "http://127.0.0.1:18000/safety", "can_wait": true}'], 'a notice has only the link to the safety check, and none of the intruder''s words'
 );
 select is(pg_temp.told('+442079460100'), '{new_contact,new_device,new_sign_in,new_tracker,new_webhook}', 'her phone is told of each kind');
 select is(pg_temp.told('zoe@mail.example'), '{new_contact,new_device,new_sign_in,new_tracker,new_webhook}', 'her mailbox is told too');

@@ -35,7 +35,7 @@ select pg_temp.forget();
 select pg_temp.track(38.9002);
 select is(tests.seen_by_ben() ->> 'lat', '38.9002', 'an alert without a walk follows a tracker');
 select is(api.my_trackers() #>> '{0,last_result}', 'alert', 'the tracker''s position is reported as used');
-select api.raise_sos(lon => -77.03, lat => 38.9009, message => 'Sorry, pocket dial');
+select api.raise_sos(lon => -77.03, lat => 38.95, message => 'Sorry, pocket dial');
 select is(
     jsonb_path_query_array(tests.seen_by_ben(), '$.messages[*].text'), '["He is following me", "Sorry, pocket dial"]', 'contacts see every message'
 );
@@ -54,7 +54,7 @@ select is(tests.seen_by_ben() ->> 'lat', '38.9004', 'removing the tracker does n
 select tests.zoe();
 select api.end_all_alerts('1111');
 select tests.work();
-select ok(tests.seen_by_ben() @> '{"lat": 38.9009, "battery_pct": null, "from_phone": null}', 'an ended alert follows nobody');
+select ok(tests.seen_by_ben() @> '{"lat": 38.95, "battery_pct": null, "from_phone": null}', 'an ended alert follows nobody');
 reset role;
 select tasks.tidy(100);
 select is_empty('select * from core.alert_positions', 'the positions of an ended alert are deleted');

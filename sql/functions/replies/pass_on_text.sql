@@ -1,0 +1,20 @@
+create or replace function core.pass_on_text(p_user_id uuid, p_text text, p_at timestamptz) returns void
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    p_text := btrim(left(p_text, 1000));
+    perform core.apply_alert_event(a, 'wrote', 'walker', jsonb_build_object('message', p_text, 'pressed_at', p_at))
+    from core.alerts as a
+    where a.user_id = p_user_id and a.ended_at is null and not a.is_drill and p_text <> ''
+        -- A phone may send the same automatic reply to each of our answers.
+        and not exists (select from core.alert_events as e where e.alert_id = a.alert_id and e.content ->> 'message' = p_text);
+    if found then
+        perform core.enqueue_task('alarm', 'escalate', '[]');
+    end if;
+end
+$$;
+
+comment on function core.pass_on_text(uuid, text, timestamptz) is
+'Adds a walker''s SMS to her open alerts as bad news, because only a person can tell whether it is.';
+grant execute on function core.pass_on_text(uuid, text, timestamptz) to saferoute_tasks;
