@@ -84,8 +84,8 @@ begin
     elsif v_step.headline is not null then
         -- Tier numbers continue. However often the walker presses, contacts get one more message a minute at most.
         select coalesce(max(d.tier) filter (where d.kind = core.alert_kind(p_alert)), 0), greatest(
-            v_now, interval '1 minute' + max(d.due_at) filter (where p_event in ('called', 'wrote') and d.state <> 'cancelled'
-                and (d.kind in ('updated', 'duress') or d.kind = 'alert' and p_alert.tier_offset > 0 and d.tier > p_alert.tier_offset))
+            v_now, interval '1 minute' + max(d.due_at) filter (where p_event in ('called', 'wrote', 'alarm') and d.state <> 'cancelled'
+                and (p_event = 'alarm' or d.kind in ('updated', 'duress') or d.kind = 'alert' and p_alert.tier_offset > 0 and d.tier > p_alert.tier_offset))
         ) into p_alert.tier, p_alert.due_at
         from core.alert_deliveries as d
         where d.alert_id = p_alert.alert_id;
