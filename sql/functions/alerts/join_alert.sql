@@ -6,10 +6,15 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_is_call constant boolean := p_call.cause = 'sos';
+    -- A fast clock makes every press look fresh, but still gives their order.
+    v_is_overtaken constant boolean := (p_call.pressed_at > p_call.raised_at + interval '10 seconds') is true and exists (
+        select from core.alert_events as e where e.alert_id = p_alert.alert_id and (e.content ->> 'pressed_at')::timestamptz > p_call.pressed_at
+    );
     -- Compare the times at which the button was pressed, because SOS calls that were queued offline may arrive in any
     -- order.
-    v_is_newest boolean := v_is_call and core.called_at(p_call) >= coalesce(p_alert.last_called_at, core.called_at(p_alert));
-    v_has_moved boolean := coalesce(p_call.position_at >= coalesce(p_alert.position_at, '-infinity'), false);
+    v_is_newest boolean := v_is_call and not v_is_overtaken and core.called_at(p_call) >= coalesce(p_alert.last_called_at, core.called_at(p_alert));
+    v_has_moved boolean := coalesce(p_call.position_at >= coalesce(p_alert.position_at, '-infinity'), false)
+        and (not v_is_overtaken or p_alert.geom is null);
     v_is_running boolean := not v_is_call and p_alert.state = 'acknowledged'
         or (p_alert.cause = 'sos' or not v_is_call) and exists (select from core.owed_messages as o where o.alert_id = p_alert.alert_id and o.kind = 'tier');
 begin
@@ -28,7 +33,7 @@ begin
         accuracy_m = case when v_has_moved then p_call.accuracy_m else a.accuracy_m end,
         message = case when v_is_newest then coalesce(p_call.message, a.message) else coalesce(a.message, p_call.message) end,
         is_silent = p_call.is_silent or a.is_silent and (not v_is_newest or exists (
-            -- A fast clock makes every press look fresh, but still gives their order.
+            -- In any doubt about the order, her phone stays silent.
             select from core.alert_events as e
             where e.alert_id = a.alert_id and e.content -> 'silent' = 'true' and (e.content ->> 'pressed_at')::timestamptz > p_call.pressed_at
         )),
