@@ -3,6 +3,7 @@
 import json
 
 from tests.evenings.evening import degrees
+from tests.evenings.stories import clock
 from tests.evenings.walker import Walker
 from tests.life_cycle.walker import DURESS_CODE
 
@@ -23,9 +24,9 @@ class Caller(Walker):
         words = None if by == "tracker" else f"HELP he is following me ({int(made)})"
 
         def answered(answer):
-            if not any(fact.made == made for fact in self.record.of(self.name, "pressed")):
+            if not any(fact.id == press_id for fact in self.record.of(self.name, "pressed")):
                 evening.note(
-                    "pressed", self.name, made=made, words=words, by=by,
+                    "pressed", self.name, id=press_id, made=made, words=words, by=by,
                     looks_old=evening.now - made - self.traits.get("clock", 0) > 1,
                     is_silent=silent if by in ("phone", "laptop") else None,
                     alert=answer.get("joined_alert_id") or answer.get("alert_id"),
@@ -54,7 +55,7 @@ class Caller(Walker):
     def writes(self, **network):
         """Send an SMS that has bad news, but no cry for help."""
         if not self.is_missing and not self.is_home:
-            words = f"He is back ({int(self.evening.now)})"
+            words = f"He is back at {clock(self.evening.now)}"
             self.text(words, lambda _: self.evening.note("wrote", self.name), **network)
 
     def cancels(self, by="phone", forced=False, **network):

@@ -100,8 +100,9 @@ def calls_are_told(r: Record, her: str) -> Findings:
             places = (
                 [f for f in trail if f.at >= max(presses) - 60] + trail[-1:] + r.of(her, "jumped")
             )
-            # A tracker left at the start is believed until there is a newer position.
-            places += trail[:1] if any(f.looks_old for f in r.of(her, "pressed")) else []
+            if any(f.looks_old for f in r.of(her, "pressed")):
+                # A tracker left behind is believed until there is a newer position.
+                places += trail[:1] if r.of(her, "set_out") else [Fact(place=0j)]
             yield (
                 any(abs(f.place - m.place) < 250 for f in places),
                 "help was sent to the wrong place",
@@ -125,6 +126,9 @@ def missing_walkers_are_reported(r: Record, her: str) -> Findings:
     since = min(walk.due for walk in walks) if signs else deadline
     for who in r.contacts(her, walks[0].at, due):
         reports = r.sent(her, ALARMS | {"ended_without_code"}, who, until=due)
+        if any(f.who == who for f in r.of(her, "lost")):
+            # An alarm that the provider lost is not sent again once another contact has closed it.
+            reports += r.sent(her, {"resolved_by_name"}, who, until=due)
         closed = {f.alert for f in r.of(her, "closed") if f.is_over and f.at >= since}
         is_told = any(m.alert in closed or r.ended_at(her, m.alert) >= deadline for m in reports)
         yield is_told, "a missing walker was not reported", due

@@ -84,7 +84,8 @@ begin
     elsif v_step.headline is not null then
         -- Tier numbers continue. However often the walker presses, contacts get one more message a minute at most.
         select coalesce(max(d.tier) filter (where d.kind = core.alert_kind(p_alert)), 0), greatest(
-            v_now, interval '1 minute' + max(d.due_at) filter (where p_event in ('called', 'wrote', 'alarm') and d.state <> 'cancelled'
+            v_now, interval '1 minute' + max(greatest(d.due_at, case p_event when 'alarm' then d.queued_at end))
+                filter (where p_event in ('called', 'wrote', 'alarm') and d.state <> 'cancelled'
                 and (p_event = 'alarm' or d.kind in ('updated', 'duress') or d.kind = 'alert' and p_alert.tier_offset > 0 and d.tier > p_alert.tier_offset))
         ) into p_alert.tier, p_alert.due_at
         from core.alert_deliveries as d
@@ -133,7 +134,8 @@ begin
     where t.due_at is not null
         -- A removed contact may be the person whom she fears, so his answers must not keep the alert open for ever.
         and (k.kind <> 'lapse' or v_contact_id is null or core.is_still_contact(p_alert, v_contact_id))
-    on conflict (alert_id, kind) do update set due_at = excluded.due_at;
+    -- Further news must not postpone the news before it.
+    on conflict (alert_id, kind) do update set due_at = excluded.due_at where excluded.kind <> 'updated';
     if v_step.ledger_event is not null then
         perform core.append_alert_event(p_alert.alert_id, v_step.ledger_event, null, p_content - 'shown' || jsonb_build_object('by', p_actor));
     end if;

@@ -13,12 +13,12 @@ begin
         perform core.fail('SR090', format('alert %s', p_alert_id));
     end if;
     v_alert := core.lock_alert(v_told.alert_id);
-    select core.uncovered_event(v_alert, p_alert_id, p_state, p_news) into v_event from core.shown_open_alerts as o where o.alert_id = v_alert.alert_id;
+    v_event := case when v_alert.ended_at is null then core.uncovered_event(v_alert, p_alert_id, p_state, p_news) end;
     if v_event is not null then
         v_code := core.try_code(p_user_id, p_code);
         if v_code = 'wrong' then
             return core.refuse_code(p_user_id);
-        elsif v_code = 'duress' then
+        elsif v_code = 'duress' and not v_alert.is_duress then
             perform core.raise_hidden_alert(p_user_id, null);
             -- The warning links to the hidden alert, whose page needs her words.
             perform core.copy_alert_messages(v_alert.alert_id, h.alert_id) from core.alerts as h
@@ -26,13 +26,11 @@ begin
         end if;
         perform core.apply_alert_event(v_alert, v_event, 'walker');
         perform core.enqueue_task('alarm', 'escalate', '[]');
-        return core.alert_summary(v_told.alert_id, p_alert_id);
-    end if;
-    if core.end_alerts(p_user_id, v_told.alert_id, p_code, p_state) is null then
+    elsif core.end_alerts(p_user_id, v_told.alert_id, p_code, p_state) is null then
         return core.refuse_code(p_user_id);
     end if;
     v_summary := core.alert_summary(v_told.alert_id, p_alert_id);
-    return case when v_summary ->> 'state' in (p_state, 'lapsed') then v_summary else core.refuse('SR092') end;
+    return case when v_summary ->> 'ended_at' is null or v_summary ->> 'state' in (p_state, 'lapsed') then v_summary else core.refuse('SR092') end;
 end
 $$;
 

@@ -9,7 +9,7 @@ declare
     -- A retry may arrive after the walker has called for help again, and must not end that new alert.
     v_is_retry constant boolean := exists (
         select from core.alerts as a
-        where a.alert_id = p_alert_id and (a.ended_at is not null or a.is_duress and v_code = 'duress')
+        where a.alert_id = p_alert_id and (a.ended_at is not null or a.is_duress)
     );
 begin
     if v_code = 'wrong' then
@@ -21,7 +21,7 @@ begin
             and (a.is_duress or not v_is_retry and (p_code <> '' or a.alert_id = coalesce(p_alert_id, a.alert_id)))
             -- A retry must not end a later alert that she has since been forced to cancel.
             and not exists (
-                select from core.shown_alerts as l, core.alerts as e
+                select from core.shown_alerts as l, core.shown_alerts as e
                 where l.alert_id = a.alert_id and e.alert_id = p_alert_id and e.ended_at < l.raised_at
             )
         order by a.raised_at

@@ -35,7 +35,7 @@ begin
         is_silent = p_call.is_silent or a.is_silent and (not v_is_newest or exists (
             -- In any doubt about the order, her phone stays silent.
             select from core.alert_events as e
-            where e.alert_id = a.alert_id and e.content -> 'silent' = 'true' and (e.content ->> 'pressed_at')::timestamptz > p_call.pressed_at
+            where e.alert_id = a.alert_id and e.content -> 'silent' = 'true' and (e.content ->> 'pressed_at')::timestamptz >= p_call.pressed_at
         )),
         last_called_at = greatest(a.last_called_at, core.called_at(a), case when v_is_call then core.called_at(p_call) end)
     where a.alert_id = p_alert.alert_id;

@@ -11,6 +11,10 @@ begin
             select max(d.due_at) from core.alert_deliveries as d
             where d.alert_id = p_alert.alert_id and d.state <> 'cancelled' and d.due_at <= clock_timestamp()
                 and d.channel in (select k.channel from core.channels as k where k.takes_news)
+        ), (
+            -- A tier that is about to go out carries the news.
+            select o.due_at from core.owed_messages as o
+            where o.alert_id = p_alert.alert_id and o.kind = 'tier' and o.due_at <= clock_timestamp() + interval '3 seconds'
         )) end;
     end if;
     return clock_timestamp()

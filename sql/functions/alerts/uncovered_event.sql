@@ -7,10 +7,17 @@ create or replace function core.uncovered_event(
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    -- A session that has not called can know the alert only by reading it, and reads leave no record.
+    v_session_news constant integer := p_alert.session_news ->> coalesce(core.current_session_id(), '');
 begin
-    if p_news is null then
-        -- A session that has not called can know the alert only by reading it, and reads leave no record.
-        p_news := p_alert.session_news ->> coalesce(core.current_session_id(), '');
+    if p_alert.is_duress then
+        -- She cannot know what a hidden alert has counted since, so only the calls that she was shown count.
+        return case
+            when coalesce(p_news, v_session_news) < (core.alert_summary(p_alert.alert_id) ->> 'news')::integer then 'outdated'
+        end;
+    elsif p_news is null then
+        p_news := v_session_news;
         -- The retry of an outdated answer looks like a new answer, so it must not overtake the news.
         if exists (
             select from core.alert_events as e

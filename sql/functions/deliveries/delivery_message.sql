@@ -56,7 +56,9 @@ begin
             when (select a.is_duress from core.alerts as a where a.alert_id = v_warned.alert_id) then 'no_all_clear' else 'other_alarm_open'
         end
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact'
-            and core.news_sent_to(v_alert.alert_id, p_delivery.contact_id) < v_alert.call_news then 'resolved_after_call'
+            and core.news_sent_to(v_alert.alert_id, p_delivery.contact_id) < v_alert.call_news then case
+            when p_delivery.contact_id = v_alert.ended_by and p_delivery.tier > 0 then 'called_again' else 'resolved_after_call'
+        end
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by_name' is not null then 'resolved_by_name'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'contact' then 'resolved_by_contact'
         when p_delivery.kind = 'resolved' and v_ended ->> 'ended_by' = 'operator' then 'resolved_by_operator'

@@ -71,8 +71,8 @@ begin
     elsif p_status = 'machine' and v_delivery.state = 'sent' and v_delivery.error is null then
         update core.alert_deliveries as d set error = 'a machine has answered'
         where d.delivery_id = v_delivery.delivery_id;
-    -- A contact whose SMS was lost has answered an earlier one, and must still get this one.
-    elsif p_status = 'failed' and (v_delivery.state = 'sent' or v_delivery.state = 'acknowledged' and v_delivery.channel = 'sms' and v_delivery.delivered_at is null) then
+    -- A contact whose message was lost has answered an earlier one, and must still get this one.
+    elsif p_status = 'failed' and (v_delivery.state = 'sent' or v_delivery.state = 'acknowledged' and v_delivery.channel <> 'voice' and v_delivery.delivered_at is null) then
         update core.delivery_providers as p set outcome = case when v_is_final then 'refused' else 'deferred' end, receipt_due_at = null
         where p.delivery_id = v_delivery.delivery_id and p.provider = p_provider;
         v_others := array(

@@ -16,6 +16,8 @@ with told as (
     where d.address = any(core.sender_numbers(p_from))
         and d.channel in (select k.channel from core.channels as k where k.takes_replies) and d.kind in ('alert', 'duress', 'updated', 'reminder') and d.attempts > 0
         and d.queued_at > now() - interval '30 days'
+        -- Nobody answers a message that the provider has reported as lost.
+        and not (d.state = 'queued' and d.claim_id is null)
         -- Ignore deliveries that became due after the reply was sent, because the reply cannot refer to them. Compare
         -- whole seconds, because providers report no fractions.
         and date_trunc('second', d.due_at) <= coalesce(p_at, 'infinity')

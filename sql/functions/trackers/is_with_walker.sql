@@ -33,7 +33,8 @@ begin
     order by k.received_at desc
     limit 1;
     select l.geom into v_left_at from core.left_trackers as l where l.tracker_id = p_tracker.tracker_id and l.noted_at >= v_known.since;
-    v_has_followed := (p_tracker.last_heard_at >= v_known.since and (p_journey_id is null or p_tracker.last_result = 'walk')) is true;
+    v_has_followed := (p_tracker.last_heard_at >= v_known.since and p_tracker.last_result <> 'elsewhere'
+        and (p_journey_id is null or p_tracker.last_result = 'walk')) is true;
     -- Nothing contradicts a tracker that is itself the newest source.
     if v_known.geom is null or v_left_at is null and v_has_followed and p_tracker.last_heard_at > v_known.received_at then
         return true;

@@ -8,7 +8,12 @@ begin
     v_watch := core.note_journey_event(v_watch, 'check_in', null, null, null, p_now);
     if core.watch_stage(v_watch) = 'at_door' and v_watch.arriving_since is not null
         -- A walker who is still moving may be passing her door, and answering an earlier warning.
-        and coalesce(v_watch.stop_since <= p_now - interval '1 minute', true) and not core.shows_open_alert(p_user_id, p_journey_id) then
+        and coalesce(v_watch.stop_since <= p_now - interval '1 minute', true) and not core.shows_open_alert(p_user_id, p_journey_id)
+        and not exists (
+            select from core.journey_events as e
+            where e.journey_id = p_journey_id and e.from_state in ('late', 'overdue') and e.reason = 'at_destination' and e.at > p_now - interval '2 minutes'
+        )
+    then
         return core.watch_summary(core.arrive(v_watch, p_now));
     end if;
     perform core.settle_watch(core.clear_concerns(t, p_now), 'check_in', p_now) from core.twin_watches(v_watch) as t;

@@ -69,8 +69,9 @@ begin
         if (watch.still_after is not null or watch.excused_until is not null)
             and coalesce(core.metres_apart(watch.still_at, v_point.geom) > greatest(50, 2 * v_point.accuracy_m), true)
         then
+            -- A first position shows no movement, so it does not resume a paused watch.
+            watch.still_since := least(v_point.recorded_at, case when watch.still_at is null then watch.excused_until end);
             watch.still_at := v_point.geom;
-            watch.still_since := v_point.recorded_at;
         end if;
         v_seconds := date_part('epoch', v_point.recorded_at - v_anchor_at);
         if v_quality = 'good' and coalesce(v_seconds >= 10, true) then

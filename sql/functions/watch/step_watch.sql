@@ -23,6 +23,8 @@ begin
     -- Without the test for null, AND would look up the alerts of every walker who has no concern.
     if v_concern is not null and v_concern = 'at_destination' and core.shows_open_alert(watch.user_id, watch.journey_id) then
         v_concern := null;
+    elsif v_concern is not null and v_concern <> 'at_destination' and core.is_seen_at_door(watch) then
+        v_concern := null;
     end if;
     if v_stage = 'planned' then
         v_event := case when watch.starts_at <= p_now then 'started' end;
@@ -42,7 +44,8 @@ begin
     elsif core.is_hiding(watch.user_id) then
         v_event := case when v_concern <> 'at_destination' and p_now >= v_next.due_at + 2 * watch.grace then 'silent_grace_over' end;
     elsif v_concern = 'at_destination' then
-        v_event := case when v_stage <> 'at_door' then 'quiet_at_destination' when p_now >= watch.state_since + watch.grace then 'grace_over' end;
+        v_event := case when v_stage <> 'at_door' then 'quiet_at_destination'
+            when p_now >= greatest(watch.state_since + watch.grace, watch.answer_by) then 'grace_over' end;
     else
         v_event := case when v_stage in ('active', 'paused', 'at_door') then 'concern'
             when p_now >= greatest(watch.state_since + watch.grace, watch.answer_by) then 'grace_over' end;

@@ -40,7 +40,8 @@ begin
             v_watch.failed_at := null;
             -- If the checks have stood still, her answer could not reach us either. She gets a minute, but only once, so
             -- that slow workers cannot put the alarm off for ever. A caller who passes p_now skips time on purpose.
-            if p_now is null and v_watch.state = 'overdue' and v_watch.next_look_at < v_now - interval '1 minute'
+            if p_now is null and v_watch.next_look_at < v_now - interval '1 minute'
+                and (v_watch.state = 'overdue' or core.watch_stage(v_watch) = 'at_door')
                 and coalesce(v_watch.answer_by <= v_watch.state_since + v_watch.grace, true) then
                 v_watch.answer_by := v_now + interval '1 minute';
             end if;

@@ -88,6 +88,7 @@ from (
     ('duress duress_acknowledged', 'wrote', 'walker', 'duress', '{duress,lapse}', '{tier,acknowledged,reminder,no_news}', 'duress', 'replied'),
     -- An answer that does not cover the newest bad news only makes that news go out at once.
     ('countdown active acknowledged', 'outdated', 'walker', null, '{review}', '{}', null, 'outdated'),
+    ('duress duress_acknowledged', 'outdated', 'walker', null, '{}', '{}', null, null),
     ('active acknowledged', 'outdated', 'contact', null, '{review}', '{}', null, 'outdated'),
     ('active acknowledged duress duress_acknowledged', 'consent_changed', 'contact', null, '{review}', '{}', null, null),
     ('acknowledged', 'helper_left', 'contact', 'active', '{tier}', '{tier,acknowledged,reminder,no_news}', 'helper_left', 'resumed'),

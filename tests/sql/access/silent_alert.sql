@@ -4,7 +4,7 @@ select tests.sign_up_zoe();
 select tests.zoe();
 select api.raise_sos(tests.id(1), silent => true);
 reset role;
-select ops.report_access(tests.walker(), e) from unnest('{new_tracker,contact_is_silent,code_reset_started}'::text []) as e;
+select ops.report_access(tests.walker(), e) from unnest('{new_tracker,contact_is_silent,code_reset_started}'::text[]) as e;
 update core.outbound_messages set not_after = clock_timestamp() + interval '1 minute';
 select is(tests.work(), '{00 code_reset_started}', 'only a notice that protects her account goes out');
 

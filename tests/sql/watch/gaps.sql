@@ -45,7 +45,7 @@ select is(
 );
 
 -- A contact closes that alarm, and the phone stays dead.
-select api.resolve_by_link(tests.link('+442079460125'));
+select api.resolve_by_link(tests.link('+442079460125'), news => 2);
 reset role;
 update core.alerts set shown_ended_at = now() + interval '15 minutes'
 where ended_by_role = 'contact';
