@@ -16,6 +16,8 @@ from common.memory import free_memory
 from ops.shared import priority
 from ops.shared.errors import OperatorError
 
+_ALREADY_HELD = 100e6
+"""The part of an estimate's memory that the command has taken by the time it checks."""
 _BYTES_PER_STREET = 260
 """The size of a map with all tags for each way tagged `highway`, as in central Helsinki."""
 _LOCAL_STANDBYS = """
@@ -88,7 +90,7 @@ def describe(connection: psycopg.Connection, needs: Needs) -> str:
 
 def require(connection: psycopg.Connection, needs: Needs, downloads: Path | None = None) -> None:
     """Raise OperatorError if the memory, the database's disk or that of `downloads` is too full."""
-    if needs.memory > (free := free_memory()):
+    if needs.memory > (free := free_memory() + _ALREADY_HELD):
         raise OperatorError(
             f"importing {needs.what} needs about {_size(needs.memory)} of memory, but only "
             f"{_size(free)} are available, so nothing was changed. Add memory, or import less"
