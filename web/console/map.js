@@ -11,8 +11,9 @@ const LIBRARY = "../vendor/maplibre-gl";
 const EMPTY = { type: "FeatureCollection", features: [] };
 
 // The address of tiles changes with their data. It names the public address, which this page may not have.
-async function tilesOf(layer, hour) {
-  const answer = await fetch(`/tiles/${layer}.json${hour === null ? "" : `?hour=${hour}`}`);
+async function tilesOf(layer, hour, city) {
+  const query = new URLSearchParams({ ...(hour !== null && { hour }), ...(city && { city }) });
+  const answer = await fetch(`/tiles/${layer}.json?${query}`);
   if (!answer.ok) {
     return null;
   }
@@ -52,37 +53,39 @@ async function typingPauses() {
 }
 
 // Resolves to null if this browser cannot draw one.
-/** @param {HTMLElement} container @param {{label?: string, bounds?: number[], centre?: number[], hour?: number | null, onclick?: Function, ondrag?: Function}} options */
-export async function openMap(container, { label, bounds, centre, hour = null, onclick, ondrag }) {
+/** @param {HTMLElement} container @param {{label?: string, city?: string, bounds?: number[], centre?: number[], hour?: number | null, onclick?: Function, ondrag?: Function}} options */
+export async function openMap(container, { label, city, bounds, centre, hour = null, onclick, ondrag }) {
   await typingPauses();
   if (!document.createElement("canvas").getContext("webgl2")) {
     return null;
   }
   const [gl, ...sources] = await Promise.all([
     import(`${LIBRARY}/maplibre-gl.mjs`),
-    tilesOf("streets", null),
-    tilesOf("risk", hour),
-    tilesOf("incidents", null),
-    tilesOf("base", null),
+    tilesOf("streets", null, city),
+    tilesOf("risk", hour, city),
+    tilesOf("incidents", null, city),
+    tilesOf("base", null, city),
     ownStyle().catch(() => null),
     loadStyles(),
   ]);
   await typingPauses();
-  return new WalkMap(gl, container, { label, bounds, centre, hour, onclick, ondrag, sources });
+  return new WalkMap(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, sources });
 }
 
 class WalkMap {
   #gl;
   #map;
+  #city;
   #hour;
   #sources;
   #ownStyle;
   #data = { walks: EMPTY, way: EMPTY };
   #markers = new Map();
 
-  constructor(gl, container, { label, bounds, centre, hour, onclick, ondrag, sources }) {
+  constructor(gl, container, { label, city, bounds, centre, hour, onclick, ondrag, sources }) {
     const [streets, risk, incidents, base, own] = sources;
     this.#gl = gl;
+    this.#city = city;
     this.#hour = hour;
     this.#sources = { streets, risk, incidents, base };
     this.#ownStyle = own;
@@ -124,7 +127,7 @@ class WalkMap {
 
   async #renew() {
     for (const layer of Object.keys(this.#sources)) {
-      const source = await tilesOf(layer, layer === "risk" ? this.#hour : null).catch(() => null);
+      const source = await tilesOf(layer, layer === "risk" ? this.#hour : null, this.#city).catch(() => null);
       if (source && source.tiles[0] !== this.#sources[layer]?.tiles[0]) {
         this.#sources[layer] = source;
         this.#map.getSource(layer)?.setTiles(source.tiles);
@@ -135,7 +138,7 @@ class WalkMap {
   // Streets in the colours of this hour of the week.
   async setHour(hour) {
     this.#hour = hour;
-    const risk = await tilesOf("risk", hour).catch(() => null);
+    const risk = await tilesOf("risk", hour, this.#city).catch(() => null);
     // Many hours have the same tiles.
     if (risk && this.#hour === hour && risk.tiles[0] !== this.#sources.risk?.tiles[0]) {
       this.#sources.risk = risk;

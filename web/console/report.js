@@ -76,7 +76,7 @@ byId("place-here").onclick = async () => {
 beginModerating(() => map);
 byId("at").value = local(now());
 onPerson((person) => (person ? showMine().catch((error) => say(byId("trouble"), reason(error))) : (byId("mine").hidden = true)));
-map = await openMap(byId("map"), { label: t("map_label"), bounds: city?.bounds, centre: city?.centre, onclick: (at) => place.setPoint(at) }).catch(() => null);
+map = await openMap(byId("map"), { label: t("map_label"), city: city?.name, bounds: city?.bounds, centre: city?.centre, onclick: (at) => place.setPoint(at) }).catch(() => null);
 document.body.classList.toggle("has-map", map !== null);
 say(byId("no-map"), map ? "" : t("no_map"));
 showPlace(place.place);

@@ -66,7 +66,7 @@ export const scene = {
     }
   },
 
-  /** @param {{bounds?: number[], centre?: number[], onclick: (at: any) => void, ondrag: () => void}} options */
+  /** @param {{city?: string, bounds?: number[], centre?: number[], onclick: (at: any) => void, ondrag: () => void}} options */
   async open(options) {
     // Pass the height of the turn panel to CSS, which keeps the map's attribution visible below it.
     new ResizeObserver(() => byId("map").style.setProperty("--turn-height", `${byId("turn").offsetHeight}px`)).observe(byId("turn"));

@@ -100,6 +100,7 @@ byId("centre").onclick = () => {
 };
 const city = await currentCity();
 await scene.open({
+  city: city?.name,
   bounds: city?.bounds,
   centre: city?.centre,
   onclick: (at) => tracking.walk || pickOnMap(at),

@@ -8,6 +8,7 @@ declare
     -- once.
     v_hour constant integer := v_week_hour - 1 + case when v_week_hour > 24 then 4 * 24 else 0 end;
     v_layer record;
+    v_city record;
     v_bounds geometry;
     v_centre geometry;
 begin
@@ -17,6 +18,7 @@ begin
     end if;
     select st_extent(c.walkable_bounds)::geometry into v_bounds from core.cities as c;
     select core.city_centre(c) into v_centre from core.cities as c order by c.imported_at desc, c.city_id limit 1;
+    select c.city_id, c.walkable_bounds into v_city from core.cities as c where lower(c.name) = lower(p_query ->> 'city');
     return json_strip_nulls(json_build_object(
         'tilejson', '3.0.0',
         'name', v_layer.layer,
@@ -26,7 +28,8 @@ begin
         '<a href="https://www.openstreetmap.org/copyright" target="_blank" rel="noopener">© OpenStreetMap contributors</a>'
         || case when p_layer = 'base' then '' else core.crime_credits() end,
         'tiles', json_build_array(concat(
-            p_address, '/tiles/', v_layer.layer, '/{z}/{x}/{y}.mvt?v=', core.tile_version(), '&hour=' || v_hour)),
+            p_address, '/tiles/', v_layer.layer, '/{z}/{x}/{y}.mvt?v=', core.tile_version(p_layer, v_city.walkable_bounds),
+            '&city_id=' || v_city.city_id, '&hour=' || v_hour)),
         'minzoom', 8,
         'maxzoom', 16,
         'bounds', case when v_bounds is not null then json_build_array(
@@ -41,5 +44,5 @@ end
 $$;
 
 comment on function core.tile_json(text, text, json) is
-'Returns the TileJSON 3.0 of a layer, with its fields and the tile URL of the current version, based on the API address p_address. Raises SR160 if there is no such layer.';
+'Returns the TileJSON 3.0 of a layer, with its fields and the tile URL of the current version, based on the API address p_address. If p_query names an imported city, the URL changes only with that city''s data. Raises SR160 if there is no such layer.';
 grant execute on function core.tile_json(text, text, json) to saferoute_api;

@@ -1,4 +1,4 @@
-create or replace function core.tile_version() returns bigint
+create or replace function core.tile_version(p_layer text default 'risk', p_area geometry default null) returns bigint
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -8,13 +8,18 @@ declare
 begin
     -- Use the sum of the import and refresh times, in milliseconds. The latest time would not work as a version: a
     -- transaction that began first may commit last, and its older timestamp would leave the version unchanged.
-    return v_format + 1000 * (
-        coalesce((select sum(extract(epoch from c.imported_at)) from core.cities as c), 0)
-        + coalesce((select sum(extract(epoch from r.refreshed_at)) from core.city_risk as r), 0)
-    ) + coalesce((select sum(hashtext(p::text) & 1048575) from core.crime_precision as p), 0);
+    return v_format + coalesce((
+        select 1000 * sum(extract(epoch from c.imported_at) + coalesce(extract(epoch from r.refreshed_at), 0))
+        from core.cities as c
+        left join core.city_risk as r on r.city_id = c.city_id and p_layer in ('risk', 'incidents')
+        where p_area is null or c.walkable_bounds && p_area
+    ), 0)
+    -- A new city changes every version, because it may appear in the wide tiles of its neighbours.
+    + coalesce((select max(c.city_id) from core.cities as c), 0)
+    + coalesce((select sum(hashtext(p::text) & 1048575) from core.crime_precision as p), 0);
 end
 $$;
 
-comment on function core.tile_version() is
-'Returns the version number of the data behind the map tiles. It increases with every street import and every risk refresh that found changes, and it changes with core.crime_precision.';
-grant execute on function core.tile_version() to saferoute_api;
+comment on function core.tile_version(text, geometry) is
+'Returns the version number of the data behind a layer''s tiles, for the cities that touch p_area (EPSG:4326), or for all. It increases with every street import there, and for layers that show crime with every risk refresh that found changes. It also changes with core.crime_precision.';
+grant execute on function core.tile_version(text, geometry) to saferoute_api;
