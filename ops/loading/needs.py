@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 import psycopg
+from typer import echo
 
 from common.memory import free_memory
 from ops.shared import priority
@@ -20,6 +21,14 @@ _ALREADY_HELD = 100e6
 """The part of an estimate's memory that the command has taken by the time it checks."""
 _BYTES_PER_STREET = 260
 """The size of a map with all tags for each way tagged `highway`, as in central Helsinki."""
+_NOTICEABLE_S = 30
+_EDGES_PER_CRIME = 500
+EDGES_PER_UPDATE = 50
+"""The edges that one crime of a small update rewrites. Its effect on the others is deferred."""
+_EDGES = """
+select count(*) from core.road_edges
+where city_id = (select city_id from core.cities where name = core.city_name(%s))
+"""
 _LOCAL_STANDBYS = """
 select count(*) from pg_stat_replication
 where client_port = -1 or client_addr in ('127.0.0.1', '::1', inet_server_addr())
@@ -66,16 +75,37 @@ def of_download(pbf_bytes: float, extract_bytes: float) -> Needs:
     return replace(city, cpu_s=city.cpu_s + cutting_s, download=extract_bytes + pbf_bytes)
 
 
-def of_crimes(rows: int) -> Needs:
-    """Estimate the first import of this many crimes, with the risk that follows from them."""
+def of_crimes(rows: int, stored: int = 0, edges: int | None = None) -> Needs:
+    """Estimate an import of this many crimes, of which `stored` are in the database already.
+
+    `edges` is the size of the city's map. If it is not known yet, it is guessed from the crimes.
+    """
+    new = max(0, rows - stored)
+    reached = new * (_EDGES_PER_CRIME if new > stored / 100 else EDGES_PER_UPDATE)
+    rated = min(1.5 * rows if edges is None else edges, reached)
     return Needs(
         "the crimes",
-        memory=200e6 + 400 * min(rows, 1e6),
-        tables=1500 * rows,
-        transient=5100 * rows,
-        cpu_s=3e-4 * rows,
+        memory=200e6 + 250 * min(rows, 1e6) + 150 * rated,
+        tables=900 * new + 600 * rated,
+        transient=600 * rows + 1100 * new + 1400 * rated,
+        cpu_s=1e-4 * rows + 5e-5 * new + 8e-5 * rated,
         download=200 * rows,
     )
+
+
+def edges_of(connection: psycopg.Connection, city: str) -> int:
+    """Return the number of edges in a city's map."""
+    [(edges,)] = connection.execute(_EDGES, [city])
+    return int(edges)
+
+
+def check_crimes(
+    connection: psycopg.Connection, needs: Needs, downloads: Path | None = None
+) -> None:
+    """Like `require`, but first print the estimate if the import takes a noticeable time."""
+    if needs.cpu_s >= _NOTICEABLE_S:
+        echo(describe(connection, needs))
+    require(connection, needs, downloads)
 
 
 def describe(connection: psycopg.Connection, needs: Needs) -> str:

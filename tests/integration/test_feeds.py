@@ -254,6 +254,19 @@ def test_a_city_that_is_removed_during_a_download_stays_removed(db, portal, run,
     assert not db.execute("select from core.cities").rowcount
 
 
+def test_crimes_that_do_not_fit_are_refused(db, portal, run, tmp_path, monkeypatch):
+    run("cities", "add", "Twin, East")
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=100_000))
+    portal.sent = 0
+    assert "on the disk of" in run(
+        "feeds", "add", "Twin", portal.url + ADDRESSES["socrata"], code=2
+    )
+    assert portal.sent <= 1
+    (file := tmp_path / "crimes.csv").write_bytes(as_csv(portal.columns, portal.rows))
+    assert "on the disk of" in run("import", "crime", file, "--city", "Twin", code=2)
+    assert not db.execute(CRIMES).rowcount
+
+
 def stored(db):
     risk = "select edge_id, round(all_density::numeric, 4) from core.road_links order by 1"
     return db.execute(CRIMES).fetchall(), db.execute(risk).fetchall()
@@ -314,6 +327,57 @@ def test_a_refresh_fetches_only_changed_months(db, portal, run, tmp_path, monkey
     monkeypatch.setattr(months, "period", lambda _: 2)
     run("feeds", "refresh")
     assert db.execute(murders).fetchone() == (2,)
+
+
+def test_the_changes_of_a_feed_give_the_crimes_of_a_whole_import(
+    db, portal, run, tmp_path, monkeypatch
+):
+    monkeypatch.setattr(months, "FEW_ROWS", 0)
+    monkeypatch.setattr(months, "period", lambda _: 1)
+
+    def row(n, age, clock=None, **fields):
+        at = f"{date.today() - timedelta(days=age)} {clock or ROWS[n % 120]['occurred'][11:]}"
+        return ROWS[n % 120] | {"case_number": f"C{n}", "occurred": at} | fields
+
+    def publish(*added):
+        portal.rows += added
+        portal.edition += 1
+        return run("feeds", "refresh")
+
+    # Only the old months show that this point and this time are placeholders.
+    station = {"lon": "7.403", "lat": "43.703"}
+    rows = [row(n, 3 + n % 20) for n in range(100)]
+    rows += [row(n, 100, **station) for n in range(100, 160)]
+    rows += [row(n, 100 + n % 20, "12:00:00") for n in range(160, 260)]
+    portal.rows, portal.page = list(rows), 1000
+    run("cities", "add", "Town")
+
+    publish(row(300, 2), row(301, 2, **station), row(302, 2, "12:00:00"))
+    last = "select rows_read, rows_loaded from core.crime_loads order by load_id desc limit 1"
+    assert db.execute(last).fetchone() == (3, 2)
+
+    portal.rows[1]["offence"] = "Murder"
+    assert "changes only" in publish(rows[2], rows[3] | {"offence": "Arson"}, row(303, 105))
+    del portal.rows[170], portal.rows[10], portal.rows[3]
+    assert "changes only" in publish(row(304, 1), row(305, 1), row(306, 1, lon=""))
+    portal.rows[-1]["lon"] = "7.401"
+    assert "changes only" in publish()
+    assert "in the recent months" in publish()
+
+    everything = """
+        select d.*, covered_period from core.crime_data as d, core.crime_coverage order by source_id
+    """
+    found = db.execute(everything).fetchall()
+    monkeypatch.setattr(months, "period", lambda _: 2)
+    publish()
+    assert db.execute(last).fetchone() == (len(portal.rows), 0)
+    assert db.execute(everything).fetchall() == found
+
+    # A crime that the feed did not deliver has the id of a new row, so all rows are compared.
+    (tmp_path / "own.csv").write_bytes(as_csv(portal.columns, [row(400, 1)]))
+    run("import", "crime", tmp_path / "own.csv", "--city", "Town")
+    assert "changes only" not in publish(row(400, 1), row(401, 1))
+    assert db.execute(last).fetchone() == (len(portal.rows), 1)
 
 
 @pytest.mark.servers

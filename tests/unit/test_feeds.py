@@ -10,7 +10,7 @@ from itertools import count
 import pytest
 
 from ops.loading.crimes.formats import FormatName, wanted
-from ops.loading.feeds import arcgis, catalogue, months, police_uk, portals, sources, web
+from ops.loading.feeds import arcgis, catalogue, copies, months, police_uk, portals, sources, web
 from tests.support.command import saferoute_here
 from tests.support.portals import ADDRESSES, Answer, as_json, serving
 
@@ -98,10 +98,11 @@ def test_unchanged_months_come_from_the_copy(portal, client, tmp_path, monkeypat
 
     def download(last_digest):
         portal.sent = 0
-        copy, offer = months.Copy(last_digest, tmp_path), sources.look(client, url, None, ())
-        offer.tables = [copy.reading(table) for table in offer.tables]
+        offer = sources.look(client, url, None, ())
+        copy = copies.Copy(last_digest, tmp_path, offer.tables)
+        offer.tables = copy.tables()
         [file], _ = sources.fetch(client, url, offer, tmp_path)
-        copy.keep("good")
+        copy.keep("good", "")
         return sorted(file.read_text().splitlines())
 
     whole = download(None)

@@ -18,6 +18,7 @@ import psycopg
 from psycopg.types.json import Json, Jsonb
 
 from ops.database import risk
+from ops.loading import needs
 from ops.loading.crimes import files as crime_files
 from ops.loading.crimes import guessing
 from ops.loading.crimes.formats import (
@@ -70,7 +71,7 @@ class Request:
     encoding: str | None = None
     keeps_piles: bool = False
     is_counted: bool = False
-    """Whether the caller has checked that the file has all the rows of its publisher."""
+    """Whether the caller knows that the file has all the publisher's rows, and that they fit."""
     refuses_upheaval: bool = False
     """Whether to load nothing if the file would change many of the stored crimes."""
 
@@ -148,13 +149,13 @@ def _analyze(connection: psycopg.Connection) -> None:
     """Update the query planner's statistics of crimes.
 
     Autovacuum never analyzes a partitioned table. Without statistics, searches for crimes scan
-    whole monthly partitions.
+    whole monthly partitions, and a small import scans all of `core.crime_key`.
     """
     priority.give_way(connection)
     # Use a tenth of the default sample size to save time, because ANALYZE samples every monthly
     # partition separately.
     connection.execute("set default_statistics_target = 10")
-    connection.execute("analyze core.crime_data")
+    connection.execute("analyze core.crime_data, core.crime_key")
 
 
 def _refresh_statistics_and_risk(
@@ -205,6 +206,8 @@ def _import(
                 f"{path.name} changed while it was read, and nothing was loaded: "
                 "import it once it is complete"
             )
+        if not request.is_counted:
+            _check_needs(connection, city_id, chosen.publisher, request)
         positions = chosen.positions(header)
         if chosen.kind is not None:
             header = [*header, "category of all rows"]
@@ -220,7 +223,7 @@ def _import(
             how = [request.time_zone, request.is_day_first, request.keeps_piles]
             read = _value(connection, compare, values + how)
         if not request.dry_run:
-            _make_months(connection, conninfo)
+            make_months(connection, conninfo)
         with bar("Loading"):
             given = None if area is None else Json(area)
             summary = _value(connection, store, [read, given, request.dry_run])
@@ -250,6 +253,19 @@ def _import(
         publisher=chosen.publisher,
         mapping=guessed or request.mapping,
     )
+
+
+def _check_needs(
+    connection: psycopg.Connection, city_id: int, publisher: str, request: Request
+) -> None:
+    """Raise OperatorError if the machine has no room for the staged rows."""
+    rows = _value(connection, "select count(*) from core.crime_staging", [])
+    # A feed repeats its rows. Of any other file, all rows may be new.
+    last = "select max(rows_read) from core.crime_loads where city_id = %s and publisher = %s"
+    stored = _value(connection, last, [city_id, publisher]) if request.refuses_upheaval else 0
+    edges = needs.edges_of(connection, request.city)
+    estimate = needs.of_crimes(rows, rows if request.dry_run else stored or 0, edges)
+    needs.check_crimes(connection, replace(estimate, download=0))
 
 
 def _check_kind(connection: psycopg.Connection, kind: str | None) -> None:
@@ -287,7 +303,7 @@ def _formats(
     return formats, None
 
 
-def _make_months(connection: psycopg.Connection, conninfo: str) -> None:
+def make_months(connection: psycopg.Connection, conninfo: str) -> None:
     """Create the monthly partitions that the rows need, each in its own transaction.
 
     If the import's transaction created them, its locks would block other maintenance until the
@@ -331,13 +347,13 @@ def _stage(
         added = [] if chosen.kind is None else [chosen.kind]
         with connection.cursor() as cursor, cursor.copy(statement) as copy:
             for count, (line_number, fields) in enumerate(rows):
-                copy.write_row((line_number, _array(fields + added)))
+                copy.write_row((line_number, array_literal(fields + added)))
                 if count % 1000 == 0:
                     bars.update(reading, completed=stream.tell())
     return header, chosen
 
 
-def _array(fields: list[str]) -> str:
+def array_literal(fields: list[str]) -> str:
     """Format a PostgreSQL array literal by hand, because psycopg's adapter is slow.
 
     The adapter took 1.2 s of the 1.7 s needed to copy 45,808 rows.

@@ -58,7 +58,8 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
             maps.require_room(connection, extract, place.box)
         if with_crimes:
             typer.echo(f"Crimes: {entry or 'no feed is known, so the risk will be unknown.'}")
-        crimes = _show_size(client, entry, place) if entry else None
+        if entry:
+            _show_size(client, entry, place)
         if asks and sys.stdin.isatty() and not typer.confirm("Download?", default=True):
             raise OperatorError("cancelled; nothing was downloaded")
         with feeds.exclusive() as connection:
@@ -77,8 +78,6 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
             again = f"saferoute feeds add {shlex.quote(name)}"
             try:
                 if entry and not has_crimes:
-                    if crimes:
-                        needs.require(connection, crimes, web.downloads())
                     feeds.refresh(connection, client, entry.feed(name))
                 elif with_crimes and not has_crimes:
                     typer.echo(f"If you know a data set of its crimes, run: {again} ADDRESS")
@@ -115,8 +114,8 @@ def _other_name(name: str, place: maps.Place) -> str | None:
     return None
 
 
-def _show_size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> needs.Needs | None:
-    """Print the size of the crimes, and return what they need if the portal counts them.
+def _show_size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> None:
+    """Print the size of the crimes, and what they need if the portal counts them.
 
     A failure must not keep the city from its map.
     """
@@ -126,10 +125,7 @@ def _show_size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> ne
             typer.echo(f"  Size: {offer.size()}.")
     except OperatorError as error:
         typer.echo(f"  Size: not known, because {error}.")
-        return None
-    if not offer.rows:
-        return None
-    estimate = needs.of_crimes(offer.rows)
-    with upkeep.connect() as connection:
-        typer.echo(f"  {needs.describe(connection, estimate)}")
-    return estimate
+        return
+    if offer.rows:
+        with upkeep.connect() as connection:
+            typer.echo(f"  {needs.describe(connection, needs.of_crimes(offer.rows))}")

@@ -142,13 +142,12 @@ def _copy(
     dataset: Dataset, columns: Sequence[str], write_row: Callable[[list[str]], object]
 ) -> tuple[int, str | None]:
     """Write the rows of a data set. Return their number, and why they are incomplete if so."""
-    spelt = {name.lower(): name for name in dataset.columns}
-    names = [name if name in dataset.columns else spelt.get(name.lower(), "") for name in columns]
+    names = spelling(dataset, columns)
     due, count = dataset.count() if dataset.count else None, 0
     try:
         with bar("Reading rows", due) as advance:
             for count, row in enumerate(dataset.rows(), 1):
-                write_row([_text(row.get(name)) for name in names])
+                write_row(fields(row, names))
                 if count % 1000 == 0:
                     advance(1000)
                 if due is not None and count > due:
@@ -158,6 +157,17 @@ def _copy(
     if dataset.count and not count == due == dataset.count():
         return count, f"the portal sent {count:,} rows, which is not the number that it counts"
     return count, None
+
+
+def spelling(dataset: Dataset, columns: Sequence[str]) -> list[str]:
+    """Return the data set's names for these columns, with "" for each one that it lacks."""
+    spelt = {name.lower(): name for name in dataset.columns}
+    return [name if name in dataset.columns else spelt.get(name.lower(), "") for name in columns]
+
+
+def fields(row: Row, names: Sequence[str]) -> list[str]:
+    """Return the named values of a row as text."""
+    return [_text(row.get(name)) for name in names]
 
 
 def _text(value: object) -> str:

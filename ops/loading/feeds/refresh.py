@@ -13,12 +13,15 @@ import psycopg
 from psycopg.rows import class_row
 from typer import echo
 
+from ops.loading import needs
 from ops.loading.crimes import command as crimes
 from ops.loading.crimes import files as crime_files
 from ops.loading.crimes.formats import ONE_KIND_HINT, FileError
 from ops.loading.crimes.kinds import WEB_PAGE_HINT
 from ops.loading.crimes.loading import Request, Summary
 from ops.loading.feeds import maps, months, sources
+from ops.loading.feeds.changes import import_changes
+from ops.loading.feeds.copies import Copy
 from ops.loading.feeds.datasets import Box
 from ops.loading.feeds.web import FeedError, Web, downloads
 from ops.loading.streets import command as streets
@@ -121,16 +124,6 @@ def _crimes(
     expiring = offer.version and f"{offer.version} in period {months.period(offer.tables)}"
     if offer.version is not None and feed.version in (offer.version, expiring):
         return feed, False
-    copy = months.Copy(feed.digest, folder)
-    offer.tables = [copy.reading(table) for table in offer.tables]
-    files, size = sources.fetch(web, feed.url, offer, folder)
-    _check(connection, feed, size, "rows" if offer.tables else "bytes", "feeds add")
-    digest = hashlib.sha256("".join(map(crime_files.digest, files)).encode()).hexdigest()
-    version = expiring if copy.has_reused else offer.version
-    fresh = replace(feed, version=version, digest=digest, size=size)
-    if digest == feed.digest:
-        copy.keep(digest)
-        return fresh, False
     request = Request(
         feed.city,
         mapping=feed.mapping,
@@ -139,6 +132,24 @@ def _crimes(
         is_counted=bool(offer.tables),
         refuses_upheaval=feed.size is not None or feed.source is None,
     )
+    copy = Copy(feed.digest, folder, offer.tables)
+    if changed := _changes_only(connection, feed, copy, request):
+        return replace(changed[0], version=expiring), changed[1]
+    with sources.understood(feed.url):
+        rows = offer.rows
+    _check_needs(connection, feed, rows or 0, feed.size or 0)
+    offer.tables = copy.tables()
+    files, size = sources.fetch(web, feed.url, offer, folder)
+    _check(connection, feed, size, "rows" if offer.tables else "bytes", "feeds add")
+    if offer.tables and rows is None:
+        _check_needs(connection, feed, size, feed.size or 0)
+    digests = [crime_files.digest(file) for file in files]
+    digest = hashlib.sha256("".join(digests).encode()).hexdigest()
+    version = expiring if copy.has_reused else offer.version
+    fresh = replace(feed, version=version, digest=digest, size=size)
+    if digest == feed.digest:
+        copy.keep(digest, digests[0])
+        return fresh, False
     try:
         crimes.check_together(files, request)
         summary = crimes.import_files(files, request)
@@ -150,10 +161,41 @@ def _crimes(
             f"{feed.url} now ends on {summary.newest}. The newer crimes that were imported "
             "earlier were kept. If the publisher withdrew them, run `saferoute feeds add` again"
         )
-    copy.keep(digest)
+    copy.keep(digest, digests[0])
     # Keep a guessed mapping, so that a renamed column is an error and not another guess.
     source = feed.source or summary.publisher
     return replace(fresh, source=source, mapping=summary.mapping), summary.loaded > 0
+
+
+def _changes_only(
+    connection: psycopg.Connection, feed: Feed, copy: Copy, request: Request
+) -> tuple[Feed, bool] | None:
+    """Import the rows that have changed. Return None if all rows have to be imported."""
+    with sources.understood(feed.url):
+        changes = copy.changes()
+    if changes is None or feed.size is None:
+        return None
+    size = feed.size + changes.added - changes.withdrawn
+    _check(connection, feed, size, "rows", "feeds add")
+    if not changes.added and not changes.withdrawn:
+        return feed, False
+    [(is_small,)] = connection.execute(
+        "select core.is_feed_change_small(%s, %s, %s)",
+        [feed.size, changes.withdrawn, changes.added],
+    )
+    if not is_small:
+        return None
+    edges = min(needs.edges_of(connection, feed.city), needs.EDGES_PER_UPDATE * changes.added)
+    needs.check_crimes(connection, needs.of_crimes(changes.added, edges=edges))
+    if (summary := import_changes(changes, request)) is None:
+        return None
+    copy.keep(changes.digest, changes.whole_digest)
+    return replace(feed, digest=changes.digest, size=size), summary.loaded > 0
+
+
+def _check_needs(connection: psycopg.Connection, feed: Feed, rows: int, stored: int) -> None:
+    estimate = needs.of_crimes(rows, stored, needs.edges_of(connection, feed.city))
+    needs.check_crimes(connection, estimate, downloads())
 
 
 def _as_feed_error(error: FileError, feed: Feed, addresses: dict[Path, str]) -> FeedError:

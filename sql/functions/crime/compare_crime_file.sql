@@ -32,7 +32,9 @@ begin
     perform core.read_crimes(v_city, v_load);
     analyze core.crime_candidates;
     perform core.reject_placeholder_crimes(v_load, p_keeps_piles);
-    perform core.match_crimes(v_city, v_load);
+    perform core.match_crimes();
+    perform core.find_missing_crimes(v_city, v_load);
+    perform core.keep_missing_crimes(v_load);
     return v_load;
 end
 $$;

@@ -16,7 +16,7 @@ select jsonb_build_object(
         from (select x.reason, count(*) as rows from core.crime_candidates as x where x.action = 'rejected' group by x.reason) as r
     ),
     'examples', coalesce((select f.examples from file as f), '{}'),
-    'notes', coalesce((select f.notes from file as f), '{}') || core.stray_crimes_in_words(p_city),
+    'notes', coalesce((select f.notes from file as f), '{}'),
     'hours', (
         select jsonb_agg(coalesce(n.rows, 0) order by h.hour)
         from generate_series(0, 23) as h (hour)

@@ -1,4 +1,4 @@
-create or replace function core.match_crimes(p_city core.cities, p_load core.crime_loads) returns void
+create or replace function core.match_crimes() returns void
 language plpgsql volatile strict security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_custom_plan'
@@ -9,13 +9,15 @@ set enable_mergejoin = 'off'
 set work_mem = '64MB'
 as $$
 declare
+    v_few constant record := core.few_candidate_keys();
     v_since timestamptz;
     v_until timestamptz;
 begin
     -- Find the time span of the matching stored crimes, so that the next query can prune partitions.
     select min(k.occurred_at), max(k.occurred_at) into v_since, v_until
     from core.crime_key as k
-    where exists (select from core.crime_candidates as c where c.source = k.source and c.source_id = k.source_id and c.action = 'loaded');
+    where (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
+        and exists (select from core.crime_candidates as c where c.source = k.source and c.source_id = k.source_id and c.action = 'loaded');
 
     update core.crime_candidates as c set
         stood_at = d.occurred_at,
@@ -33,12 +35,10 @@ begin
         and exists (
             select from core.crime_key as k
             where k.source = d.source and k.source_id = d.source_id and k.occurred_at = d.occurred_at and k.cell = d.cell
+                and (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
         );
-
-    perform core.find_missing_crimes(p_city, p_load);
-    perform core.keep_missing_crimes(p_load);
 end
 $$;
 
-comment on function core.match_crimes(core.cities, core.crime_loads) is
-'Compares core.crime_candidates with core.crime_data. Marks each row as new, replaced or unchanged, and adds the crimes that the publisher has withdrawn.';
+comment on function core.match_crimes() is
+'Compares core.crime_candidates with core.crime_data. Marks each row as new, replaced or unchanged.';

@@ -8,6 +8,7 @@ set enable_mergejoin = 'off' -- A merge join would sort the whole file, even if 
 as $$
 declare
     v_notes text [];
+    v_placeholders jsonb;
 begin
     with piles as materialized (
         select p.lon, p.lat, p.category, p.crimes, p.is_placeholder and not p_keeps_piles as is_rejected
@@ -33,7 +34,11 @@ begin
         from piles as p
         group by p.category, p.is_rejected
         order by sum(p.crimes) desc
-    ) into v_notes;
+    ), (
+        select coalesce(jsonb_agg(jsonb_build_object('lon', p.lon, 'lat', p.lat, 'category', p.category)), '[]')
+        from piles as p
+        where p.is_rejected
+    ) into v_notes, v_placeholders;
 
     with names as materialized (
         select c.published_category, k.is_street_violence, count(*) as crimes, count(*) filter (where c.action = 'rejected') as rejected
@@ -56,7 +61,7 @@ begin
         )
     ) into v_notes;
 
-    update core.crime_files as f set notes = f.notes || v_notes
+    update core.crime_files as f set notes = f.notes || v_notes, placeholders = v_placeholders
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest;
 end
 $$;

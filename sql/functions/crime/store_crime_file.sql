@@ -20,6 +20,7 @@ begin
         perform core.refresh_usable_sources();
     end if;
     v_summary := core.crime_import_summary(v_city);
+    v_summary['notes'] := v_summary['notes'] || to_jsonb(core.stray_crimes_in_words(v_city));
     delete from core.crime_candidates;
     delete from core.crime_staging;
     return v_summary;

@@ -9,6 +9,7 @@ set enable_mergejoin = 'off'
 set work_mem = '64MB'
 as $$
 declare
+    v_few constant record := core.few_candidate_keys();
     v_since timestamptz;
     v_until timestamptz;
 begin
@@ -23,10 +24,10 @@ begin
 
     delete from core.crime_key as k
     using core.crime_candidates as c
-    where c.action = 'removed' and k.source = c.source and k.source_id = c.source_id;
+    where c.action = 'removed' and k.source = c.source and k.source_id = c.source_id
+        and (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids));
 
-    -- Only the deletes need custom plans, to prune partitions. With force_custom_plan, PostgreSQL would plan the foreign
-    -- key check again for every inserted row.
+    -- With force_custom_plan, PostgreSQL would plan the foreign key check again for every inserted row.
     set local plan_cache_mode = 'auto';
     perform core.make_crime_periods();
 
@@ -38,11 +39,13 @@ begin
     from core.crime_candidates as c
     where c.action in ('loaded', 'replaced')
     order by c.occurred_at;
+    set local plan_cache_mode = 'force_custom_plan';
 
     update core.crime_key as k set occurred_at = c.occurred_at, cell = c.cell, published_at = c.published_at
     from core.crime_candidates as c
     where c.action in ('loaded', 'replaced', 'unchanged') and k.source = c.source and k.source_id = c.source_id
-        and (k.occurred_at, k.cell, k.published_at) <> (c.occurred_at, c.cell, c.published_at);
+        and (k.occurred_at, k.cell, k.published_at) <> (c.occurred_at, c.cell, c.published_at)
+        and (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids));
 
     -- Use NOT EXISTS, because ON CONFLICT would look up every key twice. This is safe because only one import runs at a
     -- time.
@@ -50,7 +53,11 @@ begin
     select c.source, c.source_id, c.occurred_at, c.cell, c.published_at
     from core.crime_candidates as c
     where c.action in ('loaded', 'replaced')
-        and not exists (select from core.crime_key as k where k.source = c.source and k.source_id = c.source_id);
+        and not exists (
+            select from core.crime_key as k
+            where k.source = c.source and k.source_id = c.source_id
+                and (v_few.ids is null or k.source = any(v_few.sources) and k.source_id = any(v_few.ids))
+        );
 end
 $$;
 

@@ -80,6 +80,7 @@ create table if not exists core.crime_files (
     empty_clocks text[] not null,
     notes text[] not null,
     examples jsonb not null default '{}',
+    placeholders jsonb,
     primary key (city_id, file_digest)
 );
 comment on table core.crime_files is 'How each crime file was read, so that a rejected row is read again in the same way. Files imported by earlier releases have no row.';
@@ -90,6 +91,7 @@ comment on column core.crime_files.has_hours is 'Whether the file''s time-of-day
 comment on column core.crime_files.empty_clocks is 'The times of day, as written, that the file uses as placeholders when only the date is known (see core.empty_clocks).';
 comment on column core.crime_files.notes is 'Notes for the operator on how the file was read.';
 comment on column core.crime_files.examples is 'Maps each rejection reason to the line number and value of the first row rejected for it.';
+comment on column core.crime_files.placeholders is 'The points whose rows were rejected (see core.crime_piles), as objects with lon, lat and category; null if they were not recorded.';
 
 create table if not exists core.crime_rejects (
     reject_id bigint generated always as identity primary key,

@@ -1,0 +1,54 @@
+"""Import the rows of a feed that have changed since its last download."""
+
+import psycopg
+
+from common.settings import settings
+from ops.database import risk
+from ops.database.partitions.regions import fill_after_import
+from ops.loading.crimes.formats import wanted
+from ops.loading.crimes.loading import Request, Summary, array_literal, make_months
+from ops.loading.crimes.report import print_import
+from ops.loading.feeds.copies import Changes
+from ops.loading.importing import importing
+from ops.shared import priority
+from ops.shared.progress import bar
+
+_STAGE = "copy core.crime_staging (line_number, fields) from stdin"
+_COMPARE = "select core.compare_feed_changes(%s, %s, %s, %s, %s, %s)::text"
+_STORE = "select core.store_feed_changes(%s::core.crime_loads)"
+
+
+def import_changes(changes: Changes, request: Request) -> Summary | None:
+    """Load the changes in one transaction, refresh the risk, and print the summary.
+
+    Return None, with nothing written, if the database needs all rows to judge them.
+    """
+    conninfo, summary = settings().owner_conninfo, None
+    with importing(conninfo) as connection:
+        priority.give_way(connection)
+        with connection.transaction():
+            if (load := _compare(connection, changes, request)) is None:
+                raise psycopg.Rollback
+            make_months(connection, conninfo)
+            [(figures,)] = connection.execute(_STORE, [load])
+            summary = Summary(**figures)
+        if summary is None:
+            return None
+        risk.refresh(connection)
+    fill_after_import()
+    print_import(f"{request.city} (changes only)", summary)
+    return summary
+
+
+def _compare(connection: psycopg.Connection, changes: Changes, request: Request) -> str | None:
+    with bar("Waiting for other imports"):
+        [(city_id,)] = connection.execute("select core.begin_crime_import(%s)", [request.city])
+    kind = wanted(request.format_name, request.mapping, request.source)[0].kind
+    with bar("Comparing"):
+        with connection.cursor() as cursor, cursor.copy(_STAGE) as copy:
+            for number, fields in enumerate(changes.rows(), 1):
+                copy.write_row((number, array_literal([*fields, kind] if kind else fields)))
+        files = [changes.whole_digest, changes.digest]
+        counts = [changes.withdrawn, changes.added]
+        [(load,)] = connection.execute(_COMPARE, [city_id, request.source, *files, *counts])
+    return None if load is None else str(load)

@@ -1,0 +1,62 @@
+create or replace function core.compare_feed_changes(
+    p_city_id integer, p_publisher text, p_whole_digest text, p_file_digest text, p_withdrawn bigint, p_added bigint
+) returns core.crime_loads
+language plpgsql volatile strict security invoker
+set search_path = core, public, pg_temp
+set jit = 'off'
+-- This SET clause makes PostgreSQL restore DateStyle on return.
+set datestyle = 'ISO, MDY'
+as $$
+declare
+    v_city constant core.cities := (select c from core.cities as c where c.city_id = p_city_id);
+    v_file core.crime_files := (select f from core.crime_files as f where f.city_id = p_city_id and f.file_digest = p_whole_digest);
+    v_load core.crime_loads;
+begin
+    select l.* into v_load
+    from core.crime_loads as l
+    where l.city_id = p_city_id and l.file_digest = p_whole_digest and l.publisher = p_publisher
+    order by l.load_id desc limit 1;
+    if not found or v_file.placeholders is null then
+        return null;
+    end if;
+    v_load.file_digest := p_file_digest;
+    v_load.loaded_at := now();
+
+    perform core.drop_unrelated_rows((v_load.columns ->> 'id')::integer, p_withdrawn, p_added);
+    analyze core.crime_staging;
+    if v_file.is_day_first is null and exists (select from core.short_dates((v_load.columns ->> 'time')::integer)) then
+        return null;
+    end if;
+    perform set_config('datestyle', case when v_file.is_day_first then 'ISO, DMY' else 'ISO, MDY' end, true);
+    perform core.parse_crimes(v_city, v_load, v_file, p_tolerates_bad_times => true);
+    analyze core.crime_candidates;
+    update core.crime_candidates as c set action = 'rejected', reason = 'pile'
+    from jsonb_to_recordset(v_file.placeholders) as p (lon float8, lat float8, category text)
+    where c.action = 'loaded' and st_x(c.geom) = p.lon and st_y(c.geom) = p.lat and c.category = coalesce(p.category, c.category);
+
+    -- Only all rows can show what a new source covers, or one that resumes after a gap.
+    if exists (
+        select from core.crime_candidates as c
+        left join core.crime_coverage as v on v.source = c.source and v.city_id = p_city_id
+        where c.action = 'loaded' and (c.published_at < upper(v.covered_period) + interval '28 days') is not true
+    ) then
+        return null;
+    end if;
+    if not core.withdraw_feed_rows(v_load, p_withdrawn, p_added) then
+        return null;
+    end if;
+
+    v_file.file_digest := p_file_digest;
+    v_file.read_at := clock_timestamp();
+    v_file.notes := '{}';
+    v_file.examples := core.reject_examples(v_load);
+    delete from core.crime_files as f where f.city_id = p_city_id and f.file_digest = p_file_digest;
+    insert into core.crime_files select v_file.*;
+    perform core.match_crimes();
+    perform core.keep_missing_crimes(v_load);
+    return v_load;
+end
+$$;
+
+comment on function core.compare_feed_changes(integer, text, text, text, bigint, bigint) is
+'Does the work of core.compare_crime_file for the changed months of a feed. core.crime_staging holds, numbered from 1, the p_withdrawn rows that the feed no longer has, its p_added new rows, and the other rows of those months. A correction is one withdrawn and one new row. So few rows show neither placeholders nor the order of dates, so they are read as the whole download p_whole_digest was. Returns the argument of core.store_feed_changes, or null if the caller must roll back and import all rows.';
