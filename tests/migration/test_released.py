@@ -47,6 +47,8 @@ RENEWED = {
     "core.user_data",
     "core.watch_transitions",
 }
+DROPPED = {"core.street_risks"}
+"""Tables whose values a view now calculates."""
 CHANGED = {
     # Columns that a migration changes on purpose.
     "core.crime_coverage": {"covered_period", "area"},
@@ -54,6 +56,8 @@ CHANGED = {
     # values.
     "core.city_risk": {"categories", "coverage_digest", "reference_density", "refreshed_at"},
     "core.edge_risk": {"is_covered"},
+    # The lengths are added in another order, which changes the last digit.
+    "core.city_cells": {"streets_m"},
     "core.owed_kinds": {"description"},
     "core.plan_limits": {"meaning", "remedy"},
     "core.risk_factors": {"all_factors", "street_factors", "mean_risk"},
@@ -222,9 +226,20 @@ def test_every_row_is_kept(upgrade: Upgrade, migrated: psycopg.Connection) -> No
     lost = {
         table: min(missing)
         for table, (columns, stored) in upgrade.before.items()
-        if table not in RENEWED and (missing := stored - _rows(migrated, table, columns))
+        if table not in RENEWED | DROPPED and (missing := stored - _rows(migrated, table, columns))
     }
     assert not lost, "one lost row of each table"
+
+
+@only("a8386df.dump")
+def test_analysts_see_the_same_risk(upgrade: Upgrade, migrated: psycopg.Connection) -> None:
+    query = """
+        select row(id, city_id, risk_by_day, risk_in_the_evening, risk_at_night)::text
+        from analytics.risk_by_street inner join core.cities on name = city
+    """
+    _, stored = upgrade.before["core.street_risks"]
+    assert stored
+    assert not stored - {row for (row,) in migrated.execute(query)}
 
 
 @only("9f1e343.dump")  # Every moved file has also changed since the earlier releases.

@@ -6,6 +6,9 @@ set work_mem = '64MB'
 set random_page_cost = 1.1
 as $$
 declare
+    v_scales constant record := core.density_scales(p_city_id);
+    v_tolerance constant float8 := core.risk_tolerance()
+        * (select r.reference_density from core.city_risk as r where r.city_id = p_city_id);
     v_edge_ids bigint[];
 begin
     -- This function lowers random_page_cost so that this query uses index scans. 100 crimes affect only 3,000 of
@@ -56,14 +59,46 @@ begin
         from weighed as w
         group by 1, 2
     ),
-    spread as (
+    -- Defer nothing if 1 % or more of either weight changes, because the scale of the risk may then change too.
+    change as (
+        select coalesce(
+            v_tolerance is not null
+            and coalesce(sum(abs(w.weight)), 0) < 0.01 * v_scales.all_weight
+            and coalesce(sum(abs(w.weight)) filter (where w.is_street_violence) < 0.01 * v_scales.street_weight, true),
+            false
+        ) as is_small
+        from weighed as w
+        where not w.is_by_people
+    ),
+    -- An edge's density is a weighted mean over its cells, so it lags by no more than they do.
+    spread as materialized (
         select
-            c.cell + k.step as cell,
-            c.is_by_people,
-            sum(c.all_weight * k.share) as all_density,
-            sum(c.street_weight * k.share) as street_density
-        from by_cell as c cross join core.kernel() as k
+            u.cell, u.is_by_people, sum(u.all_density) as all_density, sum(u.street_density) as street_density,
+            bool_or(u.is_new) as is_new, max(u.row_id) as row_id,
+            u.is_by_people or not (select c.is_small from change as c)
+            or abs(sum(u.all_density)) * v_scales.all_scale + abs(sum(u.street_density)) * v_scales.street_scale > v_tolerance as is_due
+        from (
+            select c.cell + k.step, c.is_by_people, c.all_weight * k.share, c.street_weight * k.share, true, null::tid
+            from by_cell as c cross join core.kernel() as k
+            union all
+            select d.cell, false, d.all_density, d.street_density, false, d.ctid
+            from core.deferred_densities as d
+            where d.city_id = p_city_id
+        ) as u (cell, is_by_people, all_density, street_density, is_new, row_id)
         group by 1, 2
+    ),
+    deferred as (
+        insert into core.deferred_densities (city_id, cell, all_density, street_density)
+        select p_city_id, s.cell, s.all_density, s.street_density
+        from spread as s
+        where s.is_new and not s.is_due
+        order by s.cell
+        on conflict (city_id, cell) do update set all_density = excluded.all_density, street_density = excluded.street_density
+    ),
+    -- Delete by ctid, because a join could take quadratic time for a city that has no statistics yet.
+    released as (
+        delete from core.deferred_densities as d
+        where d.ctid = any(array(select s.row_id from spread as s where s.is_due and s.row_id is not null))
     ),
     by_edge as (
         select
@@ -75,7 +110,10 @@ begin
         from spread as d
         inner join core.cell_edges as c on c.city_id = p_city_id and c.cell = d.cell
         cross join lateral unnest(c.edge_ids, c.shares) as s (edge_id, share)
+        where d.is_due
         group by 1
+        -- Update in strips of four cells (see core.grid_cell), so that nearby edges stay on the same pages.
+        order by min(d.cell) >> 22, min(d.cell) & 1048575
     ),
     changed as (
         update core.edge_risk as e
@@ -99,4 +137,4 @@ end
 $$;
 
 comment on function core.add_crimes(integer, bigint[]) is
-'Add the crimes that core.weigh_crimes returns to a city''s running risk sums. There are three kinds of sum: crime weights by hour, crime weights by neighbourhood and part of the week, and a crime density for each street edge. core.kernel spreads each crime over the edges near it. Returns the edges that changed. Incidents reported by users have separate densities and do not enter the other sums.';
+'Add the crimes that core.weigh_crimes returns to a city''s running risk sums. There are three kinds of sum: crime weights by hour, crime weights by neighbourhood and part of the week, and a crime density for each street edge. core.kernel spreads each crime over the edges near it. Small changes wait in core.deferred_densities. Returns the edges that changed. Incidents reported by users have separate densities and do not enter the other sums.';

@@ -11,6 +11,9 @@ declare
     v_peoples_share constant float8 := 0.2;
     v_published bigint;
 begin
+    -- Take the old densities out of the analysts' sums. After a change to all links, core.refresh_city_cells sums anew.
+    delete from core.cell_densities as d where d.city_id = p_city_id and p_edge_ids is null;
+    perform core.add_cell_densities(p_city_id, p_edge_ids, -1);
     update core.road_links as l
     set neighbourhood = r.neighbourhood, all_density = r.all_density, street_density = r.street_density
     from (
@@ -34,6 +37,7 @@ begin
         and (l.neighbourhood, l.all_density, l.street_density)
         is distinct from (r.neighbourhood, r.all_density, r.street_density);
     get diagnostics v_published = row_count;
+    perform core.add_cell_densities(p_city_id, p_edge_ids, 1);
     return v_published;
 end
 $$;

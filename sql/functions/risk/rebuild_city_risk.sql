@@ -7,6 +7,7 @@ declare
 begin
     delete from core.hour_weights as h where h.city_id = p_city_id;
     delete from core.part_weights as p where p.city_id = p_city_id;
+    delete from core.deferred_densities as d where d.city_id = p_city_id;
     delete from core.city_risk as r where r.city_id = p_city_id;
     insert into core.city_risk (city_id, map_digest, categories, oldest_period, absent_periods)
     select p_city_id, i.map_digest, i.categories, i.oldest_period, core.absent_periods('core.crime_data')

@@ -34,7 +34,7 @@ begin
     perform core.follow_last_year(p_city_id);
     if v_has_changes then
         v_edge_ids := core.add_crimes(p_city_id, p_change_ids);
-        perform core.count_recent_crimes(p_city_id, p_change_ids);
+        perform core.count_recent_crimes(p_city_id, p_change_ids, r.last_year, 1) from core.city_risk as r where r.city_id = p_city_id;
         is_exact := core.is_city_risk_exact(p_city_id);
     end if;
     if not is_exact then
@@ -43,13 +43,12 @@ begin
     -- Publish the risk of all links if the area covered by crime data has changed. This is always so after a rebuild,
     -- because a rebuild resets the coverage.
     if core.refresh_coverage(p_city_id) then
-        published_links := core.publish_risk(p_city_id, null);
-    elsif v_has_changes then
-        published_links := core.publish_risk(p_city_id, v_edge_ids);
-    else
+        v_edge_ids := null;
+    elsif not v_has_changes then
         return;
     end if;
-    perform core.assume_densities(p_city_id);
+    published_links := core.publish_risk(p_city_id, v_edge_ids);
+    perform core.assume_densities(p_city_id, v_edge_ids);
     perform core.refresh_risk_factors(p_city_id);
 end
 $$;

@@ -4,6 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_areas geometry[];
+    v_area geometry;
     v_digest text;
 begin
     select array_agg(c.area order by c.source), coalesce(md5(string_agg(md5(st_asbinary(c.area)), '' order by c.source)), '')
@@ -21,10 +22,11 @@ begin
         return false;
     end if;
 
-    with middles as (
-        select e.edge_id, coalesce(st_covers(a.area, st_lineinterpolatepoint(e.geom, 0.5)), false) as is_covered
+    v_area := st_union(v_areas);
+    -- Without MATERIALIZED, the join would carry each edge's geometry into its temporary files.
+    with middles as materialized (
+        select e.edge_id, coalesce(st_covers(v_area, st_lineinterpolatepoint(e.geom, 0.5)), false) as is_covered
         from core.road_edges as e
-        cross join (select st_union(u.area) as area from unnest(v_areas) as u (area)) as a
         where e.city_id = p_city_id
     )
     update core.edge_risk as r

@@ -2,6 +2,7 @@ create or replace function core.refresh_risk_factors(p_city_id integer) returns 
 language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
 set jit = off
+set work_mem = '64MB'
 as $$
 declare
     v_all_scale float8;
@@ -9,17 +10,7 @@ declare
     v_reference float8;
     v_links bigint;
 begin
-    -- A link's risk blends two densities, that of all crime and that of street violence. Scale them so that each
-    -- contributes half of the city's total. If the city has no street violence, only the density of all crime counts.
-    select
-        case when s.street_weight > 0 then 0.5 else 1 end / nullif(s.all_weight, 0),
-        coalesce(0.5 / nullif(s.street_weight, 0), 0)
-    into v_all_scale, v_street_scale
-    from (
-        select sum(h.weight) as all_weight, sum(h.weight) filter (where h.is_street_violence) as street_weight
-        from core.hour_weights as h
-        where h.city_id = p_city_id
-    ) as s;
+    select s.all_scale, s.street_scale into v_all_scale, v_street_scale from core.density_scales(p_city_id) as s;
 
     select
         count(*),
@@ -47,6 +38,7 @@ begin
             p_city_id, v_all_scale / v_reference, v_street_scale / v_reference, greatest(1, v_links / 2000)
         );
     end if;
+    perform core.refresh_time_of_day_factors(p_city_id);
 end
 $$;
 

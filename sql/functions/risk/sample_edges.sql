@@ -36,7 +36,7 @@ begin
         select p_city_id, s.cell, array_agg(s.edge_id), array_agg(s.share) from shares as s group by s.cell
     ),
     squares as materialized (
-        select l.edge_id, core.grid_cell(st_x(p.place), st_y(p.place), 1500) as square
+        select l.edge_id, core.grid_cell(st_x(p.place), st_y(p.place), 1500) as square, core.grid_cell(st_x(p.place), st_y(p.place), 200) as block
         from lines as l
         cross join lateral (select st_lineinterpolatepoint(l.line, 0.5) as place offset 0) as p
     ),
@@ -51,7 +51,9 @@ begin
     -- them a second time.
     insert into core.edge_risk (edge_id, city_id, neighbourhood, is_covered)
     select s.edge_id, p_city_id, n.neighbourhood, true
-    from squares as s inner join numbered as n on n.square = s.square;
+    from squares as s inner join numbered as n on n.square = s.square
+    -- Store nearby edges on the same pages, because a refresh writes each page that it touches to the WAL.
+    order by s.block;
 
     -- Update the statistics, because the later joins of this transaction would otherwise be planned as if these tables
     -- were empty.

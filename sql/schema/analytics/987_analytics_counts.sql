@@ -27,18 +27,31 @@ comment on column core.city_cells.risks is 'The mean risk per metre of the stree
 comment on column core.city_cells.as_of is 'When the city''s map or risk had last changed at the time this row was built. The row is rebuilt after any later change.';
 create index if not exists city_cells_city on core.city_cells (city_id);
 
-create table if not exists core.street_risks (
-    edge_id bigint primary key,
+create table if not exists core.cell_densities (
     city_id integer not null references core.cities on delete cascade,
-    by_day real,
-    in_the_evening real,
-    at_night real
-) with (fillfactor = 80);
-comment on table core.street_risks is 'The risk of each street, for the analysts'' maps. core.refresh_city_cells builds the rows.';
-comment on column core.street_risks.by_day is 'Risk in an average hour from 06:00 to 18:00; null if no police data covers the street.';
-comment on column core.street_risks.in_the_evening is 'Risk in an average hour from 18:00 to 23:00.';
-comment on column core.street_risks.at_night is 'Risk in an average hour from 23:00 to 06:00.';
-create index if not exists street_risks_city on core.street_risks (city_id);
+    cell text collate "C" not null,
+    neighbourhood smallint not null,
+    imported_at timestamptz not null,
+    streets_m float8 not null,
+    known_m float8 not null,
+    all_sum float8 not null,
+    street_sum float8 not null,
+    primary key (city_id, cell, neighbourhood)
+);
+comment on table core.cell_densities is 'Sums over the streets of each cell and neighbourhood, from which core.city_cells is built. core.publish_risk keeps them current, so that a few new crimes need no pass over all streets.';
+comment on column core.cell_densities.imported_at is 'The core.cities.imported_at of the map that was summed.';
+comment on column core.cell_densities.known_m is 'The length in metres of the streets that police data covers.';
+comment on column core.cell_densities.all_sum is 'The sum of length times all_density over those streets. street_sum is the same for street_density.';
+
+-- The risk of each street is not stored, because every new crime changes the city's scale and so nearly all values.
+create table if not exists core.time_of_day_factors (
+    city_id integer not null references core.cities on delete cascade,
+    neighbourhood smallint not null,
+    all_factors float8[] not null,
+    street_factors float8[] not null,
+    primary key (city_id, neighbourhood)
+);
+comment on table core.time_of_day_factors is 'Factors that turn crime density into the risk by day, in the evening and at night, for the analysts'' maps. They are means of core.risk_factors.';
 
 create table if not exists core.counted_people (
     user_id uuid not null,

@@ -96,18 +96,22 @@ select
     e.highway as kind,
     e.is_lit,
     e.length_m::real as length_m,
-    r.by_day as risk_by_day,
-    r.in_the_evening as risk_in_the_evening,
-    r.at_night as risk_at_night,
+    core.rounded_risk(l.all_density, l.street_density, f.all_factors[1], f.street_factors[1]) as risk_by_day,
+    core.rounded_risk(l.all_density, l.street_density, f.all_factors[2], f.street_factors[2]) as risk_in_the_evening,
+    core.rounded_risk(l.all_density, l.street_density, f.all_factors[3], f.street_factors[3]) as risk_at_night,
     case
-        when r.at_night is not null then null
-        when r.edge_id is null then 'not calculated yet: ask again in an hour'
+        when l.all_density is not null then null
+        when (c.city_id, c.imported_at) not in (select
+            d.city_id,
+            d.imported_at
+        from core.cell_densities as d) then 'not calculated yet: ask again in an hour'
         else 'no police force reports here'
     end as why_empty,
     e.geom::geometry (linestring, 4326) as geom
 from core.cities as c
 inner join core.road_edges as e on c.city_id = e.city_id
-left join core.street_risks as r on e.edge_id = r.edge_id and e.city_id = r.city_id;
+left join core.road_links as l on e.edge_id = l.edge_id and e.city_id = l.city_id
+left join core.time_of_day_factors as f on l.city_id = f.city_id and l.neighbourhood = f.neighbourhood;
 comment on view analytics.risk_by_street is 'The risk of each street, from 0 to 1. The scale is relative to the city: 1 is the 95th percentile of its streets in an average hour. The risk is calculated from crimes, not from walks. A filter on city reads only that city.';
 comment on column analytics.risk_by_street.id is 'The unique id of the piece of street between two junctions. A later import of the map assigns different ids.';
 comment on column analytics.risk_by_street.city is 'The imported city.';

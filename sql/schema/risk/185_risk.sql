@@ -81,6 +81,18 @@ comment on column core.edge_risk.people_all_density is 'Like all_density, but fo
 comment on column core.edge_risk.people_street_density is 'Like people_all_density, but for street violence only.';
 create index if not exists edge_risk_city on core.edge_risk (city_id);
 
+-- One day's crimes reach a quarter of a large city's streets, but change the risk of most by a few thousandths. Such
+-- changes add up here, where one narrow row stands for all the streets of a cell.
+create table if not exists core.deferred_densities (
+    city_id integer not null references core.cities on delete cascade,
+    cell bigint not null,
+    all_density float8 not null,
+    street_density float8 not null,
+    primary key (city_id, cell)
+) with (fillfactor = 70);
+comment on table core.deferred_densities is 'Changes of crime density that are still too small to be written to the streets. core.add_crimes moves a cell''s sum to core.edge_risk once it exceeds core.risk_tolerance().';
+comment on column core.deferred_densities.cell is 'The 50 m cell, as in core.cell_edges.';
+
 -- Route queries count the crimes near a route in this table instead of in core.crime_data. There, planning the query
 -- and opening twelve months of partitions took longer than the counting itself.
 create table if not exists core.recent_crimes (
