@@ -1,4 +1,4 @@
-create or replace function core.links_by_cell(p_city_id integer, p_edge_ids bigint[])
+create or replace function core.links_by_cell(p_city_id integer)
 returns table (cell text, neighbourhood smallint, streets_m float8, known_m float8, all_sum float8, street_sum float8)
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -10,7 +10,7 @@ begin
     with links as materialized (
         select st_geohash(st_startpoint(e.geom), 6) as cell, l.length_m, l.neighbourhood, l.all_density, l.street_density
         from core.road_links as l inner join core.road_edges as e on e.edge_id = l.edge_id
-        where l.city_id = p_city_id and (p_edge_ids is null or l.edge_id = any(p_edge_ids))
+        where l.city_id = p_city_id
     )
     select
         l.cell, l.neighbourhood, sum(l.length_m), coalesce(sum(l.length_m) filter (where l.all_density is not null), 0),
@@ -20,5 +20,5 @@ begin
 end
 $$;
 
-comment on function core.links_by_cell(integer, bigint[]) is
-'Returns the sums of core.cell_densities for these links of a city, or for all if p_edge_ids is null.';
+comment on function core.links_by_cell(integer) is
+'Returns the sums of core.cell_densities for a city.';

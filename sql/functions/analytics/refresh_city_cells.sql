@@ -25,7 +25,7 @@ begin
         if not v_city.has_sums then
             delete from core.cell_densities as d where d.city_id = v_city.city_id;
             insert into core.cell_densities (city_id, imported_at, cell, neighbourhood, streets_m, known_m, all_sum, street_sum)
-            select v_city.city_id, v_city.imported_at, l.* from core.links_by_cell(v_city.city_id, null) as l;
+            select v_city.city_id, v_city.imported_at, l.* from core.links_by_cell(v_city.city_id) as l;
         end if;
         delete from core.city_cells as k where k.city_id = v_city.city_id;
         insert into core.city_cells as k (cell, city_id, streets_m, known_share, risks, as_of)

@@ -1,5 +1,5 @@
 create or replace function core.write_risk_factors(
-    p_city_id integer, p_all_scale float8, p_street_scale float8, p_step bigint
+    p_city_id integer, p_all_scale float8, p_street_scale float8, p_sample_ids bigint[]
 ) returns void
 language sql volatile security invoker
 set search_path = core, public, pg_temp
@@ -31,12 +31,12 @@ factors as (
     from city as c inner join ratios as r on r.week_part = c.week_part
     group by 1
 ),
--- Estimate the mean risk from every p_step-th link. A sample of 2,000 links gives the mean within 4 %, whereas rating
+-- Estimate the mean risk from a sample. 2,000 links give the mean within 4 %, whereas rating
 -- 98,000 links for each of the 48 hours would take seconds.
 sample as materialized (
     select l.length_m, l.neighbourhood, l.all_density * p_all_scale + l.street_density * p_street_scale as risk
     from core.road_links as l
-    where l.city_id = p_city_id and l.all_density is not null and l.edge_id % p_step = 0
+    where l.edge_id = any(p_sample_ids)
 ),
 means as (
     select c.week_hour, sum(s.length_m * least(1, s.risk * r.ratio * c.rate)) / sum(s.length_m) as mean_risk
@@ -50,5 +50,5 @@ select p_city_id, f.week_hour, f.all_factors, f.street_factors, coalesce(m.mean_
 from factors as f left join means as m on m.week_hour = f.week_hour
 $$;
 
-comment on function core.write_risk_factors(integer, float8, float8, bigint) is
-'Writes a city''s core.risk_factors, which turn crime density into risk. Each factor is the product of a scale (p_all_scale or p_street_scale), the hour''s crime rate (core.city_hour_rates) and the neighbourhood''s ratio (core.neighbourhood_part_ratios). The mean risk is estimated from every p_step-th link of known risk.';
+comment on function core.write_risk_factors(integer, float8, float8, bigint[]) is
+'Writes a city''s core.risk_factors, which turn crime density into risk. Each factor is the product of a scale (p_all_scale or p_street_scale), the hour''s crime rate (core.city_hour_rates) and the neighbourhood''s ratio (core.neighbourhood_part_ratios). The mean risk is estimated from the links p_sample_ids.';
