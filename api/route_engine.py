@@ -16,7 +16,7 @@ from typing import cast
 import asyncpg
 from prometheus_client import Counter, Gauge
 
-from api.callers.overload import SHED
+from api.callers.overload import NEVER_SHED, SHED
 from api.database.consistency import Position
 from api.database.servers import Servers
 from api.errors import OverloadedError
@@ -26,7 +26,11 @@ _STATEMENTS = {
         f"select routing.plan_{part}($1)::text /*action='{name}'*/",
         f"select routing.format_{part}($1, $2)::text /*action='{name}'*/",
     )
-    for name, part in (("safe_routes", "walks"), ("safest_departure", "departures"))
+    for name, part in (
+        ("safe_routes", "walks"),
+        ("safest_departure", "departures"),
+        ("help_nearby", "help"),
+    )
 }
 """Two SQL statements for each API function that uses the engine. The first builds the engine's
 request, and the second turns the engine's result into the response.
@@ -98,7 +102,8 @@ class RouteEngine:
 
         Yield None if the engine is unavailable or cannot handle the request. The block must then
         run the SQL function, which searches in PostgreSQL or reports the invalid argument. Such
-        blocks take turns, so that the slow searches leave most connections to other calls.
+        blocks take turns, so that the slow searches leave most connections to other calls. A
+        search for help never waits for a turn.
 
         Raises RequestError (503) if no database server is available, or no turn comes in `timeout`.
         """
@@ -106,7 +111,7 @@ class RouteEngine:
         search = (plan, _TELL_BRIEFLY if path == OSRM_PATH else tell, arguments, timeout, after)
         answer = await self._answer(*search)
         with contextlib.ExitStack() as turn:
-            if answer is None:
+            if answer is None and function not in NEVER_SHED:
                 must_wait = self._sql_searches.locked()
                 await self._take_turn(timeout)
                 turn.callback(self._sql_searches.release)

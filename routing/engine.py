@@ -117,13 +117,18 @@ class Engine:
         search.
 
         If `question` is an array of requests, return one array of walks per request, or `UNKNOWN`
-        if any of them needs SQL. Raises OverBudgetError.
+        if any of them needs SQL. If it has `trips`, return the walks of each, with null for those
+        that need SQL. Raises OverBudgetError.
         """
         asked, request = orjson.loads(question), _Request(budget or Budget())
         try:
             if isinstance(asked, list):
                 answers = [self._walks(request, each) for each in asked]
                 return UNKNOWN if None in answers else orjson.dumps(answers)
+            if "trips" in asked:
+                return orjson.dumps(
+                    [each and self._walks(request, each) for each in asked["trips"]]
+                )
             return orjson.dumps(self._walks(request, asked))
         finally:
             for key, links in request.misses.items():
@@ -158,7 +163,7 @@ class Engine:
         # aversion. If a walk exceeds the maximum length, also search with ever lower aversions
         # until a walk is short enough. core.fitting_walks then offers that walk instead.
         is_limited = asked["max_detour"] is not None
-        for wanted in [0, *asked["asked"]] if is_limited else asked["asked"]:
+        for wanted in [0, *asked["asked"]] if 0 in asked["aversions"] else asked["asked"]:
             for aversion in asked["aversions"]:
                 if aversion > wanted:
                     continue

@@ -30,7 +30,7 @@ While load shedding is active, a request is refused if the current delay exceeds
 class.
 """
 _POSITIONS = frozenset({"ingest", "trackers"})
-_NEVER_SHED = frozenset({"help_nearby"})
+NEVER_SHED = frozenset({"help_nearby"})
 """Functions that are never refused, whatever their endpoint class, because somebody in danger needs
 them.
 """
@@ -77,7 +77,7 @@ class Overload:
 
     def check(self, endpoint_class: str, function: str = "") -> None:
         """Raise 503 with Retry-After if a call of this class must be refused now."""
-        if not self._is_shedding or endpoint_class not in _TOLERATED_S or function in _NEVER_SHED:
+        if not self._is_shedding or endpoint_class not in _TOLERATED_S or function in NEVER_SHED:
             return
         # For uploads of positions, consider only the event loop's lag and ignore the queue for
         # database connections. Positions are stored in batches, so refusing some would hardly

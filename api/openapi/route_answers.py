@@ -179,6 +179,7 @@ COMPONENTS: dict[str, Schema] = {
         local_time=LOCAL,
         is_dark=FLAG,
         minutes=NUMBER,
+        listed_minutes=NUMBER,
         start_distance_m=METRES,
         **_DATA,
         features=list_of(

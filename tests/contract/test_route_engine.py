@@ -98,6 +98,24 @@ def test_osrm_routes_are_the_same_with_the_engine(
         assert searches(api, "engine") == before + 1
 
 
+def test_help_nearby_is_the_same_with_the_engine(served, primary, folder):
+    api, _ = served
+    here = {"lon": LON, "lat": LAT, "at": WALK["depart_at"]}
+    wishes = [{}, {"at": "2026-06-05T12:00Z"}, {"at": "2026-06-05T12:00"}, {"lat": 0}]
+
+    def answers() -> list[Any]:
+        return [httpx.post(api.rpc("help_nearby"), json=here | wish).json() for wish in wishes]
+
+    eventually(lambda: not is_up(api))
+    alone = answers()
+    assert alone[0]["places"]
+    with engine(primary, "walks", folder):
+        eventually(lambda: is_up(api))
+        before = searches(api, "engine")
+        assert answers() == alone
+        assert searches(api, "engine") == before + 2
+
+
 def test_errors_are_the_same_with_the_engine(
     served: tuple[Api, psycopg.Connection], primary: Primary, folder: Path
 ) -> None:
@@ -199,6 +217,8 @@ def test_slow_searches_in_postgresql_leave_connections_to_other_calls(served, pr
         calls = [crowd.submit(client.post, api.rpc("safe_routes"), json=WALK) for _ in range(count)]
         eventually(lambda: samples(api)["saferoute_requests_in_flight", frozenset()] == count)
         other = client.post(api.rpc("my_contacts"), headers=bearer(sub=str(uuid4())))
+        nowhere = client.post(api.rpc("help_nearby"), json={"lon": 200, "lat": 0})
+    assert nowhere.is_client_error, "a search for help does not wait for a turn"
     assert other.status_code == 200
     assert {call.result().status_code for call in calls} == {200}
 

@@ -144,6 +144,57 @@ def test_tile_coordinates_are_accurate(client: httpx.Client, place: tuple[float,
         assert min(distances) == pytest.approx(math.hypot(30, 30), abs=1 + 1 / metre)
 
 
+def test_wide_tiles_merge_main_roads_and_show_their_current_risk(database, place):
+    def drawn(layer: str) -> list[Tile]:
+        z, x, y = address(layer, place, 10).removesuffix(".mvt").split("/")[3:]
+        query = f"""select tiles.{layer}({z}, {x}, {y}, '{{"hour": {SUNDAY_NIGHT}}}')"""
+        [[tile]] = database.execute(query)
+        return mapbox_vector_tile.decode(tile)[layer]["features"] if tile else []
+
+    with database.transaction(force_rollback=True):
+        database.execute("""
+            select tests.add_street(300 + n, 'Ring', 20 * n, 90, 20 * n + 20, 90)
+            from generate_series(1, 30) as n;
+            create temporary table ring as select * from core.road_edges where name = 'Ring';
+            create temporary table links as table core.road_links;
+            delete from core.road_edges where name = 'Ring';
+            update ring set highway = 'primary';
+            insert into core.road_edges table ring;
+            insert into core.road_links table links on conflict do nothing;
+            update core.road_links set all_density = 0.25, street_density = 0
+        """)
+        [street], [risk] = drawn("streets"), drawn("risk")
+        assert street["properties"] == {"kind": "primary", "name": "Ring"}
+        assert risk["properties"] == {"kind": "primary", "risk": 0.25}
+        metre = 4096 * 2**10 / (40_075_017 * math.cos(math.radians(place[1])))
+        for lines in (street["geometry"]["coordinates"], risk["geometry"]["coordinates"]):
+            assert len(lines) <= 4
+            assert sum(math.dist(*line) for line in lines) / metre == pytest.approx(600, abs=15)
+        database.execute("update core.road_links set all_density = null")
+        assert [one["properties"] for one in drawn("risk")] == [{"kind": "primary"}]
+        database.execute("delete from core.road_edges")
+        assert drawn("streets") == []
+
+
+def test_a_wide_tile_of_a_large_city_counts_every_incident_but_no_report(database, place):
+    z, x, y = address("incidents", place, 9).removesuffix(".mvt").split("/")[3:]
+    with database.transaction(force_rollback=True):
+        database.execute("""
+            insert into core.recent_crimes
+            select city_id, floor(st_y(p) / core.band_metres()), st_x(p) + n / 1e5, st_y(p),
+                (select min(category) from core.crime_categories where is_street_violence),
+                n > 50000, 2
+            from core.cities, st_transform(tests.town_point(30, 30), utm_srid) as p,
+                generate_series(1, 50010) as n
+            where name = 'Gridton'
+        """)
+        [[rough]] = database.execute(f"select tiles.incidents({z}, {x}, {y})")
+    [[exact]] = database.execute(f"select tiles.incidents({z}, {x}, {y})")
+    [many], [few] = (mapbox_vector_tile.decode(t)["incidents"]["features"] for t in (rough, exact))
+    assert many["properties"] == {"incidents": 100_000, "street_violence": 100_000}
+    assert many["geometry"] == few["geometry"]
+
+
 def test_incidents_are_aggregated_into_grid_squares(
     client: httpx.Client, place: tuple[float, float]
 ) -> None:

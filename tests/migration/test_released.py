@@ -319,6 +319,18 @@ def test_stored_maps_get_the_junctions_that_an_import_gives(migrated: psycopg.Co
         assert stored == migrated.execute(query).fetchall() != []
 
 
+@only("9f1e343.dump")
+def test_stored_maps_get_all_their_main_roads_in_wide_tiles(migrated: psycopg.Connection) -> None:
+    length = """
+        select sum(st_length(st_transform(geom, 4326)::geography)) from core.{}
+        where highway = any(core.tile_highways(11))
+    """
+    [[merged]], [[whole]] = (
+        migrated.execute(length.format(table)) for table in ("overview_lines", "road_edges")
+    )
+    assert merged / whole == pytest.approx(1, abs=0.02)
+
+
 @only("6ff6b81.dump")
 def test_night_routes_avoid_woodland_trails_on_a_map_imported_before_the_migration(
     migrated: psycopg.Connection,

@@ -7,7 +7,7 @@ as $$
 select exists (
     select from (
         select core.closed_at(
-            array[p_city.city_id], p_at, st_startpoint(p_ours)::point, st_endpoint(p_ours)::point, 0) as closed
+            array[p_city.city_id], p_at, st_startpoint(p_ours)::point, st_endpoint(p_ours)::point) as closed
         where exists (select from core.road_closures as c where c.city_id = p_city.city_id)
     ) as k
     cross join lateral (

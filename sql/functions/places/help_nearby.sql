@@ -1,4 +1,6 @@
-create or replace function core.help_nearby(p_position geometry, p_at timestamptz) returns json
+create or replace function core.help_nearby(
+    p_position geometry, p_at timestamptz, p_places core.help_place[] default null, p_routes json[] default null
+) returns json
 language plpgsql stable parallel unsafe security invoker
 set search_path = core, public, pg_temp
 set jit = 'off'
@@ -7,8 +9,10 @@ declare
     v_city core.cities;
     v_facts record;
     v_local timestamp;
-    v_place record;
+    v_place core.help_place;
+    v_n integer := 0;
     v_walk json;
+    v_figures record;
     v_places json[] := '{}';
 begin
     perform core.check_time(p_at);
@@ -17,66 +21,32 @@ begin
     perform core.snap_position(v_city, p_position);
     v_facts := core.city_facts(v_city);
     v_local := p_at at time zone v_city.time_zone;
-    for v_place in
-        with
-        near as (
-            select distinct on (p.help_kind, p.name, st_snaptogrid(p.geom, 0.001))
-                p.*, d.metres, core.open_for(p, v_local) as open_min
-            from core.places as p
-            cross join lateral (select core.metres_apart(p_position, p.geom)) as d (metres)
-            where p.help_kind is not null and p.geom && core.expand_metres(p_position, 2000)
-                and p.city_id + 0 = v_city.city_id and d.metres <= 2000
-            order by p.help_kind, p.name, st_snaptogrid(p.geom, 0.001), p.open_minutes is null
-        ),
-
-        numbered as (
-            select
-                n.*,
-                row_number() over (partition by n.open_min is null order by n.metres) as nearest,
-                row_number() over (partition by n.help_kind order by n.metres) as nearest_of_kind
-            from near as n
-            where case
-                when n.open_min is not null then n.open_min * 60 > n.metres / core.walking_speed()
-                -- At night, a florist without hours is as good as closed.
-                else n.help_kind <> 'shop' or n.kind in ('convenience', 'fuel') or extract(hour from v_local) between 7 and 20
-            end
-        )
-
-        -- Keep only the nine most useful places, because each one costs a route search.
-        select n.*
-        from numbered as n
-        order by
-            n.open_min is not null and n.nearest <= 3 desc,
-            n.help_kind in ('police', 'hospital') and n.nearest_of_kind = 1 desc,
-            n.help_kind in ('station', 'bar') and n.nearest_of_kind = 1 desc,
-            n.open_min is null, n.metres
-        limit 9
-    loop
+    foreach v_place in array coalesce(p_places, core.help_places(v_city, p_position, p_at)) loop
+        v_n := v_n + 1;
         exit when cardinality(v_places) = 6;
         begin
             -- Take the last route of the response. There is usually only one. After dark and without crime data there
             -- may be two, and the last one avoids isolated ways.
-            v_walk := api.safe_routes(
-                st_x(p_position), st_y(p_position), st_x(v_place.geom), st_y(v_place.geom), depart_at => p_at, aversions => '{3}'
-            ) -> 'features' -> -1;
+            v_walk := coalesce(p_routes[v_n], core.safe_routes(core.help_wish(p_position, v_place, p_at))) -> 'features' -> -1;
         exception
             when sqlstate 'SR011' or sqlstate 'SR012' or sqlstate 'SR014' then
                 continue; -- Skip this place, because no route leads there.
         end;
-        continue when v_place.open_min * 60 <= (v_walk -> 'properties' ->> 'duration_s')::float8;
+        select * into v_figures from json_to_record(v_walk -> 'properties') as f (length_m numeric, duration_s numeric);
+        continue when v_place.open_min * 60 <= v_figures.duration_s;
         v_places := v_places || json_build_object(
             'name', v_place.name,
-            'kind', v_place.help_kind,
-            'lon', round(st_x(v_place.geom)::numeric, 6),
-            'lat', round(st_y(v_place.geom)::numeric, 6),
+            'kind', v_place.kind,
+            'lon', round(v_place.lon::numeric, 6),
+            'lat', round(v_place.lat::numeric, 6),
             'address', core.address_text(v_place.street, v_place.house_number, v_facts.country),
             'status', case when v_place.open_min is null then 'unknown' else 'open' end,
             'open_until', case
                 when v_place.open_min < 10080 then to_char(v_local + make_interval(mins => v_place.open_min), 'YYYY-MM-DD"T"HH24:MI')
             end,
             'opening_hours', v_place.opening_hours,
-            'length_m', v_walk -> 'properties' -> 'length_m',
-            'duration_s', v_walk -> 'properties' -> 'duration_s',
+            'length_m', v_figures.length_m,
+            'duration_s', v_figures.duration_s,
             'walk', v_walk
         );
     end loop;
@@ -96,6 +66,6 @@ begin
 end
 $$;
 
-comment on function core.help_nearby(geometry, timestamptz) is
-'Builds the response of api.help_nearby for a position (EPSG:4326) at a time. Raises SR014 if the position is in no imported city, and SR011 if no street is near.';
-grant execute on function core.help_nearby(geometry, timestamptz) to saferoute_api;
+comment on function core.help_nearby(geometry, timestamptz, core.help_place[], json[]) is
+'Builds the response of api.help_nearby for a position (EPSG:4326) at a time. A caller that already has core.help_places, or the responses of api.safe_routes for some of them, passes these. Raises SR014 if the position is in no imported city, and SR011 if no street is near.';
+grant execute on function core.help_nearby(geometry, timestamptz, core.help_place[], json[]) to saferoute_api;

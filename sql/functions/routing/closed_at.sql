@@ -3,7 +3,6 @@ create or replace function core.closed_at(
     p_at timestamptz,
     p_from_at point,
     p_to_at point,
-    p_free_m float8,
     p_least_m float8 default 0,
     out edge_ids bigint[],
     out vertex_ids bigint[]
@@ -16,21 +15,11 @@ declare
 begin
     select array_agg(c.edge_id) filter (where c.edge_id is not null), array_agg(c.vertex_id) filter (where c.vertex_id is not null)
     into edge_ids, vertex_ids
-    from core.road_closures as c
-    where c.city_id = any(p_city_ids) and c.month = v_walk.month and c.closed && v_walk.minutes
-        -- Use scalar subqueries, because a join would read all vertices, which takes as long as the route search.
-        and case
-            when c.vertex_id is not null then (
-                select point(v.x_m, v.y_m) <-> p_from_at > p_free_m and point(v.x_m, v.y_m) <-> p_to_at > 0
-                from core.road_vertices as v where v.vertex_id = c.vertex_id
-            )
-            when p_free_m > 0 then (
-                select l.bounds <-> p_from_at > p_free_m from core.road_links as l where l.edge_id = c.edge_id
-            )
-            else true end;
+    from core.closures_during(v_walk.month, v_walk.minutes, p_from_at, p_to_at, 0) as c
+    where c.city_id = any(p_city_ids);
 end
 $$;
 
-comment on function core.closed_at(integer[], timestamptz, point, point, float8, float8) is
-'Returns the ways and gates (vertices) of these cities that are closed at any time during a walk that starts at p_at, in the first city''s time zone. Closures within p_free_m of the start are ignored, and so is a gate at the start or the destination. The walk''s duration is estimated from the straight line between the two points, or from p_least_m if that is longer. Points are in metres of the UTM zone. An array is null if nothing is closed.';
-grant execute on function core.closed_at(integer[], timestamptz, point, point, float8, float8) to saferoute_api, saferoute_tasks;
+comment on function core.closed_at(integer[], timestamptz, point, point, float8) is
+'Returns the ways and gates (vertices) of these cities that are closed at any time during a walk that starts at p_at, in the first city''s time zone. A gate at the start or the destination is ignored. The walk''s duration is estimated from the straight line between the two points, or from p_least_m if that is longer. Points are in metres of the UTM zone. An array is null if nothing is closed.';
+grant execute on function core.closed_at(integer[], timestamptz, point, point, float8) to saferoute_api, saferoute_tasks;

@@ -47,8 +47,7 @@ begin
     -- city before failing.
     if v_ends.are_joined then
         if p_is_open and exists (select from core.road_closures as c where c.city_id in (p_city_id, v_ends.city_id)) then
-            v_walk := core.open_walk(
-                array[p_city_id, v_ends.city_id], v_arcs, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, p_aversion, p_least_m);
+            v_walk := core.open_walk(p_city_id, v_arcs, p_from_edge, v_from_at, p_to_edge, v_to_at, p_at, p_aversion, p_least_m);
         else
             v_walk := core.least_cost_walk(v_arcs, v_from_at, v_to_at, p_aversion);
         end if;

@@ -2,7 +2,8 @@ create or replace function core.nearest_street(
     p_city core.cities,
     p_position geometry,
     p_component integer default null,
-    p_closed bigint[] default '{}',
+    p_month integer default null,
+    p_minutes int4multirange default null,
     p_prefers_ground boolean default true,
     out edge_id bigint,
     out fraction float8,
@@ -53,8 +54,12 @@ begin
         from core.road_edges as e
         where e.edge_id = v_edge_id;
         v_distance_m := st_distance(v_line, v_at);
-        v_score_m := v_distance_m + case when v_edge_id = any(p_closed) then v_detour_m else 0 end
+        v_score_m := v_distance_m
         + case when not p_prefers_ground or v_level = 0 then 0 when v_level > 0 then v_bridge_m else v_tunnel_m end;
+        if p_month is not null and v_score_m < v_best_m then
+            perform from core.road_closures as c where c.edge_id = v_edge_id and c.month = p_month and c.closed && p_minutes;
+            v_score_m := v_score_m + case when found then v_detour_m else 0 end;
+        end if;
         if v_distance_m < v_reach_m and v_score_m < v_best_m then
             v_best_m := v_score_m;
             edge_id := v_edge_id;
@@ -68,7 +73,7 @@ begin
 end
 $$;
 
-comment on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean) is
-'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges in p_closed count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away.';
-grant execute on function core.nearest_street(core.cities, geometry, integer, bigint[], boolean)
+comment on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean) is
+'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges that are closed during p_minutes of p_month (see core.walk_minutes) count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away.';
+grant execute on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean)
 to saferoute_api, saferoute_live, saferoute_tasks;

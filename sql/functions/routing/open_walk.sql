@@ -1,5 +1,5 @@
 create or replace function core.open_walk(
-    p_city_ids integer[],
+    p_city_id integer,
     p_arcs text,
     p_from_edge bigint,
     p_from_at point,
@@ -16,37 +16,30 @@ language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_when constant record := core.walk_minutes(p_city_id, p_at, greatest(p_least_m, p_from_at <-> p_to_at));
     v_free_m float8 := 0;
-    v_closed record;
     v_is_on_closed_way boolean;
     v_open text;
 begin
+    -- Most walks pass nothing that is closed. Such a walk is the best, because closures only remove other walks.
+    select w.* into arcs, nodes, cost from core.least_cost_walk(p_arcs, p_from_at, p_to_at, p_aversion) as w;
+    if cost is null or (
+        select count(*) = 0 from core.closures_during(v_when.month, v_when.minutes, p_from_at, p_to_at, 0) as c
+        where c.edge_id = any(arcs || p_to_edge) or c.vertex_id = any(nodes)
+    ) then
+        return;
+    end if;
+    v_is_on_closed_way := exists (
+        select from core.closures_during(v_when.month, v_when.minutes, p_from_at, p_to_at, 0) as c where c.edge_id = p_from_edge);
     loop
-        v_closed := core.closed_at(p_city_ids, p_at, p_from_at, p_to_at, v_free_m, p_least_m);
-        v_is_on_closed_way := coalesce(v_is_on_closed_way, p_from_edge = any(v_closed.edge_ids), false);
-        v_open := p_arcs;
-        -- Pass the closed ids as a subquery, which is hashed. With a literal list the planner would examine every
-        -- element, which takes 100 ms for thousands.
-        if v_closed.edge_ids is not null then
-            -- A walk may begin on a closed way, but not end on one. So if the destination's way is closed, also remove
-            -- the arcs to the destination (-13 to -15, see core.end_arcs).
-            v_open := format(
-                'select * from (%s) as a where arc not in (select unnest(%L::bigint[]))', v_open,
-                v_closed.edge_ids || case when p_to_edge = any(v_closed.edge_ids) then '{-13,-14,-15}'::bigint[] end);
-        end if;
-        if v_closed.vertex_ids is not null then
-            v_open := format(
-                'select * from (%s) as g
-                where source not in (select unnest(%L::bigint[])) and target not in (select unnest(%2$L::bigint[]))',
-                v_open, v_closed.vertex_ids);
-        end if;
+        v_open := core.open_arcs(p_arcs, p_to_edge, v_when.month, v_when.minutes, p_from_at, p_to_at, v_free_m);
         select w.* into arcs, nodes, cost from core.least_cost_walk(v_open, p_from_at, p_to_at, p_aversion) as w;
-        exit when cost is not null or v_open = p_arcs or not core.is_locked_in(v_open, p_from_at, p_to_at, v_is_on_closed_way);
+        exit when cost is not null or not core.is_locked_in(v_open, p_from_at, p_to_at, v_is_on_closed_way);
         v_free_m := greatest(100, 2 * v_free_m);
     end loop;
 end
 $$;
 
-comment on function core.open_walk(integer[], text, bigint, point, bigint, point, timestamptz, float8, float8) is
+comment on function core.open_walk(integer, text, bigint, point, bigint, point, timestamptz, float8, float8) is
 'Run core.least_cost_walk without the ways and gates that are closed during the walk (see core.closed_at for p_least_m). If the walker is locked in, for example in a closed park, the walk may still lead out. The search is then repeated, ignoring the closures within 100 m of the start, then within 200 m, 400 m and so on, until a walk exists.';
-grant execute on function core.open_walk(integer[], text, bigint, point, bigint, point, timestamptz, float8, float8) to saferoute_api;
+grant execute on function core.open_walk(integer, text, bigint, point, bigint, point, timestamptz, float8, float8) to saferoute_api;

@@ -8,19 +8,19 @@ declare
     v_city_ids constant integer[] := array[p_city.city_id, p_to_city.city_id];
     v_last constant integer := cardinality(p_stops);
     v_has_closures constant boolean := exists (select from core.road_closures as c where c.city_id = any(v_city_ids));
-    v_closed bigint[];
+    v_month integer;
+    v_minutes int4multirange;
     v_ends record;
     v_stop record;
     v_trip core.trip;
 begin
     if v_has_closures then
-        v_closed := (core.closed_at(
-            v_city_ids, p_depart_at,
-            st_transform(p_stops[1], p_city.utm_srid)::point, st_transform(p_stops[v_last], p_city.utm_srid)::point, 0
-        )).edge_ids;
+        select w.month, w.minutes into v_month, v_minutes
+        from core.walk_minutes(
+            p_city.city_id, p_depart_at,
+            st_transform(p_stops[1], p_city.utm_srid)::point <-> st_transform(p_stops[v_last], p_city.utm_srid)::point) as w;
     end if;
-    v_closed := coalesce(v_closed, '{}');
-    v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_closed);
+    v_ends := core.trip_ends(p_city, p_to_city, p_stops[1], p_stops[v_last], v_month, v_minutes);
     v_trip.city_id := p_city.city_id;
     v_trip.to_city_id := p_to_city.city_id;
     v_trip.depart_at := p_depart_at;
@@ -31,7 +31,7 @@ begin
     v_trip.fractions := array[v_ends.from_fraction];
     for v_n in 2..v_last - 1 loop
         v_stop := core.nearest_street(
-            p_city, p_stops[v_n], (select l.component from core.road_links as l where l.edge_id = v_ends.from_edge), v_closed,
+            p_city, p_stops[v_n], (select l.component from core.road_links as l where l.edge_id = v_ends.from_edge), v_month, v_minutes,
             -- Do not prefer streets on the ground here, because the user may have placed this stop on a bridge in order
             -- to cross it.
             p_prefers_ground => false);

@@ -1,10 +1,11 @@
 create or replace function core.reachable_pieces(
     p_city core.cities, p_edge_id bigint, p_fraction float8, p_minutes float8, p_at timestamptz, p_is_dark boolean
 )
-returns table (street text, length_m float8, risk float8, is_known boolean, is_lit boolean, isolation real, starts_m float8, geom geometry)
+returns table (edge_id bigint, begins float8, ends float8, length_m float8, risk float8, is_known boolean, starts_m float8, chord lseg)
 language plpgsql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 set max_parallel_workers_per_gather = '0'
+set enable_mergejoin = 'off'
 set jit = 'off'
 as $$
 declare
@@ -34,26 +35,25 @@ begin
 
     -- For each link, compute the share of its length that can be reached from each of its two ends.
     shares as (
-        select l.edge_id, l.risk, l.is_known, least(s.metres, t.metres) as starts_m,
+        select l.edge_id, l.length_m, l.chord, l.risk, l.is_known, least(s.metres, t.metres) as starts_m,
             least(1, coalesce((v_reach_m - s.metres) / l.length_m, 0)) as from_source,
             least(1, coalesce((v_reach_m - t.metres) / l.length_m, 0)) as from_target
         from core.safe_links(p_city.city_id, v_bounds, p_at, p_minutes, p_is_dark) as l
         left join reached as s on s.node = l.source and l.direction >= 0
         left join reached as t on t.node = l.target and l.direction <= 0
         where l.edge_id <> p_edge_id and (s.node is not null or t.node is not null)
+        offset 0
     ),
 
     pieces as (
-        select h.edge_id, h.risk, h.is_known, h.starts_m, 0::float8 as begins, 1::float8 as ends
+        select h.edge_id, h.length_m, h.chord, h.risk, h.is_known, h.starts_m, p.begins, p.ends
         from shares as h
-        where h.from_source + h.from_target >= 1
+        cross join lateral (values
+            (0::float8, case when h.from_source + h.from_target >= 1 then 1 else h.from_source end),
+            (case when h.from_source + h.from_target >= 1 then 1 else 1 - h.from_target end, 1::float8)
+        ) as p (begins, ends)
         union all
-        select h.edge_id, h.risk, h.is_known, h.starts_m, p.begins, p.ends
-        from shares as h
-        cross join lateral (values (0::float8, h.from_source), (1 - h.from_target, 1::float8)) as p (begins, ends)
-        where h.from_source + h.from_target < 1 and p.begins < p.ends
-        union all
-        select l.edge_id, core.assumed_risk(l, r.all_factors, r.street_factors, r.mean_risk),
+        select l.edge_id, l.length_m, lseg(l.source_at, l.target_at), core.assumed_risk(l, r.all_factors, r.street_factors, r.mean_risk),
             l.all_density is not null, 0,
             case when l.walkable_direction <= 0 then greatest(0, p_fraction - v_reach_m / l.length_m) else p_fraction end,
             case when l.walkable_direction >= 0 then least(1, p_fraction + v_reach_m / l.length_m) else p_fraction end
@@ -61,14 +61,12 @@ begin
         where l.edge_id = p_edge_id
     )
 
-    select core.street_name(coalesce(e.name, e.sidewalk_of), e.highway), (p.ends - p.begins) * e.length_m,
-        p.risk, p.is_known, e.is_lit, e.isolation, p.starts_m,
-        case when p.begins = 0 and p.ends = 1 then e.geom else core.cut_street(e.geom, p_city.utm_srid, p.begins, p.ends) end
-    from pieces as p inner join core.road_edges as e on e.edge_id = p.edge_id
+    select p.edge_id, p.begins, p.ends, (p.ends - p.begins) * p.length_m, p.risk, p.is_known, p.starts_m, p.chord
+    from pieces as p
     where p.begins < p.ends;
 end
 $$;
 
 comment on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean) is
-'Returns the pieces of streets that can be reached over core.safe_links within p_minutes from a point on a link. starts_m is the walking distance to the nearer end of each piece.';
+'Returns the pieces of streets that can be reached over core.safe_links within p_minutes from a point on a link. starts_m is the walking distance to the nearer end of each piece, begins and ends are fractions of its link, and chord joins the ends of the link (metres of the UTM zone).';
 grant execute on function core.reachable_pieces(core.cities, bigint, float8, float8, timestamptz, boolean) to saferoute_api;

@@ -1,6 +1,9 @@
-create or replace function core.reachable_safely(p_position geometry, p_minutes float8, p_at timestamptz) returns json
+create or replace function core.reachable_safely(
+    p_position geometry, p_minutes float8, p_at timestamptz, p_most_pieces integer default 30000
+) returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+set jit = 'off'
 as $$
 declare
     v_city core.cities;
@@ -19,8 +22,28 @@ begin
     v_period := core.city_data_period(v_city.city_id);
     v_is_dark := core.is_dark(p_position, p_at, p_minutes * 60 * core.walking_speed());
     return (
-        with pieces as materialized (
+        with reached as materialized (
             select * from core.reachable_pieces(v_city, v_start.edge_id, v_start.fraction, p_minutes, p_at, v_is_dark)
+        ),
+
+        listed as materialized (
+            select coalesce((select r.starts_m from reached as r order by 1 offset p_most_pieces limit 1), 'infinity') as below_m
+        ),
+
+        -- The area needs only the ends of a link that is short or nearly straight, so such a line is read only if it is listed.
+        sorted as not materialized (
+            select r.*, r.starts_m < l.below_m as is_listed,
+                r.starts_m < l.below_m or r.ends - r.begins < 1 or r.length_m ^ 2 - length(r.chord) ^ 2 > 400 as needs_line
+            from reached as r cross join listed as l
+        ),
+
+        pieces as materialized (
+            select
+                core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, s.length_m, s.risk, s.is_known, s.starts_m,
+                s.is_listed, e.is_lit, e.isolation,
+                case when s.begins = 0 and s.ends = 1 then e.geom else core.cut_street(e.geom, v_city.utm_srid, s.begins, s.ends) end as geom
+            from sorted as s inner join core.road_edges as e on e.edge_id = s.edge_id
+            where s.needs_line
         ),
 
         streets as (
@@ -29,14 +52,16 @@ begin
                 sum(p.length_m) filter (where p.is_known) as known_m, sum(p.length_m) filter (where p.is_lit) as lit_m,
                 sum(p.length_m) filter (where not p.is_lit) as unlit_m,
                 sum(p.length_m) filter (where p.is_lit is null) as light_unknown_m, min(p.starts_m) as starts_m,
-                sum(p.length_m * p.isolation) as isolated_m, st_collect(p.geom) as geom
+                sum(p.length_m * p.isolation) as isolated_m, st_collect(array_agg(p.geom)) as geom
             from pieces as p
+            where p.is_listed
             group by p.street
         ),
 
         area as (
-            select st_transform(core.area_around(st_transform(st_collect(p.geom), v_city.utm_srid)), 4326) as geom
-            from pieces as p
+            select st_transform(core.area_around(
+                st_transform(st_collect(array(select p.geom from pieces as p)), v_city.utm_srid),
+                array(select s.chord from sorted as s where not s.needs_line)), 4326) as geom
         )
 
         select json_build_object(
@@ -45,20 +70,23 @@ begin
             'local_time', to_char(v_clock, 'YYYY-MM-DD"T"HH24:MI'),
             'is_dark', v_is_dark,
             'minutes', p_minutes,
+            'listed_minutes', (select least(p_minutes, floor(l.below_m / core.walking_speed() / 6) / 10) from listed as l),
             'start_distance_m', round(v_start.distance_m::numeric, 1),
             'data_from', lower(v_period),
             'data_until', upper(v_period),
-            'features', json_build_array(json_build_object(
+            'features', array_prepend(json_build_object(
                 'type', 'Feature',
                 'geometry', (select st_asgeojson(st_forcepolygonccw(a.geom), 6)::json from area as a),
-                'properties', json_build_object(
-                    'kind', 'area',
-                    'streets_m', round(coalesce(sum(s.length_m), 0)::numeric),
-                    'covered_share', round((coalesce(sum(s.known_m), 0) / nullif(sum(s.length_m), 0))::numeric, 4))
-            ))::jsonb || coalesce(jsonb_agg(jsonb_build_object(
+                'properties', (
+                    select json_build_object(
+                        'kind', 'area',
+                        'streets_m', round(coalesce(sum(r.length_m), 0)::numeric),
+                        'covered_share', round((sum(r.length_m * r.is_known::integer) / nullif(sum(r.length_m), 0))::numeric, 4))
+                    from reached as r)
+            ), array_agg(json_build_object(
                 'type', 'Feature',
-                'geometry', st_asgeojson(s.geom, 6)::jsonb,
-                'properties', jsonb_build_object(
+                'geometry', st_asgeojson(s.geom, 6)::json,
+                'properties', json_build_object(
                     'kind', 'street',
                     'street', s.street,
                     'metres', round(s.length_m::numeric, 1),
@@ -68,12 +96,12 @@ begin
                     'lit_m', round(coalesce(s.lit_m, 0)::numeric, 1),
                     'unlit_m', round(coalesce(s.unlit_m, 0)::numeric, 1),
                     'light_unknown_m', round(coalesce(s.light_unknown_m, 0)::numeric, 1))
-            ) order by s.starts_m, s.street), '[]'))
+            ) order by s.starts_m, s.street)))
         from streets as s
     );
 end
 $$;
 
-comment on function core.reachable_safely(geometry, float8, timestamptz) is
-'Builds the response of api.reachable_safely for a position (EPSG:4326).';
-grant execute on function core.reachable_safely(geometry, float8, timestamptz) to saferoute_api;
+comment on function core.reachable_safely(geometry, float8, timestamptz, integer) is
+'Builds the response of api.reachable_safely for a position (EPSG:4326). The area is always complete, but only the nearest p_most_pieces pieces are listed as streets.';
+grant execute on function core.reachable_safely(geometry, float8, timestamptz, integer) to saferoute_api;

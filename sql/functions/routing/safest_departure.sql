@@ -15,7 +15,7 @@ begin
         -- Reuse the previous hour's shortest walk (v_found[1]) if the closures are the same, because it changes only if
         -- something opens or closes.
         v_closed := core.closed_at(
-            array[v_trip.city_id, v_trip.to_city_id], v_trip.depart_at, '(0,0)', '(0,0)', 0, v_trip.straight_m)::text;
+            array[v_trip.city_id, v_trip.to_city_id], v_trip.depart_at, '(0,0)', '(0,0)', v_trip.straight_m)::text;
         v_found := core.find_walks(v_trip, v_aversions, p_wish.max_detour, case when v_closed = v_closed_before then v_found[1] end);
         v_closed_before := v_closed;
         v_walks := array_append(

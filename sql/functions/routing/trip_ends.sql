@@ -3,7 +3,8 @@ create or replace function core.trip_ends(
     p_to_city core.cities,
     p_from geometry,
     p_to geometry,
-    p_closed bigint[],
+    p_month integer,
+    p_minutes int4multirange,
     out from_edge bigint,
     out from_fraction float8,
     out from_distance_m float8,
@@ -11,7 +12,7 @@ create or replace function core.trip_ends(
     out to_fraction float8,
     out to_distance_m float8
 )
-language plpgsql stable strict parallel safe security invoker
+language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
@@ -19,8 +20,8 @@ declare
     -- is a kerb, a gate or a passage through a house, whereas a wider one is water, rails or a building site. In Porto,
     -- Washington and Monaco, 87 % of the components come this close to the largest one.
     v_gap_m constant float8 := 30;
-    v_nearest_from constant record := core.nearest_street(p_city, p_from, null, p_closed);
-    v_nearest_to constant record := core.nearest_street(p_to_city, p_to, null, p_closed);
+    v_nearest_from constant record := core.nearest_street(p_city, p_from, null, p_month, p_minutes);
+    v_nearest_to constant record := core.nearest_street(p_to_city, p_to, null, p_month, p_minutes);
     v_from record := v_nearest_from;
     v_to record := v_nearest_to;
     v_start record;
@@ -35,8 +36,8 @@ begin
     if v_from.component <> 1 or v_to.component <> 1 then
         foreach v_component in array
             case when p_to_city.city_id = p_city.city_id then array[1, v_from.component, v_to.component] else '{1}' end loop
-            v_start := core.nearest_street(p_city, p_from, v_component, p_closed);
-            v_finish := core.nearest_street(p_to_city, p_to, v_component, p_closed);
+            v_start := core.nearest_street(p_city, p_from, v_component, p_month, p_minutes);
+            v_finish := core.nearest_street(p_to_city, p_to, v_component, p_month, p_minutes);
             v_off_street_m := v_start.distance_m + v_finish.distance_m + case when v_component = 1 then 0 else v_gap_m end;
             if v_off_street_m < v_least_m then
                 v_least_m := v_off_street_m;
@@ -65,6 +66,6 @@ begin
 end
 $$;
 
-comment on function core.trip_ends(core.cities, core.cities, geometry, geometry, bigint[]) is
-'Snap a route''s start and destination to the streets. Within one city, both are snapped to the same connected component of the street network. It is the component with the smallest combined distance to both positions, where the largest component counts as 30 m nearer. Across two cities, each position is snapped to its city''s largest component. A street in p_closed counts as 30 m farther away. Raises SR011 if no street is within 300 m, and SR012 if the walker would have to cross a gap of more than 30 m between components.';
-grant execute on function core.trip_ends(core.cities, core.cities, geometry, geometry, bigint[]) to saferoute_api;
+comment on function core.trip_ends(core.cities, core.cities, geometry, geometry, integer, int4multirange) is
+'Snap a route''s start and destination to the streets. Within one city, both are snapped to the same connected component of the street network. It is the component with the smallest combined distance to both positions, where the largest component counts as 30 m nearer. Across two cities, each position is snapped to its city''s largest component. A street that is closed during p_minutes of p_month counts as 30 m farther away. Raises SR011 if no street is within 300 m, and SR012 if the walker would have to cross a gap of more than 30 m between components.';
+grant execute on function core.trip_ends(core.cities, core.cities, geometry, geometry, integer, int4multirange) to saferoute_api;

@@ -14,6 +14,11 @@ declare
     v_stored_until timestamptz;
     v_cells text[];
 begin
+    -- Showing a crime takes 7 microseconds, which is seconds for a wide tile of a metropolis.
+    if p_zoom < 16 and exists (select from core.recent_crimes as r where r.city_id = p_city.city_id offset 50000) then
+        return query select * from core.rough_incident_squares(p_city, p_box, p_zoom);
+        return;
+    end if;
     select b.box, b.until into v_box, v_stored_until from core.stored_crime_bounds(p_box, v_until, p_city.time_zone) as b;
     v_cells := core.geohash_cover((core.stored_crime_bounds(v_area, v_until, p_city.time_zone)).box);
     return query

@@ -8,6 +8,14 @@ as $$
 declare
     v_box constant geometry := core.tile_box(p_z, p_x, p_y);
 begin
+    if core.shows_overview(p_z) then
+        return (
+            select coalesce(st_asmvt(t, 'risk', 4096, 'lines'), '')
+            from core.cities as c
+            cross join lateral core.overview_risk_lines(c.city_id, st_tileenvelope(p_z, p_x, p_y), p_z, p_week_hour) as t
+            where c.walkable_bounds && v_box
+        );
+    end if;
     return (
         select coalesce(st_asmvt(t, 'risk', 4096, 'lines'), '')
         from core.cities as c

@@ -9,7 +9,21 @@ as $$
 declare
     v_box constant geometry := core.tile_box(p_z, p_x, p_y);
     v_highways constant text[] := core.tile_highways(p_z);
+    v_tile constant geometry := st_tileenvelope(p_z, p_x, p_y);
 begin
+    if core.shows_overview(p_z) then
+        return (
+            select coalesce(st_asmvt(t, 'streets', 4096, 'lines'), '')
+            from (
+                select
+                    st_asmvtgeom(st_collectionextract(st_collect(array_agg(o.geom)), 2), v_tile::box2d, 4096, 64, false) as lines,
+                    o.highway as kind, o.name, o.is_lit as lit, o.isolation, nullif(o.is_sidewalk, false) as sidewalk, nullif(o.level, 0) as level
+                from core.overview_lines as o
+                where o.geom && v_tile and o.highway = any(v_highways)
+                group by 2, 3, 4, 5, 6, 7
+            ) as t
+        );
+    end if;
     -- The planner expects a few streets and would sort thousands of them by name, so enable_sort is off to get a faster
     -- hash table. Collecting an array of lines is also faster than the st_collect aggregate.
     return (

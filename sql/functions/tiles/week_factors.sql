@@ -19,9 +19,11 @@ begin
     end if;
     -- Compute the weekly mean only for the neighbourhoods in this tile. A large city has thousands, and computing all
     -- of them took 200 ms per tile.
-    v_neighbourhoods := array(
-        select distinct l.neighbourhood from core.road_links as l where l.bounds && p_bounds and l.city_id = p_city_id
-    );
+    if p_bounds is not null then
+        v_neighbourhoods := array(
+            select distinct l.neighbourhood from core.road_links as l where l.bounds && p_bounds and l.city_id = p_city_id
+        );
+    end if;
     for v_share, v_all, v_street in
         select h.share, f.all_factors, f.street_factors
         from core.risk_factors as f
@@ -31,6 +33,7 @@ begin
         if all_factors is null then
             all_factors := array_fill(0::float8, array[cardinality(v_all)]);
             street_factors := all_factors;
+            v_neighbourhoods := coalesce(v_neighbourhoods, array(select generate_subscripts(v_all, 1)));
         end if;
         foreach v_n in array v_neighbourhoods loop
             all_factors[v_n] := all_factors[v_n] + v_share * v_all[v_n];
@@ -41,5 +44,5 @@ end
 $$;
 
 comment on function core.week_factors(integer, integer, box) is
-'Returns a city''s factors for core.link_risk, in the same form as core.risk_terms, at p_week_hour (see core.week_hour). If that is null, it returns their weekly mean, but only for the neighbourhoods with links in p_bounds (UTM metres). The others get 0.';
+'Returns a city''s factors for core.link_risk, in the same form as core.risk_terms, at p_week_hour (see core.week_hour). If that is null, it returns their weekly mean, but only for the neighbourhoods with links in p_bounds (UTM metres; null for the whole city). The others get 0.';
 grant execute on function core.week_factors(integer, integer, box) to saferoute_api;

@@ -185,3 +185,14 @@ comment on type core.found_place is 'A search result with its score, before dist
 insert into core.endpoints (endpoint, class, is_repeatable) values
 ('help_nearby', 'routes', false)
 on conflict (endpoint) do update set class = excluded.class, is_repeatable = excluded.is_repeatable;
+
+do $$
+begin
+    if to_regtype('core.help_place') is null then
+        create type core.help_place as (
+            name text, kind text, lon float8, lat float8, street text, house_number text, opening_hours text, open_min integer, metres float8
+        );
+    end if;
+end
+$$;
+comment on type core.help_place is 'A place where a walker may find help, with its core.open_for and its distance in a straight line.';

@@ -158,4 +158,6 @@ comment on column core.road_closures.edge_id is 'The way that is closed; null fo
 comment on column core.road_closures.vertex_id is 'The gate that is closed, which no walk may pass; null for a way.';
 comment on column core.road_closures.closed is 'The closed times, as ranges of minutes since Monday 00:00 in the city''s time zone, 0 to 10,080.';
 create index if not exists road_closures_city on core.road_closures (city_id, month);
+create index if not exists road_closures_edge on core.road_closures (edge_id, month) where edge_id is not null;
+create index if not exists road_closures_vertex on core.road_closures (vertex_id, month) where vertex_id is not null;
 grant select on core.road_closures to saferoute_api;

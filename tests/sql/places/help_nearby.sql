@@ -1,5 +1,5 @@
 -- Tests the search for nearby open places where a walker can get help. 1 June 2020 is a Monday.
-select plan(11);
+select plan(13);
 
 select tests.add_streets();
 create function pg_temp.help(p_at timestamptz) returns json language sql as $$
@@ -55,5 +55,23 @@ select results_eq(
 delete from core.places
 where name <> 'Police';
 select alike(pg_temp.help('2020-06-01 12:00+01') ->> 'notice', 'No place within 2 km is known to be open%', 'the notice does not count a place with unknown hours as open');
+
+delete from core.places;
+insert into core.places (city_id, kind, help_kind, name, open_minutes, geom)
+select
+    c.city_id,
+    k.kind,
+    k.kind as help_kind,
+    k.kind || n as name,
+    array['{[0,10080)}'::int4multirange],
+    tests.town_point(k.step * n, 0)
+from core.cities as c, generate_series(1, 12) as n, (values ('shop', 10), ('police', 600)) as k (kind, step);
+select is(
+    pg_temp.listed('2020-06-01 12:00+01'), '{shop1 open,shop2 open,shop3 open,shop4 open,shop5 open,police1 open}',
+    'the police are listed however many open places are nearer'
+);
+update core.places set name = 'shop2', open_minutes = array['{[0,60)}'::int4multirange], geom = tests.town_point(19.9, 0)
+where name = 'shop1';
+select ok('shop2 open' = any(pg_temp.listed('2020-06-01 12:00+01')), 'a closed branch does not hide the open one next door');
 delete from core.cities;
 select is_empty('select from core.places', 'places are deleted with their city');

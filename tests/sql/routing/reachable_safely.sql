@@ -1,5 +1,5 @@
 -- The area that can be reached on foot without passing a risky street.
-select plan(11);
+select plan(14);
 
 select tests.add_streets();
 update core.road_edges set is_lit = true
@@ -50,6 +50,18 @@ select ok(st_covers(a.geom, e.geom), 'the area covers a reachable street') from 
 where a.n = 10 and e.name = 'Park Road';
 select ok(not st_intersects(geom, tests.town_point(300, 0)), 'the area leaves out a risky street') from areas
 where n = 10;
+create temporary table capped as
+select core.reachable_safely(tests.town_point(0, 0), 10, '2020-06-01 12:00+01', p_most_pieces => 2)::jsonb as answer;
+select is(
+    jsonb_path_query_array(answer, '$.features[*].properties.street'), '["High Street", "West Road"]', 'of too many streets, the nearest are listed'
+) from capped;
+select ok((answer ->> 'listed_minutes')::float8 between 1 and 5, 'the answer says how far the list reaches') from capped;
+select ok(
+    c.answer #> '{features,0,properties}' = a.told
+    and st_area(st_symdifference(st_geomfromgeojson(c.answer #> '{features,0,geometry}'), a.geom)) < 0.01 * st_area(a.geom),
+    'the area stays complete'
+) from capped as c, areas as a
+where a.n = 10;
 select throws_ok('select pg_temp.reach(0)', 'SR018', null, 'zero minutes are rejected');
 select throws_ok('select pg_temp.reach(61)', 'SR018', null, 'more than 60 minutes are rejected');
 select throws_ok('select api.reachable_safely(0, 0)', 'SR014', null, 'a position outside every city is rejected');

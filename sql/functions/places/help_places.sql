@@ -1,0 +1,61 @@
+create or replace function core.help_places(p_city core.cities, p_position geometry, p_at timestamptz) returns core.help_place[]
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
+set jit = 'off'
+as $$
+declare
+    v_most constant integer := 9;
+    v_local constant timestamp := p_at at time zone p_city.time_zone;
+    v_found core.help_place[] := '{}';
+    v_missing text[] := '{police,hospital,station,bar}';
+    v_open integer := 0;
+    v_inner_m float8 := -1;
+    v_outer_m float8;
+    v_box geometry;
+begin
+    -- Search in rings, because a city centre has thousands of places within 2 km. Once enough open ones are found, only
+    -- the missing kinds can change the result.
+    foreach v_outer_m in array '{200,450,1000,2000}'::float8[] loop
+        -- The margin includes both entries of a place that the map has twice, on either side of the ring's border.
+        v_box := core.expand_metres(p_position, v_outer_m + 120);
+        v_found := v_found || array(
+            select (n.name, n.help_kind, st_x(n.geom), st_y(n.geom), n.street, n.house_number, n.opening_hours, n.open_min, n.metres)::core.help_place
+            from (
+                select distinct on (p.help_kind collate "C", p.name collate "C", d.x, d.y)
+                    p.*, d.metres, case when p.open_minutes is not null then core.open_for(p, v_local) end as open_min
+                from core.places as p
+                cross join lateral (
+                    select core.metres_apart(p_position, p.geom), round(st_x(p.geom) * 1000), round(st_y(p.geom) * 1000)
+                ) as d (metres, x, y)
+                where p.help_kind is not null and p.geom && v_box and p.city_id + 0 = p_city.city_id
+                    and (v_open < v_most or p.help_kind = any(v_missing)) and d.metres <= 2000
+                -- Of two branches next door to each other, keep the one that stays open longer.
+                order by p.help_kind collate "C", p.name collate "C", d.x, d.y, p.open_minutes is null, open_min desc nulls last, d.metres
+            ) as n
+            where n.metres > v_inner_m and n.metres <= v_outer_m and case
+                when n.open_min is not null then n.open_min * 60 > n.metres / core.walking_speed()
+                -- At night, a florist without hours is as good as closed.
+                else n.help_kind <> 'shop' or n.kind in ('convenience', 'fuel') or extract(hour from v_local) between 7 and 20
+            end);
+        v_open := (select count(f.open_min) from unnest(v_found) as f);
+        v_missing := array(select unnest(v_missing) except select f.kind from unnest(v_found) as f);
+        exit when v_open >= v_most and v_missing = '{}';
+        v_inner_m := v_outer_m;
+    end loop;
+    return array(
+        select f
+        from unnest(v_found) as f
+        window of_kind as (partition by f.kind order by f.metres)
+        order by
+            f.open_min is not null and row_number() over (partition by f.open_min is null order by f.metres) <= 3 desc,
+            f.kind in ('police', 'hospital') and row_number() over of_kind = 1 desc,
+            f.kind in ('station', 'bar') and row_number() over of_kind = 1 desc,
+            f.open_min is null, f.metres
+        limit v_most);
+end
+$$;
+
+comment on function core.help_places(core.cities, geometry, timestamptz) is
+'Returns the nine most useful places within 2 km of a position (EPSG:4326) that may be open on arrival, best first.';
+grant execute on function core.help_places(core.cities, geometry, timestamptz) to saferoute_api;
