@@ -28,9 +28,9 @@ def valhalla_python() -> str:
 
 
 @contextmanager
-def valhalla_peer(folder: Path) -> Iterator[Process]:
-    """Run Valhalla in its own process, with tiles of Porto."""
-    command = [valhalla_python(), str(HERE / "valhalla_peer.py"), str(PORTO), str(folder)]
+def valhalla_peer(folder: Path, city_map: Path = PORTO) -> Iterator[Process]:
+    """Run Valhalla in its own process, with tiles of this map."""
+    command = [valhalla_python(), str(HERE / "valhalla_peer.py"), str(city_map), str(folder)]
     with Process(command) as process:
         if not process.stdout.readline():
             sys.exit("pyvalhalla did not start: see bench/routing/README.md")

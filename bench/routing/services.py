@@ -18,7 +18,7 @@ from bench.harness.servers import settings_for
 from ops.servers.waiting import wait
 from tests.support.ports import free_port
 
-_wait = partial(wait, seconds=60, why_not="the route engine or the API did not start")
+_wait = partial(wait, seconds=180, why_not="the route engine or the API did not start")
 _REQUEST = (
     b"POST /rpc/safe_routes HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
     b"Content-Length: %d\r\n\r\n%s"

@@ -1,0 +1,61 @@
+"""`python -m bench.routing.metropolis MAP CRIMES`: walks, help and tiles in a very large city.
+
+CRIMES is a CSV file of more than a year, which ends at least four days ago. Its first two columns
+are an id and an ISO time.
+"""
+
+import sys
+import tempfile
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+import httpx
+import psycopg
+
+from bench.cluster import BenchServer, bench_server
+from bench.report import Result, update_result
+from bench.routing import disturbances, guided, services, wide_calls
+from bench.routing.peer import valhalla_peer
+from bench.routing.trips import GOAL_DISTANCE_M, choose_trips
+from ops.loading.crimes import loading
+from ops.loading.streets import command as osm
+from tests.support.serving import raise_limits
+
+
+def measure(server: BenchServer, city_map: Path, crimes: Path) -> Iterator[Result]:
+    """Measure on a server into which both files have been imported."""
+    with (
+        psycopg.connect(server.conninfo(), autocommit=True) as connection,
+        tempfile.TemporaryDirectory() as folder,
+    ):
+        raise_limits(connection)
+        trips = list(choose_trips(connection, GOAL_DISTANCE_M))
+        with (
+            valhalla_peer(Path(folder), city_map) as peer,
+            services.api(server, Path(folder)) as api,
+            httpx.Client(
+                base_url="http://{}:{}/rpc".format(*api.getpeername()), timeout=60
+            ) as client,
+        ):
+            trips = [trip for trip in trips if services.ask(api, services.rpc(trip.arguments()))[1]]
+            yield from guided.compare(api, peer, trips)
+            yield from wide_calls.compare(client, trips)
+            scene = disturbances.Scene(server, connection, client, trips, crimes, Path(folder))
+            yield from disturbances.compare(scene)
+
+
+def main(city_map: Path, crimes: Path) -> None:
+    with bench_server({"autovacuum": "off", "shared_buffers": "256MB"}) as server:
+        owner = server.conninfo("saferoute_owner")
+        osm.load(owner, city_map, "City")
+        loading.load(owner, crimes, loading.Request("City", source="police"))
+        with psycopg.connect(server.conninfo(), autocommit=True) as connection:
+            connection.execute("vacuum analyze")
+        found = list(measure(server, city_map, crimes))
+    results = [replace(each, measure=f"metropolis: {each.measure}") for each in found]
+    update_result(Path(__file__).parent, "A metropolis", results)
+
+
+if __name__ == "__main__":
+    main(*(Path(name).resolve() for name in sys.argv[1:]))
