@@ -237,7 +237,7 @@ def load(
         gc.collect()
         heap.trim()  # The next steps need that memory, in other processes.
         # Compute the node order for the route engine's contraction hierarchy in a subprocess, while
-        # PostgreSQL rates the streets.
+        # PostgreSQL surveys the map.
         with node_order.computing(*graph) as order:
             del graph
             tables.store(connection, city_id, loaded.edges, order, bars)

@@ -51,6 +51,8 @@ def store(
     """Rate and store the staged edges, then update the city's statistics, regions and risk."""
     working = bars.add_task("Finding built-up areas and crossings", total=None)
     connection.execute("select core.survey_map(%s)", [city_id])
+    # Wait for the subprocess now, or its peak of memory would add to that of the next statement.
+    found = order()
     connection.execute("select core.find_road_contacts(%s)", [city_id])
     bars.update(working, description="Rating and storing edges", total=edges)
     for done in range(0, edges, BATCH):
@@ -67,7 +69,6 @@ def store(
     connection.execute("analyze core.road_junctions (vertex_id)")
     connection.execute("set local default_statistics_target to default")
     connection.execute("analyze core.road_links")
-    found = order()
     connection.execute(
         """
         insert into core.node_orders (city_id, node_order) values (%s, %s)
