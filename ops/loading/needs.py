@@ -71,7 +71,7 @@ def of_map(pbf_bytes: float, streets: float) -> Needs:
 def of_download(pbf_bytes: float, extract_bytes: float) -> Needs:
     """Estimate a map that has yet to be cut out of an extract."""
     city = of_map(pbf_bytes, pbf_bytes / _BYTES_PER_STREET)
-    cutting_s = 1e-6 * extract_bytes
+    cutting_s = 1.2e-6 * extract_bytes + 2e-6 * pbf_bytes
     return replace(city, cpu_s=city.cpu_s + cutting_s, download=extract_bytes + pbf_bytes)
 
 
