@@ -14,7 +14,12 @@ declare
     -- order.
     v_is_newest boolean := v_is_call and not v_is_overtaken and core.called_at(p_call) >= coalesce(p_alert.last_called_at, core.called_at(p_alert));
     v_has_moved boolean := coalesce(p_call.position_at >= coalesce(p_alert.position_at, '-infinity'), false)
-        and (not v_is_overtaken or p_alert.geom is null);
+        and (p_alert.geom is null or not v_is_overtaken and not exists (
+            -- The start of a walk is older than a position that came after it, whatever the phone's clock says.
+            select from core.journeys as j, core.alert_events as e
+            where p_position_from = 'journey' and j.journey_id = p_call.journey_id and j.started_at = p_call.position_at
+                and e.alert_id = p_alert.alert_id and e.content ->> 'position_from' = 'app' and e.at > j.started_at
+        ));
     v_is_running boolean := not v_is_call and p_alert.state = 'acknowledged'
         or (p_alert.cause = 'sos' or not v_is_call) and exists (select from core.owed_messages as o where o.alert_id = p_alert.alert_id and o.kind = 'tier');
 begin
