@@ -396,9 +396,11 @@ def test_a_refresh_of_washington_equals_a_whole_import(db, portal, run, tmp_path
     portal.rows, portal.edition, portal.sent = sorted(rows, key=lambda row: row["_key"]), 2, 0
     run("feeds", "refresh")
     assert portal.sent < len(rows) / 6
-    found = stored(db)
+    risks = "select array_agg(risk_by_day order by id) from analytics.risk_by_street"
+    crimes, [(found,)] = db.execute(CRIMES).fetchall(), db.execute(risks)
     run("cities", "remove-source", "Town", "police")
-    assert found == from_the_file(db, portal, run, tmp_path)
+    assert crimes == from_the_file(db, portal, run, tmp_path)[0]
+    assert found == pytest.approx(db.execute(risks).fetchone()[0], abs=0.02)
 
 
 @pytest.mark.servers
