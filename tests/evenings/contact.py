@@ -135,7 +135,7 @@ class Contact:
 
             def answered(answer):
                 self.evening.note("chatted", about, who=self.name)
-                if answer.get("result") == "checked_in":
+                if answer.get("result") in ("checked_in", "alarm_raised"):
                     self.evening.note("checked_in", self.name)
 
             self.text("Omg you scared me" if shaken else "Ok thanks", answered, **network)
