@@ -18,6 +18,10 @@ begin
     v_followed := core.follow_points(p_watch, v_points);
     v_watch := v_followed.watch;
     v_watch.heard_at := p_points[cardinality(p_points)].recorded_at;
+    if v_watch.located_at > p_watch.located_at and core.watch_stage(v_watch) = 'at_door' then
+        -- She may be passing her door, which her next positions will show.
+        v_watch.answer_by := greatest(v_watch.answer_by, least(p_now + interval '90 seconds', v_watch.state_since + interval '5 minutes'));
+    end if;
     if p_geofences is not null then
         v_watch := core.cross_geofences(v_watch, p_geofences, v_points, p_now);
     end if;

@@ -9,6 +9,7 @@ begin
     if core.watch_stage(v_watch) = 'at_door' and v_watch.arriving_since is not null
         -- A walker who is still moving may be passing her door, and answering an earlier warning.
         and coalesce(v_watch.stop_since <= p_now - interval '1 minute', true) and not core.shows_open_alert(p_user_id, p_journey_id)
+        and coalesce(v_watch.answer_by <= p_now, true)
         and not exists (
             select from core.journey_events as e
             where e.journey_id = p_journey_id and e.from_state in ('late', 'overdue') and e.reason = 'at_destination' and e.at > p_now - interval '2 minutes'

@@ -41,8 +41,8 @@ begin
             -- If the checks have stood still, her answer could not reach us either. She gets a minute, but only once, so
             -- that slow workers cannot put the alarm off for ever. A caller who passes p_now skips time on purpose.
             if p_now is null and v_watch.next_look_at < v_now - interval '1 minute'
-                and (v_watch.state = 'overdue' or core.watch_stage(v_watch) = 'at_door')
-                and coalesce(v_watch.answer_by <= v_watch.state_since + v_watch.grace, true) then
+                and (core.watch_stage(v_watch) = 'at_door'
+                    or v_watch.state = 'overdue' and coalesce(v_watch.answer_by <= v_watch.state_since + v_watch.grace, true)) then
                 v_watch.answer_by := v_now + interval '1 minute';
             end if;
             if v_due.points is not null then

@@ -107,7 +107,7 @@ comment on column core.watches.still_at is 'The place that the walker has not le
 comment on column core.watches.failed_at is 'When the last check of the watch raised an error; null if it succeeded.';
 comment on column core.watches.was_late is 'Whether a concern has ever been due. Ending the walk then needs the cancel code, unless positions show the walker at her destination.';
 comment on column core.watches.excused_until is 'When somebody else closed the watch''s alarm. Until the walker acts or moves on, only deadlines after this time count.';
-comment on column core.watches.answer_by is 'The end of the extra minute that a warned walker gets after an outage.';
+comment on column core.watches.answer_by is 'The end of the extra time that a walker gets for an answer after an outage, or while positions come from her door.';
 comment on column core.watches.heard_elsewhere_at is 'The time of the newest position of the walker''s other walks to this destination. It is read only when this walk seems silent.';
 comment on column core.watches.last_leg is 'If the route passes the destination before its end, the fraction of the route at which it last does so. It becomes null once the walker is seen beyond that point.';
 comment on column core.watches.stop_m is 'The spot near the destination where the walker has been since stop_since, in UTM coordinates.';
