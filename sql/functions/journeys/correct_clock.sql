@@ -27,6 +27,8 @@ begin
     ahead_by := case
         when ahead_at = p_journey.clock_ahead_at
             or ahead_at - p_journey.clock_ahead_by between p_now - core.clock_tolerance() and p_now + core.clock_tolerance()
+            -- A batch that continues the previous one was only delayed. Moving each such batch to now would interleave them.
+            or v_since - p_journey.clock_ahead_at between '0' and '1 minute' and ahead_at - p_journey.clock_ahead_by <= p_now
             then p_journey.clock_ahead_by
         else date_trunc('second', ahead_at - p_now) + interval '1 second'
     end;
