@@ -53,18 +53,19 @@ class Needs:
         return replace(self, tables=0, transient=0)
 
 
-def of_map(pbf_bytes: float, streets: float) -> Needs:
+def of_map(pbf_bytes: float, streets: float, *, has_risk: bool = False) -> Needs:
     """Estimate a map from its size as PBF and its number of ways tagged `highway`.
 
     The size alone says little: six maps had 26 to 112 bytes for each edge, but 1.8 to 2.4 edges
-    for each such way.
+    for each such way. `has_risk` adds the work of calculating the risk for the new streets.
     """
+    rated = 2.4 * streets if has_risk else 0
     return Needs(
         "the map",
         memory=250e6 + 900 * streets + 2 * pbf_bytes,
-        tables=2200 * streets + 5.5 * pbf_bytes,
-        transient=4800 * streets + 12 * pbf_bytes,
-        cpu_s=5e-4 * streets + 5e-6 * pbf_bytes,
+        tables=2200 * streets + 5.5 * pbf_bytes + 600 * rated,
+        transient=4800 * streets + 12 * pbf_bytes + 1400 * rated,
+        cpu_s=5e-4 * streets + 5e-6 * pbf_bytes + 8e-5 * rated,
     )
 
 

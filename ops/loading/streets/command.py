@@ -194,7 +194,7 @@ def load(
         if city and unchanged and not dry_run:
             return _as_stored(connection, name, city)
         pbf_bytes, ways = map_size(path)
-        estimate = needs.of_map(pbf_bytes, ways)
+        estimate = needs.of_map(pbf_bytes, ways, has_risk=bool(city and _has_risk(connection, city)))
         announce(needs.describe(connection, estimate))
         needs.require(connection, estimate.without_writing() if dry_run else estimate)
         reading = bars.add_task("Reading ways", total=ways)
@@ -245,6 +245,11 @@ def load(
         stored = places.summary(connection, city_id)
         bars.add_task("Indexing names for the search", total=None)  # The commit does that.
     return dataclasses.replace(loaded, city_id=city_id, places=stored)
+
+
+def _has_risk(connection: psycopg.Connection, city: City) -> bool:
+    query = "select from core.city_risk where city_id = %s and reference_density is not null"
+    return connection.execute(query, [city.city_id]).rowcount > 0
 
 
 def _as_stored(connection: psycopg.Connection, name: str, city: City) -> Loaded:
