@@ -7,6 +7,7 @@ import contextlib
 import getpass
 import os
 import sys
+import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -250,7 +251,10 @@ class Supervisor:
         path = self.log(name)
         lines = path.read_text(errors="replace").splitlines() if path.exists() else []
         last = lines[-1] if lines else "its log is empty"
-        return f"{self.process(name).state.lower()}: {last} (see {path})"
+        process = self.process(name)
+        if lines and process.runs and time.time() - path.stat().st_mtime > process.seconds + 2:
+            last = "it has logged nothing since it started, so the machine may be too busy"
+        return f"{process.state.lower()}: {last} (see {path})"
 
     def _has_logged_ready(self, process: Process) -> bool:
         with self.log(process.name).open("rb") as stream:
