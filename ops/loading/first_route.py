@@ -125,7 +125,10 @@ def _table(features: list[dict[str, Any]]) -> Table:
         if walk["length_diff_m"]:
             reference = walk["exposure"] - walk["exposure_diff"]
             less = -walk["exposure_diff"] / reference if reference else 0
-            cells += [f"{walk['length_diff_m']:,.0f} m", f"{less:.0%}"]
+            cells += [
+                f"{walk['length_diff_m']:,.0f} m",
+                f"{less:.0%}" if walk["covered_share"] else "unknown",
+            ]
         table.add_row(*cells)
     return table
 

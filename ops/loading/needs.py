@@ -13,7 +13,7 @@ from pathlib import Path
 import psycopg
 from typer import echo
 
-from common.memory import free_memory
+from common.memory import free_memory, total_memory
 from ops.shared import priority
 from ops.shared.errors import OperatorError
 
@@ -121,7 +121,7 @@ def describe(connection: psycopg.Connection, needs: Needs) -> str:
 
 def require(connection: psycopg.Connection, needs: Needs, downloads: Path | None = None) -> None:
     """Raise OperatorError if the memory, the database's disk or that of `downloads` is too full."""
-    if needs.memory > (free := free_memory() + _ALREADY_HELD):
+    if needs.memory > (free := min(free_memory() + _ALREADY_HELD, total_memory())):
         raise OperatorError(
             f"importing {needs.what} needs about {_size(needs.memory)} of memory, but only "
             f"{_size(free)} are available, so nothing was changed. Add memory, or import less"
@@ -165,4 +165,6 @@ def _database_bytes(connection: psycopg.Connection, needs: Needs) -> float:
 
 
 def _size(size: float) -> str:
+    if size < 1e6:
+        return f"{math.ceil(size / 1e3)} kB"
     return f"{size / 1e9:,.1f} GB" if size >= 1e9 else f"{math.ceil(size / 1e6)} MB"

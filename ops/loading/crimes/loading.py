@@ -100,7 +100,7 @@ class Summary:
     mapping: str | None = None
     """The value of `--map`, as given or guessed. It is None for a known format."""
 
-    def reasons(self) -> Counter[str]:
+    def reasons(self, *, with_lines: bool = True) -> Counter[str]:
         """Count the rejected rows by reason.
 
         Each key is the reason in words, followed by the first line that was rejected for it.
@@ -108,7 +108,8 @@ class Summary:
         words: Counter[str] = Counter()
         for reason, count in self.rejected.items():
             first = self.examples.get(reason)
-            example = f" (line {first['line']}: {first['value']})" if first else ""
+            line = f"line {first['line']}: " if first and with_lines else ""
+            example = f" ({line}{first['value']})" if first else ""
             words[REASONS[reason] + example] = count
         return words
 

@@ -33,10 +33,11 @@ def hour_chart(hours: Sequence[int], without_hour: int, blocks: str = _BLOCKS) -
     return [title, *(f"  {row}".rstrip() for row in (*rows, axis))]
 
 
-def print_import(title: str, summary: Summary) -> None:
+def print_import(title: str, summary: Summary, *, is_whole: bool = True) -> None:
     """Print an import's row counts, its chart of crimes by hour, and its notes.
 
     For each crime name that has no category, also print the command that assigns a category.
+    The changes of a feed are not `is_whole`, so they get no line numbers and no chart.
     """
     if isinstance(sys.stdout, io.TextIOWrapper):
         # Replace characters that cannot be encoded, so that "km²" does not fail in an ASCII locale.
@@ -53,10 +54,11 @@ def print_import(title: str, summary: Summary) -> None:
         figures[f"loaded as other: {name or '(no category)'}"] = count
     for area in summary.coverage:
         figures[f"covered by {area['source']}"] = _covered(area)
-    print_summary(title, figures, summary.reasons())
+    print_summary(title, figures, summary.reasons(with_lines=is_whole))
     is_unicode = (sys.stdout.encoding or "").lower().startswith("utf")
     chart = hour_chart(summary.hours, summary.without_hour, _BLOCKS if is_unicode else " .#")
-    echo("\n".join(chart))
+    if is_whole:
+        echo("\n".join(chart))
     for note in summary.notes:
         echo(note)
     if summary.unknown_categories:

@@ -36,7 +36,7 @@ def import_changes(changes: Changes, request: Request) -> Summary | None:
             return None
         risk.refresh(connection)
     fill_after_import()
-    print_import(f"{request.city} (changes only)", summary)
+    print_import(f"{request.city} (changes only)", summary, is_whole=False)
     return summary
 
 

@@ -111,9 +111,10 @@ def connect() -> Iterator[Web]:
         ) as client:
             yield Web(client)
     except OSError as error:
+        where = f" to {error.filename}" if error.filename else ""
         raise FeedError(
-            f"cannot write the download ({error.strerror or error}): free some space, or name "
-            "another folder in TMPDIR"
+            f"cannot write the download{where} ({error.strerror or error}): free some space, or "
+            "name another folder in TMPDIR"
         ) from error
 
 

@@ -136,6 +136,7 @@ def import_map(
     title = f"{loaded.name}, {loaded.time_zone}"
     if not loaded.ways_read and loaded.unchanged:
         print_summary(title, {**figures, **loaded.places}, None)
+        echo("This file is already imported, so it was not read again.")
         return loaded
     print_summary(
         title,
@@ -194,7 +195,9 @@ def load(
         if city and unchanged and not dry_run:
             return _as_stored(connection, name, city)
         pbf_bytes, ways = map_size(path)
-        estimate = needs.of_map(pbf_bytes, ways, has_risk=bool(city and _has_risk(connection, city)))
+        estimate = needs.of_map(
+            pbf_bytes, ways, has_risk=bool(city and _has_risk(connection, city))
+        )
         announce(needs.describe(connection, estimate))
         needs.require(connection, estimate.without_writing() if dry_run else estimate)
         reading = bars.add_task("Reading ways", total=ways)
