@@ -112,14 +112,15 @@ class Server:
 
 
 class _Lane(asyncio.Protocol):
-    """The connection to one searcher. If that has died, its requests go on to the next lane."""
+    """The connection to one searcher. If that is dead or stuck, requests go to the next lane."""
 
     def __init__(self) -> None:
         self._waiting: deque[asyncio.Future[bytes]] = deque()
         self._buffer = b""
 
     async def ask(self, request: bytes) -> bytes:
-        if self._transport.is_closing():
+        is_stuck = bool(self._waiting) and self._waiting[0].cancelled()
+        if is_stuck or self._transport.is_closing():
             return OVER_BUDGET
         self._transport.write(request)
         self._waiting.append(asyncio.get_running_loop().create_future())

@@ -183,6 +183,22 @@ def test_a_dead_searcher_is_replaced_and_no_walk_is_lost(served, primary, folder
         assert searches(api, "postgresql") == before
 
 
+def test_walks_bypass_a_frozen_searcher(served, primary, folder):
+    api, _ = served
+    port = free_port()
+    with engine(primary, "walks", folder, port) as process:
+        _, first_lane, *_ = settled(process.pid, port)
+        eventually(lambda: is_up(api))
+        first_lane.suspend()
+        try:
+            ask(api)
+            before = searches(api, "postgresql")
+            ask(api)
+            assert searches(api, "postgresql") == before
+        finally:
+            first_lane.resume()
+
+
 @pytest.mark.parametrize(
     ("victim", "sign", "code"),
     [(0, signal.SIGTERM, 0), (0, signal.SIGKILL, -9), (1, signal.SIGKILL, 1)],
