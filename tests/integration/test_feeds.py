@@ -379,6 +379,13 @@ def test_the_changes_of_a_feed_give_the_crimes_of_a_whole_import(
     assert "changes only" not in publish(row(400, 1), row(401, 1))
     assert db.execute(last).fetchone() == (len(portal.rows), 1)
 
+    # The feed corrects a crime that another file has overwritten.
+    (tmp_path / "own.csv").write_bytes(as_csv(portal.columns, [row(400, 1, offence="Murder")]))
+    found = db.execute(CRIMES).fetchall()
+    run("import", "crime", tmp_path / "own.csv", "--city", "Town")
+    publish(row(402, 1))
+    assert set(found) < set(db.execute(CRIMES))
+
 
 @pytest.mark.servers
 @pytest.mark.parametrize("kind", ["arcgis", "socrata", "carto", "opendatasoft"])

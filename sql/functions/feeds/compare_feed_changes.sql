@@ -16,7 +16,12 @@ begin
     from core.crime_loads as l
     where l.city_id = p_city_id and l.file_digest = p_whole_digest and l.publisher = p_publisher
     order by l.load_id desc limit 1;
-    if not found or v_file.placeholders is null then
+    if not found or v_file.placeholders is null or exists (
+        -- Another file has changed the feed's crimes, so they no longer match its last download.
+        select from core.crime_loads as l
+        where l.city_id = p_city_id and l.source = v_load.source and l.load_id > v_load.load_id
+            and l.file_name <> v_load.file_name and l.rows_replaced + l.rows_removed > 0
+    ) then
         return null;
     end if;
     v_load.file_digest := p_file_digest;
