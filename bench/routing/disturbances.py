@@ -50,6 +50,10 @@ class Scene:
         self.hours_ahead += 1
         zone = f"Etc/GMT-{self.hours_ahead}"
         self.connection.execute("update core.cities set time_zone = %s", [zone])
+        # A new time zone would make the next import rebuild all risk, which a new hour does not.
+        self.connection.execute(
+            "update core.city_risk set map_digest = (core.city_risk_inputs(city_id)).map_digest"
+        )
         self.rest()
 
     def compare_departures(self) -> None:
