@@ -1,5 +1,6 @@
 """Progress output for long commands, on standard error."""
 
+import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -7,11 +8,14 @@ from contextlib import contextmanager
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
+_REPORT_S = 30.0
 
-def progress() -> Progress:
-    """Return transient progress bars, which are shown only on a terminal."""
+
+@contextmanager
+def progress() -> Iterator[Progress]:
+    """Show transient progress bars on a terminal. A pipe or a log gets a line every 30 seconds."""
     console = Console(stderr=True)
-    return Progress(
+    bars = Progress(
         TextColumn("{task.description}"),
         BarColumn(),
         MofNCompleteColumn(),
@@ -20,6 +24,21 @@ def progress() -> Progress:
         transient=True,
         disable=not console.is_terminal,
     )
+    is_over = threading.Event()
+    if bars.disable:
+        threading.Thread(target=_report, args=(bars, is_over), daemon=True).start()
+    try:
+        with bars:
+            yield bars
+    finally:
+        is_over.set()
+
+
+def _report(bars: Progress, is_over: threading.Event) -> None:
+    while not is_over.wait(_REPORT_S):
+        for task in bars.tasks[-1:]:
+            done = f"{task.percentage:.0f} %" if task.total else "still running"
+            bars.console.out(f"{task.description}: {done}", highlight=False)
 
 
 _ERRORS = Console(stderr=True, highlight=False, soft_wrap=True)
