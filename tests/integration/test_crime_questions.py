@@ -157,7 +157,7 @@ def test_a_city_is_named_after_its_file_and_found_in_any_letter_case(shared_db, 
     environment = owners_environment(shared_db)
     file = write_map(tmp_path / "Town.osm.pbf", GRID)
     for words in (["import", "osm", file], ["import", "osm", file, "--city", "town"]):
-        assert saferoute_here(*words, **environment).stdout.startswith("Town, ")
+        assert "Town, Europe/Paris" in saferoute_here(*words, **environment).stdout.splitlines()
     assert (
         "112"
         in saferoute_here("cities", "set", "TOWN", "--emergency-number", 112, **environment).stdout

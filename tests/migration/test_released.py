@@ -56,8 +56,8 @@ CHANGED = {
     # values.
     "core.city_risk": {"categories", "coverage_digest", "reference_density", "refreshed_at"},
     "core.edge_risk": {"is_covered"},
-    # The lengths are added in another order, which changes the last digit.
-    "core.city_cells": {"streets_m"},
+    # These sums are calculated again, from that risk and in another order.
+    "core.city_cells": {"streets_m", "known_share", "risks", "as_of"},
     "core.owed_kinds": {"description"},
     "core.plan_limits": {"meaning", "remedy"},
     "core.risk_factors": {"all_factors", "street_factors", "mean_risk"},
