@@ -66,6 +66,8 @@ def prepare(town: Town, opening: Opening) -> Walker:
     for key in town.column("select core.due_deliveries(1)"):
         walker.ids["due_delivery_id"] = str(key)
     town.skip(430)
+    # Calls read the real clock, by which the check-in must not fall due between two compared runs.
+    town.column("update core.watches set starts_at = starts_at - interval '10 s' returning 1")
     town.save()
     return walker
 
