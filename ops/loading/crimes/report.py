@@ -55,9 +55,9 @@ def print_import(title: str, summary: Summary, *, is_whole: bool = True) -> None
     for area in summary.coverage:
         figures[f"covered by {area['source']}"] = _covered(area)
     print_summary(title, figures, summary.reasons(with_lines=is_whole))
-    is_unicode = (sys.stdout.encoding or "").lower().startswith("utf")
-    chart = hour_chart(summary.hours, summary.without_hour, _BLOCKS if is_unicode else " .#")
     if is_whole:
+        is_unicode = (sys.stdout.encoding or "").lower().startswith("utf")
+        chart = hour_chart(summary.hours, summary.without_hour, _BLOCKS if is_unicode else " .#")
         echo("\n".join(chart))
     for note in summary.notes:
         echo(note)
