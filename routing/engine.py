@@ -33,7 +33,7 @@ class OverBudgetError(Exception):
 
 @dataclass(slots=True)
 class Budget:
-    """What one request may still spend on searches without a cost set."""
+    """The links and the time that a request has left for searches without a cost set."""
 
     links: float = math.inf
     deadline: float = math.inf
@@ -72,7 +72,7 @@ class _Trip:
     minutes: list[tuple[int, int]]
     stops: list[Point]
     closed: Closed
-    """What is closed at any time during the walk."""
+    """The ways and gates that are closed at any time during the walk."""
     avoided: list[int]
 
     @property

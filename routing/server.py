@@ -101,7 +101,7 @@ class Server:
         request = b"%f %b" % (begun + _DEADLINE_S, question)
         with suppress(TimeoutError):
             async with asyncio.timeout(_DEADLINE_S):
-                # Look each lane up anew, because the searchers may be replaced in between.
+                # Index the current list, because the searchers may be replaced while we wait.
                 for number in range(len(self._lanes)):
                     if (answer := await self._lanes[number].ask(request)) != OVER_BUDGET:
                         break

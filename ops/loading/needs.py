@@ -37,7 +37,7 @@ where client_port = -1 or client_addr in ('127.0.0.1', '::1', inet_server_addr()
 
 @dataclass(frozen=True)
 class Needs:
-    """What an import takes. Sizes are in bytes."""
+    """The memory, disk and CPU time that an import needs. Sizes are in bytes."""
 
     what: str
     memory: float

@@ -11,7 +11,7 @@ declare
     v_peoples_share constant float8 := 0.2;
     v_published bigint;
 begin
-    -- After a change to all links, core.refresh_city_cells builds the analysts' sums anew.
+    -- After a change to all links, core.refresh_city_cells rebuilds the analysts' sums.
     delete from core.cell_densities as d where d.city_id = p_city_id and p_edge_ids is null;
     with published as (
         update core.road_links as l

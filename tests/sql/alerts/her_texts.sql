@@ -1,4 +1,4 @@
--- What a walker writes during her alert is news, even without a cry for help.
+-- A walker's SMS during her alert is passed on to her contacts, even if it has no cry for help.
 select plan(7);
 select tests.sign_up_zoe();
 select tests.name_contacts();
