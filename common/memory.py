@@ -13,7 +13,12 @@ from pathlib import Path, PurePosixPath
 def total_memory(root: Path = Path("/")) -> int:
     """Return the bytes of physical memory, or the limit of a control group if that is lower."""
     physical = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
-    return min([physical, *(limit for limit, _ in _control_groups(root))])
+    return min([physical, *memory_limits(root)])
+
+
+def memory_limits(root: Path) -> Iterator[int]:
+    """Yield the limits, in bytes, of this process's control group and of its ancestors."""
+    return (limit for limit, _ in _control_groups(root))
 
 
 def free_memory(root: Path = Path("/")) -> float:

@@ -2,10 +2,10 @@
 
 import os
 import shutil
-from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass
-from pathlib import Path, PurePosixPath
+from pathlib import Path
+
+from common.memory import total_memory
 
 _MB = 2**20
 _PLATFORM_MB = 1024
@@ -59,32 +59,8 @@ def this_machine(data: Path) -> Machine:
 
     Free memory and free space are ignored, because the settings would change with every start.
     """
-    physical = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
     existing = next(path for path in (data, *data.parents) if os.access(path, os.F_OK))
-    memory = min([physical, *memory_limits()])
-    return Machine(memory // _MB, shutil.disk_usage(existing).total // _MB)
-
-
-def memory_limits(root: Path = Path("/")) -> Iterator[int]:
-    """Yield the memory limits, in bytes, of this process's control group and of its ancestors.
-
-    A container sees the memory of its whole host, and only these limits say how much it may use.
-    """
-    groups, mount = root / "proc/self/cgroup", root / "sys/fs/cgroup"
-    for line in groups.read_text().splitlines() if groups.exists() else []:
-        _, controllers, name = line.split(":", 2)
-        if not controllers:
-            top, file = mount, "memory.max"
-        elif "memory" in controllers.split(","):  # Version 1 of control groups.
-            top, file = mount / "memory", "memory.limit_in_bytes"
-        else:
-            continue
-        group = PurePosixPath(name.lstrip("/"))
-        for folder in (group, *group.parents):
-            with suppress(
-                OSError, ValueError
-            ):  # Without a limit, the file is absent or says "max".
-                yield int((top / folder / file).read_text())
+    return Machine(total_memory() // _MB, shutil.disk_usage(existing).total // _MB)
 
 
 def _rounded(size: int, least: int, most: int) -> int:

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from common.memory import memory_limits
 from ops.deployment.ha import files, inventory, place
-from ops.servers import sizing
 from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError
 
@@ -46,7 +46,7 @@ def test_the_limit_of_a_container_is_found(
     for name, text in {**content, "proc/self/cgroup": groups}.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(f"{text}\n")
-    assert list(sizing.memory_limits(tmp_path)) == [2048]
+    assert list(memory_limits(tmp_path)) == [2048]
 
 
 def _inventory(folder: Path, tables: str) -> inventory.Inventory:
