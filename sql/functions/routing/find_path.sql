@@ -80,6 +80,6 @@ end
 $$;
 
 comment on function core.find_path(integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean) is
-'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.closed_at for p_least_m). The links in p_avoided are used only if the walk starts or ends on them. docs/explanations/routing.md proves that the result is optimal.';
+'Find the walk with the least sum of core.link_cost at p_at between two points on road links. The destination may be in a neighbouring city whose map shares junctions with this one (core.shared_corners). Returns the edges in walking order, or nulls if there is no walk. For each edge it also returns where the walk enters and leaves it, as fractions of its length from its source vertex. If p_is_open, the walk avoids closed ways and gates (see core.open_walk for p_least_m). The links in p_avoided are used only if the walk starts or ends on them. docs/explanations/routing.md proves that the result is optimal.';
 grant execute on function core.find_path(integer, bigint, float8, bigint, float8, timestamptz, float8, boolean, bigint[], float8, boolean)
 to saferoute_api;

@@ -41,5 +41,5 @@ end
 $$;
 
 comment on function core.open_walk(integer, text, bigint, point, bigint, point, timestamptz, float8, float8) is
-'Run core.least_cost_walk without the ways and gates that are closed during the walk (see core.closed_at for p_least_m). If the walker is locked in, for example in a closed park, the walk may still lead out. The search is then repeated, ignoring the closures within 100 m of the start, then within 200 m, 400 m and so on, until a walk exists.';
+'Run core.least_cost_walk without the ways and gates that are closed during the walk. Its duration is estimated from the straight line between the two points, or from p_least_m if that is longer. If the walker is locked in, for example in a closed park, the walk may still lead out. The search is then repeated, ignoring the closures within 100 m of the start, then within 200 m, 400 m and so on, until a walk exists.';
 grant execute on function core.open_walk(integer, text, bigint, point, bigint, point, timestamptz, float8, float8) to saferoute_api;

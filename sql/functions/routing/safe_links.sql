@@ -4,6 +4,7 @@ returns table (
 )
 language plpgsql stable strict parallel safe security invoker rows 5000
 set search_path = core, public, pg_temp
+set work_mem = '32MB'
 as $$
 declare
     v_terms constant record := core.risk_terms(p_city_id, p_at);
@@ -11,19 +12,43 @@ declare
     v_all_factors constant float8[] := v_terms.all_factors;
     v_street_factors constant float8[] := v_terms.street_factors;
     v_middle constant point := center(p_bounds);
-    v_closed constant record := core.closed_at(
-        array[p_city_id], p_at, v_middle, v_middle, p_minutes * 60 * core.walking_speed() / 1.3);
+    v_when constant record := core.walk_minutes(p_city_id, p_at, p_minutes * 60 * core.walking_speed() / 1.3);
+    -- Imports give neighbouring edges and vertices similar ids, so closures are looked up for blocks of ids at once.
+    v_block constant integer := 256;
 begin
     return query
-    select l.edge_id, l.source, l.target, l.walkable_direction, l.length_m, r.risk, l.all_density is not null, lseg(l.source_at, l.target_at)
-    from core.road_links as l
-    cross join lateral (select core.assumed_risk(l, v_all_factors, v_street_factors, v_terms.mean_risk)) as r (risk)
-    where l.city_id + 0 = p_city_id and l.bounds && p_bounds
-        and least(l.source_at <-> v_middle, l.target_at <-> v_middle) <= 1.01 * width(p_bounds) / 2
-        and not (l.all_density is not null and r.risk >= 0.5) and not (p_is_dark and l.night_penalty > 0)
-        and l.base_penalty < 1
-        and l.edge_id not in (select unnest(v_closed.edge_ids))
-        and l.source not in (select unnest(v_closed.vertex_ids)) and l.target not in (select unnest(v_closed.vertex_ids));
+    with links as materialized (
+        select
+            l.edge_id, l.source, l.target, l.walkable_direction, l.length_m, r.risk, l.all_density is not null as is_known,
+            lseg(l.source_at, l.target_at) as chord
+        from core.road_links as l
+        cross join lateral (select core.assumed_risk(l, v_all_factors, v_street_factors, v_terms.mean_risk)) as r (risk)
+        where l.city_id + 0 = p_city_id and l.bounds && p_bounds
+            and least(l.source_at <-> v_middle, l.target_at <-> v_middle) <= 1.01 * width(p_bounds) / 2
+            and not (l.all_density is not null and r.risk >= 0.5) and not (p_is_dark and l.night_penalty > 0)
+            and l.base_penalty < 1
+    ),
+
+    blocks as (
+        select distinct unnest(array[b.edge, b.source, b.target]) * v_block as first_id
+        from (select distinct l.edge_id / v_block, l.source / v_block, l.target / v_block from links as l) as b (edge, source, target)
+    ),
+
+    closed as materialized (
+        select array_remove(array_agg(k.edge_id), null) as edge_ids, array_remove(array_agg(k.vertex_id), null) as vertex_ids
+        from blocks as b
+        cross join lateral (
+            select c.edge_id, c.vertex_id
+            from core.closures_during(v_when.month, v_when.minutes, v_middle, v_middle, 0) as c
+            where c.edge_id between b.first_id and b.first_id + v_block - 1 or c.vertex_id between b.first_id and b.first_id + v_block - 1
+            offset 0 -- keeps the planner from reading all closures instead of looking them up
+        ) as k
+    )
+
+    select l.* from links as l
+    where l.edge_id not in (select unnest(c.edge_ids) from closed as c)
+        and l.source not in (select unnest(c.vertex_ids) from closed as c)
+        and l.target not in (select unnest(c.vertex_ids) from closed as c);
 end
 $$;
 

@@ -6,18 +6,13 @@ declare
     v_aversions constant float8[] := core.departure_aversions();
     v_trips constant core.trip[] := core.departures(core.first_trip(p_wish), p_wish.stops, core.check_hours(p_hours));
     v_trip core.trip;
-    v_closed text;
-    v_closed_before text;
+    -- The walk that is shortest when nothing is closed is also the shortest at every hour at which it is open.
+    v_shortest constant core.found_walk := case when p_wish.max_detour is not null then core.find_walk(v_trips[1], 0, false) end;
     v_found core.found_walk[];
     v_walks core.found_walk[] := '{}';
 begin
     foreach v_trip in array v_trips loop
-        -- Reuse the previous hour's shortest walk (v_found[1]) if the closures are the same, because it changes only if
-        -- something opens or closes.
-        v_closed := core.closed_at(
-            array[v_trip.city_id, v_trip.to_city_id], v_trip.depart_at, '(0,0)', '(0,0)', v_trip.straight_m)::text;
-        v_found := core.find_walks(v_trip, v_aversions, p_wish.max_detour, case when v_closed = v_closed_before then v_found[1] end);
-        v_closed_before := v_closed;
+        v_found := core.find_walks(v_trip, v_aversions, p_wish.max_detour, case when core.is_walk_open(v_trip, v_shortest) then v_shortest end);
         v_walks := array_append(
             v_walks, (select f.walk from core.fitting_walks(v_found, v_aversions, p_wish.max_detour) as f));
     end loop;
