@@ -16,6 +16,7 @@ from functools import partial
 import orjson
 import psycopg
 
+from common import heap
 from common.memory import total_memory
 from common.settings import Settings
 from routing import reader, searchers
@@ -91,6 +92,7 @@ class Keeper:
         if network is None:
             return
         self._engine.put(network)
+        heap.trim()
         self._is_published = False
         if not is_served:
             self._publish()  # Even without cost sets, the engine is faster than PostgreSQL.
@@ -139,6 +141,7 @@ class Keeper:
             "cost_bytes_limit": costs.limit,
         }
         self._searchers = []
+        heap.trim()  # The searchers would otherwise inherit the freed pages, and keep them.
         with ExitStack() as opened:
             lines: list[int] = []
             for links in searchers.LANES:

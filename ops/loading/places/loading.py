@@ -11,13 +11,13 @@ import tzfpy
 from psycopg.rows import dict_row
 from rich.progress import Progress
 
+from common import heap
 from ops.loading.osm_files import not_whole, open_map
 from ops.loading.places import tags as osm_tags
 from ops.loading.places.hours import PlaceHours, Schedule
 from ops.loading.places.reader import MapObject, ObjectReader
 from ops.loading.places.sea import sea
 from ops.loading.schedule import Clock
-from ops.shared import heap
 
 READER = 3
 """The version of the code that reads places. Increase it if a change yields different places from

@@ -17,7 +17,7 @@ import tzfpy
 from psycopg.rows import class_row
 from typer import Argument, Option, echo
 
-from common import node_order
+from common import heap, node_order
 from common.settings import settings
 from ops.database.partitions.regions import fill_after_import, remove_regions_of
 from ops.loading import needs
@@ -29,7 +29,6 @@ from ops.loading.schedule import Clock
 from ops.loading.streets import replacing, tables
 from ops.loading.streets.closures import closures
 from ops.loading.streets.network import Streets, cut, read
-from ops.shared import heap
 from ops.shared.console import print_summary
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
@@ -246,7 +245,11 @@ def load(
             tables.store(connection, city_id, loaded.edges, order, bars)
         places.replace(connection, city_id, None if streets_only else path, clock, bars)
         stored = places.summary(connection, city_id)
-        bars.add_task("Indexing names for the search", total=None)  # The commit does that.
+        # The risk comes last, because the session keeps its memory, which would add to that of
+        # reading the places.
+        working = bars.add_task("Computing risk", total=None)
+        connection.execute("select core.refresh_risk()")
+        bars.update(working, description="Indexing names for the search")  # The commit does that.
     return dataclasses.replace(loaded, city_id=city_id, places=stored)
 
 

@@ -9,13 +9,13 @@ from typing import Any, cast
 import numpy as np
 from numpy.typing import NDArray
 
+from common import heap
 from ops.loading.osm_files import not_whole, open_map
 from ops.loading.streets.reader import MapReader, Way
 from ops.loading.streets.squares import area_within
 from ops.loading.streets.squares import crossings as straight_lines
 from ops.loading.streets.surroundings import Surrounding, point_sets
 from ops.loading.streets.walkable import TimedTags
-from ops.shared import heap
 from ops.shared.errors import OperatorError
 
 Integers = NDArray[np.int64]

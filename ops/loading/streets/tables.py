@@ -48,7 +48,7 @@ def store(
     order: Callable[[], Integers | None],
     bars: Progress,
 ) -> None:
-    """Rate and store the staged edges, then update the city's statistics, regions and risk."""
+    """Rate and store the staged edges, then update the city's statistics and regions."""
     working = bars.add_task("Finding built-up areas and crossings", total=None)
     connection.execute("select core.survey_map(%s)", [city_id])
     # Wait for the subprocess now, or its peak of memory would add to that of the next statement.
@@ -76,9 +76,8 @@ def store(
         """,
         [city_id, b"" if found is None else found.astype("<u4").tobytes()],
     )
-    bars.update(working, description="Creating partitions and computing risk")
+    bars.update(working, description="Creating partitions")
     connection.execute("select core.add_city_regions(%s)", [city_id])
-    connection.execute("select core.refresh_risk()")
     bars.remove_task(working)
 
 
