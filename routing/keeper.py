@@ -150,7 +150,7 @@ class Keeper:
                 with line:
                     search = partial(self._search, line, links, lines)
                     self._searchers.append(searchers.fork(search))
-            socket.send_fds(self._server, [orjson.dumps(figures)], lines)
+            socket.send_fds(self._server, [orjson.dumps([self._searchers, figures])], lines)
         self._server.recv(1)
         self._is_published = True
 

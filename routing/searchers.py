@@ -7,7 +7,6 @@ are about as expensive as itself.
 import logging
 import math
 import os
-import signal
 import socket
 from collections.abc import Callable
 from contextlib import suppress
@@ -17,7 +16,6 @@ from routing.engine import Budget, Engine, OverBudgetError
 LANES = (0, 500_000, math.inf)
 """The number of links that a request may read in each lane for lack of cost sets."""
 OVER_BUDGET, FAILED = b"over budget", b"failed"
-_HUNG_S = 60
 
 logger = logging.getLogger("saferoute.routing")
 
@@ -45,7 +43,6 @@ def serve(engine: Engine, line: socket.socket, links: float) -> None:
         deadline, _, question = request.partition(b" ")
         # Leave a list of departures to the last lane, because it needs a search for each hour.
         allowed = 0 if question.startswith(b"[") and links < LANES[-1] else links
-        signal.alarm(_HUNG_S)  # The signal ends this process, and the keeper starts another.
         try:
             answer = engine.answer(question, Budget(allowed, float(deadline)))
         except OverBudgetError:
@@ -57,5 +54,4 @@ def serve(engine: Engine, line: socket.socket, links: float) -> None:
                 type(error).__name__,
             )
             answer = FAILED
-        signal.alarm(0)
         line.sendall(answer + b"\n")

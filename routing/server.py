@@ -5,11 +5,14 @@ so a client needs a connection for each request that must not wait for another.
 """
 
 import asyncio
+import logging
 import os
+import signal
 import socket
 import time
 from collections import deque
 from contextlib import closing, suppress
+from functools import partial
 from pathlib import Path
 from typing import cast
 
@@ -21,6 +24,8 @@ from routing.searchers import FAILED, LANES, OVER_BUDGET
 
 _DEADLINE_S = 2.5
 """A search is given up after this time, because after 3 s the API takes the engine for dead."""
+_HUNG_S = 10
+"""A searcher that owes an answer or its exit for this long is killed. The keeper replaces it."""
 LONGEST = 2**23
 """The size limit of a request in bytes. A request may list tens of thousands of edges to avoid."""
 ANSWERS = Counter(
@@ -43,6 +48,8 @@ _GAUGES = {
     "cost_bytes": Gauge("saferoute_routing_cost_bytes", "Memory that they take."),
     "cost_bytes_limit": Gauge("saferoute_routing_cost_bytes_limit", "Memory that they may take."),
 }
+
+logger = logging.getLogger("saferoute.routing")
 
 
 class Server:
@@ -68,19 +75,22 @@ class Server:
         loop = asyncio.get_running_loop()
         with suppress(ConnectionError):
             while True:
-                figures, lines, *_ = await asyncio.to_thread(
+                message, lines, *_ = await asyncio.to_thread(
                     socket.recv_fds, keeper, 4096, len(LANES)
                 )
-                if not figures:
+                if not message:
                     return
-                lanes = [
-                    (await loop.create_unix_connection(_Lane, sock=socket.socket(fileno=line)))[1]
-                    for line in lines
-                ]
+                pids, figures = orjson.loads(message)
+                lanes = []
+                for pid, line in zip(pids, lines, strict=True):
+                    _, lane = await loop.create_unix_connection(
+                        partial(_Lane, pid), sock=socket.socket(fileno=line)
+                    )
+                    lanes.append(lane)
                 for lane in self._lanes:
                     lane.retire()
                 self._lanes = lanes
-                for name, value in orjson.loads(figures).items():
+                for name, value in figures.items():
                     _GAUGES[name].set(value)
                 keeper.send(b".")
 
@@ -114,7 +124,10 @@ class Server:
 class _Lane(asyncio.Protocol):
     """The connection to one searcher. If that is dead or stuck, requests go to the next lane."""
 
-    def __init__(self) -> None:
+    def __init__(self, pid: int) -> None:
+        self._pid = pid
+        self._watchdog: asyncio.TimerHandle | None = None
+        self._is_retired = False
         self._waiting: deque[asyncio.Future[bytes]] = deque()
         self._buffer = b""
 
@@ -123,6 +136,7 @@ class _Lane(asyncio.Protocol):
         if is_stuck or self._transport.is_closing():
             return OVER_BUDGET
         self._transport.write(request)
+        self._start_watchdog()
         self._waiting.append(asyncio.get_running_loop().create_future())
         return await self._waiting[-1]
 
@@ -130,6 +144,8 @@ class _Lane(asyncio.Protocol):
         """Let the searcher answer the requests that it has, and then exit."""
         if not self._transport.is_closing():
             self._transport.write_eof()
+            self._is_retired = True
+            self._start_watchdog()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         # Use a cast instead of an isinstance check, because uvloop's transport is not a subclass of
@@ -140,10 +156,32 @@ class _Lane(asyncio.Protocol):
         *answers, self._buffer = (self._buffer + data).split(b"\n")
         for answer in answers:
             self._resolve(answer)
+        self._stop_watchdog()
+        if self._waiting or self._is_retired:
+            self._start_watchdog()
 
     def connection_lost(self, exc: Exception | None) -> None:
+        self._stop_watchdog()
         while self._waiting:
             self._resolve(OVER_BUDGET)
+
+    def _start_watchdog(self) -> None:
+        if self._watchdog is None:
+            self._watchdog = asyncio.get_running_loop().call_later(_HUNG_S, self._kill)
+
+    def _stop_watchdog(self) -> None:
+        if self._watchdog is not None:
+            self._watchdog.cancel()
+            self._watchdog = None
+
+    def _kill(self) -> None:
+        logger.warning(
+            "[routing.searcher_hung] A search process of the route engine has not responded for "
+            "%s s, and is killed. If this recurs, check the machine's load.",
+            _HUNG_S,
+        )
+        with suppress(ProcessLookupError):
+            os.kill(self._pid, signal.SIGKILL)
 
     def _resolve(self, answer: bytes) -> None:
         if not (waiting := self._waiting.popleft()).done():  # It may have timed out.

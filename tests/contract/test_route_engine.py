@@ -183,20 +183,21 @@ def test_a_dead_searcher_is_replaced_and_no_walk_is_lost(served, primary, folder
         assert searches(api, "postgresql") == before
 
 
-def test_walks_bypass_a_frozen_searcher(served, primary, folder):
+def test_a_frozen_searcher_is_bypassed_and_then_replaced(served, primary, folder):
     api, _ = served
     port = free_port()
     with engine(primary, "walks", folder, port) as process:
-        _, first_lane, *_ = settled(process.pid, port)
+        _, first_lane, *others = settled(process.pid, port)
         eventually(lambda: is_up(api))
         first_lane.suspend()
         try:
             ask(api)
             before = searches(api, "postgresql")
-            ask(api)
+            eventually(lambda: ask(api) and not any(p.is_running() for p in (first_lane, *others)))
             assert searches(api, "postgresql") == before
         finally:
-            first_lane.resume()
+            if first_lane.is_running():
+                first_lane.resume()
 
 
 @pytest.mark.parametrize(
