@@ -71,5 +71,10 @@ def _array(items: Iterable[int | str]) -> str:
 
 def _multirange(days: Iterable[int]) -> str:
     """Return the minutes of a week's days as a PostgreSQL multirange that counts from Monday."""
-    bits = "".join(f"{minutes:0{DAY}b}"[::-1] for minutes in days)
-    return "{" + ",".join(f"[{run.start()},{run.end()})" for run in re.finditer("1+", bits)) + "}"
+    week = sum(minutes << DAY * day for day, minutes in enumerate(days))
+    changes, bounds = week ^ week << 1, []
+    while changes:
+        bounds.append(changes.bit_length() - 1)
+        changes ^= 1 << bounds[-1]
+    bounds.reverse()
+    return "{" + ",".join(map("[{},{})".format, bounds[::2], bounds[1::2])) + "}"

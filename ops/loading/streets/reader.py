@@ -15,7 +15,7 @@ from ops.loading.streets import hazards, surroundings, walkable
 from ops.loading.streets.walkable import Tags, TimedTags
 
 _TIMED = ("opening_hours", *(f"{key}:conditional" for key in walkable.CONDITIONAL))
-_NODE_KEYS = ("barrier", "ford", *_TIMED, *surroundings.NODE_KEYS)
+_NODE_KEYS = (*surroundings.NODE_KEYS, "barrier", "ford", *_TIMED)
 _KINDS = ("highway", "railway", "public_transport")
 _OUTLINES = {"multipolygon", "boundary"}
 _CORNERS = 4
@@ -214,12 +214,12 @@ class MapReader:
         tags, nodes = way.tags, way.nodes
         if surroundings.is_ferry(tags):
             self._add_line("ferry", way)
-        elif len(nodes) > 2 and way.is_closed():
+        elif (corners := len(nodes) - 1) > 1 and way.is_closed():
             land = surroundings.land(tags)
             if not land and (sign := surroundings.sign_of_people(tags)):
-                for corner in range(0, len(nodes) - 1, math.ceil((len(nodes) - 1) / _CORNERS)):
-                    node = nodes[corner]
-                    self.signs[sign].extend((node.x, node.y))
+                for corner in range(0, corners, math.ceil(corners / _CORNERS)):
+                    location = nodes[corner].location
+                    self.signs[sign].extend((location.x, location.y))
             else:
                 self._add_area(tags, None, land, (way.id,))
 

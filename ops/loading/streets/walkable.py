@@ -105,7 +105,7 @@ def refusal(tags: Tags) -> str | None:
     highway = kind(tags)
     if highway not in WALKABLE and highway not in NEEDS_INVITATION:
         return NOT_FOR_WALKERS
-    if any(tags.get(key) == "yes" for key in NOT_IN_USE):
+    if "yes" in map(tags.get, NOT_IN_USE):
         return UNUSED
     if tags.get("tidal") == "yes" or (highway in PATHS and _is_hard(tags)):
         return TOO_HARD
@@ -210,7 +210,7 @@ def closes(tags: Tags) -> bool:
 def is_passage(tags: Tags) -> bool:
     """Return whether a node is a barrier, door or entrance, and not, say, a bus stop or a sign."""
     is_entrance = tags.get("railway") == "subway_entrance" or tags.get("highway") == "elevator"
-    return is_entrance or any(tags.get(key) for key in ("barrier", "entrance", "door"))
+    return is_entrance or any(map(tags.get, ("barrier", "entrance", "door")))
 
 
 def is_area(tags: Tags) -> bool:
@@ -244,7 +244,7 @@ def opens_at_times(tags: Tags) -> bool:
 def hours(tags: Tags) -> TimedTags | None:
     """Return the tags that decide when a way, gate or park is open, or None if it has no hours."""
     is_indoor = tags.get("highway") == "corridor" or tags.get("indoor") not in (None, "no")
-    if not is_indoor and not any(tags.get(key) for key in _HOURS):
+    if not is_indoor and not any(map(tags.get, _HOURS)):
         return None
     found = {key: value for key in _DECIDING if (value := tags.get(key))}
     is_business = any(tags.get(key) for key in BUSINESS) and not is_park(tags)

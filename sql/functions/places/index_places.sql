@@ -55,8 +55,10 @@ begin
             -- higher.
             case when n.is_main then s.importance else s.importance / 2 end,
             (
-                select coalesce(sum(core.word_weight(w, (select y from core.search_synonyms as y where y.word = w))), 1)
+                select coalesce(sum(core.word_weight(w, k.synonyms)), 1)
                 from unnest(n.words) as w
+                -- With the subquery as its argument, core.word_weight would not be inlined.
+                cross join lateral (select (select y from core.search_synonyms as y where y.word = w) offset 0) as k (synonyms)
             ),
             s.kind, s.name, s.address, array_to_string(n.words, ' '),
             array_to_tsvector(array_remove(n.words || array[
@@ -82,6 +84,7 @@ begin
     from (
         select distinct unnest(string_to_array(a.plain_name, ' ') || ('#' || replace(a.kind, '_', ''))) collate "C" from added as a
     ) as w (word)
+    order by w.word -- Similar words share pages of both indexes.
     on conflict (word) do nothing;
     -- Flush the GIN pending lists now, because every search would otherwise read them in full until the next vacuum.
     perform gin_clean_pending_list('core.search_entries_words'), gin_clean_pending_list('core.search_words_variants');

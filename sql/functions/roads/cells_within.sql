@@ -2,9 +2,10 @@ create or replace function core.cells_within(p_geom geometry, p_cell_m float8, p
 returns table (y integer, xs int4multirange)
 language sql immutable strict parallel safe security invoker
 set search_path = core, public, pg_temp
+set enable_hashagg = on
 as $$
 with cells as (
-    select floor(st_x(p.geom) / p_cell_m)::integer as x, floor(st_y(p.geom) / p_cell_m)::integer as y
+    select distinct floor(st_x(p.geom) / p_cell_m)::integer as x, floor(st_y(p.geom) / p_cell_m)::integer as y
     -- Call st_dumppoints in the select list, where it streams its rows. In FROM it would materialize them.
     from (select (st_dumppoints(st_segmentize(p_geom, p_cell_m))).geom) as p
 ),

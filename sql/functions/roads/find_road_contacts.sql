@@ -20,7 +20,7 @@ begin
     -- Markings count only on a main road, because those across a side street do not help.
     delete from traffic_objects as o
     where o.kind = 'markings' and not exists (select from traffic_objects as r where r.kind = 'main road' and st_intersects(r.geom, o.geom) offset 0);
-    create index on traffic_objects using gist (geom) where kind <> 'main road';
+    create index on traffic_objects using gist (geom) with (fillfactor = 20, buffering = on) where kind <> 'main road';
     -- An arm is a direction in which a main road leads away from one of its points.
     with arms as materialized (
         select st_x(p.geom) as x, st_y(p.geom) as y, o.name, core.bearing(p.geom::point, st_pointn(o.geom, p.path[1] + d)::point) as bearing

@@ -38,6 +38,8 @@ begin
                 from public_streets as n
                 where n.geom && st_expand(p.geom, p.reach_m / v_scale[0], p.reach_m / v_scale[1]) and (n.level = p.level or p.is_sidewalk)
                 group by n.name
+                -- An untagged path needs all five points within reach, so one of them rules out most streets.
+                having p.is_sidewalk or st_distance(p.c, st_collect(n.line)) <= p.reach_m
             ) as s
             cross join lateral (
                 select st_distance(p.a, s.line), st_distance(p.b, s.line), st_distance(p.c, s.line), st_distance(p.d, s.line), st_distance(p.e, s.line)
