@@ -26,8 +26,11 @@ _EDGES_PER_CRIME = 500
 EDGES_PER_UPDATE = 50
 """The edges that one crime of a small update rewrites. Its effect on the others is deferred."""
 _EDGES = """
-select count(*) from core.road_edges
-where city_id = (select city_id from core.cities where name = core.city_name(%s))
+select count(*) from (
+    select from core.road_edges
+    where city_id = (select city_id from core.cities where name = core.city_name(%s))
+    limit %s
+) as e
 """
 _LOCAL_STANDBYS = """
 select count(*) from pg_stat_replication
@@ -94,9 +97,9 @@ def of_crimes(rows: int, stored: int = 0, edges: int | None = None) -> Needs:
     )
 
 
-def edges_of(connection: psycopg.Connection, city: str) -> int:
-    """Return the number of edges in a city's map."""
-    [(edges,)] = connection.execute(_EDGES, [city])
+def edges_of(connection: psycopg.Connection, city: str, most: int | None = None) -> int:
+    """Return the number of edges in a city's map, counting no further than `most`."""
+    [(edges,)] = connection.execute(_EDGES, [city, most])
     return int(edges)
 
 

@@ -15,6 +15,8 @@ from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
+import orjson
+
 from ops.loading.feeds import months
 from ops.loading.feeds.datasets import ChangedError, Dataset, Part, Row, fields, spelling
 from ops.loading.feeds.web import COPY_PREFIX, downloads
@@ -125,7 +127,7 @@ class Copy:
                 self._download(table, part)
             self._fetched.discard(name)  # A second reading means that the table has changed.
             for line in _lines([self._new / name]):
-                yield dict(zip(columns, json.loads(line), strict=True))
+                yield dict(zip(columns, orjson.loads(line), strict=True))
 
     def _name(self, part: Part) -> str:
         return hashlib.sha256(f"{part.name} {part.count} {self._layout}".encode()).hexdigest()
@@ -168,7 +170,7 @@ def _chosen(
         if is_counted := left.get(hash(line), 0) > 0:
             left[hash(line)] -= 1
         if is_counted != inverts:
-            yield json.loads(line)
+            yield orjson.loads(line)
 
 
 def _has_rows(path: Path) -> bool:

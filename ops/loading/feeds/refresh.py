@@ -185,7 +185,7 @@ def _changes_only(
     )
     if not is_small:
         return None
-    edges = min(needs.edges_of(connection, feed.city), needs.EDGES_PER_UPDATE * changes.added)
+    edges = needs.edges_of(connection, feed.city, needs.EDGES_PER_UPDATE * changes.added)
     needs.check_crimes(connection, needs.of_crimes(changes.added, edges=edges))
     if (summary := import_changes(changes, request)) is None:
         return None

@@ -9,6 +9,9 @@ declare
     v_near_m constant float8 := 75;
     v_around_m constant float8 := 250;
     v_tolerance constant float8 := case when p_edge_ids is null then 0 else core.risk_tolerance() end;
+    -- An index of the links without a density would prevent heap-only updates of all densities.
+    v_unknown_ids constant bigint[] := array(
+        select r.edge_id from core.edge_risk as r where p_edge_ids is not null and r.city_id = p_city_id and not r.is_covered);
 begin
     update core.road_links as l set assumed_all_density = null, assumed_street_density = null
     where p_edge_ids is null and l.city_id = p_city_id and l.all_density is not null and l.assumed_all_density is not null;
@@ -29,7 +32,7 @@ begin
             floor(p.at[0] / v_near_m)::integer as near_x, floor(p.at[1] / v_near_m)::integer as near_y,
             floor(p.at[0] / v_around_m)::integer as around_x, floor(p.at[1] / v_around_m)::integer as around_y
         from core.road_links as l cross join lateral (values (l.source_at), (l.target_at)) as p (at)
-        where l.city_id = p_city_id and l.all_density is null and (
+        where l.city_id = p_city_id and l.all_density is null and (p_edge_ids is null or l.edge_id = any(v_unknown_ids)) and (
             p_edge_ids is null
             or (floor(l.source_at[0] / v_around_m)::integer, floor(l.source_at[1] / v_around_m)::integer) in (select a.x, a.y from affected as a)
             or (floor(l.target_at[0] / v_around_m)::integer, floor(l.target_at[1] / v_around_m)::integer) in (select a.x, a.y from affected as a)

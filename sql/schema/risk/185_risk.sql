@@ -80,6 +80,7 @@ comment on column core.edge_risk.street_density is 'Like all_density, but for st
 comment on column core.edge_risk.people_all_density is 'Like all_density, but for incidents reported by users. This is the full value; core.publish_risk limits how much of it reaches route searches.';
 comment on column core.edge_risk.people_street_density is 'Like people_all_density, but for street violence only.';
 create index if not exists edge_risk_city on core.edge_risk (city_id);
+create index if not exists edge_risk_uncovered on core.edge_risk (city_id) where not is_covered;
 
 -- One day's crimes reach a quarter of a large city's streets, but change the risk of most by a few thousandths. Such
 -- changes add up here, where one narrow row stands for all the streets of a cell.
