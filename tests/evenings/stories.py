@@ -8,6 +8,7 @@ from random import Random
 from typing import NamedTuple
 
 NAMES = ("Ana", "Bea", "Mum")
+FIRST_HECTIC_SEED = 1_000_000_000
 
 
 class Step(NamedTuple):
@@ -57,7 +58,8 @@ def shrink(steps: list[Step], fails: Callable[[list[Step]], bool]) -> list[Step]
 
 
 def draw(seed: int) -> list[Step]:
-    return sorted(_Author(seed).evening(), key=lambda step: step.at)
+    author = _Author if seed < FIRST_HECTIC_SEED else _HecticAuthor
+    return sorted(author(seed).evening(), key=lambda step: step.at)
 
 
 class _Author(Random):
@@ -164,3 +166,18 @@ class _Author(Random):
             case "chats":
                 return self.call(at, who, "chats", about=walker, shaken=self.maybe(0.5))
         return self.step(at, who, "withdraws", about=walker)
+
+
+class _HecticAuthor(_Author):
+    """Makes rare circumstances common, shortens the pauses, and often adds a second emergency."""
+
+    def maybe(self, share, *values):
+        return super().maybe(max(share, 0.4) if share > 0.1 else 2 * share, *values)
+
+    def gap(self) -> int:
+        return self.randint(1, self.choice((15, 60, 60, 200)))
+
+    def evening(self) -> Iterator[Step]:
+        yield from super().evening()
+        if self.random() < 0.5:
+            yield from self.emergency("Ana", self.randint(20, self.choice((400, 1300))))
