@@ -18,7 +18,7 @@ from ops.database.backups import archiving, pgbackrest
 from ops.database.backups import health as backup_health
 from ops.database.backups.recovery import find_way
 from ops.database.partitions import health
-from ops.deployment import checklist
+from ops.deployment import checklist, stalls
 from ops.deployment.local import (
     backups,
     certificates,
@@ -204,11 +204,12 @@ def down() -> None:
 def status() -> None:
     """Show the running programs, their addresses and each standby's lag.
 
-    Exits with 1 if something is down.
+    Exits with 1 if something is down or stalled.
     """
     _select_platform(changes=False)
     if down := stack_status.show(find_profile()):
         typer.echo(f"Down: {', '.join(down)}. Run `saferoute stack up` to start stopped programs.")
+    if down or stalls.show():
         raise typer.Exit(1)
 
 

@@ -4,7 +4,7 @@ import typer
 
 from common.settings import environment_file, settings
 from ops.deployment import stack_command as stack
-from ops.deployment import target
+from ops.deployment import stalls, target
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory, members
 from ops.servers.roll import Member
@@ -14,7 +14,7 @@ from ops.shared import console, logins
 
 
 def status() -> None:
-    """Show which programs are running, and exit with 1 if one is down.
+    """Show which programs are running, and exit with 1 if one is down or stalled.
 
     For the local profile and a public server, this is `saferoute stack status`. `saferoute check`
     looks deeper.
@@ -31,12 +31,13 @@ def status() -> None:
             states = {member.name: _is_ready(member) for member in found}
         case None:
             states = _programs_here()
-    states = {"PostgreSQL's primary": logins.answers(settings().owner_conninfo), **states}
+    has_primary = logins.answers(settings().owner_conninfo)
+    states = {"PostgreSQL's primary": has_primary, **states}
     rows = [{"program": name, "state": "up" if is_up else "down"} for name, is_up in states.items()]
     console.show(rows, False)
     if len(states) == 1:
         typer.echo("No program of this platform is installed here: run this command on its hosts.")
-    if not all(states.values()):
+    if (has_primary and stalls.show()) or not all(states.values()):
         raise typer.Exit(1)
 
 

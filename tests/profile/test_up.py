@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import signal
 import socket
 from functools import partial
 from pathlib import Path
@@ -314,6 +315,17 @@ def test_up_succeeds_if_no_sample_walk_can_be_found(stack: Stack, tmp_path: Path
             parts.append(way(first + 10 + n, list(column), {"highway": "residential"}))
     said = stack.up("--osm", write_text(tmp_path / "islands.osm", *parts))
     assert "The platform is up, but the sample walk failed" in said
+
+
+def test_status_fails_while_a_worker_is_frozen(stack: Stack) -> None:
+    pid = Supervisor(stack.folder).process("worker-default").pid
+    os.kill(pid, signal.SIGSTOP)
+    try:
+        shown = stack.run("status")
+    finally:
+        os.kill(pid, signal.SIGCONT)
+    assert shown.returncode == 1
+    assert "Down: worker-default." in shown.stdout
 
 
 def test_status_fails_while_a_program_is_down(stack: Stack) -> None:

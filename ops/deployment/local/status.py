@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from pathlib import Path
 
 import typer
 from rich.table import Table
@@ -14,7 +15,8 @@ from ops.shared.console import print_table
 _SILENT = "does not answer"
 _NOT_STREAMING = "not streaming"
 _NOT_READY = "not ready"
-_DOWN = (_SILENT, _NOT_STREAMING, _NOT_READY)
+_FROZEN = "frozen: send it SIGCONT"
+_DOWN = (_SILENT, _NOT_STREAMING, _NOT_READY, _FROZEN)
 
 
 def show(profile: Profile) -> list[str]:
@@ -26,6 +28,7 @@ def show(profile: Profile) -> list[str]:
     found = {process.name: process for process in processes}
     behind = _standby_lags(profile) if found else {}
     notes = (behind | _redis_roles(profile) | _not_ready(profile)) if found else {}
+    notes |= {each.name: _FROZEN for each in processes if each.pid and _is_frozen(each.pid)}
     table = Table("", "state", "address", "process", "up", "role or lag", box=None)
     for name in profile.programs:
         process, port = found.get(name), profile.ports.get(name)
@@ -58,6 +61,14 @@ def show(profile: Profile) -> list[str]:
         for name in profile.programs
         if name not in found or not found[name].pid or notes.get(name) in _DOWN
     ]
+
+
+def _is_frozen(pid: int) -> bool:
+    """Return whether a signal has stopped the process. No queue shows that while a peer works."""
+    try:
+        return "\nState:\tT" in Path(f"/proc/{pid}/status").read_text()
+    except OSError:
+        return False
 
 
 def _not_ready(profile: Profile) -> dict[str, str]:
