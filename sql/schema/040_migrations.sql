@@ -19,3 +19,15 @@ comment on table core.installed_files is 'The versions of the files in sql/ that
 comment on column core.installed_files.path is 'The file''s path, relative to sql/.';
 comment on column core.installed_files.digest is 'SHA-256 of the file as it was run.';
 comment on column core.installed_files.makes is 'The functions, views, policies and triggers that the file defines. An object that no file defines any more is dropped.';
+
+create table if not exists core.installed_objects (
+    name text primary key,
+    parent text,
+    digests text[] not null,
+    major integer
+);
+comment on table core.installed_objects is 'The schema as it was installed, with which `saferoute check` compares the database. Delete a row to accept a deliberate change.';
+comment on column core.installed_objects.name is 'The object''s kind and name, such as "column core.contacts.address".';
+comment on column core.installed_objects.parent is 'The name of the table or column that it belongs to, if any.';
+comment on column core.installed_objects.digests is 'SHA-256 of its definition, one for each overload. Empty if the object was already missing when the record began.';
+comment on column core.installed_objects.major is 'The major version of PostgreSQL that printed the definition; null if every version prints the same.';

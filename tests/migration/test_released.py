@@ -14,6 +14,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from ops.database.schema import drift
 from ops.database.schema.migrations import known
 from ops.database.schema.sources import files
 from ops.database.schema.upgrade import bring_up_to_date, state_of
@@ -39,6 +40,7 @@ RENEWED = {
     "core.endpoints",
     "core.error_codes",
     "core.installed_files",
+    "core.installed_objects",
     "core.message_templates",
     "core.numbering_plans",
     "core.plan_inputs",
@@ -204,6 +206,7 @@ def test_a_migrated_release_equals_a_new_installation(
         found = reference_rows(connection, *tables)
         connection.execute("select core.choose_retention(%s)", [days])
         found |= {"schema": schema_text(connection, "--create"), "roles": roles(connection)}
+        assert drift.differences(connection) == []
         assert connection.execute(SYNONYMS).fetchall() == from_sources.execute(WORDS).fetchall()
     differences = [
         line

@@ -8,7 +8,7 @@ import typer
 from rich.console import Console
 
 from common.settings import settings
-from ops.database.schema import draft, migrations, sources, upgrade
+from ops.database.schema import draft, drift, migrations, sources, upgrade
 from ops.database.schema.upgrade import PHASES
 from ops.shared import public_address
 from ops.shared.console import AsJson, DryRun, show
@@ -51,16 +51,17 @@ def migrate(
         wanted = _wanted(phase)
         if wanted or as_json:
             show([{"would apply": name} for name in wanted], as_json)
-        else:
+        elif not _warn_of_damage():
             typer.echo(_NOTHING)
         return
     values = settings()
     sources.create_database(values.admin_conninfo, values.database)
     patience = upgrade.Patience(lock_timeout, attempts)
     done = list(apply(values.admin_conninfo, phase, patience))
+    has_warned = _warn_of_damage()
     if as_json:
         show([{"name": each.name, "seconds": round(each.seconds, 3)} for each in done], as_json)
-    elif not done:
+    elif not done and not has_warned:
         typer.echo(_NOTHING)
 
 
@@ -125,6 +126,23 @@ def apply(
     with psycopg.connect(conninfo) as connection:
         if written := public_address.write(connection):
             _progress.print(f"[green]✓[/] Links in messages begin with {written}")
+
+
+def _warn_of_damage() -> bool:
+    """Print how the database differs from what was installed. Return whether it does.
+
+    This is no failure, because a DBA's deliberate change must not stop a deployment halfway.
+    """
+    with psycopg.connect(settings().admin_conninfo) as connection:
+        connection.execute("set local lock_timeout = '2s'")
+        try:
+            found = drift.differences(connection)
+        except psycopg.errors.LockNotAvailable:
+            typer.echo("A table is locked, so the schema was not checked for damage.", err=True)
+            return False
+    if found:
+        typer.echo(f"Migrating does not repair this damage: {drift.summary(found)}", err=True)
+    return bool(found)
 
 
 def _wanted(phase: str | None) -> list[str]:

@@ -12,11 +12,11 @@ from collections.abc import Sequence
 import psycopg
 
 from ops.database.schema import sources
+from ops.database.schema.drift import SCHEMAS
 from ops.database.schema.sources import Source
 from ops.database.schema.statements import Statement, is_column, made, parts, statements
 from ops.shared.errors import OperatorError
 
-SCHEMAS = ("api", "auth", "live", "tasks", "routing", "tiles", "core", "analytics", "ops")
 EARLIER = "an earlier release"
 """The value of `core.installed_files.path` for objects whose source file is unknown, because the
 release that installed them did not record its files.

@@ -17,7 +17,7 @@ import psycopg
 from psycopg import sql
 
 from common.places import FILES
-from ops.database.schema import language_rows, migrations, queues
+from ops.database.schema import drift, language_rows, migrations, queues
 from ops.database.schema.migrations import Migration
 from ops.database.schema.statements import all_made
 from ops.shared.errors import OperatorError
@@ -168,6 +168,7 @@ def install(conninfo: str, found: Iterable[Migration] | None = None) -> None:
                 raise
         connection.execute("reset role")
         note(connection, installed)
+        drift.ensure_record(connection, (source.text for source in installed))
         connection.cursor().executemany(
             "insert into core.migrations (number, name, checksum, finished_at)"
             " values (%s, %s, %s, clock_timestamp()) on conflict do nothing",

@@ -25,7 +25,7 @@ from tenacity import (
     wait_random,
 )
 
-from ops.database.schema import installed, migrations, queues, sources
+from ops.database.schema import drift, installed, migrations, queues, sources
 from ops.database.schema.locks import NeededLocks
 from ops.database.schema.migrations import Applied, Migration
 from ops.database.schema.sources import Source
@@ -81,6 +81,8 @@ class Step:
 
     A table and the functions that use it are then changed atomically.
     """
+    replaces: Sequence[str] = ()
+    """The objects that the step defines in full or drops, such as `function core.geohash_box`."""
 
 
 @dataclass(frozen=True)
@@ -125,10 +127,15 @@ def bring_up_to_date(
         if not _exists(connection, "core.installed_files"):
             installed.begin_notes(connection)
             state = state_of(connection, found)
-        for steps in _group_by_transaction(due(state, phase)):
+        pending = due(state, phase)
+        # A changed file would create a dropped table again, empty, and so hide the loss.
+        if pending and (missing := drift.missing_tables(connection)):
+            raise OperatorError(f"nothing was applied, because {drift.summary(missing)}")
+        for steps in _group_by_transaction(pending):
             # A transaction of several steps changes tables, usually together with functions.
             locks = NeededLocks(connection, state.outdated if len(steps) > 1 else [])
             yield from _run_with_retries(connection, steps, locks, patience, on_progress)
+        drift.ensure_record(connection, (source.text for source in sources.files()))
         if _has_role(connection, "saferoute_tasks"):
             on_progress("the queues")
             queues.install(connection)
@@ -170,11 +177,12 @@ def due(state: State, phase: str | None) -> list[Step]:
     if state.outdated:
         act = partial(installed.run, changed=state.outdated)
         names = [f"sql/{source.name}".removeprefix("sql/../") for source in state.outdated]
-        steps["pre"].append(Step(_files_label(names), act, names, joins=True))
+        made = [each for source in state.outdated for each in source.makes]
+        steps["pre"].append(Step(_files_label(names), act, names, joins=True, replaces=made))
     if state.obsolete:
         act = partial(installed.drop, obsolete=state.obsolete)
         names = [f"drop {each}" for each in state.obsolete]
-        steps["post"].append(Step("what is no longer used", act, names))
+        steps["post"].append(Step("what is no longer used", act, names, replaces=state.obsolete))
     before = steps["pre"] + steps["data"]
     if phase == "post" and before:
         raise OperatorError(
@@ -239,13 +247,16 @@ def _run_with_retries(
         )
 
     def attempt() -> list[Done]:
+        recording = drift.recording(connection, [name for step in steps for name in step.replaces])
         if not steps[0].in_transaction:
-            return list(each())
+            with recording:
+                return list(each())
         with locks.watched(), connection.transaction():
             sources.prepare(connection)
             connection.execute(f"set local lock_timeout = {round(patience.lock_timeout * 1000)}")
-            locks.take()
-            return list(each())
+            with recording:
+                locks.take()
+                return list(each())
 
     def each() -> Iterator[Done]:
         nonlocal current

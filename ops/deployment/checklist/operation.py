@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 from common.settings import Settings
+from ops.database.schema import drift, installed, sources
 from ops.deployment.checklist.context import Verdicts, connect, own_profile
 from ops.deployment.install.findings import Finding, Level
 from ops.deployment.local import service
@@ -69,6 +70,17 @@ def database(values: Settings) -> Verdicts:
         yield "ok", f"the database accepts writes, and links in messages begin with {links}"
     if pending:
         yield "warning", f"PostgreSQL must restart to apply {pending}: see docs/how-to/upgrade.md"
+
+
+def schema(_: Settings) -> Verdicts:
+    """Compare the database's schema with what was installed."""
+    with connect() as connection:
+        if not drift.has_record(connection) and installed.outdated(connection, sources.files()):
+            yield "warning", "the installed schema is not recorded yet: run `saferoute migrate`"
+        elif found := drift.differences(connection):
+            yield "problem", drift.summary(found)
+        else:
+            yield "ok", "nothing that was installed is missing or altered"
 
 
 def concerns(_: Settings) -> Iterator[Finding]:
