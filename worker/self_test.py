@@ -7,8 +7,10 @@ the SOS like any other, and `ops.finish_self_test` judges the result.
 import logging
 import ssl
 import time
+from typing import Any
 
 import httpx
+import psycopg
 from tenacity import retry, retry_if_exception_type, stop_before_delay, wait_fixed
 
 from common import own_tokens
@@ -35,7 +37,7 @@ class _NotSentError(Exception):
 @app.task(name="self_test")
 def self_test() -> None:
     """Run a self-test if one is due, and call the heartbeat URL if it passes."""
-    test = database.call("begin_self_test")
+    test = _begin()
     if test is None:
         return
     values, problem = settings(), None
@@ -56,6 +58,22 @@ def self_test() -> None:
         )
     elif result == "passed" and values.heartbeat_url is not None:
         _call_heartbeat(values.heartbeat_url.get_secret_value())
+
+
+def _begin() -> Any:
+    """Return the test that is due, or None. An SQL error counts as a failed test."""
+    try:
+        return database.call("begin_self_test")
+    except psycopg.Error as error:
+        if error.sqlstate is None:  # Without a connection, nothing can be recorded.
+            raise
+        problem = (
+            f"The test could not begin: {error.diag.message_primary} (SQLSTATE {error.sqlstate}). "
+            "See what `saferoute check` says of the schema."
+        )
+    _LOG.error("[selftest.failed] The test SOS failed. %s", problem)
+    database.call("fail_self_test", problem)
+    return None
 
 
 def _address(values: Settings) -> str:

@@ -57,6 +57,8 @@ _BY_CLASS = {
 _INTERNAL_CLASSES = ("53", "58", "F0", "XX")
 """SQLSTATE classes whose messages are hidden, because they reveal file paths and setting names."""
 _MASKS = {500: INTERNAL_ERROR, 503: "The server is too busy. Retry later."}
+_INNER_FUNCTION = re.compile(r"^(PL/pgSQL|SQL) function (?!(core\.)?call\()", re.MULTILINE)
+"""Matches a function in an error's context, except core.call, which runs the caller's filters."""
 
 _LONGEST_TEXT = 500
 """The maximum length of an error's message or details, in characters."""
@@ -101,6 +103,13 @@ def refusal(
     is_raised = error.server_source_function == "exec_stmt_raise"
     if code == "54000" and not is_raised:
         status = 400  # An argument exceeds its type's limits, e.g. an array of seven dimensions.
+    elif not is_raised and _is_schema_broken(error):
+        logger.error(
+            "[database.broken_schema] A function needs a table, column or function that does not "
+            "exist (SQLSTATE %s). Run `saferoute check`.",
+            code,
+        )
+        return RequestError(500, code, INTERNAL_ERROR)
     elif (code[:2] in _INTERNAL_CLASSES or code == "54001") and not is_raised:
         logger.error(
             "[database.internal_error] A call failed inside PostgreSQL with SQLSTATE %s. Check "
@@ -115,6 +124,16 @@ def refusal(
         details = None
     message, details = _shortened(error.message), details and _shortened(details)
     return RequestError(status, code, message, details, error.hint or None, headers=headers)
+
+
+def _is_schema_broken(error: asyncpg.PostgresError) -> bool:
+    """Return whether something is missing that a function needs, and the caller did not name."""
+    if error.sqlstate not in ("42P01", "42703", "42883"):
+        return False
+    if error.message.startswith(('relation "core.', "function core.", "function ops.")):
+        return True
+    # A missing function that is not ours remains a 404, as in PostgREST.
+    return error.sqlstate != "42883" and bool(_INNER_FUNCTION.search(error.context or ""))
 
 
 def _shortened(text: str) -> str:

@@ -29,7 +29,7 @@ _REASONS = {
         tasks.offer_messenger
     """,
     "It writes only the rows of the self-test's built-in account, which is no walker.": """
-        tasks.begin_self_test, tasks.finish_self_test
+        tasks.begin_self_test, tasks.fail_self_test, tasks.finish_self_test
     """,
     "It writes only what the operator has been e-mailed.": """
         tasks.begin_concern_look, tasks.note_concerns, tasks.finish_concern_look

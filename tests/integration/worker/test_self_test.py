@@ -8,7 +8,8 @@ from typing import Any
 import httpx
 import pytest
 
-from common import signing_keys
+from common import own_tokens, signing_keys
+from common.settings import Settings
 from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.http_server import respond, serve_http
@@ -121,3 +122,32 @@ def test_a_failed_test_names_its_step_and_sends_no_heartbeat(
         wait_until(lambda: result(workers)["failures"])
     assert said in result(workers)["problem"]
     assert calls == []
+
+
+def test_a_test_that_cannot_begin_has_failed_with_its_sql_error(workers: Workers) -> None:
+    workers.db.execute("drop table core.contacts cascade")
+    workers.start("default")
+    next_test(workers)
+    wait_until(lambda: result(workers)["failures"])
+    assert 'relation "core.contacts" does not exist' in result(workers)["problem"]
+    workers.db.execute("select tasks.fail_self_test('asked by a second scheduler')")
+    assert result(workers)["failures"] == 1
+
+
+def test_an_sos_into_a_broken_schema_is_a_server_error(workers: Workers, api: Api) -> None:
+    keys = workers.environment["SAFEROUTE_SIGNING_KEYS_DIRECTORY"]
+    ((test,),) = workers.db.execute("select tasks.begin_self_test()")
+    claims = {"role": "authenticated", "sub": test["user_id"]}
+    token = own_tokens.sign(Settings(signing_keys_directory=keys), claims, 60)
+    for code, damage in {
+        "42703": "alter table core.contacts drop state cascade",
+        "42P01": "drop table core.contacts cascade",
+        "42883": "drop function core.raise_alert",
+    }.items():
+        workers.db.execute(damage)
+        answer = httpx.post(
+            f"{api.url}/rpc/raise_sos",
+            json={"alert_id": test["alert_id"]},
+            headers={"Authorization": f"Bearer {token}"},
+        )
+        assert (answer.status_code, answer.json()["code"]) == (500, code)
