@@ -54,6 +54,18 @@ def test_every_program_of_a_host_uses_tls(inventory: Inventory, tmp_path: Path) 
     assert "SAFEROUTE_TLS_CA='/etc/saferoute/tls/ca.crt'\n" in found["saferoute.env"].text
 
 
+@pytest.mark.parametrize(("tls", "kind"), [(True, "hostssl"), (False, "host")])
+def test_the_analysts_standby_admits_patronis_replication_connection(
+    inventory: Inventory, tmp_path: Path, tls: bool, kind: str
+) -> None:
+    """Patroni needs that connection to see that the standby must be rewound."""
+    found = render(inventory.model_copy(update={"tls": tls}), tmp_path, "c")
+    rules = yaml.safe_load(found["patroni-analysts.yaml"].text)["postgresql"]["pg_hba"]
+    assert [rule for rule in rules if "replication" in rule] == [
+        f"{kind} replication replicator 10.78.0.0/24 scram-sha-256"
+    ]
+
+
 def test_each_private_key_is_readable_only_by_its_user(
     inventory: Inventory, tmp_path: Path
 ) -> None:
