@@ -125,6 +125,11 @@ def apply_rules(connection: psycopg.Connection) -> None:
 
     If a rule fails, apply the others, and raise OperatorError at the end.
     """
+    connection.execute(
+        "update core.retentions set kept_for = greatest(kept_for, make_interval(days => %s))"
+        " where name = 'decisions'",
+        [settings().backup_days + BACKUPS_OUTLAST],
+    )
     problems = []
     query = "select name from core.retentions where due_when is not null order by name"
     for (name,) in connection.execute(query).fetchall():

@@ -3,59 +3,9 @@
 A rollback stands for the return to an earlier moment. tests/profile has a restore from a backup.
 """
 
-from contextlib import contextmanager
-
 import pytest
-from psycopg.types.json import Jsonb
 
-PEOPLE = "select tests.sign_up_zoe(), tests.name_contacts()"
-WALK = (
-    "api.start_journey(tests.walk_id(), -77.03, 38.9, started_at => now() - interval '1 minute')",
-    "api.watch_journey(tests.walk_id())",
-    "api.record_points(tests.walk_id(), json_build_array(json_build_object("
-    "'recorded_at', now(), 'lon', -77.030123456789123, 'lat', 38.9, 'accuracy_m', 5)))",
-)
-SOS = "api.raise_sos(tests.id(1))"
-CODES = "api.set_alert_settings(cancel_code => '2580', duress_code => '9137')"
-
-
-class World:
-    def __init__(self, db):
-        self.db = db
-        self.warnings = []
-        db.execute("set client_min_messages = warning")
-        db.add_notice_handler(lambda notice: self.warnings.append(notice.message_primary))
-
-    def one(self, query, *arguments):
-        value = self.db.execute(query, arguments or None).fetchone()[0]
-        self.db.execute("reset role")
-        return value
-
-    def zoe(self, *calls):
-        for call in calls:
-            self.db.execute("select tests.zoe()")
-            self.one(f"select {call}")
-
-    def sent(self):
-        return self.one("select tests.work()")
-
-    def sent_in_the_next_hour(self):
-        self.one("select tests.pass('1 hour')")
-        query = "select tests.work_after(make_interval(mins => %s))"
-        return [message for minutes in (15, 30, 45, 60) for message in self.one(query, minutes)]
-
-    @contextmanager
-    def undone_by_a_restore(self):
-        moment = self.one("select clock_timestamp()")
-        with self.db.transaction(force_rollback=True):
-            yield
-            self.db.execute("set role saferoute_owner")
-            self.kept = self.one("select core.what_outlives_a_restore(%s)", moment)
-        self.carry_over()
-
-    def carry_over(self):
-        self.db.execute("set role saferoute_owner")
-        self.to_erase = self.one("select core.carry_over(%s)", Jsonb(self.kept))
+from tests.support.restores import CODES, HOOK, PEOPLE, SOS, WALK, WRONG_NUMBER, World
 
 
 @pytest.fixture
@@ -185,8 +135,6 @@ def test_deleted_contacts_come_back_with_their_last_answer(world):
 
 def test_an_open_alert_that_reaches_nobody_is_reported(world):
     with world.undone_by_a_restore():
-        world.one(PEOPLE)
-        world.db.execute("delete from core.contacts")
         world.zoe(SOS)
     assert "has no contact" in world.warnings[0]
 
@@ -264,7 +212,7 @@ def test_a_dropped_table_does_not_cost_the_alert(world, table):
         world.zoe(*WALK, SOS)
         world.db.execute(f"drop table core.{table} cascade")
     assert "ben alert_sos" in world.sent()
-    assert f"Could not read core.{table}" in " ".join(world.warnings)
+    assert f"core.{table} cannot be read" in " ".join(world.warnings)
 
 
 @pytest.mark.parametrize("mistake", ["delete from core.alerts", "drop table core.alerts cascade"])
@@ -293,5 +241,74 @@ def test_every_table_of_alerts_and_walks_is_kept_or_known_not_to_be(world):
         " join pg_attribute as a on a.attrelid = c.oid"
         " where c.relnamespace = 'core'::regnamespace and c.relkind in ('r', 'p')"
         " and not c.relispartition and a.attname in ('alert_id', 'journey_id', 'delivery_id')"
-        " and c.relname not in (select table_name from core.alarm_tables())"
-    ) == ["point_quarantine", "removed_journeys"]
+        " and c.relname not in (select table_name from core.carried_tables)"
+    ) == ["point_quarantine"]
+
+
+@pytest.mark.parametrize("reply", ["Who is this?", "OK", "STOP"])
+def test_an_sos_that_went_to_a_wrong_number_reaches_the_real_contact(world, reply):
+    world.one(PEOPLE)
+    world.db.execute("update core.contacts set contact_user_id = null")
+    world.zoe(CODES, *WALK)
+    with world.undone_by_a_restore():
+        world.db.execute(WRONG_NUMBER)
+        world.zoe(SOS)
+        world.one("select core.hold_contacts(tests.walker())")
+        assert "+12025550100 alert_sos" in world.sent()
+        world.one("select tests.reply('+12025550100', %s)", reply)
+    assert {"23 alert_sos", "23 helper_left"} & set(sent := world.sent())
+    assert "+1202" not in " ".join(sent + world.sent_in_the_next_hour())
+
+
+def test_a_stop_counts_although_the_contact_was_missing(world):
+    world.one(PEOPLE)
+    with world.undone_by_a_restore():
+        world.db.execute("delete from core.contacts")
+        world.one("select tests.reply('+442079460125', 'STOP')")
+    assert world.one("select state from core.contacts where name = 'Joe'") == "withdrawn"
+
+
+def test_an_alert_that_was_ended_by_a_mistaken_update_goes_on(world):
+    world.one(PEOPLE)
+    world.zoe(SOS)
+    with world.undone_by_a_restore():
+        world.db.execute("update core.alerts set state = 'resolved', ended_at = now()")
+    assert "ben alert_sos" in world.sent()
+
+
+def test_one_unusable_alert_does_not_cost_another(world):
+    world.one(PEOPLE)
+    with world.undone_by_a_restore():
+        world.zoe(SOS)
+        world.db.execute("select tests.mum(); select api.raise_sos(tests.id(2)); reset role")
+        world.db.execute("alter table core.contacts drop column priority cascade")
+        world.db.execute("alter table core.alerts alter column cause drop not null")
+        world.db.execute("update core.alerts set cause = null where alert_id = tests.id(2)")
+    assert "ben alert_sos" in world.sent()
+    assert f"core.alerts for the alert {world.one('select tests.id(2)')}" in world.warnings[0]
+
+
+def test_going_too_far_back_and_then_to_a_later_moment_loses_nothing(world):
+    save = "select core.what_outlives_a_restore(now())"
+    world.one(PEOPLE)
+    with world.db.transaction(force_rollback=True):
+        world.zoe(HOOK, *WALK, SOS)
+        world.sent()
+        later_moment = world.one(save)
+        world.zoe("api.end_all_alerts()", "api.end_journey(tests.walk_id())")
+        world.sent()
+        world.one("select tests.reply('+442079460125', 'STOP')")
+        world.sent()
+        world.kept = world.one(save)
+    with world.db.transaction(force_rollback=True):
+        world.carry_over()
+        world.zoe(CODES)
+        world.sent()
+        after_first_restore = world.one(save)
+    for kept in (later_moment, after_first_restore):
+        world.kept = kept
+        world.carry_over()
+    assert world.one("select count(*) from core.notification_endpoints") == 1
+    assert world.one("select count(duress_code_digest) from core.alert_settings") == 1
+    assert world.one("select state from core.contacts where name = 'Joe'") == "withdrawn"
+    assert world.sent_in_the_next_hour() == []

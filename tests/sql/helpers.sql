@@ -212,7 +212,7 @@ select tasks.note_reply('twilio', p_from, p_text, '+15005550006', p_id) ->> 'res
 $$;
 
 -- Give Zoë an account with a phone number that ends in 00.
-create function tests.sign_up_zoe() returns void language sql security definer as $$
+create function tests.sign_up_zoe() returns void language sql security definer set search_path = core, pg_temp as $$
 insert into core.users (user_id, phone, phone_verified_at, password_hash, language)
 values ('00000000-0000-4000-8000-000000000001', '+442079460100', now(), '$argon2id$', 'en')
 $$;

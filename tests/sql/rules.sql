@@ -32,10 +32,10 @@ select is_empty(
     $$select nspname, proname from ours group by 1, 2 having count(*) > 1$$,
     'no function is overloaded'
 );
--- A restore must go on, whatever is wrong with the database whose alarms it tries to save.
+-- A restore must go on, whatever is wrong with the database whose changes it tries to read.
 select is_empty(
     $$select o.signature from ours as o inner join pg_proc as p using (oid)
-      where p.prosrc ~* '\mwhen\s+others\M' and o.proname <> 'save_alarms'$$,
+      where p.prosrc ~* '\mwhen\s+others\M' and o.proname <> 'try_query'$$,
     'no function hides errors with WHEN OTHERS'
 );
 select is_empty(

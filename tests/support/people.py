@@ -72,6 +72,7 @@ EVERYWHERE = {
     "users": 1,
     "saved_places": 1,
     "removed_journeys": 1,
+    "decisions": 5,
 }
 """The number of Anna's rows in each table. Each of her two archived days holds another
 `POINTS_A_DAY` points, which are not counted here.

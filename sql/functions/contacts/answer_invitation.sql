@@ -6,6 +6,8 @@ as $$
 declare
     v_contact core.contacts;
 begin
+    -- A reply is recorded by its number instead (ops.record_opt_out).
+    perform set_config('saferoute.records', 'off', true) where p_means = 'reply';
     update core.contacts as c set
         state = p_state,
         answered_at = now(),
@@ -16,6 +18,7 @@ begin
         code_tries = 0
     where c.contact_id = p_contact.contact_id
     returning c.* into v_contact;
+    perform set_config('saferoute.records', '', true);
     update core.held_contacts as h set state = p_state where h.user_id = v_contact.user_id and h.address = v_contact.address;
     perform core.record_consent(v_contact, case p_state when 'accepted' then 'given' else p_state end, p_means);
     perform ops.review_alerts(v_contact.user_id);

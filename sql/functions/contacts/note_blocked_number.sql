@@ -8,10 +8,13 @@ begin
     perform core.lock_walker(w.user_id)
     from (select c.user_id from core.contacts as c where c.address = p_number order by c.user_id) as w;
     for v_contact in select c.* from core.contacts as c where c.channel = 'sms' and c.address = p_number order by c.user_id loop
+        -- A restore may give the row another number, so it must not replay the block. The provider reports it again.
+        perform set_config('saferoute.records', 'off', true);
         -- Overwrite an earlier value only with a number, never with the id of a messaging service. The contact must
         -- send START to lift the block, and can send it only to a number.
         update core.contacts as c set blocked_by = p_sender
         where c.contact_id = v_contact.contact_id and (c.blocked_by is null or p_sender ~ '^\+?[0-9]+$');
+        perform set_config('saferoute.records', '', true);
         if v_contact.blocked_by is null and v_contact.state = 'accepted' then
             perform ops.report_lost_contact(v_contact.contact_id);
         end if;

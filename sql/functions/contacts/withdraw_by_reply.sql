@@ -22,6 +22,7 @@ begin
         order by 1
     ) as w;
     if v_withdraws then
+        perform ops.record_opt_out(n) from unnest(v_numbers) as n;
         for v_contact in
             select c.* from core.contacts as c
             where c.channel = 'sms' and c.address = any(v_numbers) and c.state in ('invited', 'accepted')

@@ -1,46 +1,52 @@
-create or replace function core.resume_alarms(p_kept_ids uuid[], p_erased text[]) returns void
-language plpgsql volatile strict parallel unsafe security invoker
+create or replace function core.resume_alarms() returns void
+language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_alert core.alerts;
-    v_tier smallint;
-    v_before bigint;
-    v_alerts bigint;
-    v_watches bigint;
 begin
+    -- If only one table of a pair could be read, its counter may be behind, and the next event would collide.
+    insert into core.inboxes as i
+    select e.user_id, max(e.sequence) from core.inbox_entries as e
+    where not exists (select from core.inboxes as o where o.user_id = e.user_id and o.last_sequence >= e.sequence) group by e.user_id
+    on conflict (user_id) do update set last_sequence = greatest(i.last_sequence, excluded.last_sequence);
+    update core.watches as w set last_seq = (select max(e.seq) from core.journey_events as e where e.journey_id = w.journey_id)
+    where w.ended_at is null and exists (select from core.journey_events as e where e.journey_id = w.journey_id and e.seq > w.last_seq);
     perform core.apply_watch_event(w, 'ended', clock_timestamp())
-    from core.watches as w
-    inner join core.journeys as j on j.journey_id = w.journey_id
+    from core.watches as w inner join core.journeys as j on j.journey_id = w.journey_id
     where w.ended_at is null and j.ended_at is not null;
 
-    -- The restore may have brought back contacts who were missing when the alert was raised.
-    for v_alert in select a.* from core.alerts as a where a.alert_id = any(p_kept_ids) and a.state = 'active' loop
-        perform core.lock_walker(v_alert.user_id);
-        select min(s.tier) into v_tier from core.alert_steps(v_alert) as s where s.tier <= v_alert.tier;
-        continue when v_tier is null;
-        select count(*) into v_before from core.alert_deliveries as d where d.alert_id = v_alert.alert_id;
-        perform core.add_deliveries(v_alert, int4range(v_tier, v_tier, '[]'));
-        if v_before < (select count(*) from core.alert_deliveries as d where d.alert_id = v_alert.alert_id) then
-            perform core.add_inbox_entries(core.queue_deliveries(v_alert, core.alert_kind(v_alert), v_tier));
-        elsif v_before = 0 then
-            raise warning 'The open alert % has no contact to tell. Try to reach its walker.', v_alert.alert_id;
-        end if;
+    for v_alert in
+        select a.* from core.alerts as a
+        where coalesce(a.ended_at > now() - interval '1 hour', true) and a.user_id <> core.self_test_user() order by a.user_id
+    loop
+        begin
+            perform core.lock_walker(v_alert.user_id);
+            insert into core.alert_chains as c
+            select e.alert_id, e.number, e.digest from core.alert_events as e where e.alert_id = v_alert.alert_id order by e.number desc limit 1
+            on conflict (alert_id) do update set number = excluded.number, digest = excluded.digest where c.number < excluded.number;
+            continue when v_alert.ended_at is not null;
+            insert into core.owed_messages select v_alert.alert_id, 'tier', greatest(v_alert.due_at, clock_timestamp())
+            where v_alert.state <> 'acknowledged' and not exists (select from core.owed_messages as o where o.alert_id = v_alert.alert_id);
+            -- The alert may have copied its contacts while they were missing or wrong, and a stranger may have answered it.
+            perform core.copy_contacts(array[v_alert.alert_id], c.user_id, c.contact_id)
+            from core.contacts as c
+            where v_alert.holds_contacts and c.user_id = v_alert.user_id and c.invited_at <= v_alert.raised_at and not exists (
+                select from core.held_contacts as h where (h.alert_id, h.contact_id, h.address, h.state) = (v_alert.alert_id, c.contact_id, c.address, c.state)
+            );
+            perform core.apply_alert_event(v_alert, 'helper_left', 'contact') from core.alert_deliveries as d
+            where v_alert.state = 'acknowledged' and d.alert_id = v_alert.alert_id and d.contact_id = v_alert.acknowledged_by
+            having not bool_or(core.has_consent(d.alert_id, d.contact_id, d.recipient_id, d.address));
+            perform ops.review_alerts(v_alert.user_id);
+            if not exists (select from core.tier_recipients(v_alert)) then
+                raise warning 'The open alert % has no contact to tell. Try to reach its walker.', v_alert.alert_id;
+            end if;
+        exception when data_exception or integrity_constraint_violation or plpgsql_error then
+            raise warning 'The alert % may not go on: %. Try to reach its walker.', v_alert.alert_id, sqlerrm;
+        end;
     end loop;
-
-    select count(*) filter (where o.is_alert), count(*) filter (where not o.is_alert) into v_alerts, v_watches
-    from (
-        select true as is_alert, a.alert_id as id, a.user_id from core.alerts as a where a.ended_at is null
-        union all
-        select false, w.journey_id, w.user_id from core.watches as w where w.ended_at is null
-    ) as o
-    where o.id <> all(p_kept_ids) and o.user_id is distinct from core.self_test_user() and core.user_digest(o.user_id) <> all(p_erased);
-    if v_alerts + v_watches > 0 then
-        raise warning 'Some alarms went back to the restored time and may have ended since (open alerts: %, watches: %). Later ones may be lost. Check `saferoute alerts list`.',
-            v_alerts, v_watches;
-    end if;
 end
 $$;
 
-comment on function core.resume_alarms(uuid[], text[]) is
-'Ends the watches of ended walks, sends an active alert''s first tier to the contacts who lack it, and warns of open alerts and watches that are not in p_kept_ids. p_erased has the digests of the users who will be erased again.';
+comment on function core.resume_alarms() is
+'Lets alerts and watches go on after a restore or repair. Contacts who have come back are told of the open alerts.';

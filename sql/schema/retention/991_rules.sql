@@ -1,7 +1,7 @@
 -- Every kind of personal data, with its retention. To register a new table, add a row to the first list, or to the
 -- second if no time limit applies. A table with a column user_id then also joins the export and the erasure.
 delete from core.retentions
-where not needs_choice;
+where not needs_choice and name <> 'decisions';
 
 -- Workers delete these rows. due_when should use an index.
 insert into core.retentions (name, relations, description, kept_for, counted, due_when) values
@@ -42,7 +42,6 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
         and not exists (select from core.held_contacts as h where h.contact_id = t.contact_id and h.address = t.contact_address)'
 ),
 ('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= now()'),
--- The row is needed to revoke the key again if a backup that contains it is restored.
 ('trackers', '{core.trackers}', 'Tracker apps, and when each was last heard', '90 days', 'after the person has removed them', 'revoked_at < $1');
 
 -- ops.expire does not delete these. They last until somebody deletes them, or they are outside the database.
@@ -72,12 +71,21 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'exists (select from core.contact_consents as r where r.event = ''removed'' and r.recorded_at < $1
         and r.contact_id = t.contact_id and r.address_digest = t.address_digest and r.recorded_at >= t.recorded_at)', true
 ),
+('manual_changes', '{core.manual_changes}', 'When a DBA changed which table by hand, without any value', '1 year', 'after the statement', 'changed_at < $1', true),
 ('deleted_accounts', '{core.deleted_accounts}', 'The id of a deleted account', '1 day', 'after its erasure was verified', 'erased_at < $1', true),
 -- Count from the removal, because a hidden alert delays the erasure, and the walker could see the row stay longer.
 (
     'removed_walks', '{core.removed_journeys}', 'The id and the days of a walk that its walker deleted', '30 days', 'after the deletion',
     'removed_at < $1 and erased_at is not null', true
 );
+
+-- The daily maintenance lengthens this retention if backups last longer. Providers keep theirs for up to 35 days.
+insert into core.retentions (name, relations, description, kept_for, counted, due_when, is_daily) values (
+    'decisions', '{core.decisions}',
+    'For restores: the newest values of accounts, contacts, devices and places, the ids of what was removed or ended, and hashes of numbers that replied STOP',
+    '36 days', 'after the last change, or as long as backups', 'decided_at < $1', true
+)
+on conflict (name) do update set description = excluded.description, counted = excluded.counted, due_when = excluded.due_when;
 
 -- The daily maintenance applies these rules too, but a migrated installation waits for its operator's choice.
 -- Reinstalling keeps a retention that a DBA has changed.

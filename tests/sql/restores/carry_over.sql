@@ -19,9 +19,9 @@ select
     'accepted'
 from generate_series(1, 3) as n;
 insert into core.inboxes (user_id, last_sequence) values ('00000000-0000-4000-8000-000000000001', 40);
-insert into core.incident_reports (report_id, user_id, kind, geom, occurred_at)
+insert into core.incident_reports (report_id, user_id, kind, geom, occurred_at, note)
 values (
-    '00000000-0000-7000-b000-000000000001', '00000000-0000-4000-8000-000000000001', 'robbed', 'srid=4326;point(7.4 43.7)', now()
+    '00000000-0000-7000-b000-000000000001', '00000000-0000-4000-8000-000000000001', 'robbed', 'srid=4326;point(7.4 43.7)', now(), 'He had a knife.'
 );
 insert into core.api_keys (api_key_id, name, contact, digest, scopes)
 values ('00000000-0000-4000-a000-000000000001', 'app', 'a@b.example', sha256('key'), '{routes}');
@@ -41,18 +41,19 @@ where user_id = '00000000-0000-4000-8000-000000000002';
 create temporary table receipt as select core.finish_erasure(erasure_id, '0/1', '{}') as entry from erasure;
 do $$
 begin
-    perform core.answer_invitation(c, 'withdrawn', 'reply') from core.contacts as c where c.priority = 1;
+    perform core.withdraw_by_reply(c.address, 'STOP', null) from core.contacts as c where c.priority = 1;
     perform core.remove_contact('00000000-0000-4000-8000-000000000001', '00000000-0000-4000-9000-000000000002');
     perform setval('core.maintenance_runs_run_id_seq', 900);
 end
 $$;
+set local application_name = 'saferoute upkeep';
 update core.inboxes set last_sequence = 50;
 do $$
 begin
     perform core.withdraw_incident_report(r.user_id, r.report_id) from core.incident_reports as r;
 end
 $$;
-update core.api_keys set revoked_at = now();
+do $$ begin perform ops.revoke_api_key('00000000-0000-4000-a000-000000000001'); end $$;
 insert into core.partition_archives (
     archive_id, parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows, dropped_at
 ) overriding system value
@@ -66,6 +67,8 @@ create temporary table kept as select core.what_outlives_a_restore(now() - inter
 reset role;
 
 -- Simulate the restore.
+reset application_name;
+delete from core.decisions;
 delete from core.erasures;
 delete from core.contact_consents;
 delete from core.partition_archives
@@ -122,4 +125,4 @@ select results_eq(
     'archives written after the restore point are registered again, so that later erasures cover them'
 );
 set local role saferoute_owner;
-select is((select core.carry_over(kept) from kept), '{}', 'applying the changes a second time does nothing');
+select is((select core.carry_over(kept) from kept), array[core.user_digest('00000000-0000-4000-8000-000000000002')], 'a second call names the user again, until she is erased');

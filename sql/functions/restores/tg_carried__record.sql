@@ -1,0 +1,45 @@
+create or replace function ops.tg_carried__record() returns trigger
+language plpgsql volatile parallel unsafe security definer
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_old constant jsonb := to_jsonb(old);
+    v_new jsonb := to_jsonb(new);
+    v_row constant jsonb := coalesce(v_old, v_new);
+    v_user_id constant uuid := v_row ->> 'user_id';
+    v_now constant timestamptz := clock_timestamp();
+    v_fields jsonb;
+begin
+    -- An alarm must not fail because the record has been dropped.
+    if current_setting('saferoute.records', true) = 'off' or v_user_id = core.self_test_user() or to_regclass('core.decisions') is null then
+        return null;
+    end if;
+    if v_user_id is not null and v_new ->> 'user_id' is null then
+        -- An erasure is recorded as a whole.
+        if exists (select from core.erasures as e where e.user_digest = core.user_digest(v_user_id) and e.finished_at is null) then
+            return null;
+        end if;
+    elsif v_new -> 'geom' is distinct from v_old -> 'geom' then
+        -- The JSON form of a geometry rounds its coordinates.
+        execute format('select %s from (select $1.*) as t', core.row_as_json(tg_relid)) into v_new using new;
+    end if;
+    select jsonb_object_agg(f.key, jsonb_build_array(extract(epoch from v_now), f.value)) into v_fields
+    from jsonb_each(v_new) as f
+    where case when tg_argv[1] = '{}' then f.value is distinct from v_old -> f.key else f.key = any(tg_argv[1]::text[]) end;
+    insert into core.decisions as d (table_name, row_key, user_id, action, fields, decided_at)
+    select
+        tg_table_name, (select jsonb_object_agg(k, v_row -> k) from unnest(tg_argv[0]::text[]) as k), v_user_id,
+        case tg_op when 'INSERT' then 'add' when 'UPDATE' then 'change' else 'remove' end, coalesce(v_fields, '{}'), v_now
+    where v_fields is not null or tg_op = 'DELETE'
+    on conflict (table_name, row_key) do update set
+        user_id = excluded.user_id,
+        action = case when (d.action, excluded.action) = ('add', 'change') then 'add' else excluded.action end,
+        fields = case when excluded.action = 'change' then d.fields || excluded.fields else excluded.fields end,
+        -- After a failover, the clock can be behind the last decision.
+        decided_at = greatest(excluded.decided_at, d.decided_at + interval '1 microsecond');
+    return null;
+end
+$$;
+
+comment on function ops.tg_carried__record() is
+'Records in core.decisions what one of our functions did to a row. The first argument lists the key''s columns. The second lists the columns to record, or is empty for those that changed.';
