@@ -18,6 +18,7 @@ from ops.database import quarantine, risk
 from ops.database.analysts import counts as analytics
 from ops.database.analysts import export
 from ops.database.backups import command as backup
+from ops.database.backups import repair
 from ops.database.schema import command as migrate
 from ops.deployment import (
     checklist,
@@ -126,6 +127,7 @@ app.command()(checklist.check)
 app.command()(run.run)
 app.command()(pooler.pooler)
 app.command()(restore_to.restore)
+app.command()(repair.repair)
 app.command()(risk.refresh_risk)
 app.command()(analytics.refresh_analytics)
 app.command()(export.export)

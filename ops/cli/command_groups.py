@@ -11,7 +11,7 @@ TASKS = {
         *("import", "cities", "feeds", "crime-names", "crime-precision"),
         *("refresh-risk", "quarantine", "incidents"),
     ),
-    "Operate the database": ("migrate", "restore", "partitions", "replicas", "pooler"),
+    "Operate the database": ("migrate", "restore", "repair", "partitions", "replicas", "pooler"),
     "Operate a cluster": ("ha",),
     "People, keys and alerts": (
         *("users", "retention", "api-keys", "keys", "token", "alerts", "messages"),

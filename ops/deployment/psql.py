@@ -10,6 +10,7 @@ from psycopg.conninfo import conninfo_to_dict
 
 from common.addresses import host_and_port
 from common.settings import settings
+from ops.database.backups import beside
 from ops.deployment import replicas
 from ops.shared.errors import OperatorError
 
@@ -23,8 +24,8 @@ def psql(
         list[str] | None,
         typer.Argument(
             metavar="[SERVER] [OPTIONS OF PSQL]",
-            help="`primary` (the default), `standby`, `analysts` or a name from `saferoute "
-            "replicas status`, and then any options of psql.",
+            help="`primary` (the default), `standby`, `analysts`, `copy` or a name from "
+            "`saferoute replicas status`, and then any options of psql.",
         ),
     ] = None,
     username: Annotated[
@@ -72,6 +73,8 @@ def _variables(server: str, role: str) -> dict[str, str]:
         if len(values.hosts) == 1:
             raise OperatorError("this platform has no standby: use `saferoute psql primary`")
         parts["target_session_attrs"] = "standby"
+    elif server == "copy":
+        parts |= beside.running().address
     elif server != "primary":
         known = ", ".join(dict.fromkeys([*_SERVERS, *named]))
         raise OperatorError(f"{server} is not a server: choose one of {known}")

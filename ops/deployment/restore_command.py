@@ -1,40 +1,31 @@
-"""`saferoute restore --to`: point-in-time recovery of the whole database."""
+"""`saferoute restore`: point-in-time recovery, of the whole database or into a copy beside it."""
 
 import shlex
-from contextlib import suppress
+import tempfile
 from datetime import UTC, datetime
+from pathlib import Path
 from typing import Annotated
 
-import psycopg
 import typer
+from psycopg.conninfo import make_conninfo
 
 from common.settings import settings
-from ops.database.backups import pgbackrest, recovery
+from ops.database.backups import beside, carry_over, pgbackrest, recovery
+from ops.database.backups.carry_over import Plan
 from ops.database.backups.pgbackrest import STANZA
 from ops.database.backups.recovery import EXAMPLE, Way
 from ops.deployment import target
 from ops.deployment.local import recovery as local_recovery
 from ops.deployment.local.profile import find_profile
+from ops.people import erasure
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
+from ops.shared.progress import step
 
-_LOST = """
-select t.what, t.number
-from (
-    select 'walks' as what, count(*) as number from core.journeys where started_at > %(moment)s
-    union all select 'alerts', count(*) from core.alerts where raised_at > %(moment)s
-        and user_id is distinct from core.self_test_user()
-    union all select 'accounts', count(*) from core.users where created_at > %(moment)s
-    union all select 'contacts', count(*) from core.contacts where added_at > %(moment)s
-        and user_id <> core.self_test_user()
-) as t where t.number > 0
-"""
-_KEPT = """
-select
-    jsonb_array_length(jsonb_path_query_array(s, '$.tables.alerts[*].ended_at ? (@ == null)')),
-    jsonb_array_length(jsonb_path_query_array(s, '$.tables.watches[*].ended_at ? (@ == null)'))
-from core.save_alarms(%s) as s where s is not null
-"""
+_UNREADABLE = (
+    "If the old database does not start, `saferoute restore --to latest --beside` makes a copy "
+    "from which they are read. To go on without them, add `--without decisions`."
+)
 
 
 def restore(
@@ -45,91 +36,173 @@ def restore(
             help=f"The time with its zone, such as {EXAMPLE}, or `latest` for all archived WAL.",
         ),
     ] = None,
+    is_beside: Annotated[
+        bool,
+        typer.Option("--beside", help="Start a read-only copy, while the platform goes on."),
+    ] = False,
     yes: Annotated[
         bool, typer.Option("--yes", help="Restore. Without it, only show the plan.")
+    ] = False,
+    without: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="PART",
+            help="Do not carry over `decisions`, `alarms`, `bookkeeping` or a table of the plan.",
+        ),
+    ] = None,
+    save: Annotated[
+        Path | None,
+        typer.Option(
+            metavar="FILE",
+            help="Before a restore of a cluster or your own database: save what is carried over.",
+        ),
+    ] = None,
+    apply: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="After such a restore: apply that file.")
+    ] = None,
+    discard_copy: Annotated[
+        bool, typer.Option("--discard-copy", help="Delete the copy that --beside has made.")
     ] = False,
     discard_old: Annotated[
         bool,
         typer.Option("--discard-old", help="Delete the old data that earlier restores have kept."),
     ] = False,
 ) -> None:
-    """Restore the whole database to a point in time. Without --yes, only show the plan.
+    """Restore the database to a point in time, beside the live one or in its place.
 
-    Everything written after that time is lost, with these exceptions: open alerts and watches go
-    on, ended ones stay ended, erased people are erased again, contacts who declined stay declined,
-    and revoked keys and links stay revoked. The platform is down during the restore. The old data
-    are kept until you run this command with --discard-old. If a restore is interrupted, run it
-    again.
+    After a mistaken statement, use --beside and then `saferoute repair`, which need no downtime.
+
+    Otherwise the platform is down, and later data are lost, except that people's decisions are
+    replayed and open alerts and watches go on. The plan lists them. The old data are kept until
+    --discard-old. If a restore is interrupted, run it again.
 
     To bring back a single archived time partition, use `saferoute partitions restore` instead.
     """
-    if discard_old:
-        if to is not None:
-            raise OperatorError(
-                "Use --discard-old without --to, after you have checked the restored data."
-            )
-        local_recovery.discard(find_profile(), yes=yes)
-        return
-    if to is None:
-        raise OperatorError(f"Missing --to. Give a time, such as {EXAMPLE}, or `latest`.")
-    way = recovery.find_way(pgbackrest.open_repository(), recovery.parse(to, datetime.now(UTC)))
+    parts = [p.strip().removeprefix("core.") for each in without or () for p in each.split(",")]
+    if sum(map(bool, (to or is_beside or save, apply, discard_copy, discard_old))) > 1:
+        raise OperatorError("Use only one of --to, --apply, --discard-copy and --discard-old.")
+    if sum(map(bool, (is_beside, save, parts))) > 1:
+        raise OperatorError("Use only one of --beside, --save and --without.")
+    try:
+        if discard_old:
+            local_recovery.discard(find_profile(), yes=yes)
+        elif discard_copy:
+            _discard_copy()
+        elif apply:
+            _apply(apply, parts)
+        elif to is None:
+            raise OperatorError(f"Missing --to. Give a time, such as {EXAMPLE}, or `latest`.")
+        elif is_beside:
+            _start_copy(_way(to))
+        elif save:
+            _save(to, save)
+        else:
+            with tempfile.TemporaryDirectory() as folder:
+                _restore(_way(to), Path(folder, "changes"), parts, yes=yes)
+    except KeyboardInterrupt:
+        raise OperatorError(
+            "The command was interrupted, and lost no data. Run it again."
+        ) from None
+
+
+def _way(to: str) -> Way:
+    return recovery.find_way(pgbackrest.open_repository(), recovery.parse(to, datetime.now(UTC)))
+
+
+def _start_copy(way: Way) -> None:
+    recovery.archive_up_to(way)
+    copy = beside.start(pgbackrest.open_repository(), way)
+    typer.echo(
+        f"A read-only copy of {copy.moment} runs on 127.0.0.1:{copy.server.port}.\n"
+        "  Connect:       saferoute psql copy\n"
+        "  Mend a table:  saferoute repair TABLE\n"
+        f"  Remove it:     {beside.DISCARD}"
+    )
+
+
+def _discard_copy() -> None:
+    if copy := beside.find():
+        copy.remove()
+    typer.echo(f"Deleted the copy of {copy.moment}." if copy else "There is no copy to delete.")
+
+
+def _servers() -> list[str]:
+    """Return the connection strings from which changes can be read, the primary's first."""
+    values = settings()
+    primary = values.owner_conninfo if values.owner_password else values.admin_conninfo
+    found = [primary] + [
+        make_conninfo(primary, host=host, port=port, target_session_attrs="any")
+        for host, port in values.hosts
+    ]
+    copy = beside.find()
+    return [*found, copy.conninfo] if copy and copy.moment == recovery.LATEST else found
+
+
+def _restore(way: Way, changes: Path, without: list[str], *, yes: bool) -> None:
     if target.current().kind not in (target.Kind.LOCAL, target.Kind.SERVER):
-        _show(way, "not kept automatically")
-        _show_command(way)
+        carry_over.save(_servers(), way.since, changes)
+        _show_for_cluster(way, carry_over.plan(changes, without))
         if yes:
             raise OperatorError(
                 "A cluster cannot be restored with --yes, so nothing was changed. Follow "
-                "docs/how-to/back-up-and-restore.md, which uses the command above after stopping "
-                "Patroni on all hosts."
+                "deploy/README.md, which uses the command above after stopping Patroni."
             )
         return
     profile = find_profile()
-    local_recovery.check(profile, way)
-    _show(way, "kept as primary.before-<time of the restore>")
+    local_recovery.save_changes(profile, way, _servers(), changes, may_start=yes)
+    plan = carry_over.plan(changes, without)
+    _show(way, plan, "kept as primary.before-<time of the restore>")
     if not yes:
-        typer.echo("Nothing was changed. Add --yes to restore.")
+        typer.echo("Nothing was changed. Add --yes to restore, or --beside for a copy.")
         return
-    local_recovery.restore(profile, way)
+    if plan.lacks_decisions and way.moment:
+        carry_over.confirm_lost_decisions(_UNREADABLE)
+    local_recovery.restore(profile, way, _servers(), changes, without)
 
 
-def _show(way: Way, old: str) -> None:
+def _save(to: str, file: Path) -> None:
+    if file.exists():
+        raise OperatorError(f"{file} exists, and may be needed. Name another file.")
+    if settings().own_servers:
+        now = datetime.now(UTC)
+        carry_over.save(_servers(), recovery.parse(to, now) or now, file)
+        carry_over.plan(file, ()).show()
+    else:
+        recovery.archive_up_to(way := _way(to))
+        carry_over.save(_servers(), way.since, file)
+        _show_for_cluster(way, carry_over.plan(file, ()))
+    typer.echo(f"After the restore, run `saferoute restore --apply {file}`.")
+
+
+def _apply(file: Path, without: list[str]) -> None:
+    plan = carry_over.plan(file, without)
+    plan.show()
+    if plan.lacks_decisions:
+        carry_over.confirm_lost_decisions("To go on without them, add `--without decisions`.")
+    with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
+        carry_over.replay(connection, file, without)
+    erasure.finish_open()
+    typer.echo(f"Applied. {file} holds personal data, so delete it with `shred -u`.")
+
+
+def _show(way: Way, plan: Plan, old: str) -> None:
     backup = way.backup
     until = f"{way.archived_until:%Y-%m-%d %H:%M:%S}" if way.archived_until else "never"
     facts = {
-        "to": f"{way.moment:%Y-%m-%d %H:%M:%S.%f} UTC" if way.moment else "all that is archived",
+        "to": way.label,
         "from backup": f"{backup.label} ({backup.kind}), {backup.database_bytes / 1e6:,.1f} MB",
         "with WAL": f"timeline {way.timeline}, from {backup.first_segment}, last archived {until}",
-        "is lost": _lost(way.moment) if way.moment else "what was not archived",
-        "goes on": _kept(way),
+        "is lost": "later data that are not listed below, such as finished walks and imports",
+        "goes on": f"open alerts: {plan.open['alerts']:,}, watched walks: {plan.open['watches']:,}",
         "old data": f"are {old}",
     }
     console.show([{"restore": key, "plan": value} for key, value in facts.items()], as_json=False)
+    plan.show()
 
 
-def _kept(way: Way) -> str:
-    """Describe the alerts and watches that go on after the restore."""
-    with suppress(psycopg.Error), upkeep.connect() as connection:
-        connection.add_notice_handler(recovery.show_warning)
-        if row := connection.execute(_KEPT, [way.since]).fetchone():
-            return f"open alerts: {row[0]:,}, watched walks: {row[1]:,}"
-    return "unknown, because the primary's alerts and watches could not be read"
-
-
-def _show_command(way: Way) -> None:
-    """Print the pgBackRest command with which the operator restores a server of an HA cluster."""
+def _show_for_cluster(way: Way, plan: Plan) -> None:
+    """Print the plan, and the pgBackRest command with which the operator restores the primary."""
+    _show(way, plan, "not kept automatically")
     config = settings().backup_config
     words = ["pgbackrest", f"--config={config}", f"--stanza={STANZA}", "restore", *way.options]
     typer.echo(shlex.join(words))
-
-
-def _lost(moment: datetime) -> str:
-    """Describe the data written since `moment`, with counts if the database is reachable."""
-    try:
-        with upkeep.connect() as connection:
-            rows = connection.execute(_LOST, {"moment": moment}).fetchall()
-    except psycopg.Error:
-        return (
-            "everything written after that time (not counted, because the database does not answer)"
-        )
-    counts = ", ".join(f"{n:,} {what}" for what, n in rows)
-    return f"later data, at most {counts}" if counts else "later data; no walks or alerts found"

@@ -14,7 +14,7 @@ from typer.core import TyperCommand
 
 from common.places import FILES, IS_CLONE
 from common.settings import environment_file, settings
-from ops.database.backups import archiving, pgbackrest
+from ops.database.backups import archiving, beside, pgbackrest
 from ops.database.backups import health as backup_health
 from ops.database.backups.recovery import find_way
 from ops.database.partitions import health
@@ -267,6 +267,8 @@ def clean(
         if profile.supervisor.runs:
             _stop(profile)
         with step("Deleting the data"):
+            if copy := beside.find(profile.servers):
+                copy.stop()
             if service.is_meant():
                 service.remove()
             # Delete the settings file last, because it records where the other files are.
@@ -375,6 +377,8 @@ def _add_debian_packages(target: str) -> None:
 
 def _stop(profile: Profile) -> None:
     with step("Stopping all programs"):
+        if copy := beside.find(profile.servers):
+            copy.stop()
         profile.supervisor.stop_process("gateway")
         if service.is_meant():
             service.stop()

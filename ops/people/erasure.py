@@ -13,11 +13,19 @@ from ops.people import archives as person_archives
 from ops.people import proof, sessions
 from ops.shared import upkeep
 from ops.shared.errors import OperatorError
-from ops.shared.progress import bar
+from ops.shared.progress import bar, step
 
 STEP_ROWS = 5000
 """The number of rows deleted per transaction. Such a transaction takes 20 to 50 ms."""
 _ROUNDS = 3
+_SECONDS_FOR_REPLICAS = 60
+_OPEN = """
+select user_id from core.erasures, core.find_erased(user_digest) as user_id
+where finished_at is null and user_id is not null and not (
+    core.alerts_need_person(user_id) and not core.shows_open_alert(user_id, null)
+    and exists (select from core.deleted_accounts where person_id = user_id)
+)
+"""
 _STEP = "select leaf::text, removed from core.erase_user(%s, %s)"
 
 Receipt = dict[str, Any]
@@ -65,6 +73,15 @@ def erase(
     values = [erasure_id, lsn, Jsonb({"primary": 0, **proven})]
     (receipt,) = connection.execute(statement, values).fetchone()  # type: ignore[misc]
     return receipt, out_of_reach
+
+
+def finish_open() -> None:
+    """Erase the people whom a restore has brought back, unless a hidden alert still needs them."""
+    with upkeep.exclusive() as connection:
+        if people := connection.execute(_OPEN).fetchall():
+            with step("Repeating later erasures of people"):
+                for (user_id,) in people:
+                    erase(connection, user_id, _SECONDS_FOR_REPLICAS)
 
 
 def count(connection: psycopg.Connection, user_id: UUID) -> list[dict[str, Any]]:

@@ -9,14 +9,16 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 
 import psycopg
 import pytest
 from psycopg import sql
 
 from common.settings import settings
-from ops.database.backups import archiving, recovery
+from ops.database.backups import archiving, beside, recovery
 from ops.database.backups import command as backup
 from ops.database.backups import health as backup_health
 from ops.database.backups.destination import Destination
@@ -24,6 +26,7 @@ from ops.database.backups.pgbackrest import Repository
 from ops.servers.postgres import Server
 from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError
+from tests.support.command import saferoute_here
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, TEMPLATE, installed_server
 from tests.support.waiting import wait_for
@@ -158,6 +161,33 @@ def test_the_backup_repository_is_private_and_encrypted(archived: Archived) -> N
     files = [path for path in repository.rglob("*") if path.is_file()]
     # Every file has the header of OpenSSL's AES encryption.
     assert {path.read_bytes()[:8] for path in files} == {b"Salted__"}
+
+
+def test_a_copy_beside_is_read_only_and_leaves_the_backups_alone(archived, monkeypatch):
+    repository, folder = archived.repository, archived.server.data.parent
+    run = partial(saferoute_here, "restore", SAFEROUTE_BACKUP_CONFIG=str(repository.config))
+    last = (repository.backups() or [backup.make(repository)])[-1]
+    archived.execute(f"create table core.lost as select 7 from pg_sleep_until('{last.ended}')")
+    to, timelines = ("--beside", "--to", archived.moment()), repository.histories()
+    archived.execute("drop table core.lost")
+    assert "no backup is older" in run("--beside", "--to", "2020-01-01 00:00 UTC").stderr
+    monkeypatch.setattr(beside, "_PORTS", [archived.server.port])
+    assert "in use" in run(*to).stderr
+    monkeypatch.setattr(beside, "_PORTS", [archived.server.port, free_port()])
+    with monkeypatch.context() as patch:
+        patch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=10**6))
+        assert "only 1 MB free" in run(*to).stderr
+    try:
+        done = run(*to)
+        assert beside.DISCARD in done.stdout, done.stderr
+        with psycopg.connect(archived.conninfo, **beside.find(folder).address) as copy:
+            assert copy.execute("table core.lost").fetchall() == [(7,)]
+            with pytest.raises(psycopg.errors.ReadOnlySqlTransaction):
+                copy.execute("delete from core.lost")
+        assert repository.histories() == timelines
+    finally:
+        run("--discard-copy")
+    assert not list(folder.glob("copy*"))
 
 
 def test_health_reports_unarchived_and_dropped_wal(

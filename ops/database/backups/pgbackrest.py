@@ -29,7 +29,7 @@ _EXIT_OTHER_SERVER = 28
 PostgreSQL upgrade.
 """
 
-_ENVIRONMENT_OPTIONS = {
+ENVIRONMENT_OPTIONS = {
     key: value for key, value in os.environ.items() if key.startswith("PGBACKREST_")
 }
 """pgBackRest options from the environment, such as the credentials for S3."""
@@ -111,7 +111,7 @@ class Repository:
                 env={
                     "PATH": os.environ["PATH"],
                     "LANG": "C.UTF-8",
-                    **_ENVIRONMENT_OPTIONS,
+                    **ENVIRONMENT_OPTIONS,
                     **self.variables,
                 },
                 user=as_user,
@@ -162,12 +162,16 @@ class Repository:
         """The repository's name in messages."""
         return f"The backup folder {self.folder}" if self.folder else "The backup repository"
 
+    @property
+    def data(self) -> Path:
+        """The data folder of this machine's server."""
+        return Path(self._option("pg1-path"))
+
     def database(self) -> Database:
         """Identify the database in this machine's data folder. Its server need not be running."""
-        data = Path(self._option("pg1-path"))
         # The system identifier is the first field of pg_control in every version of PostgreSQL.
-        identifier = (data / "global" / "pg_control").read_bytes()[:8]
-        version = int((data / "PG_VERSION").read_text())
+        identifier = (self.data / "global" / "pg_control").read_bytes()[:8]
+        version = int((self.data / "PG_VERSION").read_text())
         return Database(int.from_bytes(identifier, sys.byteorder), version)
 
     def owners(self) -> list[Database]:
@@ -211,7 +215,7 @@ class Repository:
 
     def _option(self, name: str, default: str | None = None) -> str:
         """Return an option of pgBackRest. The environment overrides the configuration file."""
-        if given := _ENVIRONMENT_OPTIONS.get(f"PGBACKREST_{name.upper().replace('-', '_')}"):
+        if given := ENVIRONMENT_OPTIONS.get(f"PGBACKREST_{name.upper().replace('-', '_')}"):
             return given
         try:
             found = re.search(rf"^{name}=(.*)$", self.config.read_text(), re.MULTILINE)

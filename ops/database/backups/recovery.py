@@ -7,10 +7,11 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from pathlib import Path
 
 import psycopg
-import typer
 
+from common.settings import settings
 from ops.database.backups import command as backup
 from ops.database.backups import timelines
 from ops.database.backups.pgbackrest import Backup, Repository
@@ -18,10 +19,12 @@ from ops.servers import postgres as cluster
 from ops.servers.postgres import Server
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
+from ops.shared.progress import step
 
 EXAMPLE = "2026-11-24T02:10:00+00:00"
+LATEST = "all that is archived"
 _SECONDS_TO_ARCHIVE = 60
-_RECOVERY_SETTINGS = (
+SETTINGS = (
     "restore_command",
     "recovery_target_time",
     "recovery_target_timeline",
@@ -51,6 +54,11 @@ class Way:
         return self.moment or self.backup.ended
 
     @property
+    def label(self) -> str:
+        """The moment, as it is printed."""
+        return f"{self.moment:%Y-%m-%d %H:%M:%S.%f} UTC" if self.moment else LATEST
+
+    @property
     def options(self) -> list[str]:
         """The options that make `pgbackrest restore` follow this plan."""
         common = [f"--set={self.backup.label}", f"--target-timeline={self.timeline}"]
@@ -60,17 +68,12 @@ class Way:
         return [*common, "--type=time", target, "--target-action=promote"]
 
 
-def show_warning(notice: psycopg.errors.Diagnostic) -> None:
-    """Print a warning of the SQL functions that carry alarms over a restore."""
-    typer.echo(f"Warning: {notice.message_primary}", err=True)
-
-
 def parse(text: str, now: datetime) -> datetime | None:
     """Parse a target time. Return None for `latest`."""
     if text == "latest":
         return None
     try:
-        moment = datetime.fromisoformat(text)
+        moment = datetime.fromisoformat(text.strip().replace(" UTC", "Z"))
     except ValueError as error:
         raise OperatorError(f"{text} is not a valid time: write it as {EXAMPLE}") from error
     if moment.tzinfo is None:
@@ -87,6 +90,32 @@ def find_way(repository: Repository, moment: datetime | None) -> Way:
     archive = timelines.read(repository)
     found, timeline = archive.way_to(moment or datetime.now(UTC))
     return Way(moment, found, timeline, archive.newest_segment_at)
+
+
+def require_room(folder: Path, way: Way) -> None:
+    """Raise OperatorError unless the restored data fit into this folder, with a margin of 20 %."""
+    size, free = way.backup.database_bytes, shutil.disk_usage(folder).free
+    if free < 1.2 * size:
+        raise OperatorError(
+            f"The restored data need {size / 1e6:,.0f} MB plus a margin of 20 %, but {folder} has "
+            f"only {free / 1e6:,.0f} MB free. Make room, for example with --discard-old."
+        )
+
+
+def archive_up_to(way: Way) -> None:
+    """Have the primary archive its newest WAL, if it can.
+
+    Raise OperatorError only if it runs, cannot archive, and the archive ends before the moment.
+    """
+    try:
+        with step("Archiving the newest WAL"):
+            admin = psycopg.conninfo.make_conninfo(settings().admin_conninfo, dbname="postgres")
+            archive_everything(admin)
+    except psycopg.Error:
+        return
+    except OperatorError:
+        if not (way.moment and way.archived_until and way.moment < way.archived_until):
+            raise
 
 
 def archive_everything(conninfo: str) -> None:
@@ -113,7 +142,13 @@ def fetch(repository: Repository, server: Server, way: Way) -> None:
     if os.geteuid() == 0:
         shutil.chown(server.data, cluster.postgres_user(), cluster.postgres_user())
     with backup.watched(f"Restoring {way.backup.label}") as watch:
-        repository.run("restore", *way.options, "--log-level-console=detail", watch=watch)
+        repository.run(
+            "restore",
+            *way.options,
+            f"--pg1-path={server.data}",
+            "--log-level-console=detail",
+            watch=watch,
+        )
 
 
 def wait_until_recovered(conninfo: str, said: Callable[[], str]) -> None:
@@ -122,12 +157,19 @@ def wait_until_recovered(conninfo: str, said: Callable[[], str]) -> None:
     `said` returns the text of the server's log. Raise OperatorError if it shows a fatal error.
     """
     while not _is_recovered(conninfo):
-        if found := _FATAL.search(said()):
-            raise OperatorError(
-                f"PostgreSQL could not recover from the backup ({found[1]}): check the backups "
-                "with `saferoute backup verify`"
-            )
+        refuse_failed(said())
         time.sleep(0.1)
+
+
+def refuse_failed(log: str) -> None:
+    """Raise OperatorError if the log of a recovering server shows a fatal error."""
+    if "recovery ended before configured recovery target" in log:
+        raise OperatorError("The archived WAL ends before that time: choose `--to latest`")
+    if found := _FATAL.search(log):
+        raise OperatorError(
+            f"PostgreSQL could not recover from the backup ({found[1]}): check the backups with "
+            "`saferoute backup verify`"
+        )
 
 
 def _is_recovered(conninfo: str) -> bool:
@@ -137,7 +179,7 @@ def _is_recovered(conninfo: str) -> bool:
                 return False
             # Reset the recovery settings. A standby cloned from this server would inherit them and
             # stop replaying WAL at the old target time.
-            for name in _RECOVERY_SETTINGS:
+            for name in SETTINGS:
                 connection.execute(f"alter system reset {name}")
             return True
     except psycopg.OperationalError:

@@ -12,8 +12,8 @@ from redis.exceptions import RedisError
 from common.redis import Redis
 from common.redis_failures import describe
 from common.settings import Settings, environment_file
+from ops.database.backups import beside, pgbackrest
 from ops.database.backups import health as backup_health
-from ops.database.backups import pgbackrest
 from ops.deployment.checklist.context import TIMEOUT_S, Verdicts, own_profile
 from ops.deployment.install.findings import Level
 from ops.servers.postgres import SYSTEM_STATE
@@ -104,6 +104,9 @@ def backups(values: Settings) -> Verdicts:
     if values.own_servers:
         yield "warning", "backups are your provider's job: turn them on there, and test a restore"
         return
+    if copy := beside.find():
+        text = f"a copy of {copy.moment} is in {copy.server.data}, and erasures do not reach it"
+        yield "warning", f"{text}: remove it with `{beside.DISCARD}`"
     if values.backup_config is None and values.patroni_port is not None:
         yield (
             "warning",

@@ -47,7 +47,8 @@ def _guarded(function: Callable[..., Any], advice: str) -> Callable[..., Any]:
         # Skip the check in a command group's callback if a subcommand follows. The settings file
         # has not been selected at that point, and the subcommand has its own check.
         is_final = getattr(given.get("context"), "invoked_subcommand", None) is None
-        if is_final and settings().own_servers:
+        carries_over = given.get("save") or given.get("apply")
+        if is_final and not carries_over and settings().own_servers:
             raise OperatorError(f"You use your own database, so {advice}.")
         return function(**given)
 

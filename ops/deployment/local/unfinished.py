@@ -1,7 +1,6 @@
 """Read and write the note file that records a restore while it is in progress.
 
-The file holds the target time, the path of the old data folder, and the recent changes (such as
-erasures) that the restore must not undo.
+The file holds the target time and the path of the old data folder.
 """
 
 import json
@@ -19,20 +18,26 @@ def note(profile: Profile) -> Path:
     return profile.servers / "backup" / "restore.json"
 
 
-def write_note(
-    profile: Profile, moment: datetime | None, old: Path | None, kept: dict[str, Any]
-) -> None:
-    """Write the note file atomically. Call this before moving any data.
+def changes(profile: Profile) -> Path:
+    """Return the path of the changes that an unfinished restore must still replay."""
+    return note(profile).with_name("restore-changes.jsonl")
 
-    Only the file's owner can read it, because it holds personal data.
-    """
+
+def forget(profile: Profile) -> None:
+    """Delete both files, once the restore is finished or undone."""
+    note(profile).unlink()
+    changes(profile).unlink(missing_ok=True)
+
+
+def write_note(profile: Profile, moment: datetime | None, old: Path | None) -> None:
+    """Write the note file atomically. Call this before moving any data."""
     to = moment.isoformat() if moment else "latest"
-    text = json.dumps({"to": to, "old": str(old) if old else None, "kept": kept})
+    text = json.dumps({"to": to, "old": str(old) if old else None})
     private.write(note(profile), text)
 
 
 def read_note(profile: Profile) -> dict[str, Any]:
-    """Return the note file's target time (`to`), old data folder (`old`) and changes (`kept`)."""
+    """Return the note file's target time (`to`) and old data folder (`old`)."""
     return dict(json.loads(note(profile).read_text()))
 
 
