@@ -4,6 +4,7 @@ CRIMES is a CSV file of more than a year, which ends at least four days ago. Its
 are an id and an ISO time.
 """
 
+import socket
 import sys
 import tempfile
 from collections.abc import Iterator
@@ -12,15 +13,28 @@ from pathlib import Path
 
 import httpx
 import psycopg
+from tenacity import retry, retry_if_exception_message, stop_after_attempt
 
 from bench.cluster import BenchServer, bench_server
 from bench.report import Result, update_result
 from bench.routing import disturbances, guided, services, wide_calls
 from bench.routing.peer import valhalla_peer
-from bench.routing.trips import GOAL_DISTANCE_M, choose_trips
+from bench.routing.trips import GOAL_DISTANCE_M, Trip, choose_trips
 from ops.loading.crimes import loading
 from ops.loading.streets import command as osm
 from tests.support.serving import raise_limits
+
+
+# The first call may time out on a busy machine, because the engine has not prepared any costs yet.
+@retry(
+    retry=retry_if_exception_message(match="the API answered 503"),
+    stop=stop_after_attempt(4),
+    before_sleep=lambda _: print("A walk failed with 503 before the measurement. Retrying."),
+    reraise=True,
+)
+def has_walk(api: socket.socket, trip: Trip) -> bool:
+    """Return whether the API finds a walk for the trip."""
+    return bool(services.ask(api, services.rpc(trip.arguments()))[1])
 
 
 def measure(server: BenchServer, city_map: Path, crimes: Path) -> Iterator[Result]:
@@ -38,7 +52,7 @@ def measure(server: BenchServer, city_map: Path, crimes: Path) -> Iterator[Resul
                 base_url="http://{}:{}/rpc".format(*api.getpeername()), timeout=60
             ) as client,
         ):
-            trips = [trip for trip in trips if services.ask(api, services.rpc(trip.arguments()))[1]]
+            trips = [trip for trip in trips if has_walk(api, trip)]
             yield from guided.compare(api, peer, trips)
             yield from wide_calls.compare(client, trips)
             scene = disturbances.Scene(server, connection, client, trips, crimes, Path(folder))
