@@ -66,3 +66,17 @@ from (
     ('access_notices', (select jsonb_agg(jsonb_build_object('notice_id', n.notice_id)) from core.access_notices as n))
 ) as k (name, keys)
 on conflict do nothing;
+
+-- Nor did the links that were sent to a contact's former address.
+insert into core.decisions (table_name, row_key, user_id, action, fields)
+select
+    'contact_links' as table_name,
+    jsonb_build_object('contact_id', l.contact_id) as row_key,
+    l.user_id,
+    'keep_only' as action,
+    jsonb_build_object('keys', jsonb_build_array(0, jsonb_agg(jsonb_build_object('digest', l.digest)))) as fields
+from core.contact_links as l
+inner join core.contact_consents as g on l.contact_id = g.contact_id
+where g.event = 'removed' and g.recorded_at > now() - interval '90 days'
+group by l.contact_id, l.user_id
+on conflict do nothing;

@@ -9,7 +9,7 @@ from ops.database.schema.upgrade import bring_up_to_date
 from tests.migration.releases import ALERT, DATABASE, WALKER, call, server_of
 
 FOUND = """select
-    (select array_agg(name || ' ' || state) from core.contacts),
+    (select array_agg(name || ' ' || state order by name) from core.contacts),
     (select state from core.alerts), (select count(*) from core.erasures),
     (select array_agg(url) from core.notification_endpoints)"""
 
@@ -21,17 +21,20 @@ def test_decisions_from_before_the_upgrade_outlive_a_restore(cluster_directory):
             call(db, WALKER, "api.add_webhook(%s, 'https://hooks.example/hers')", uuid4())
             call(db, WALKER, "api.add_webhook(%s, 'https://hooks.example/his')", his := uuid4())
             call(db, WALKER, "api.add_contact(%s, 'Ex', 'sms', '+442079460002', 'Kim')", his)
+            call(db, WALKER, "api.add_contact(%s, 'Jo', 'email', 'a@mail.example', 'Kim')", ALERT)
             [(moment,)] = db.execute("select now()")
             db.execute(f"create database restored template {DATABASE}")
             call(db, WALKER, "api.cancel_sos(%s)", ALERT)
             call(db, WALKER, "api.remove_contact(%s)", his)
+            call(db, WALKER, "api.update_contact(%s, address => 'b@mail.example')", ALERT)
+            links = set(db.execute("table core.contact_links"))
             db.execute("select core.remove_endpoint(%s, %s)", [WALKER, his])
             db.execute("select tasks.withdraw_by_reply('+442079460001', 'STOP')")
             db.execute("select ops.close_account(gen_random_uuid())")
             list(bring_up_to_date(live, known()))
             db.execute("delete from core.notification_endpoints; delete from core.contacts")
             kept = db.execute("select core.what_outlives_a_restore(%s)::text", [moment]).fetchone()
-        expected = (["Mum withdrawn"], "cancelled", 1, ["https://hooks.example/hers"])
+        expected = (["Jo invited", "Mum withdrawn"], "cancelled", 1, ["https://hooks.example/hers"])
         with psycopg.connect(restored, autocommit=True) as db:
             with db.transaction(force_rollback=True):  # The operator goes back to that version.
                 db.execute("select core.carry_over(%s)", kept)
@@ -39,3 +42,4 @@ def test_decisions_from_before_the_upgrade_outlive_a_restore(cluster_directory):
             list(bring_up_to_date(restored, known()))
             db.execute("select core.carry_over(%s)", kept)
             assert db.execute(FOUND).fetchone() == expected
+            assert set(db.execute("table core.contact_links")) == links

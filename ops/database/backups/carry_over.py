@@ -70,7 +70,7 @@ class Plan:
             typer.echo(f"Left out: {', '.join(self.without)}.")
         for each in self.manual:
             what = f"core.{each['table_name']}.{each['column_name']}".rstrip(".")
-            outcome = "is before the moment, so it is NOT undone"
+            outcome = "is before the moment, so this restore does NOT undo it"
             if self._is_later(each["changed_at"]):
                 outcome = "is undone, except in alerts and walks that began after the moment"
             typer.echo(
@@ -157,7 +157,13 @@ def replay(connection: psycopg.Connection, path: Path, without: Collection[str])
             for line, _ in _lines(path, without):
                 copy.write_row([line])
         cursor.execute("declare batches cursor for select batch from saved order by n")
-        cursor.execute("select core.replay('batches'); close batches; drop table saved")
+        try:
+            cursor.execute("select core.replay('batches'); close batches; drop table saved")
+        except psycopg.ProgrammingError as error:
+            raise OperatorError(
+                f"The restored database is damaged too ({error.diag.message_primary}). Choose a "
+                "moment before the mistake."
+            ) from error
 
 
 @contextmanager

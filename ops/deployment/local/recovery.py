@@ -93,6 +93,10 @@ def restore(
         write_note(profile, way.moment, old)
         try:
             _replace(profile, old, way)
+            changed = startup.start_database(profile)
+            if planned:
+                with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
+                    carry_over.replay(connection, changes(profile), without)
         except OperatorError as error:
             _put_back(profile)
             forget(profile)
@@ -100,7 +104,7 @@ def restore(
                 f"{str(error).rstrip('.')}. The restore failed, and the data are unchanged. Start "
                 "the platform again with `saferoute stack up`."
             ) from error
-        _finish(profile, without)
+        _finish(profile, changed)
     if old:
         typer.echo(
             f"The old data are in {old}. When you no longer need them, run `saferoute restore "
@@ -131,12 +135,8 @@ def _replace(profile: Profile, old: Path | None, way: Way) -> None:
             raise OperatorError(f"{error} (see {log})") from error
 
 
-def _finish(profile: Profile, without: Sequence[str]) -> None:
-    """Reapply the changes that must survive the restore, and start the other programs."""
-    changed = startup.start_database(profile)
-    if changes(profile).exists():
-        with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
-            carry_over.replay(connection, changes(profile), without)
+def _finish(profile: Profile, changed: bool) -> None:
+    """Repeat the erasures, and start the other programs."""
     startup.start_followers(profile)
     erasure.finish_open()
     # The restore is complete, so delete its note file now. If this command is interrupted after

@@ -22,8 +22,11 @@ begin
     from pg_catalog.pg_attribute as a
     where a.attrelid = p_table and a.attgenerated = '' and exists (select from unnest(p_changes) as c where c -> 'row' ? a.attname);
 
-    for v_kept in select c #> '{row,keys}' from unnest(p_changes) as c where c ->> 'action' = 'keep_only' loop
-        execute format('delete from %1$s as t where not exists (select from jsonb_populate_recordset(null::%1$s, $1) as k where %2$s)', p_table, v_key) using v_kept;
+    for v_kept in select c -> 'row' from unnest(p_changes) as c where c ->> 'action' = 'keep_only' loop
+        execute format(
+            'delete from %1$s as t where not exists (select from jsonb_populate_recordset(null::%1$s, $1) as k where %2$s) %3$s',
+            p_table, v_key, (select string_agg(format('and t.%I = %L', f.key, f.value), ' ') from jsonb_each_text(v_kept - 'keys') as f)
+        ) using v_kept -> 'keys';
     end loop;
     execute format($q$delete from %s as t using %s where c.action = 'remove' and %s$q$, p_table, v_from, v_key) using p_changes;
     for v_same in select core.same_key(p_table, 'u') where p_displaces loop

@@ -41,6 +41,7 @@ begin
     ) as b);
     v_walks := array(select jsonb_array_elements_text(b -> 'rows')::uuid from unnest(array[
         $q$select journey_id from core.watches where coalesce(ended_at > now() - interval '5 minutes', true) or created_at <= $1 and ended_at >= $1$q$,
+        'select journey_id from core.journeys where created_at <= $1 and ended_at >= $1',
         'select journey_id from core.alerts where alert_id = any($2) and journey_id is not null'
     ]) as q, core.try_query(q, '{}', p_moment, v_alerts) as b);
 

@@ -1,9 +1,13 @@
 create or replace function ops.record_opt_out(p_number text) returns void
-language sql volatile parallel unsafe security definer
+language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-insert into core.decisions (table_name, row_key, action) values ('opt_outs', to_jsonb(md5(p_number)), 'add')
-on conflict (table_name, row_key) do update set decided_at = excluded.decided_at
+begin
+    if to_regclass('core.decisions') is not null then
+        insert into core.decisions (table_name, row_key, action) values ('opt_outs', to_jsonb(md5(p_number)), 'add')
+        on conflict (table_name, row_key) do update set decided_at = excluded.decided_at;
+    end if;
+end
 $$;
 
 comment on function ops.record_opt_out(text) is

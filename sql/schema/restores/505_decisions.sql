@@ -10,7 +10,7 @@ create table if not exists core.decisions (
 );
 comment on table core.decisions is 'What the platform''s functions have lately done to each row of core.carried_tables. Only the newest value of a field is kept, and nothing but the key of a removed row.';
 comment on column core.decisions.table_name is 'The table in schema core, or "opt_outs" for a phone number that replied STOP.';
-comment on column core.decisions.row_key is 'The row''s primary key.';
+comment on column core.decisions.row_key is 'The row''s primary key. For "keep_only", the columns that narrow it to some rows.';
 comment on column core.decisions.user_id is 'The owner of the row, if it has one.';
 comment on column core.decisions.decided_at is 'When the row last changed.';
 comment on column core.decisions.action is '"add" has all fields, and "change" only some. "keep_only" lists the keys that a table had when this record began, because earlier removals left no trace.';
