@@ -20,7 +20,7 @@ from ops.shared.errors import OperatorError
 
 PARTS = ("decisions", "alarms", "bookkeeping")
 _END = '{"end": true}\n'
-_ACTIONS = {"add": "added", "change": "changed", "remove": "removed", "keep_only": "removed"}
+_ACTIONS = {"add": "added", "change": "changed", "remove": "removed"}
 _COLUMNS = ("added", "changed", "removed", "as they are now")
 
 
@@ -49,7 +49,8 @@ class Plan:
                 self.rows[table][_COLUMNS[-1]] += 1
                 self.open[table] += row.get("ended_at") is None
             elif self._is_later(row["decided_at"]):
-                self.rows[table][_ACTIONS[row["action"]]] += 1
+                is_old = any(at < self.moment.timestamp() for at, _ in row["fields"].values())
+                self.rows[table]["changed" if is_old else _ACTIONS[row["action"]]] += 1
         if "problem" in batch and batch["part"] == "decisions":
             self.problems.setdefault("decisions", batch["problem"])
 

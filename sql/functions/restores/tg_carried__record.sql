@@ -14,7 +14,11 @@ begin
     if current_setting('saferoute.records', true) = 'off' or v_user_id = core.self_test_user() or to_regclass('core.decisions') is null then
         return null;
     end if;
-    if v_user_id is not null and v_new ->> 'user_id' is null then
+    if v_user_id is null and v_row ? 'alert_id' then
+        if exists (select from core.alerts as a where a.alert_id = (v_row ->> 'alert_id')::uuid and a.user_id = core.self_test_user()) then
+            return null;
+        end if;
+    elsif v_user_id is not null and v_new ->> 'user_id' is null then
         -- An erasure is recorded as a whole.
         if exists (select from core.erasures as e where e.user_digest = core.user_digest(v_user_id) and e.finished_at is null) then
             return null;

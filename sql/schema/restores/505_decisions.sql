@@ -18,6 +18,10 @@ comment on column core.decisions.fields is 'For each column, a pair of the time 
 create index if not exists decisions_user on core.decisions (user_id);
 create index if not exists decisions_time on core.decisions (decided_at);
 
+alter table core.decisions enable row level security;
+drop policy if exists every_row on core.decisions;
+create policy every_row on core.decisions to saferoute_owner using (true);
+
 create or replace view core.shown_decisions as
 select d.* from core.decisions as d
 where d.table_name in ('users', 'contacts', 'saved_places');

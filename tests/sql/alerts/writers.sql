@@ -25,8 +25,8 @@ select set_eq(
 );
 select set_eq(
     $$select name from sources where source ~ '(insert into|delete from) core\.owed_messages'$$,
-    '{core.apply_alert_event,core.send_owed,core.erase_alerts,core.expire_alerts,core.clear_self_test}'::text[],
-    'only a transition, sending, erasure, expiry and the end of a self-test add or remove an owed message'
+    '{core.apply_alert_event,core.send_owed,core.erase_alerts,core.expire_alerts,core.clear_self_test,core.resume_alarms}'::text[],
+    'only a transition, sending, erasure, expiry, a restore and the end of a self-test add or remove an owed message'
 );
 select set_eq(
     $$select name from sources where source ~ 'shown_ended_at|shown_state'$$,

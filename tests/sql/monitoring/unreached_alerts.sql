@@ -7,7 +7,8 @@ select api.raise_sos('00000000-0000-7000-8000-000000000021');
 reset role;
 
 select is(tasks.unreached_alerts(), 0, 'an alert does not count as unreached in its first 30 seconds');
-select tests.pass('31 seconds');
+-- The alert is stamped by the clock, but judged at now(), which stands still in this transaction.
+select tests.pass('31 seconds' + (clock_timestamp() - now()));
 select is(tasks.unreached_alerts(), 1, 'an alert counts as unreached while its inbox entry is unread and its messages are only queued');
 
 select tests.send_due();
