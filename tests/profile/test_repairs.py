@@ -158,6 +158,9 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     erased = saferoute("users", "erase", person, "--yes", **stack.environment)
     assert erased.returncode == 0, erased.stderr
 
+    with stack.connect("admin", "primary") as admin:
+        admin.execute("drop table core.contacts cascade")
+
     tried = saferoute(*to, **stack.environment)
     assert "Nothing was changed" in tried.stdout
     assert "open alerts: 1, watched walks: 0" in tried.stdout
@@ -174,6 +177,7 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     assert list(stack.processes()) == EVERYTHING
     with stack.connect("admin", "primary") as admin:
         assert admin.execute("select to_regclass('core.of_later')").fetchone() == (None,)
+        assert admin.execute("select to_regclass('core.contacts')").fetchone() != (None,)
         is_open = "select ended_at is null from core.alerts where alert_id = %s"
         assert admin.execute(is_open, [sos["alert_id"]]).fetchone() == (True,)
         came_back = "select count(*) from core.users where user_id = %s"

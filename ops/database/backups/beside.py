@@ -112,7 +112,8 @@ def start(repository: Repository, way: Way) -> Copy:
         noted = json.dumps({"port": port, "moment": copy.moment})
         private.write(servers / f"{_NAME}.json", noted, mode=0o644)
         try:
-            recovery.fetch(repository, copy.server, way)
+            with step(f"Restoring {way.backup.label}"):
+                recovery.fetch(repository, copy.server, way)
             with step("Replaying the WAL up to the requested time"):
                 _recover(copy.server)
         except BaseException:

@@ -9,7 +9,7 @@ from pathlib import Path
 from psycopg.conninfo import conninfo_to_dict, make_conninfo
 
 from ops.database.partitions import client_programs
-from ops.database.schema.installed import SCHEMAS
+from ops.database.schema.drift import SCHEMAS
 from ops.servers import programs
 
 _ENTRY = re.compile(r"^\d+; \d+ \d+ (.*)$", re.MULTILINE)

@@ -19,7 +19,10 @@ _CONCERNS = {
 are shown only while they are red.
 """
 _SELF_TEST = "select passed_at, age_s, duration_s, problem from ops.self_test"
-_PENDING_RESTART = "select string_agg(name, ', ') from pg_settings where pending_restart"
+# A restore resets its recovery target, which has no effect on a running server.
+_PENDING_RESTART = """
+select string_agg(name, ', ') from pg_settings where pending_restart and name !~ '^recovery_target'
+"""
 _FAILURES_IN_A_ROW = 3
 """A channel is broken if its last messages failed for this many recipients. One or two failures may
 be mistyped addresses.

@@ -117,7 +117,8 @@ def pending_restart(node: Node) -> list[str]:
         # Reading this view parses the files, so the answer does not depend on a finished reload.
         connection.execute("select count(*) from pg_file_settings")
         query = "select name from pg_settings where pending_restart order by name"
-        return [name for (name,) in connection.execute(query)]
+        # A restore resets its recovery target, which has no effect on a running server.
+        return [name for (name,) in connection.execute(query) if "recovery_target" not in name]
 
 
 def must_stop(profile: Profile) -> bool:
