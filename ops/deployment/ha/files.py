@@ -25,9 +25,13 @@ from ops.servers.redis_cluster import RedisNode
 TEMPLATES = FILES / "deploy" / "ha"
 DATABASE = "saferoute"
 _BUS_OFFSET = 10_000  # Redis's default cluster bus port is the client port plus this.
+_WORKER_CONNECTIONS = 32
+"""The full pools of one host's workers: 7 each for alarm, default and beat, and 11 for bulk."""
+_OTHER_CONNECTIONS = 140
+"""What workers must leave free: 97 for the API, 30 for the owner and operators, 13 for the rest."""
 POSTGRES_OPTIONS = {
     **OPTIONS,
-    # 300 connections are enough for the workers of seven hosts. The limit is deliberately generous,
+    # 300 connections are enough for the workers of five hosts. The limit is deliberately generous,
     # because raising it later requires restarting every server.
     "max_connections": "300",
     "wal_level": "replica",
@@ -81,6 +85,12 @@ def dcs(inventory: Inventory) -> dict[str, Any]:
         "postgresql": {**DCS["postgresql"], "parameters": parameters},
         "synchronous_node_count": len(inventory.hosts) // 2,
     }
+
+
+def worker_connections(inventory: Inventory) -> int:
+    """Return the connection limit that the role `worker` needs, as far as the primary has room."""
+    most = int(dcs(inventory)["postgresql"]["parameters"]["max_connections"])
+    return min(_WORKER_CONNECTIONS * len(inventory.hosts), most - _OTHER_CONNECTIONS)
 
 
 def render(

@@ -31,8 +31,6 @@ from ops.shared.progress import step
 _LOCK = FILES / "requirements" / "ha.lock"
 WHOLE_S = 120.0
 """Seconds to wait for PostgreSQL to start on all hosts."""
-_WORKER_CONNECTIONS = 20
-"""The number of database connections that the workers of one host may need."""
 
 
 def up(cluster: Cluster) -> None:
@@ -157,7 +155,7 @@ def _bring_up_to_date(cluster: Cluster) -> None:
     installation.install()
     analyst = logins.password("analyst_password")
     sources.set_passwords(settings().admin_conninfo, {"analyst": analyst})
-    _raise_worker_connection_limit(_WORKER_CONNECTIONS * len(cluster.inventory.hosts))
+    _raise_worker_connection_limit(files.worker_connections(cluster.inventory))
 
 
 def _raise_worker_connection_limit(connections: int) -> None:
