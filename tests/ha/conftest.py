@@ -39,13 +39,14 @@ def inventory() -> Inventory:
         public=f"{network}.20",
         hosts={name: f"{network}.{11 + n}" for n, name in enumerate("abc")},
         gateways={"g1": f"{network}.21", "g2": f"{network}.22"},
+        analysts="c",
         tls="SAFEROUTE_TEST_TLS" in os.environ,
     )
 
 
 @pytest.fixture(scope="package")
 def cluster(request: pytest.FixtureRequest) -> Iterator[Cluster]:
-    """Start a cluster of three database hosts and two gateways."""
+    """Start a cluster of three database hosts, with the analysts' standby, and two gateways."""
     skip_where_impossible()
     # The folder must be accessible to PostgreSQL's user.
     folder = Path(tempfile.mkdtemp(prefix="saferoute-faults-"))
@@ -86,6 +87,15 @@ def scene(cluster: Cluster, request: pytest.FixtureRequest) -> Iterator[Scene]:
     # Keep the journals of a failed scenario for debugging.
     if not request.session.testsfailed:
         shutil.rmtree(folder, ignore_errors=True)
+
+
+@pytest.fixture(autouse=True)
+def every_member_streams_afterwards(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Fail a scenario that leaves a standby behind, even if it ran without load."""
+    found = request.getfixturevalue("scene") if "scene" in request.fixturenames else None
+    yield
+    if found:
+        found.wait_until_replayed()
 
 
 def pytest_terminal_summary(

@@ -181,6 +181,20 @@ class Faults:
         finally:
             self.come_back(host)
 
+    @contextmanager
+    def unplugged(self, host: Host) -> Iterator[None]:
+        """Cut a host's link for the duration of the block. Its programs still reach each other."""
+        namespaces.connect(self.cluster.inventory, host, is_up=False)
+        try:
+            yield
+        finally:
+            namespaces.connect(self.cluster.inventory, host, is_up=True)
+
+    def psql(self, host: Host, conninfo: str, statement: str) -> str:
+        """Run a statement from inside a host, which may be unplugged, and return its output."""
+        psql = self.cluster.place(host).postgres_bin / "psql"
+        return self._inside(host, str(psql), "-XqAt", "-c", statement, conninfo).strip()
+
     def die(self, host: Host) -> None:
         """Kill a host. The network goes down first, so that peers get no FIN or RST."""
         namespaces.connect(self.cluster.inventory, host, is_up=False)

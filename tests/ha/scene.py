@@ -154,6 +154,33 @@ class Scene:
 
         wait_for(is_whole, lambda: ", ".join(problems), WHOLE_S, pause_s=0.5)
 
+    def wait_until_replayed(self) -> None:
+        """Wait until every standby streams from the primary, and has replayed its WAL up to now.
+
+        This asks the primary, because Patroni also calls a standby `streaming` if its replay is
+        stuck.
+        """
+        inventory = self.cluster.inventory
+        behind = {host.name for host in self.faults.standbys()}
+        behind |= {"analysts"} if inventory.analysts else set()
+        query = """select application_name from pg_stat_replication
+            where state = 'streaming' and replay_lsn >= %s"""
+        with self.primary() as db:
+            position = db.execute("select pg_current_wal_flush_lsn()").fetchone()
+
+            def have_replayed() -> bool:
+                behind.difference_update(name for (name,) in db.execute(query, position))
+                return not behind
+
+            wait_for(have_replayed, lambda: f"the primary's WAL on {', '.join(sorted(behind))}")
+
+    def make_primary(self, host: Host) -> None:
+        """Switch over to a host unless it is the primary, and wait for the others to follow."""
+        if self.faults.primary() != host:
+            self.cluster.patroni.switch_over(self.faults.primary().name, host.name)
+            wait_for(lambda: self.faults.primary() == host, f"{host.name} as the primary")
+            self.wait_until_whole()
+
     def problems(self) -> list[str]:
         """Return a list of the cluster's current problems. The list is empty once the cluster has
         recovered.

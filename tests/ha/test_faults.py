@@ -270,10 +270,7 @@ def test_a_standby_is_paused(scene: Scene) -> None:
 @chaos
 def test_the_disk_of_the_primary_is_full(scene: Scene, disk: Disk) -> None:
     host = scene.cluster.inventory.hosts[0]
-    if scene.faults.primary() != host:
-        scene.cluster.patroni.switch_over(scene.faults.primary().name, host.name)
-        wait_for(lambda: scene.faults.primary() == host, f"{host.name} as the primary")
-        scene.wait_until_whole()
+    scene.make_primary(host)
     with scene.load("disk full") as load, disk.full():
         load.until_written_elsewhere(host, 120)
         load.goes_on()

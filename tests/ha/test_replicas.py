@@ -1,6 +1,6 @@
 """`saferoute replicas` in a cluster, and the analysts' access while the primary changes.
 
-These tests use their own cluster with an analysts' standby, and run in `make chaos`.
+These tests use their own cluster, and run in `make chaos`.
 """
 
 import json
@@ -30,7 +30,7 @@ def cluster() -> Iterator[Cluster]:
     skip_where_impossible()
     folder = Path(tempfile.mkdtemp(prefix="saferoute-replicas-"))
     folder.chmod(0o755)
-    found = Cluster(inventory().model_copy(update={"analysts": "c"}), folder / "state")
+    found = Cluster(inventory(), folder / "state")
     try:
         with own_settings():
             startup.up(found)
