@@ -100,9 +100,8 @@ def restore(
             with tempfile.TemporaryDirectory() as folder:
                 _restore(_way(to), Path(folder, "changes"), parts, yes=yes)
     except KeyboardInterrupt:
-        raise OperatorError(
-            "The command was interrupted, and lost no data. Run it again."
-        ) from None
+        down = " The platform may be DOWN until it has finished." if yes and not is_beside else ""
+        raise OperatorError(f"The command was interrupted. Run it again.{down}") from None
 
 
 def _way(to: str) -> Way:

@@ -247,7 +247,8 @@ def _register(live: psycopg.Connection, table: Table, name: str) -> None:
         if sequence:
             advance = sql.SQL("select setval(%s, max({})) from {}")
             live.execute(advance.format(sql.Identifier(column), sql.SQL(name)), [sequence])
-    note = "insert into core.manual_changes (table_name, operation) values (%s, 'drop')"
+    # A later restore must know that the table's newest rows may be missing.
+    note = "insert into core.manual_changes (table_name, operation) values (%s, 'recreation')"
     live.execute(note, [table.name])
 
 
