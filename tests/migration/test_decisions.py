@@ -23,7 +23,7 @@ def test_decisions_from_before_the_upgrade_outlive_a_restore(cluster_directory):
             call(db, WALKER, "api.add_contact(%s, 'Ex', 'sms', '+442079460002', 'Kim')", his)
             call(db, WALKER, "api.add_contact(%s, 'Jo', 'email', 'a@mail.example', 'Kim')", ALERT)
             [(moment,)] = db.execute("select now()")
-            db.execute(f"create database restored template {DATABASE}")
+            db.execute(f"create database restored template {DATABASE} owner saferoute_owner")
             call(db, WALKER, "api.cancel_sos(%s)", ALERT)
             call(db, WALKER, "api.remove_contact(%s)", his)
             call(db, WALKER, "api.update_contact(%s, address => 'b@mail.example')", ALERT)
