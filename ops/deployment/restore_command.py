@@ -23,9 +23,10 @@ from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
 _UNREADABLE = (
-    "If the old database does not start, `saferoute restore --to latest --beside` makes a copy "
-    "from which they are read. To go on without them, add `--without decisions`."
+    "If the old database does not start, first run `saferoute restore --to latest --beside`. "
+    "Decisions and alarms are then read from that copy."
 )
+_WITHOUT = "To go on without them, add `--without decisions`."
 
 
 def restore(
@@ -150,12 +151,13 @@ def _restore(way: Way, changes: Path, without: list[str], *, yes: bool) -> None:
     profile = find_profile()
     local_recovery.save_changes(profile, way, _servers(), changes, may_start=yes)
     plan = carry_over.plan(changes, without)
+    plan.compare_with_archive(way.archived_until)
     _show(way, plan, "kept as primary.before-<time of the restore>")
     if not yes:
         typer.echo("Nothing was changed. Add --yes to restore, or --beside for a copy.")
         return
     if plan.lacks_decisions and way.moment:
-        carry_over.confirm_lost_decisions(_UNREADABLE)
+        carry_over.confirm_lost_decisions(_WITHOUT)
     local_recovery.restore(profile, way, _servers(), changes, without)
 
 
@@ -177,7 +179,7 @@ def _apply(file: Path, without: list[str]) -> None:
     plan = carry_over.plan(file, without)
     plan.show()
     if plan.lacks_decisions:
-        carry_over.confirm_lost_decisions("To go on without them, add `--without decisions`.")
+        carry_over.confirm_lost_decisions(_WITHOUT)
     with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
         carry_over.replay(connection, file, without)
     erasure.finish_open()
@@ -195,12 +197,17 @@ def _show(way: Way, plan: Plan, old: str) -> None:
         "goes on": f"open alerts: {plan.open['alerts']:,}, watched walks: {plan.open['watches']:,}",
         "old data": f"are {old}",
     }
+    if not plan.open and plan.problems:
+        facts["goes on"] = "no later alert or watch, because none could be read"
     console.show([{"restore": key, "plan": value} for key, value in facts.items()], as_json=False)
     plan.show()
+    if plan.lacks_decisions and way.moment and not plan.rows:
+        typer.echo(_UNREADABLE)
 
 
 def _show_for_cluster(way: Way, plan: Plan) -> None:
     """Print the plan, and the pgBackRest command with which the operator restores the primary."""
+    plan.compare_with_archive(way.archived_until)
     _show(way, plan, "not kept automatically")
     config = settings().backup_config
     words = ["pgbackrest", f"--config={config}", f"--stanza={STANZA}", "restore", *way.options]

@@ -208,7 +208,10 @@ def status() -> None:
     """
     _select_platform(changes=False)
     if down := stack_status.show(find_profile()):
-        typer.echo(f"Down: {', '.join(down)}. Run `saferoute stack up` to start stopped programs.")
+        advice = "Run `saferoute stack up` to start stopped programs."
+        if unfinished.note(find_profile()).exists():
+            advice = "A restore is unfinished. If it was interrupted, run it again."
+        typer.echo(f"Down: {', '.join(down)}. {advice}")
     if down or stalls.show():
         raise typer.Exit(1)
 

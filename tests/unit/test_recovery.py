@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from ops.database.backups.carry_over import Plan
 from ops.database.backups.pgbackrest import Backup
 from ops.database.backups.recovery import parse
 from ops.database.backups.timelines import Archive, Timeline
@@ -45,6 +46,13 @@ def test_an_invalid_time_is_refused_in_one_line(text: str, reason: str) -> None:
 def test_a_target_time_may_have_a_utc_offset_or_be_latest() -> None:
     assert parse("2026-11-24T13:30:00+02:00", NOON) == at(-30)
     assert parse("latest", NOON) is None
+
+
+@pytest.mark.parametrize(("read_until", "asks"), [(59, False), (30, True)])
+def test_decisions_from_a_stale_standby_or_copy_are_not_taken_for_all(read_until, asks) -> None:
+    plan = Plan(NOON, (), at(read_until))
+    plan.compare_with_archive(at(60))
+    assert plan.lacks_decisions == asks
 
 
 def test_a_restore_starts_from_the_newest_earlier_backup() -> None:

@@ -8,7 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +20,8 @@ from ops.shared.errors import OperatorError
 
 PARTS = ("decisions", "alarms", "bookkeeping")
 _END = '{"end": true}\n'
+_ARCHIVE_DELAY = timedelta(minutes=3)
+_NEVER = datetime(9000, 1, 1, tzinfo=UTC)
 _ACTIONS = {"add": "added", "change": "changed", "remove": "removed"}
 _COLUMNS = ("added", "changed", "removed", "as they are now")
 
@@ -30,6 +32,7 @@ class Plan:
 
     moment: datetime
     without: Collection[str]
+    saved_at: datetime = _NEVER
     rows: dict[str, Counter[str]] = field(default_factory=lambda: defaultdict(Counter))
     open: Counter[str] = field(default_factory=Counter)
     problems: dict[str, str] = field(default_factory=dict)
@@ -53,6 +56,12 @@ class Plan:
                 self.rows[table]["changed" if is_old else _ACTIONS[row["action"]]] += 1
         if "problem" in batch and batch["part"] == "decisions":
             self.problems.setdefault("decisions", batch["problem"])
+
+    def compare_with_archive(self, archived_until: datetime | None) -> None:
+        """Note a problem if the changes come from a standby or copy that is behind the archive."""
+        if archived_until and self.saved_at < archived_until - _ARCHIVE_DELAY:
+            end = f"{self.saved_at:%F %T %Z}"
+            self.problems.setdefault("decisions", f"after {end}, where its only readable copy ends")
 
     @property
     def lacks_decisions(self) -> bool:
@@ -107,7 +116,7 @@ def save(servers: Iterable[str], moment: datetime, path: Path) -> None:
         else:
             if path.exists():
                 return
-            header = {"moment": moment.isoformat(), "saved_at": "infinity"}
+            header = {"moment": moment.isoformat(), "saved_at": _NEVER.isoformat()}
             problem = f"cannot be read, nor can any other table: {reasons[0]}"
             batch = {"part": "decisions", "table": "decisions", "problem": problem}
             draft.write_text(f"{json.dumps(header)}\n{json.dumps(batch)}\n{_END}")
@@ -123,7 +132,9 @@ def plan(path: Path, without: Collection[str]) -> Plan:
     try:
         tables = {batch.get("table") for _, batch in _lines(path, ())}
         lines = _lines(path, without)
-        found = Plan(datetime.fromisoformat(next(lines)[1]["moment"]), without)
+        header = next(lines)[1]
+        moment, saved_at = (datetime.fromisoformat(header[key]) for key in ("moment", "saved_at"))
+        found = Plan(moment, without, saved_at)
         for _, batch in lines:
             found.add(batch)
     except OSError as error:

@@ -32,7 +32,11 @@ def save_changes(
     if note(profile).exists() and changes(profile).exists():
         # The server that runs now may be the half-restored one.
         shutil.copy(changes(profile), file)
-        return
+        if not may_start:
+            typer.echo("A restore was interrupted. The rows below are those of its plan.")
+            return
+        with profile.lock():
+            _put_back(profile)
     recovery.require_room(profile.servers, way)
     if may_start and not profile.supervisor.runs and profile.primary.server.exists:
         with profile.lock(), suppress(OperatorError, OSError):
