@@ -79,4 +79,5 @@ def _call(connection: psycopg.Connection, call: str, *arguments: object) -> Any:
 
 
 def _comparable(text: str) -> list[str]:
-    return [line for line in text.splitlines() if not re.match(r"\\(un)?restrict ", line)]
+    """Sort the lines, because COPY may put a short row into a gap on an earlier page."""
+    return sorted(line for line in text.splitlines() if not re.match(r"\\(un)?restrict ", line))

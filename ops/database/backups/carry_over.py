@@ -45,7 +45,10 @@ class Plan:
             self.problems[table] = batch["problem"]
         for row in batch.get("rows", ()):
             if batch["part"] == "manual":
-                self.manual.append(row)
+                if row["operation"] != "repair":
+                    self.manual.append(row)
+                elif not self._is_later(row["changed_at"]):
+                    self.manual = [m for m in self.manual if m["table_name"] != row["table_name"]]
                 if row["table_name"] == "decisions" and self._is_later(row["changed_at"]):
                     self.problems.setdefault("decisions", "has lost rows to a manual statement")
             elif batch["part"] != "decisions":

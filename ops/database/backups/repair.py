@@ -39,6 +39,7 @@ from tree inner join pg_class on oid = relation
 group by oid order by max(depth), oid
 """
 _MANUAL = "select table_name, column_name, changed_at from core.manual_changes"
+_NOTE = "insert into core.manual_changes (table_name, operation) values (%s, 'repair')"
 _VERSION = "select digest from core.installed_files"
 _ERASED = """
 select erasure_id, user_digest from core.erasures
@@ -208,6 +209,8 @@ def _repair(
             live.execute("drop table pg_temp.earlier")
             if is_new := table.name in gone.tables:
                 _register(live, table, name)
+            if is_new or counts["brought_back"] or counts["corrected"]:
+                live.execute(_NOTE, [table.name])
             rows.append({"table": table.name, "recreated": is_new, **counts, "columns": wrong})
         live.execute(gone.after_rows)
     return rows
@@ -247,9 +250,6 @@ def _register(live: psycopg.Connection, table: Table, name: str) -> None:
         if sequence:
             advance = sql.SQL("select setval(%s, max({})) from {}")
             live.execute(advance.format(sql.Identifier(column), sql.SQL(name)), [sequence])
-    # A later restore must know that the table's newest rows may be missing.
-    note = "insert into core.manual_changes (table_name, operation) values (%s, 'recreation')"
-    live.execute(note, [table.name])
 
 
 def _show(tables: list[Table], rows: list[dict[str, Any]], *, is_done: bool) -> None:

@@ -38,6 +38,6 @@ create table if not exists core.manual_changes (
     column_name text default '',
     primary key (changed_at, table_name, operation, column_name)
 );
-comment on table core.manual_changes is 'The statements that deleted or updated rows of core.carried_tables from outside the platform''s functions and commands.';
+comment on table core.manual_changes is 'The statements that deleted or updated rows of core.carried_tables from outside the platform''s functions and commands, and the repairs of tables.';
 comment on column core.manual_changes.changed_at is 'When the statement began. A restore to this time is just before it.';
 comment on column core.manual_changes.column_name is 'A column whose value an update changed; empty if unknown, or for a deletion.';
