@@ -188,11 +188,12 @@ def _apply(file: Path, without: list[str]) -> None:
 
 def _show(way: Way, plan: Plan, old: str) -> None:
     backup = way.backup
-    until = f"{way.archived_until:%Y-%m-%d %H:%M:%S}" if way.archived_until else "never"
+    is_unread = way.archived_until and not plan.rows  # A running primary archives the rest first.
+    until = f", last archived {way.archived_until:%F %T}" if is_unread else ""
     facts = {
         "to": way.label,
         "from backup": f"{backup.label} ({backup.kind}), {backup.database_bytes / 1e6:,.1f} MB",
-        "with WAL": f"timeline {way.timeline}, from {backup.first_segment}, last archived {until}",
+        "with WAL": f"timeline {way.timeline}, from {backup.first_segment}{until}",
         "is lost": "later data that are not listed below, such as finished walks and imports",
         "goes on": f"open alerts: {plan.open['alerts']:,}, watched walks: {plan.open['watches']:,}",
         "old data": f"are {old}",

@@ -190,6 +190,20 @@ def test_a_killed_restore_can_be_rerun_and_does_not_bring_back_erased_users(
     assert not list(servers.glob("primary.before-*"))
 
 
+def test_a_restore_to_after_the_mistake_is_undone_and_later_writes_can_be_restored(stack):
+    run = partial(saferoute, **stack.environment)
+    assert run("psql", "-c", "alter table core.contacts rename to gone").returncode == 0
+    moment = run("psql", "-Atc", "select now()").stdout.strip()
+    failed = run("restore", "--to", moment, "--yes")
+    assert (failed.returncode, "damaged too" in failed.stderr) == (2, True), failed.stderr
+    assert run("psql", "-c", "alter table core.gone rename to contacts").returncode == 0
+    assert list(stack.processes()) == EVERYTHING
+    assert run("restore", "--to", "latest", "--beside").returncode == 0
+    assert run("psql", "copy", "-c", "table core.contacts").returncode == 0
+    assert "--discard-copy" in run("check").stdout
+    assert run("restore", "--discard-copy").returncode == 0
+
+
 def _some_key(node: redis.Redis, port: int) -> str:
     """Return a key that hashes to the master at this port."""
     shards = node.execute_command("CLUSTER SLOTS")

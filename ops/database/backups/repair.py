@@ -266,6 +266,6 @@ def _show(tables: list[Table], rows: list[dict[str, Any]], *, is_done: bool) -> 
             "name an overwritten column with --column."
         )
     elif is_done:
-        typer.echo(f"Repaired. Run `saferoute check`, and then `{beside.DISCARD}`.")
+        typer.echo(f"Repaired. In two minutes, run `saferoute check`, and then `{beside.DISCARD}`.")
     else:
         typer.echo("Nothing was changed. Add --yes to repair.")

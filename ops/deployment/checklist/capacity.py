@@ -120,6 +120,9 @@ def backups(values: Settings) -> Verdicts:
     level: Level = "problem" if health.state == "red" else "warning"
     yield from ((level, sentence) for sentence in health.problems)
     profile = own_profile()
+    if profile and any(profile.servers.glob("primary.before-*")):
+        text = "the data from before a restore are still kept, and erasures do not reach them"
+        yield "warning", f"{text}: remove them with `saferoute restore --discard-old`"
     if profile and profile.destination.url == "local":
         yield (
             "problem",

@@ -11,6 +11,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
+import psycopg
 import typer
 
 from ops.database.backups import carry_over, pgbackrest, recovery
@@ -102,11 +103,9 @@ def restore(
                 with step("Replaying decisions and alarms"), upkeep.exclusive() as connection:
                     carry_over.replay(connection, changes(profile), without)
         except OperatorError as error:
-            _put_back(profile)
-            forget(profile)
             raise OperatorError(
-                f"{str(error).rstrip('.')}. The restore failed, and the data are unchanged. Start "
-                "the platform again with `saferoute stack up`."
+                f"{str(error).rstrip('.')}. The restore failed, and the data are unchanged. "
+                f"{_resume_with_old_data(profile)}"
             ) from error
         _finish(profile, changed)
     if old:
@@ -149,6 +148,23 @@ def _finish(profile: Profile, changed: bool) -> None:
     startup.start_services(profile, changed)
     with step("Backing up the restored database"):
         backup.make(pgbackrest.open_repository())
+
+
+def _resume_with_old_data(profile: Profile) -> str:
+    """Undo a failed restore, and return a sentence on the state of the platform."""
+    _put_back(profile)
+    forget(profile)
+    state = "The platform is DOWN. Try `saferoute stack up`, and then run `saferoute backup`."
+    with suppress(OperatorError, psycopg.Error):
+        startup.start_followers(profile)
+        startup.start_services(profile, schema_changed=False)
+        state = "The platform runs again. Run `saferoute backup` now."
+        # The attempt may have archived a new timeline. Until the old data have a newer backup,
+        # later restores would follow that timeline, and miss all that is written from now on.
+        with step("Backing up the data that were put back"):
+            backup.make(pgbackrest.open_repository())
+        state = "The platform runs again."
+    return state
 
 
 def _put_back(profile: Profile) -> None:
