@@ -58,7 +58,8 @@ def test_everything_that_would_be_erased_is_in_the_export(town: Town, tmp_path: 
         name: sum(properties(row)["archive"] is None for row in part) for name, part in rows.items()
     }
     assert receipt["removed"] == EVERYWHERE
-    assert in_database == EVERYWHERE | dict.fromkeys(WITHHELD, 0)
+    # Of the decisions, core.shown_decisions has only her contact and her place.
+    assert in_database == EVERYWHERE | dict.fromkeys(WITHHELD, 0) | {"decisions": 2}
     assert sum(map(len, rows.values())) - sum(in_database.values()) == archived
     assert archived == POINTS_A_DAY * len(ARCHIVED)
     of = {"idempotency_keys": "caller_id"}

@@ -6,6 +6,7 @@ declare
     v_old constant jsonb := to_jsonb(old);
     v_new jsonb := to_jsonb(new);
     v_row constant jsonb := coalesce(v_old, v_new);
+    v_key constant jsonb := (select jsonb_object_agg(k, v_row -> k) from unnest(tg_argv[0]::text[]) as k);
     v_user_id constant uuid := v_row ->> 'user_id';
     v_now constant timestamptz := clock_timestamp();
     v_fields jsonb;
@@ -14,7 +15,11 @@ begin
     if current_setting('saferoute.records', true) = 'off' or v_user_id = core.self_test_user() or to_regclass('core.decisions') is null then
         return null;
     end if;
-    if v_user_id is null and v_row ? 'alert_id' then
+    if current_setting('saferoute.is_expiring', true) = 'on' then
+        -- Expiry is nobody's decision, and must not keep a person's id for longer.
+        update core.decisions as d set action = 'remove', fields = '{}' where tg_op = 'DELETE' and d.table_name = tg_table_name and d.row_key = v_key;
+        return null;
+    elsif v_user_id is null and v_row ? 'alert_id' then
         if exists (select from core.alerts as a where a.alert_id = (v_row ->> 'alert_id')::uuid and a.user_id = core.self_test_user()) then
             return null;
         end if;
@@ -32,7 +37,7 @@ begin
     where case when tg_argv[1] = '{}' then f.value is distinct from v_old -> f.key else f.key = any(tg_argv[1]::text[]) end;
     insert into core.decisions as d (table_name, row_key, user_id, action, fields, decided_at)
     select
-        tg_table_name, (select jsonb_object_agg(k, v_row -> k) from unnest(tg_argv[0]::text[]) as k), v_user_id,
+        tg_table_name, v_key, v_user_id,
         case tg_op when 'INSERT' then 'add' when 'UPDATE' then 'change' else 'remove' end, coalesce(v_fields, '{}'), v_now
     where v_fields is not null or tg_op = 'DELETE'
     on conflict (table_name, row_key) do update set
