@@ -28,7 +28,7 @@ _COLUMNS = ("added", "changed", "removed", "as they are now")
 
 @dataclass
 class Plan:
-    """What a file of changes holds, without the parts that are left out."""
+    """A summary of the saved changes that a restore will replay."""
 
     moment: datetime
     without: Collection[str]
@@ -43,6 +43,8 @@ class Plan:
         table = batch["table"]
         if "problem" in batch:
             self.problems[table] = batch["problem"]
+            if batch["part"] == "decisions":
+                self.problems.setdefault("decisions", batch["problem"])
         for row in batch.get("rows", ()):
             if batch["part"] == "manual":
                 if row["operation"] != "repair":
@@ -57,8 +59,6 @@ class Plan:
             elif self._is_later(row["decided_at"]):
                 is_old = any(at < self.moment.timestamp() for at, _ in row["fields"].values())
                 self.rows[table]["changed" if is_old else _ACTIONS[row["action"]]] += 1
-        if "problem" in batch and batch["part"] == "decisions":
-            self.problems.setdefault("decisions", batch["problem"])
 
     def compare_with_archive(self, archived_until: datetime | None) -> None:
         """Note a problem if the changes come from a standby or copy that is behind the archive."""
@@ -133,7 +133,7 @@ def save(servers: Iterable[str], moment: datetime, path: Path) -> None:
 def plan(path: Path, without: Collection[str]) -> Plan:
     """Summarise a file of changes. Raise OperatorError if it is not one, or not whole."""
     try:
-        tables = {batch.get("table") for _, batch in _lines(path, ())}
+        tables = {batch.get("table") for _, batch in _lines(path, ())} if without else set()
         lines = _lines(path, without)
         header = next(lines)[1]
         moment, saved_at = (datetime.fromisoformat(header[key]) for key in ("moment", "saved_at"))

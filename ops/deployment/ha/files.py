@@ -28,7 +28,7 @@ _BUS_OFFSET = 10_000  # Redis's default cluster bus port is the client port plus
 _WORKER_CONNECTIONS = 32
 """The full pools of one host's workers: 7 each for alarm, default and beat, and 11 for bulk."""
 _OTHER_CONNECTIONS = 140
-"""What workers must leave free: 97 for the API, 30 for the owner and operators, 13 for the rest."""
+"""Connections reserved for the API (97), the owner and operators (30), and other roles (13)."""
 POSTGRES_OPTIONS = {
     **OPTIONS,
     # 300 connections are enough for the workers of five hosts. The limit is deliberately generous,

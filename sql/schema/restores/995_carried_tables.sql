@@ -52,7 +52,8 @@ comment on column core.carried_tables.omitted is 'The columns that describe only
 
 do $$
 declare
-    -- Every function of ours pins its search path (tests/sql/rules.sql), and our commands name their sessions.
+    -- The platform's functions set a search_path that ends in pg_temp, and the saferoute commands set application_name.
+    -- A statement with neither setting counts as manual.
     v_is_ours constant text := $q$(current_setting('search_path') like '%pg_temp' or current_setting('application_name') like 'saferoute %')$q$;
     v_create constant text := 'create or replace trigger %s after %s on %s for each %s when (%s) execute function ops.%s(%s)';
     v_table record;
