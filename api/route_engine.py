@@ -2,7 +2,8 @@
 
 One SQL function builds the engine's request, and another turns the engine's result into the
 response. If the engine is down or has not loaded the city, PostgreSQL runs the search and finds the
-same routes.
+same routes. An engine that is only busy keeps its searches, because PostgreSQL would need far more
+CPU for them.
 """
 
 import asyncio
@@ -38,8 +39,13 @@ request, and the second turns the engine's result into the response.
 OSRM_PATH = "/route/v1"
 _TELL_BRIEFLY = "select routing.format_walks($1, $2, p_is_brief => true) /*action='safe_routes'*/"
 """The second statement for a call at OSRM_PATH. It skips what OSRM's format does not show."""
-_SEARCH_TIMEOUT = 3.0
-"""Seconds after which the engine counts as hung. It gives up a long search earlier by itself."""
+_PING_INTERVAL, _PING_TIMEOUT = 0.5, 3.0
+"""The engine counts as frozen if it does not answer a health check within these seconds."""
+_LEAST_WAIT = 4.0
+"""A search waits at least this many seconds, which suffice to tell a frozen engine from a busy one.
+"""
+_HELP_WAIT = 2.5
+"""A search for help is never refused. After this many seconds, PostgreSQL runs it."""
 _MOST_IDLE = 16
 _RECONNECT_INTERVAL = 0.5
 _UNKNOWN = b"null"
@@ -75,6 +81,7 @@ class RouteEngine:
         self._sql_searches = asyncio.Semaphore(max(1, connections // 3))
         self._connection: _Connection | None = None
         self._idle: list[_Connection] = []
+        self._busy: set[_Connection] = set()
         self._connect_task: asyncio.Task[None] | None = None
         UP.set_function(lambda: self.is_up)
 
@@ -105,10 +112,10 @@ class RouteEngine:
         blocks take turns, so that the slow searches leave most connections to other calls. A
         search for help never waits for a turn.
 
-        Raises RequestError (503) if no database server is available, or no turn comes in `timeout`.
+        Raises RequestError (503) if no database server is available, or if `timeout` passes while
+        the call waits for a busy engine or for a turn.
         """
-        plan, tell = _STATEMENTS[function]
-        search = (plan, _TELL_BRIEFLY if path == OSRM_PATH else tell, arguments, timeout, after)
+        search = (function, path, arguments, timeout, after)
         answer = await self._answer(*search)
         with contextlib.ExitStack() as turn:
             if answer is None and function not in NEVER_SHED:
@@ -129,13 +136,16 @@ class RouteEngine:
             raise OverloadedError from None
 
     async def _answer(
-        self, plan: str, tell: str, arguments: str, timeout: float, after: Position | None
+        self, function: str, path: str, arguments: str, timeout: float, after: Position | None
     ) -> str | None:
         if not self.is_up:
             return None
+        plan, tell = _STATEMENTS[function]
+        if path == OSRM_PATH:
+            tell = _TELL_BRIEFLY
         try:
             [[question]] = await self._servers.read(plan, [arguments], timeout, after=after)
-            found = await self._ask(question.encode()) if question else _UNKNOWN
+            found = await self._search(function, question, timeout) if question else _UNKNOWN
             if found == _UNKNOWN:
                 return None
             search = [question, found.decode()]
@@ -144,6 +154,16 @@ class RouteEngine:
             return None
         return str(answer) if answer is not None else None
 
+    async def _search(self, function: str, question: str, timeout: float) -> bytes:
+        is_for_help = function in NEVER_SHED
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(_HELP_WAIT if is_for_help else max(timeout, _LEAST_WAIT)):
+                return await self._ask(question.encode())
+        if is_for_help:
+            return _UNKNOWN
+        SHED.labels("routes").inc()
+        raise OverloadedError
+
     async def _ask(self, question: bytes) -> bytes:
         if (watched := self._connection) is None:
             return _UNKNOWN
@@ -151,11 +171,16 @@ class RouteEngine:
             line = self._idle.pop() if self._idle else await self._connect()
         except OSError:
             return _UNKNOWN
+        if watched.is_lost.is_set():
+            line.abort()
+        self._busy.add(line)
         try:
             found = await line.ask(question)
         except asyncio.CancelledError:
-            line.abort()
+            line.abort()  # This makes the engine drop the search.
             raise
+        finally:
+            self._busy.remove(line)
         if line.is_lost.is_set():
             watched.abort()
         elif watched.is_lost.is_set() or len(self._idle) >= _MOST_IDLE:
@@ -173,11 +198,10 @@ class RouteEngine:
             line = None
             try:
                 line = await self._connect()
-                await line.ask(_PING)
-                if not line.is_lost.is_set():
+                if await line.ping():
                     self._connection = line
                     logger.info("[engine.connected] Connected to the route engine.")
-                    await line.is_lost.wait()
+                    await line.ping_until_lost()
                     logger.warning(
                         "[engine.disconnected] Lost the connection to the route engine. Will "
                         "reconnect. Until then, PostgreSQL finds routes, more slowly."
@@ -186,8 +210,9 @@ class RouteEngine:
                 pass
             finally:
                 self._connection = None
-                while self._idle:
-                    self._idle.pop().abort()
+                for other in (*self._idle, *self._busy):
+                    other.abort()
+                self._idle.clear()
                 if line is not None:
                     line.abort()
             await asyncio.sleep(_RECONNECT_INTERVAL)
@@ -203,20 +228,29 @@ class _Connection(asyncio.Protocol):
         self._buffer = bytearray()
 
     async def ask(self, question: bytes) -> bytes:
-        """Send a request and return the engine's response. Return `_UNKNOWN` if the engine
-        disconnects or times out.
-        """
+        """Send a request and return the response, or `_UNKNOWN` if the connection is lost."""
         if self.is_lost.is_set():
             return _UNKNOWN
-        # Send before creating the future and the timer, so that the engine can start meanwhile.
+        # Send before creating the future, so that the engine can start meanwhile.
         self._transport.write(question + b"\n")
         answer: asyncio.Future[bytes] = self._loop.create_future()
         self._waiting.append(answer)
-        timeout = self._loop.call_later(_SEARCH_TIMEOUT, self.abort)
+        return await answer
+
+    async def ping(self) -> bool:
+        """Return whether the engine answers a health check. If not, abort the connection."""
+        timeout = self._loop.call_later(_PING_TIMEOUT, self.abort)
         try:
-            return await answer
+            return await self.ask(_PING) == _PING
         finally:
             timeout.cancel()
+
+    async def ping_until_lost(self) -> None:
+        """Return when the engine has disconnected or is frozen."""
+        while await self.ping():
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(_PING_INTERVAL):
+                    await self.is_lost.wait()
 
     def abort(self) -> None:
         """Abort the connection. A pending search then falls back to PostgreSQL."""

@@ -28,21 +28,20 @@ _STALE_S = 600
 
 
 class OverBudgetError(Exception):
-    """A request needs more work or time than its budget allows."""
+    """A request needs more work than its budget allows, or was cancelled."""
 
 
 @dataclass(slots=True)
 class Budget:
-    """The links and the time that a request has left for searches without a cost set."""
+    """The links that a request has left for searches without a cost set."""
 
     links: float = math.inf
-    deadline: float = math.inf
-    """A value of `time.monotonic`."""
+    is_cancelled: Callable[[], bool] = lambda: False
 
     def spend(self, links: int) -> None:
         """Account for reading this many links. Raises OverBudgetError."""
         self.links -= links
-        if self.links <= 0 or time.monotonic() > self.deadline:
+        if self.links <= 0 or self.is_cancelled():
             raise OverBudgetError
 
 

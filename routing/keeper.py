@@ -96,21 +96,24 @@ class Keeper:
         self._is_published = False
         if not is_served:
             self._publish()  # Even without cost sets, the engine is faster than PostgreSQL.
-        # The next hour can wait until the previous searchers have released their memory.
-        self._prepare(only_current=True)
+        self._prepare()
         logger.info(
             "[routing.city_loaded] Loaded city %s, with %s street segments.",
             city_id,
             len(network.edge_ids),
         )
 
-    def _prepare(self, *, only_current: bool = False) -> None:
-        """Compute the missing cost sets of this hour and the next, and publish all changes."""
+    def _prepare(self) -> None:
+        """Compute the missing cost sets of this hour, or else of the next, and publish all changes.
+
+        The next hour waits for another poll. By then, this hour's sets are in use, and the previous
+        searchers have released their memory.
+        """
         current, coming = reader.expected_costs(self._connect())
-        for key in self._engine.costs.pin(current + coming):
-            if key in current or not only_current:
-                self._engine.costs.prepare(key)
-                self._is_published = False
+        missing = self._engine.costs.pin(current + coming)
+        for key in [key for key in missing if key in current] or missing:
+            self._engine.costs.prepare(key)
+            self._is_published = False
         if not self._is_published:
             self._publish()
 

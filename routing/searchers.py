@@ -7,6 +7,7 @@ are about as expensive as itself.
 import logging
 import math
 import os
+import select
 import socket
 from collections.abc import Callable
 from contextlib import suppress
@@ -16,6 +17,8 @@ from routing.engine import Budget, Engine, OverBudgetError
 LANES = (0, 500_000, math.inf)
 """The number of links that a request may read in each lane for lack of cost sets."""
 OVER_BUDGET, FAILED = b"over budget", b"failed"
+CANCEL = b"\n"
+"""Stops the running search, which is still answered. The server sends nothing else during one."""
 
 logger = logging.getLogger("saferoute.routing")
 
@@ -38,13 +41,17 @@ def fork(run: Callable[[], None]) -> int:
 
 
 def serve(engine: Engine, line: socket.socket, links: float) -> None:
-    """Answer lines of a deadline and a request, until the server closes the socket."""
-    for request in line.makefile("rb"):
-        deadline, _, question = request.partition(b" ")
+    """Answer one request at a time, until the server closes the socket."""
+    incoming = select.poll()
+    incoming.register(line, select.POLLIN)
+    while question := _receive(line):
+        if question.endswith(b"\n" + CANCEL):
+            line.sendall(OVER_BUDGET + b"\n")
+            continue
         # Leave a list of departures to the last lane, because it needs a search for each hour.
         allowed = 0 if question.startswith(b"[") and links < LANES[-1] else links
         try:
-            answer = engine.answer(question, Budget(allowed, float(deadline)))
+            answer = engine.answer(question, Budget(allowed, lambda: bool(incoming.poll(0))))
         except OverBudgetError:
             answer = OVER_BUDGET
         except Exception as error:  # Keep serving. The caller falls back to searching in SQL.
@@ -55,3 +62,13 @@ def serve(engine: Engine, line: socket.socket, links: float) -> None:
             )
             answer = FAILED
         line.sendall(answer + b"\n")
+
+
+def _receive(line: socket.socket) -> bytes:
+    """Return the next request, or b"" at the end. Skip a `CANCEL` that came after its answer."""
+    request = b""
+    while not request.endswith(b"\n"):
+        if not (data := line.recv(2**16)):
+            return b""
+        request = (request + data).lstrip(CANCEL)
+    return request

@@ -13,7 +13,6 @@ from pathlib import Path
 
 import httpx
 import psycopg
-from tenacity import retry, retry_if_exception_message, stop_after_attempt
 
 from bench.cluster import BenchServer, bench_server
 from bench.report import Result, update_result
@@ -25,13 +24,6 @@ from ops.loading.streets import command as osm
 from tests.support.serving import raise_limits
 
 
-# The first call may time out on a busy machine, because the engine has not prepared any costs yet.
-@retry(
-    retry=retry_if_exception_message(match="the API answered 503"),
-    stop=stop_after_attempt(4),
-    before_sleep=lambda _: print("A walk failed with 503 before the measurement. Retrying."),
-    reraise=True,
-)
 def has_walk(api: socket.socket, trip: Trip) -> bool:
     """Return whether the API finds a walk for the trip."""
     return bool(services.ask(api, services.rpc(trip.arguments()))[1])

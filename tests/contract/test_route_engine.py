@@ -2,8 +2,10 @@
 
 import json
 import signal
+import socketserver
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -164,11 +166,44 @@ def test_walks_wait_neither_for_loading_nor_for_a_slow_search(served, primary, f
                 assert ask(api, depart_at=None).status_code == 200
                 walks += 1
         finally:
-            keeper.resume()
             last_lane.resume()
-        assert slow.result().status_code == 200, "PostgreSQL takes over after the deadline"
+            keeper.resume()
+        assert slow.result().status_code == 200, "PostgreSQL takes over from a frozen searcher"
         assert searches(api, "engine") == before + walks
         assert metric(port, 'answers_total{outcome="left"}') == 1
+
+
+class _BusyEngine(socketserver.StreamRequestHandler):
+    """Answers health checks, but never finishes a search."""
+
+    def handle(self) -> None:
+        with suppress(ConnectionError):
+            for line in self.rfile:
+                if line == b"\n":
+                    self.wfile.write(line)
+
+
+@pytest.mark.usefixtures("served")
+def test_a_busy_engine_leaves_only_searches_for_help_to_postgresql(primary, tmp_path):
+    path = str(tmp_path / "busy.sock")
+    with (
+        socketserver.ThreadingUnixStreamServer(path, _BusyEngine) as busy,
+        ThreadPoolExecutor(2) as threads,
+    ):
+        threads.submit(busy.serve_forever, 0.01)
+        try:
+            settings = {"SAFEROUTE_ROUTING_SOCKET": path}
+            with serve([primary.port], "walks", primary.password, **settings) as api:
+                eventually(lambda: is_up(api))
+                walk = threads.submit(httpx.post, api.rpc("safe_routes"), json=WALK, timeout=30)
+                here = {"lon": LON, "lat": LAT}
+                assert httpx.post(api.rpc("help_nearby"), json=here, timeout=30).json()["places"]
+                assert walk.result().status_code == 503
+                assert walk.result().headers["retry-after"]
+                assert searches(api, "postgresql") == 1
+                assert is_up(api)
+        finally:
+            busy.shutdown()
 
 
 def test_a_dead_searcher_is_replaced_and_no_walk_is_lost(served, primary, folder):
