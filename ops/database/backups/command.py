@@ -1,6 +1,7 @@
 """`saferoute backup`: make, list and check backups for point-in-time recovery."""
 
 import re
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
@@ -138,7 +139,10 @@ def make(repository: Repository, *, full: bool = False) -> Backup:
                 raise
             room = f"{repository.location} has {megabytes(free)} free"
             raise BackupError(f"The backup failed. {room}. {error}", error.code) from error
-    return repository.backups()[-1]
+    made = repository.backups()[-1]
+    # Its end is rounded up to a whole second. Wait for that, so that every later moment is covered.
+    time.sleep(min(1, max(0, made.ended.timestamp() - time.time())))
+    return made
 
 
 def _require_room(repository: Repository, known: list[Backup]) -> None:
