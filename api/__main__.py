@@ -1,11 +1,13 @@
-"""`python -m api`: run an API process."""
+"""`python -m api`: run an API process. `python -m api sos` runs the lane for alarms."""
 
 import asyncio
+import sys
 
 import uvicorn
 import uvloop
 from starlette.types import ASGIApp
 
+from api import alarm_lane
 from api.app import Application
 from api.http.connection import Connection
 from api.http.process import AdminServer, allow_files, check_connections, check_ports
@@ -59,6 +61,9 @@ def main() -> None:
     """Check the settings and run the server."""
     logs.configure()
     known = settings()
+    if sys.argv[1:] == ["sos"]:
+        known = alarm_lane.LaneSettings.model_construct(known.model_fields_set, **dict(known))
+        alarm_lane.raise_own_priority()
     check_connections(known)
     tls.check(known)
     providers_file.check(known)

@@ -17,13 +17,11 @@ from common.addresses import PGMQ, broker_address, connection_string, host_and_p
 from common.issuers import OidcIssuer, merged
 from common.own_servers import OwnServers, system_authorities
 from common.places import HOME, STATE
+from common.process_settings import ProcessSettings
 from common.providers import Providers
 
-_MOST_POOLED = 16
-"""The most connections from one process to PgBouncer. It equals the default pool size."""
 
-
-class Settings(OwnServers, Providers):
+class Settings(ProcessSettings, OwnServers, Providers):
     """All settings, including server addresses and credentials. No secret has a default."""
 
     database_hosts: str = Field(
@@ -127,24 +125,6 @@ class Settings(OwnServers, Providers):
         default=18090,
         description="Port of `/live`, `/ready` and `/metrics`. Each process of a machine needs "
         "its own.",
-    )
-    database_connections: int = Field(
-        default=35,
-        description="Connections to each PostgreSQL server that all API processes share: less "
-        "than its `max_connections`.",
-    )
-    pooler_port: int | None = Field(
-        default=None,
-        ge=1,
-        le=65535,
-        description="Port of PgBouncer (1.21 or newer) on each database host, if you use it.",
-    )
-    api_processes: int = Field(
-        default=2,
-        ge=1,
-        description="How many API processes and live gateways, on all machines, share the "
-        "connections. Count those that overlap during an update. One more does not become "
-        "ready.",
     )
     max_read_lag_s: float = Field(
         default=5, description="Seconds that a replica may be behind before it is no longer read."
@@ -299,25 +279,6 @@ class Settings(OwnServers, Providers):
         if url := self.parsed_redis_url:
             return [(url.host, url.port)]
         return [host_and_port(entry) for entry in self.redis_hosts.split(",")]
-
-    @property
-    def connections_per_process(self) -> int:
-        """The size of one API process's connection pool for each PostgreSQL server or PgBouncer.
-
-        Each process opens one more connection to monitor the server, which is not counted here.
-        """
-        if self.pooler_port is not None:
-            return min(self.pooled_connections, _MOST_POOLED)
-        return (self.database_connections - 1) // self.api_processes - 1
-
-    @property
-    def pooled_connections(self) -> int:
-        """The number of connections that PgBouncer may open to a server.
-
-        This is `database_connections`, less one monitoring connection per API process and one
-        spare.
-        """
-        return self.database_connections - 1 - self.api_processes
 
     @property
     def hosts(self) -> list[tuple[str, int]]:

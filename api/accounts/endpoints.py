@@ -171,9 +171,7 @@ class Auth(AccountRoutes, AccessRoutes):
         """
         statement = "select auth.has_account($1) as is_there"
         is_priority = self._is_priority(request)
-        [row] = await self._servers.read(
-            statement, [user_id], TIMEOUT, is_priority=is_priority, is_session=True
-        )
+        [row] = await self._servers.read(statement, [user_id], TIMEOUT, is_priority=is_priority)
         return bool(row["is_there"] or (await self._sql(request, statement, user_id))["is_there"])
 
     async def _checked_code(

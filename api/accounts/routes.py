@@ -101,9 +101,7 @@ class AuthRoutes:
         password.
         """
         is_priority = self._is_priority(request)
-        rows = await self._servers.write(
-            statement, arguments, TIMEOUT, is_priority=is_priority, is_session=True
-        )
+        rows = await self._servers.write(statement, arguments, TIMEOUT, is_priority=is_priority)
         return rows[0] if rows else None
 
     def _is_priority(self, request: Request) -> bool:

@@ -1,5 +1,5 @@
 """Queues ("lanes") of requests that wait for a connection to one database server. Calls about
-alerts go first, then calls about sessions, and then all others.
+alerts and sessions go first.
 """
 
 import asyncio
@@ -23,7 +23,7 @@ LONGEST = 64
 
 Further calls are refused at once, because they would time out before they got a connection.
 """
-_ALERTS, _SESSIONS, _OTHERS = range(3)
+_PRIORITY, _OTHERS = range(2)
 
 
 class Lanes:
@@ -39,18 +39,13 @@ class Lanes:
         # The number of connections that ordinary calls may still take.
         self._ordinary = size - max(1, size // RESERVED)
         self._longest = size * LONGEST
-        self._waiting: list[deque[asyncio.Future[None]]] = [deque(), deque(), deque()]
+        self._waiting: list[deque[asyncio.Future[None]]] = [deque(), deque()]
         self._began: dict[asyncio.Future[None], float] = {}
 
     @property
     def waiting(self) -> int:
         """The number of calls that are waiting."""
         return sum(map(len, self._waiting))
-
-    @property
-    def is_full(self) -> bool:
-        """Whether every connection has been claimed, including the reserved ones."""
-        return self._free == 0
 
     @property
     def delay_s(self) -> float:
@@ -69,13 +64,13 @@ class Lanes:
             self._ordinary -= 1
         return True
 
-    async def wait(self, is_priority: bool, *, is_session: bool = False) -> None:
+    async def wait(self, is_priority: bool) -> None:
         """Wait for a connection after `enter` has failed. Raises 503 if that takes too long.
 
         This is separate from `enter` so that only waiting calls need a timer, which costs 5 % of a
         call's CPU.
         """
-        lane = self._waiting[(_SESSIONS if is_session else _ALERTS) if is_priority else _OTHERS]
+        lane = self._waiting[_PRIORITY if is_priority else _OTHERS]
         if len(lane) >= self._longest:
             raise unavailable(
                 "Too many calls are waiting for the database. Retry later.", "PGRST003"

@@ -48,7 +48,7 @@ _REPLAY_POLL_S = 0.003  # seconds between two polls during that wait
 # place.
 _PLACES = 0x5AFE0001
 _TAKE_PLACE = """
-select n from generate_series(1, $2) as n where pg_try_advisory_lock($1, n) limit 1
+select n from unnest($2::integer[]) as n where pg_try_advisory_lock($1, n) limit 1
 """
 _IDENTITY = "select pg_postmaster_start_time()"
 """The query that identifies a server.
@@ -86,19 +86,19 @@ class Monitor:
     def __init__(
         self,
         where: dict[str, Any],
-        processes: int,
+        places: list[int],
         lost: Callable[[], None],
         changed: Callable[[], None],
     ) -> None:
         """`where` holds the arguments of `asyncpg.connect`.
 
-        `processes` is the maximum number of API processes, and so the number of advisory locks.
+        `places` are the advisory locks that this process may take, in the order of preference.
 
         `lost` is called when the connection ends. `changed` is called when SQL functions have
         changed.
         """
         self._where = where
-        self._processes = processes
+        self._places = places
         self._lost = lost
         self._changed = changed
         self._connection: asyncpg.Connection | None = None
@@ -139,7 +139,7 @@ class Monitor:
                 if (identity := await connection.fetchval(_IDENTITY)) != self._identity:
                     self._identity, self.watched_since = identity, time.monotonic()
             if self.place is None:
-                self.place = await connection.fetchval(_TAKE_PLACE, _PLACES, self._processes)
+                self.place = await connection.fetchval(_TAKE_PLACE, _PLACES, self._places)
             seen = await self._read_with_timeline(connection)
             if not seen.is_standby and not self._listens:  # A standby cannot LISTEN.
                 await connection.add_listener(CHANNEL, self._notified)

@@ -9,9 +9,9 @@ from typing import Any, Literal
 
 import asyncpg
 
+from api.alarm_lane import LaneSettings, raise_backend_priority
 from api.database import logins
 from api.database.consistency import Position
-from api.database.idle import IdleConnections
 from api.database.lanes import Lanes
 from api.database.monitor import UNREACHABLE, Monitor
 from api.database.states import (
@@ -77,12 +77,14 @@ class Server:
         self._moved = moved
         self._changed = changed
         self.lanes = Lanes(self._size)
-        self._idle = IdleConnections(is_pooled=self._is_pooled)
+        self._is_lane = isinstance(settings, LaneSettings)
+        # Behind a pooler, priority calls have their own pool, and so the second of these stacks.
+        self._idle: tuple[list[asyncpg.Connection], ...] = ([], [])
         self._opened: dict[asyncpg.Connection, float] = {}
         self._settling: set[asyncio.Task[None]] = set()
         # Connections whose last commit did not wait for the standbys.
         self._not_on_standbys: set[asyncpg.Connection] = set()
-        self._monitor = Monitor(where, settings.api_processes, self._mark_gone, changed)
+        self._monitor = Monitor(where, settings.places, self._mark_gone, changed)
         self._nudged = asyncio.Event()
         self._refusal: str | None = None
         self.busy = 0
@@ -199,13 +201,7 @@ class Server:
         return True
 
     async def run(
-        self,
-        statement: str,
-        arguments: Sequence[Any],
-        timeout: float,
-        is_priority: bool,
-        *,
-        is_session: bool = False,
+        self, statement: str, arguments: Sequence[Any], timeout: float, is_priority: bool
     ) -> list[asyncpg.Record]:
         """Run a statement and return its rows. Each connection prepares it on first use.
 
@@ -214,7 +210,7 @@ class Server:
         self.busy += 1
         try:
             if not self.lanes.enter(is_priority):
-                await self.lanes.wait(is_priority, is_session=is_session)
+                await self.lanes.wait(is_priority)
             connection = self._take_idle(is_priority) or await self._connect(is_priority)
             return await self._fetch(connection, statement, arguments, timeout, is_priority)
         finally:
@@ -225,7 +221,9 @@ class Server:
 
         We do not use asyncpg's pool, because it creates a task, a timer and a proxy for each call.
         """
-        while connection := self._idle.take(is_priority, is_last=self.lanes.is_full):
+        idle = self._idle[is_priority and self._is_pooled]
+        while idle:
+            connection = idle.pop()
             is_current = self._opened.get(connection, 0) >= self._monitor.watched_since
             if is_current and not connection.is_closed():
                 return connection
@@ -240,6 +238,8 @@ class Server:
             # for a long time.
             if not self._is_pooled:
                 await self._monitor.confirm(connection)
+                if self._is_lane:
+                    await raise_backend_priority(connection, logins.CONNECT_TIMEOUT)
         except UNREACHABLE as error:
             self.lanes.leave(is_priority)
             self._nudged.set()
@@ -319,7 +319,7 @@ class Server:
         if connection.is_closed() or self.state in ("gone", "full"):
             self._drop(connection)
         else:
-            self._idle.put(connection, is_priority)
+            self._idle[is_priority and self._is_pooled].append(connection)
         self.lanes.leave(is_priority)
 
     def _settle(self, connection: asyncpg.Connection, is_priority: bool) -> None:
@@ -362,7 +362,7 @@ class Server:
         A PostgreSQL backend's caches of partitions and plans only grow, so replacing the connection
         frees memory on the server.
         """
-        for idle in self._idle.stacks:
+        for idle in self._idle:
             if idle and time.monotonic() - self._opened[idle[0]] > _LIFETIME:
                 connection = idle.pop(0)
                 with contextlib.suppress(*UNREACHABLE):
@@ -377,7 +377,7 @@ class Server:
             self.state, self.lag_s = state, 0.0
             self._nudged.set()
             self.lanes.turn_away(ServerGoneError())
-            for idle in self._idle.stacks:
+            for idle in self._idle:
                 while idle:
                     self._drop(idle.pop())
             self._moved()

@@ -93,13 +93,12 @@ class Servers:
         *,
         after: Position | None = None,
         is_priority: bool = False,
-        is_session: bool = False,
         absences: Collection[str] = (),
     ) -> list[asyncpg.Record]:
         """Run a read-only statement, on a standby if there is one, and return its rows.
 
         The statement sees all writes up to the WAL position `after`. With `is_priority` it may use
-        the reserved connections. With `is_session` too, it lets waiting calls about alerts pass.
+        the reserved connections.
 
         If a server is lost, the statement is retried on another server. If a standby cancels the
         statement because of a conflict with WAL replay, it is retried once. `absences` lists
@@ -117,9 +116,7 @@ class Servers:
             if refusal is not None and self._primary not in (None, server):
                 continue
             try:
-                rows = await server.run(
-                    statement, arguments, timeout, is_priority, is_session=is_session
-                )
+                rows = await server.run(statement, arguments, timeout, is_priority)
             except ServerGoneError:
                 timeout = max(until - time.monotonic(), _LEAST_TIMEOUT)
                 continue
@@ -157,7 +154,6 @@ class Servers:
         timeout: float,
         *,
         is_priority: bool = False,
-        is_session: bool = False,
         is_repeatable: bool = False,
     ) -> list[asyncpg.Record]:
         """Run a statement on the primary and return its rows. See `read` for the arguments.
@@ -173,9 +169,7 @@ class Servers:
             primary = self._primary
             if primary is not None:
                 try:
-                    return await primary.run(
-                        statement, arguments, timeout, is_priority, is_session=is_session
-                    )
+                    return await primary.run(statement, arguments, timeout, is_priority)
                 except ServerGoneError:
                     runs += 1
                 except asyncpg.DeadlockDetectedError:

@@ -36,7 +36,7 @@ class Report:
     that lags too much.
     """
     place: int | None
-    """The number of this process's advisory lock, from 1 to `api_processes`, or None."""
+    """The number of this process's advisory lock, which is negative in a lane, or None."""
     size: int
     """The size of this process's pool, without the monitoring connection."""
     open: int

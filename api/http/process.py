@@ -67,17 +67,6 @@ def check_ports(settings: Settings, program: Literal["api", "live"]) -> None:
 
 def check_connections(settings: Settings) -> None:
     """Exit if the settings leave this process too few database connections."""
-    if settings.connections_per_process < 2:
-        processes = settings.api_processes
-        # Compute the smallest usable total for the error message. Without a pooler, each process
-        # needs a pool of two connections and one monitoring connection. With a pooler, all
-        # processes share one pool of two, and each needs only its monitoring connection. One more
-        # connection is spare in both cases.
-        least = 3 * processes + 1 if settings.pooler_port is None else processes + 3
-        print(
-            f"saferoute: {settings.database_connections} connections for {processes} processes "
-            f"(SAFEROUTE_API_PROCESSES) are too few: set SAFEROUTE_DATABASE_CONNECTIONS to {least} "
-            "or more",
-            file=sys.stderr,
-        )
+    if lack := settings.lack_of_connections:
+        print(f"saferoute: {lack}", file=sys.stderr)
         raise SystemExit(2)

@@ -17,6 +17,7 @@ from ops.deployment.local import environment
 from ops.deployment.local.profile import Profile, find_profile
 from ops.plan import usage
 from ops.servers import postgres
+from ops.servers.processes import FURTHER_PORTS
 from tests.fixtures.stand_ins import StandIns
 from tests.support.certificates import write_certificate
 from tests.support.ports import free_port
@@ -129,7 +130,7 @@ class OneServer:
             "SAFEROUTE_GATEWAY_PORT": str(free_port()),
             "SAFEROUTE_API_PORT": str(free_port(2)),
             "SAFEROUTE_LIVE_PORT": str(free_port(2)),
-            "SAFEROUTE_ADMIN_PORT": str(free_port(6)),
+            "SAFEROUTE_ADMIN_PORT": str(free_port(6, FURTHER_PORTS)),
         }
         public = ("--public", f"https://localhost:{free_port()}", "--behind-proxy", "127.0.0.1")
         try:

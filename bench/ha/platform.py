@@ -26,14 +26,14 @@ INVENTORY = Inventory.model_validate(
 
 
 @contextmanager
-def platform() -> Iterator[Scene]:
+def platform(inventory: Inventory = INVENTORY) -> Iterator[Scene]:
     """Start the cluster, and remove it and all its files afterwards."""
     os.environ["SAFEROUTE_ENV_FILE"] = os.devnull
     # Do not log every status request.
     logging.getLogger("httpx").setLevel(logging.WARNING)
     folder = Path(tempfile.mkdtemp(prefix="saferoute-bench-"))
     folder.chmod(0o755)  # PostgreSQL's system user needs access to this folder.
-    cluster = Cluster(INVENTORY, folder / "state")
+    cluster = Cluster(inventory, folder / "state")
     scene = Scene(cluster, folder / "histories")
     try:
         startup.up(cluster)

@@ -47,14 +47,14 @@ CORES = len(os.sched_getaffinity(0))
 
 
 @contextmanager
-def hosts() -> Iterator[tuple[Path, ...]]:
-    """Create control groups that limit each simulated host to SHARE of the machine."""
+def hosts(count: int = INSTANCES, share: float = SHARE) -> Iterator[tuple[Path, ...]]:
+    """Create control groups that limit each simulated host to a share of the machine."""
     assert _GROUPS.is_dir(), f"the measurement needs root, and the cpu controller at {_GROUPS}"
-    groups = tuple(_GROUPS / f"saferoute-{os.getpid()}-{n}" for n in range(INSTANCES))
+    groups = tuple(_GROUPS / f"saferoute-{os.getpid()}-{n}" for n in range(count))
     for group in groups:
         group.mkdir()
         (group / "cpu.cfs_period_us").write_text(str(_PERIOD_US))
-        (group / "cpu.cfs_quota_us").write_text(str(int(_PERIOD_US * CORES * SHARE)))
+        (group / "cpu.cfs_quota_us").write_text(str(int(_PERIOD_US * CORES * share)))
     try:
         yield groups
     finally:

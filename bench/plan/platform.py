@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ops.servers.ports import is_free
+from ops.servers.processes import FURTHER_PORTS
 from tests.support.ports import free_port
 
 _COMMAND = "from ops.command import main; main()"
@@ -55,7 +56,7 @@ def _settings(file: Path) -> dict[str, str]:
         "SAFEROUTE_GATEWAY_PORT": str(free_port()),
         "SAFEROUTE_API_PORT": str(free_port(2)),
         "SAFEROUTE_LIVE_PORT": str(free_port(2)),
-        "SAFEROUTE_ADMIN_PORT": str(free_port(6)),
+        "SAFEROUTE_ADMIN_PORT": str(free_port(6, FURTHER_PORTS)),
         "SAFEROUTE_REDIS_HOSTS": ",".join(map(at, _redis_ports())),
     }
 

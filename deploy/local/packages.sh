@@ -50,7 +50,7 @@ wanted() {
     echo etcd-server haproxy keepalived iproute2 procps curl
     [ "$1" = ha ] && return
     if [ "$1" = bench ]; then
-        echo debootstrap systemd-container osm2pgsql
+        echo debootstrap systemd-container osm2pgsql wrk
         # A Node.js that is not Debian's already includes npm.
         command -v npm >/dev/null || echo npm
         return

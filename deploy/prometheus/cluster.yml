@@ -16,6 +16,7 @@ scrape_configs:
   - job_name: saferoute-api
     static_configs:
       - targets: ["10.77.0.11:18090", "10.77.0.12:18090", "10.77.0.13:18090"]
+      - targets: ["10.77.0.11:18441", "10.77.0.12:18441", "10.77.0.13:18441"] # the lanes for alarms
   - job_name: saferoute-live
     static_configs:
       - targets: ["10.77.0.11:18092", "10.77.0.12:18092", "10.77.0.13:18092"]

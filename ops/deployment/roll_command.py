@@ -53,7 +53,7 @@ def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
         case target.Kind.HOST:
             yield members.of_this_host(inventory.read(target.INVENTORY))
         case target.Kind.CLUSTER:
-            simulated = clusters.of(inventory.DEFAULT)
+            simulated = clusters.simulated()
             if not simulated.is_up:
                 raise OperatorError(
                     "The simulated cluster is not running. Start it with `make ha-up`."

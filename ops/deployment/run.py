@@ -13,9 +13,9 @@ import typer
 from common.settings import environment_file, settings
 from ops.database.backups.destination import Destination
 from ops.deployment import stack_command as stack
-from ops.deployment.local import environment, foreground, public, service, startup
+from ops.deployment.local import environment, foreground, public, scaling, service, startup
 from ops.deployment.local.profile import GATEWAY_HOST, Profile, gateway_of, open_profile
-from ops.servers.processes import connected, processes
+from ops.servers.processes import processes
 from ops.shared.errors import OperatorError
 
 
@@ -23,6 +23,7 @@ class Program(StrEnum):
     """The programs that `run` accepts."""
 
     API = "api"
+    SOS = "sos"
     LIVE = "live"
     ROUTING = "routing"
     WORKER = "worker"
@@ -39,7 +40,9 @@ class Queue(StrEnum):
 
 
 def run(
-    program: Annotated[Program, typer.Argument(help="The program.")],
+    program: Annotated[
+        Program, typer.Argument(help="The program. `sos` is the API process for alarms.")
+    ],
     queue: Annotated[Queue | None, typer.Argument(help="For `worker`: its queue.")] = None,
     listen: Annotated[
         str | None,
@@ -74,9 +77,11 @@ def run(
         if listen:
             address = public.checked_address(listen)
             os.environ.update(SAFEROUTE_API_HOST=address, SAFEROUTE_LIVE_HOST=address)
-        module = "api.live" if program is Program.LIVE else program.value
+        words = {Program.LIVE: ["api.live"], Program.SOS: ["api", "sos"]}.get(
+            program, [program.value]
+        )
         # Without -P, a package such as `api` in the working directory would shadow ours.
-        command = [sys.executable, "-P", "-m", module, *([queue.value] if queue else [])]
+        command = [sys.executable, "-P", "-m", *words, *([queue.value] if queue else [])]
         os.execv(command[0], command)  # noqa: S606
     known = environment.read(environment_file())
     if listen:
@@ -97,10 +102,10 @@ def _run_profile(listen: str | None) -> NoReturn:
     # Set the settings file explicitly, so that `stack up` does not select another installation on
     # this machine.
     os.environ["SAFEROUTE_ENV_FILE"] = str(file)
-    profile = open_profile()
+    profile = open_profile(must_start=True)
     if listen:
         environment.write(file, {**environment.read(file), GATEWAY_HOST: listen})
-        profile = open_profile()
+        profile = open_profile(must_start=True)
     foreground.serve(profile, profile.variables, startup.boot if service.is_meant() else stack.up)
 
 
@@ -114,7 +119,11 @@ def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
             f"Cannot create the folder {folder} for logs: {error.strerror}. Create it for this "
             "user."
         ) from error
-    ours = processes(values, is_small=True)
+    counts = scaling.beside_own_database(values, folder)
+    sharing = max(values.api_processes, counts.sharing)
+    if lack := values.model_copy(update={"api_processes": sharing}).lack_of_connections:
+        raise OperatorError(lack)
+    ours = processes(values, counts, scaling.SMALL)
     gateway = gateway_of(folder, ours, f"{listen or '127.0.0.1'}:{values.gateway_port}")
     if proxies:
         gateway = public.behind(gateway, public.checked_proxies(proxies))
@@ -125,6 +134,6 @@ def _run_programs(listen: str | None, proxies: str | None) -> NoReturn:
         "SAFEROUTE_API_HOST": "127.0.0.1",
         "SAFEROUTE_LIVE_HOST": "127.0.0.1",
         "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
-        "SAFEROUTE_API_PROCESSES": str(max(values.api_processes, connected(is_small=True))),
+        "SAFEROUTE_API_PROCESSES": str(sharing),
     }
     foreground.serve(profile, variables, lambda: startup.start_services(profile, False))

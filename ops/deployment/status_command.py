@@ -27,7 +27,7 @@ def status() -> None:
             mine, others = members.of_this_host(inventory.read(target.INVENTORY))
             states = {member.name: member.is_ready() for member in (*mine, *others)}
         case target.Kind.CLUSTER:
-            found = members.of_cluster(clusters.of(inventory.DEFAULT))
+            found = members.of_cluster(clusters.simulated())
             states = {member.name: _is_ready(member) for member in found}
         case None:
             states = _programs_here()

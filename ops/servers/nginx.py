@@ -9,30 +9,17 @@ import getpass
 import os
 import resource
 import shutil
-from dataclasses import dataclass
+from collections import Counter
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from common.places import FILES
 from ops.servers import private, programs, templates
+from ops.servers.alarm_calls import BUILT_IN, AlarmCalls
 from ops.servers.identity import Identity
 from ops.shared.errors import OperatorError
 
 TEMPLATE = FILES / "deploy" / "nginx" / "nginx.conf.j2"
-VITAL = (
-    "raise_sos",
-    "cancel_sos",
-    "acknowledge_alert",
-    "acknowledge_by_link",
-    "alert_by_link",
-    "check_in_by_link",
-    "warning_by_link",
-    "resolve_alert",
-    "resolve_by_link",
-    "end_all_alerts",
-    "alert_status",
-    "alerts_since",
-)
-"""The API functions for emergencies (the rate-limit class `sos`). nginx never rate-limits them."""
 _MOST_FILES = 65536
 
 
@@ -61,6 +48,10 @@ class Gateway:
     live: tuple[str, ...]
     """The addresses of the live gateway processes."""
     certificate: Certificate | None = None
+    lanes: tuple[str, ...] = ()
+    """The addresses of the API processes that serve only calls about alerts."""
+    alarm_calls: AlarmCalls = field(default_factory=lambda: BUILT_IN)
+    """The functions that go to the lanes. nginx never refuses them."""
     identity: Identity | None = None
     """If set, nginx connects to the processes over TLS, with this client certificate and CA."""
     process_name: str = ""
@@ -103,6 +94,14 @@ class Gateway:
     """The maximum number of concurrent `record_points` calls that one nginx worker sends to one API
     process. It must be at least 4.
     """
+
+    @property
+    def tries(self) -> int:
+        """The attempts that a call needs to get past all processes of one host."""
+        kinds = (
+            Counter(each.rpartition(":")[0] for each in kind) for kind in (self.api, self.live)
+        )
+        return 1 + max((count for kind in kinds for count in kind.values()), default=1)
 
     @property
     def port(self) -> int:
@@ -153,7 +152,6 @@ class Gateway:
         return templates.header("See docs/reference/gateway.md.") + templates.render(
             TEMPLATE,
             gateway=self,
-            vital=VITAL,
             files=_MOST_FILES if files == resource.RLIM_INFINITY else min(files, _MOST_FILES),
         )
 

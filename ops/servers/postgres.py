@@ -6,6 +6,7 @@ PostgreSQL refuses to run as root. If we are root, its programs run as the user 
 import getpass
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 from collections.abc import Mapping
@@ -286,3 +287,11 @@ def following(primary: Server, password: str, name: str) -> dict[str, str]:
         "primary_conninfo": f"{where} application_name={name}",
         "primary_slot_name": name,
     }
+
+
+def own_setting(servers: Path, name: str) -> str | None:
+    """Return the whole number that the operator's file in `servers` sets, if it sets one."""
+    path = servers / OWN_SETTINGS
+    text = path.read_text(errors="replace") if path.exists() else ""
+    found: list[str] = re.findall(rf"(?im)^\s*{name}[ \t=]+'?([0-9]+)", text)
+    return found[-1] if found else None

@@ -3,16 +3,17 @@
 import re
 import urllib.error
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from common.settings import Settings
+from ops.servers.counts import Counts
 from ops.shared.errors import OperatorError
 
-_Ports = list[tuple[int, int]]
-"""The port and the admin port of each process of one kind."""
-_COUNT = 2
-"""The number of API processes, of live gateways, and of alarm workers."""
+LANE = "sos"
+"""The name of the API process that serves only calls about alerts."""
+FURTHER_PORTS = 350
+"""The distance from the first admin port to the lane's port, which further processes follow."""
 STAND_IN = "model-stand-in"
 _STAND_IN_PORT = 18102
 """The default port of the fake language model.
@@ -33,6 +34,13 @@ class Process:
     environment: dict[str, str] = field(default_factory=dict)
     """Environment variables that are set for this process only."""
     host: str = "127.0.0.1"
+    is_extra: bool = False
+    """Whether it is beyond the least counts, and so may be added or removed while others run."""
+
+    @property
+    def kind(self) -> str:
+        """Its name up to the first hyphen, such as `api`."""
+        return self.name.partition("-")[0]
 
     @property
     def admin_url(self) -> str | None:
@@ -47,6 +55,26 @@ class Process:
         return None if self.admin_url is None else f"{self.admin_url}/{path}"
 
 
+@dataclass(frozen=True)
+class Ports:
+    """The ports of the first API process and live gateway, and the admin ports of the first API
+    process and of the route engine.
+    """
+
+    api: int
+    live: int
+    admin: int
+    routing: int
+
+    def of(self, kind: str, index: int) -> tuple[int, int]:
+        """Return the port and the admin port of an API process or live gateway, counted from 0."""
+        first, offset = (self.api, 0) if kind == "api" else (self.live, 2)
+        if index < 2:
+            return first + index, self.admin + offset + index
+        port = self.admin + FURTHER_PORTS + 2 + 4 * (index - 2) + offset
+        return port, port + 1
+
+
 def answers(url: str) -> bool:
     """Return whether this URL responds with 200."""
     try:
@@ -56,49 +84,56 @@ def answers(url: str) -> bool:
         return False
 
 
-def processes(values: Settings, *, is_small: bool = False) -> tuple[Process, ...]:
-    """Return all processes of the local installation. Processes of one kind have consecutive ports.
-
-    A small installation has only one live gateway and one alarm worker. That is enough even for a
-    restart, because watchers reconnect and alarms wait in their queue. It still has two API
-    processes, so that one can answer HTTP requests while the other restarts.
-    """
-    count, admin = 1 if is_small else _COUNT, values.admin_port
-    ours = on_ports(
-        api=[(values.api_port + n, admin + n) for n in range(_COUNT)],
-        live=[(values.live_port + n, admin + _COUNT + n) for n in range(count)],
-        beat=admin + 2 * _COUNT,
-        routing=admin + 2 * _COUNT + 1,
-    )
+def processes(values: Settings, counts: Counts, least: Counts) -> tuple[Process, ...]:
+    """Return all processes of the local installation."""
+    admin = values.admin_port
+    ours = on_ports(Ports(values.api_port, values.live_port, admin, admin + 5), counts, least)
     return (*ours, _stand_in(values)) if values.ai_provider == "stand-in" else ours
 
 
-def on_ports(api: _Ports, live: _Ports, beat: int, routing: int) -> tuple[Process, ...]:
-    """Return a host's processes in start order, with one alarm worker for each live gateway."""
+def on_ports(ports: Ports, counts: Counts, least: Counts) -> tuple[Process, ...]:
+    """Return a host's processes in start order. No port depends on the counts."""
+    beat, lane = ports.admin + 4, ports.admin + FURTHER_PORTS
     metrics = {"SAFEROUTE_WORKER_METRICS_PORT": str(beat)}
+    routing = {"SAFEROUTE_ADMIN_PORT": str(ports.routing)}
     return (
-        Process("routing", ("routing",), None, routing, {"SAFEROUTE_ADMIN_PORT": str(routing)}),
-        *_listeners("api", "api", "SAFEROUTE_API_PORT", api),
-        *_listeners("live", "api.live", "SAFEROUTE_LIVE_PORT", live),
-        *(Process(f"worker-alarm-{n + 1}", ("worker", "alarm")) for n in range(len(live))),
+        Process("routing", ("routing",), None, ports.routing, routing),
+        *(
+            _listener(f"api-{n + 1}", ("api",), *ports.of("api", n), n >= least.api)
+            for n in range(counts.api)
+        ),
+        _listener(LANE, ("api", LANE), lane, lane + 1, True),
+        *(
+            _listener(f"live-{n + 1}", ("api.live",), *ports.of("live", n), n >= least.live)
+            for n in range(counts.live)
+        ),
+        *(
+            Process(f"worker-alarm-{n + 1}", ("worker", "alarm"), is_extra=n >= least.alarm_workers)
+            for n in range(counts.alarm_workers)
+        ),
         Process("worker-default", ("worker", "default")),
+        *(
+            Process(f"worker-default-{n + 1}", ("worker", "default"), is_extra=True)
+            for n in range(1, counts.default_workers)
+        ),
         Process("worker-bulk", ("worker", "bulk")),
         Process("worker-beat", ("worker", "beat"), None, beat, metrics),
     )
 
 
-def connected(*, is_small: bool) -> int:
-    """Return the total number of API processes and live gateways.
+def addresses(found: Iterable[Process], kind: str) -> tuple[str, ...]:
+    """Return the addresses of the processes of one kind.
 
-    The available database connections are divided among these processes.
+    The hosts alternate, so that nginx retries a failed call on another host.
     """
-    return _COUNT + (1 if is_small else _COUNT)
+    listening = sorted((each.port, each.host) for each in found if each.kind == kind)
+    return tuple(f"{host}:{port}" for port, host in listening)
 
 
-def _listeners(kind: str, module: str, setting: str, ports: _Ports) -> Iterator[Process]:
-    for number, (port, admin_port) in enumerate(ports, 1):
-        environment = {setting: str(port), "SAFEROUTE_ADMIN_PORT": str(admin_port)}
-        yield Process(f"{kind}-{number}", (module,), port, admin_port, environment)
+def _listener(name: str, words: tuple[str, ...], port: int, admin: int, is_extra: bool) -> Process:
+    setting = "SAFEROUTE_API_PORT" if words[0] == "api" else "SAFEROUTE_LIVE_PORT"
+    environment = {setting: str(port), "SAFEROUTE_ADMIN_PORT": str(admin)}
+    return Process(name, words, port, admin, environment, is_extra=is_extra)
 
 
 def _stand_in(values: Settings) -> Process:

@@ -28,6 +28,7 @@ class Kind(StrEnum):
 
     ROUTING = "routing"
     API = "api"
+    SOS = "sos"
     LIVE = "live"
     WORKER = "worker"
 
@@ -82,7 +83,7 @@ class Member:
     @property
     def package(self) -> str:
         """The Python package that holds its code."""
-        return "api" if self.kind in (Kind.API, Kind.LIVE) else self.kind.value
+        return "api" if self.kind in (Kind.API, Kind.SOS, Kind.LIVE) else self.kind.value
 
     @property
     def sort(self) -> str:
@@ -136,6 +137,8 @@ def start(member: Member) -> None:
 
 
 def _check_others(member: Member, members: Sequence[Member]) -> None:
+    if member.kind is Kind.SOS:
+        return  # The API processes take over from the lane.
     others = [each for each in members if each.sort == member.sort and each != member]
     missing = [each.name for each in others if not each.is_ready()]
     if missing:

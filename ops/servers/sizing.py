@@ -1,7 +1,9 @@
 """Size PostgreSQL and Redis for the memory and disk of their machine."""
 
+import math
 import os
 import shutil
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -15,10 +17,11 @@ MOST_WAL_MB = 4096
 
 @dataclass(frozen=True)
 class Machine:
-    """A machine's memory, and the size of the disk that holds its data, in MiB."""
+    """A machine's memory and the size of the disk that holds its data, in MiB, and its cores."""
 
     memory_mb: int
     disk_mb: int
+    cores: int = 2
 
     @property
     def shared(self) -> "Machine":
@@ -60,7 +63,16 @@ def this_machine(data: Path) -> Machine:
     Free memory and free space are ignored, because the settings would change with every start.
     """
     existing = next(path for path in (data, *data.parents) if os.access(path, os.F_OK))
-    return Machine(total_memory() // _MB, shutil.disk_usage(existing).total // _MB)
+    return Machine(total_memory() // _MB, shutil.disk_usage(existing).total // _MB, _cores())
+
+
+def _cores() -> int:
+    """Return the cores that this process may use, within the CPU quota of its container."""
+    cores = len(os.sched_getaffinity(0))
+    with suppress(OSError, ValueError):  # Without a quota, the file is absent or begins with "max".
+        quota, period = map(int, Path("/sys/fs/cgroup/cpu.max").read_text().split())
+        return min(cores, math.ceil(quota / period))
+    return cores
 
 
 def _rounded(size: int, least: int, most: int) -> int:

@@ -6,10 +6,11 @@ Each installation has its own supervisord, whose socket is in the installation's
 import contextlib
 import getpass
 import os
+import resource
 import sys
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from http.client import HTTPException
 from pathlib import Path
@@ -19,11 +20,13 @@ from xmlrpc.client import Fault, ServerProxy
 from supervisor.xmlrpc import Faults, SupervisorTransport
 
 from common.places import FILES
+from common.priority import URGENT
 from ops.servers import programs, templates
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
 
 _TEMPLATE = FILES / "deploy" / "supervisord.conf.j2"
+_PRIORITY_OF_EXTRAS = 50  # They stop after the gateway, and before the servers.
 _SECONDS_TO_START = 60  # A worker that has run this long is assumed to be ready.
 _LOG_END = 2**16  # This many bytes at the end of a log are searched for the "ready" line.
 _SECONDS_TO_STOP = 90  # Must exceed every program's stopwaitsecs.
@@ -44,6 +47,10 @@ class Program:
     directory: Path = Path("/")
     priority: int | None = None
     """supervisord stops the highest priority first. The default follows the start order."""
+    is_extra: bool = False
+    """Whether supervisord keeps it out of its kind's group. It restarts a group as a whole if a
+    member is added or removed, and likewise a program whose place in the order changes.
+    """
 
     @property
     def group(self) -> str:
@@ -53,14 +60,17 @@ class Program:
     @property
     def is_ours(self) -> bool:
         """Whether the program runs the platform's own code."""
-        return self.group in ("routing", "api", "live", "worker")
+        return self.group in ("routing", "api", "sos", "live", "worker")
 
 
 def configuration(folder: Path, wanted: Sequence[Program], *, like_systemd: bool = False) -> str:
     """Render supervisord's configuration. Simulated hosts of a cluster set `like_systemd`."""
     groups: dict[str, list[str]] = {}
+    wanted = [each for each in wanted if not each.is_extra] + [
+        replace(each, priority=_PRIORITY_OF_EXTRAS) for each in wanted if each.is_extra
+    ]
     for program in wanted:
-        if like_systemd or "-" in program.name:
+        if (like_systemd or "-" in program.name) and not program.is_extra:
             groups.setdefault(program.group, []).append(program.name)
     values = {"folder": folder, "programs": wanted, "groups": groups, "like_systemd": like_systemd}
     return templates.render(_TEMPLATE, caller=getpass.getuser(), **values)
@@ -74,6 +84,7 @@ class Process:
     state: str
     pid: int
     seconds: int
+    group: str
 
     @property
     def runs(self) -> bool:
@@ -151,6 +162,9 @@ class Supervisor:
 
     def _prepare(self, configuration: str) -> list[str]:
         """Write the configuration, and return the command that starts supervisord with it."""
+        # Let nginx, which does not run as root, raise its priority. Only root can allow that.
+        with contextlib.suppress(ValueError, OSError):
+            resource.setrlimit(resource.RLIMIT_NICE, (20 - URGENT, 20 - URGENT))
         (self.folder / "logs").mkdir(exist_ok=True)
         self._configuration_file.write_text(configuration)
         program = (*self.inside, sys.executable, "-m", "supervisor.supervisord")
@@ -180,8 +194,8 @@ class Supervisor:
             [[_, changed, removed]] = self._call("reloadConfig")
         finally:
             self._configuration_file.write_text(before or "")
-        running = [process.name for process in self.processes() if process.runs]
-        return [name for name in running if name.partition("-")[0] in (*changed, *removed)]
+        affected = (*changed, *removed)
+        return [each.name for each in self.processes() if each.runs and each.group in affected]
 
     def update(self, configuration: str) -> None:
         """Apply a new configuration. Unchanged programs keep running, and new ones stay stopped."""
@@ -195,13 +209,13 @@ class Supervisor:
             self._call("addProcessGroup", group)
         remaining = {process.name for process in self.processes()}
         for name in running:
-            if name.partition("-")[0] in changed and name in remaining:
+            if name in remaining:
                 self.start_process(name)
 
     def start_process(self, name: str) -> bool:
         """Start a program without waiting for it. Return False if it was already running."""
         try:
-            self._call("startProcess", _in_group(name), False)
+            self._call_for("startProcess", name, False)
         except Fault as fault:
             if fault.faultCode == Faults.ALREADY_STARTED:
                 return False
@@ -216,18 +230,18 @@ class Supervisor:
         Do nothing if the program is unknown or already stopped.
         """
         try:
-            self._call("stopProcess", _in_group(name), wait)
+            self._call_for("stopProcess", name, wait)
         except Fault as fault:
             if fault.faultCode not in (Faults.NOT_RUNNING, Faults.BAD_NAME):
                 raise
 
     def signal_process(self, name: str, signal: str) -> None:
         """Send a signal, such as HUP, to a running program."""
-        self._call("signalProcess", _in_group(name), signal)
+        self._call_for("signalProcess", name, signal)
 
     def process(self, name: str) -> Process:
         """Return the state of one program."""
-        return _process(self._call("getProcessInfo", _in_group(name)))
+        return _process(self._call_for("getProcessInfo", name))
 
     def processes(self) -> list[Process]:
         """Return the state of every program, in start order."""
@@ -280,6 +294,15 @@ class Supervisor:
         """Return the log file of a program, or of `supervisor`."""
         return self.folder / "logs" / f"{name}.log"
 
+    def _call_for(self, method: str, name: str, *arguments: object) -> Any:
+        """Call a method for a program, which is in the group of its kind or in one of its own."""
+        try:
+            return self._call(method, f"{name.partition('-')[0]}:{name}", *arguments)
+        except Fault as fault:
+            if fault.faultCode != Faults.BAD_NAME:
+                raise
+        return self._call(method, name, *arguments)
+
     def _call(self, method: str, *arguments: object) -> Any:
         # Change into the folder and use a relative path, because the absolute path may exceed the
         # length limit for Unix sockets.
@@ -300,16 +323,12 @@ def _environment(variables: Mapping[str, str], without: Collection[str]) -> dict
     return {**inherited, **variables, "PYTHONSAFEPATH": "1"}
 
 
-def _in_group(name: str) -> str:
-    """Return supervisord's qualified name, such as `redis:redis-1` for `redis-1`."""
-    return f"{name.partition('-')[0]}:{name}"
-
-
 def _process(entry: Mapping[str, Any]) -> Process:
     is_up = entry["pid"] != 0
     return Process(
         name=entry["name"],
         state=entry["statename"],
         pid=entry["pid"],
+        group=entry["group"],
         seconds=entry["now"] - entry["start"] if is_up else 0,
     )

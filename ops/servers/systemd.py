@@ -16,6 +16,10 @@ class Systemd:
         units = Path("/etc/systemd/system").glob(f"*.wants/{_unit('*')}")
         return sorted(unit.stem.removeprefix("saferoute-") for unit in units)
 
+    def has(self, name: str) -> bool:
+        """Return whether the program has a unit."""
+        return Path("/etc/systemd/system", _unit(name)).exists()
+
     def start_process(self, name: str) -> bool:
         """Start a program without waiting for it. Return False if it was already running."""
         was_down = self._query("is-active", name) != "active"

@@ -14,16 +14,14 @@ from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import files
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import (
-    API_ADMIN_PORT,
     ETCD_PORT,
-    LIVE_ADMIN_PORT,
     POSTGRES_PORT,
     Host,
 )
 from ops.servers.identity import NOBODY
 from tests.ha.checker import Figures, figures, report, violations
 from tests.ha.faults import Faults, ask
-from tests.ha.history import History
+from tests.ha.history import Call, History
 from tests.ha.ledger import ledger_of
 from tests.ha.outcome import inboxes, unsent
 from tests.ha.people import People, settle
@@ -198,8 +196,7 @@ class Scene:
             for host in hosts
             if not is_well(lambda host=host: ask(self.cluster, f"{host.at(ETCD_PORT)}/health"))
         ]
-        urls = [f"http://{host.at(API_ADMIN_PORT)}/ready" for host in hosts]
-        urls += [f"http://{host.at(LIVE_ADMIN_PORT)}/ready" for host in hosts]
+        urls = [each.ready_url for each in self.cluster.inventory.processes_of(*hosts) if each.port]
         found += [
             url
             for url in urls
@@ -229,6 +226,14 @@ class Load:
     def history(self) -> History:
         """Return the clients' history so far."""
         return self.workload.history()
+
+    def unanswered(self) -> list[Call]:
+        """Return the clients' attempts that did not succeed."""
+        return [
+            call
+            for call in self.history().calls
+            if call.kind not in ("direct", "watch") and call.ended and not call.is_acknowledged
+        ]
 
     def goes_on(self, seconds: float = 60) -> None:
         """Wait until a new call of each kind has succeeded."""

@@ -19,8 +19,7 @@ from ops.deployment.ha.members import of_cluster
 from ops.servers.roll import roll
 from tests.ha.disk import Disk
 from tests.ha.faults import ETCD, POSTGRES, REDIS
-from tests.ha.history import Call
-from tests.ha.scene import Load, Scene
+from tests.ha.scene import Scene
 from tests.ha.watchdog import watchdog
 from tests.support.waiting import wait_for
 from worker import masters
@@ -115,7 +114,7 @@ def test_a_host_without_a_redis_master_is_given_one(scene: Scene) -> None:
 @chaos
 @pytest.mark.parametrize(
     "program",
-    ["etcd", "redis-1", "redis-2", "api-1", "live-1", "worker-alarm-1", "worker-beat"],
+    ["etcd", "redis-1", "redis-2", "api-1", "sos", "live-1", "worker-alarm-1", "worker-beat"],
 )
 def test_a_program_is_killed_on_every_host_in_turn(scene: Scene, program: str) -> None:
     with scene.load(f"{program} killed") as load:
@@ -348,7 +347,7 @@ def test_nginx_is_reloaded_under_load(scene: Scene) -> None:
         for _ in range(5):
             scene.faults.reload_nginx(scene.faults.gateway())
             load.goes_on()
-        unanswered = _unanswered(load)
+        unanswered = load.unanswered()
     assert {call.code for call in unanswered} <= {"ReadError", "WriteError", "RemoteProtocolError"}
 
 
@@ -358,17 +357,8 @@ def test_every_process_of_ours_is_replaced(scene: Scene) -> None:
     with scene.load("roll") as load:
         roll(of_cluster(scene.cluster), print)
         load.goes_on()
-        unanswered = _unanswered(load)
+        unanswered = load.unanswered()
     assert [str(call) for call in unanswered] == []
-
-
-def _unanswered(load: Load) -> list[Call]:
-    """Return the clients' attempts that did not succeed."""
-    return [
-        call
-        for call in load.history().calls
-        if call.kind not in ("direct", "watch") and call.ended and not call.is_acknowledged
-    ]
 
 
 # --- Two faults at once

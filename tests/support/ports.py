@@ -17,14 +17,18 @@ processes fail to bind the same UDP port and skip it, even if the TCP server has
 """
 
 
-def free_port(in_a_row: int = 1) -> int:
-    """Return the first of `in_a_row` consecutive ports that are unused and not yet allocated."""
+def free_port(in_a_row: int = 1, again_after: int = 0) -> int:
+    """Return the first of `in_a_row` consecutive ports that are unused and not yet allocated.
+
+    With `again_after`, as many ports are also allocated that much further on.
+    """
     while True:
-        first = _FIRST + secrets.randbelow(_COUNT - in_a_row)
+        first = _FIRST + secrets.randbelow(_COUNT - in_a_row - again_after)
         with ExitStack() as taken:
             if all(
                 is_free(port) and _try_reserve(port, taken)
-                for port in range(first, first + in_a_row)
+                for start in {first, first + again_after}
+                for port in range(start, start + in_a_row)
             ):
                 _reservations.push(taken.pop_all())
                 return first

@@ -59,7 +59,7 @@ def serve(
     database: str,
     password: str,
     module: str = "api",
-    *,
+    *arguments: str,
     awaits_redis: bool = False,
     **settings: str,
 ) -> Iterator[Api]:
@@ -93,7 +93,7 @@ def serve(
     }
     with tempfile.NamedTemporaryFile("w+", prefix="saferoute-api-", suffix=".log") as log:
         run = partial(_awaiting_redis, module) if awaits_redis else main_of(module)
-        process = Forked(run, module, environment=environment, stderr=Path(log.name))
+        process = Forked(run, module, *arguments, environment=environment, stderr=Path(log.name))
         try:
             line = process.first_line()
             scheme = "http" if module == "api" else "ws"

@@ -9,12 +9,13 @@ import psycopg
 import redis
 
 from ops.servers.ports import is_free, listens
+from ops.servers.processes import FURTHER_PORTS
 from tests.support.command import saferoute
 from tests.support.ports import free_port
 
 REDIS = [f"redis-{number}" for number in range(1, 7)]
 WORKERS = [f"worker-{name}" for name in ("alarm-1", "alarm-2", "default", "bulk", "beat")]
-OURS = ["routing", "api-1", "api-2", "live-1", "live-2", *WORKERS, "model-stand-in"]
+OURS = ["routing", "api-1", "api-2", "sos", "live-1", "live-2", *WORKERS, "model-stand-in"]
 EVERYTHING = ["primary", "replica", "analysts", *REDIS, *OURS, "gateway"]
 BUS = 10_000
 """The offset from a Redis node's port to its cluster bus port."""
@@ -26,7 +27,7 @@ class Stack:
 
     folder: Path
     ports: tuple[int, int, int, int]
-    admin_port: int = field(default_factory=lambda: free_port(6))
+    admin_port: int = field(default_factory=lambda: free_port(6, FURTHER_PORTS))
     api_port: int = field(default_factory=lambda: free_port(2))
     live_port: int = field(default_factory=lambda: free_port(2))
     redis_ports: list[int] = field(default_factory=lambda: ports_with_a_bus())

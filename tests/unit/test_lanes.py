@@ -44,24 +44,6 @@ async def test_priority_calls_go_first_and_others_in_order_of_arrival() -> None:
     assert queue.waiting == 0
 
 
-async def test_a_call_for_help_passes_waiting_sign_ins_and_they_pass_other_calls():
-    queue, served = Lanes(2), []
-
-    async def call(name, is_priority, **options):
-        await queue.wait(is_priority, **options)
-        served.append(name)
-        queue.leave(is_priority)
-
-    fill(queue, 2, is_priority=True)
-    calls = asyncio.gather(
-        call("read", False), call("sign-in", True, is_session=True), call("sos", True)
-    )
-    await asyncio.sleep(0)
-    queue.leave(True)
-    await calls
-    assert served == ["sos", "sign-in", "read"]
-
-
 async def test_a_waiting_call_times_out_with_503(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(lanes, "PATIENCE", 0.01)
     queue = Lanes(2)

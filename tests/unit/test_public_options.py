@@ -25,6 +25,7 @@ def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     path = tmp_path / "state" / "saferoute.env"
     monkeypatch.setenv("SAFEROUTE_ENV_FILE", str(path))
     monkeypatch.setattr("ops.servers.postgres.SYSTEM_STATE", tmp_path / "system")
+    monkeypatch.setattr("os.sched_getaffinity", lambda _: {0, 1})
     monkeypatch.setattr(choices, "refuse_taken_ports", lambda *_, **__: None)
     settings.cache_clear()
     yield path
@@ -109,22 +110,13 @@ def test_a_public_server_starts_with_a_minimal_set_of_programs_and_more_can_be_a
 ) -> None:
     profile = choices.apply(_behind_proxy())
     servers = [name for name in profile.programs if not name.startswith(("api", "worker"))]
-    assert servers == ["primary", "redis-1", "routing", "live-1", "gateway"]
+    assert servers == ["primary", "redis-1", "routing", "sos", "live-1", "gateway"]
     assert "analysts" in choices.apply(choices.Choices(analysts=True)).programs
 
 
 def test_a_full_size_public_server_has_standbys_and_a_redis_cluster(file: Path) -> None:
     profile = choices.apply(_behind_proxy(full_size=True))
     assert {"replica", "analysts", "redis-6", "live-2"} <= set(profile.programs)
-
-
-@pytest.mark.parametrize(("cores", "pool"), [(2, 6), (32, 16)])
-def test_the_connection_pools_of_a_public_server_grow_with_its_cores(
-    file: Path, monkeypatch: pytest.MonkeyPatch, cores: int, pool: int
-) -> None:
-    monkeypatch.setattr("os.cpu_count", lambda: cores)
-    choices.apply(_behind_proxy())
-    assert settings().connections_per_process == pool
 
 
 def test_development_settings_are_removed_at_every_start(file: Path) -> None:

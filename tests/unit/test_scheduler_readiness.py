@@ -3,6 +3,7 @@
 from prometheus_client import CollectorRegistry, start_http_server
 
 from ops.servers import processes
+from ops.servers.counts import Counts
 from tests.support.ports import free_port
 
 
@@ -16,7 +17,7 @@ def test_the_readiness_probe_collects_no_metrics():
 
     registry, collector, port = CollectorRegistry(), Counting(), free_port()
     registry.register(collector)
-    beat = processes.on_ports([], [], beat=port, routing=free_port())[-1]
+    beat = processes.on_ports(processes.Ports(1, 2, port - 4, 3), Counts(), Counts())[-1]
     assert not processes.answers(beat.ready_url)
     server, _ = start_http_server(port, "127.0.0.1", registry)
     try:

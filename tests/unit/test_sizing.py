@@ -68,9 +68,9 @@ def test_a_setting_that_would_break_its_file_is_refused(tmp_path: Path) -> None:
         _inventory(tmp_path, '[redis]\nhz = "20\\nport 1"\n')
 
 
-@pytest.mark.parametrize(("most", "allowed"), [(300, 96), (220, 80)])
+@pytest.mark.parametrize(("most", "allowed"), [(300, 96), (180, 81)])
 def test_a_clusters_workers_may_fill_their_pools_but_leave_room_for_the_api(
     tmp_path: Path, most: int, allowed: int
 ) -> None:
     cluster = _inventory(tmp_path, f"[postgresql]\nmax_connections = {most}\n")
-    assert files.worker_connections(cluster) == allowed
+    assert cluster.budget.worker_limit == allowed

@@ -66,7 +66,10 @@ def test_the_public_url_comes_from_the_inventory(
     found = units.render(inventory, inventory.host("a"), place.real(15))
     line = "Environment=SAFEROUTE_PUBLIC_URL=https://walks.example\n"
     has_it = {path.stem for path, file in found.items() if line in file.text.replace('"', "")}
-    ours = {f"saferoute-{each}" for each in ("api-1", "live-1", "worker-alarm-1", "worker-default")}
+    ours = {
+        f"saferoute-{each}"
+        for each in ("api-1", "sos", "live-1", "worker-alarm-1", "worker-default")
+    }
     assert has_it == ours | {"saferoute-worker-bulk", "saferoute-worker-beat"}
     # The inventory's URL must also override the environment in the settings, because `saferoute ha
     # install` writes that setting to the database.

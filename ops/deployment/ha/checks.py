@@ -64,20 +64,20 @@ def _taken(inventory: Inventory, host: Host) -> tuple[int, str] | None:
     listed = subprocess.run(command, capture_output=True, text=True, check=False).stdout
     for line in listed.splitlines():
         port = int(line.split()[3].rpartition(":")[2])
-        if port in _ours(host in inventory.gateways):
+        if port in _ours(inventory, host):
             who = re.search(r'"([^"]+)",pid=(\d+)', line)
             return port, f"{who[1]}, process {who[2]}" if who else "name unknown"
     return None
 
 
-def _ours(is_gateway: bool) -> set[int]:
+def _ours(inventory: Inventory, host: Host) -> set[int]:
     postgres = {ports.POSTGRES_PORT, ports.ANALYSTS_PORT}
-    if is_gateway:
+    if host in inventory.gateways:
         statistics = {ports.HAPROXY_STATISTICS_PORT, ports.NGINX_STATUS_PORT}
         return postgres | statistics | {80, 443, ports.REPLICAS_PORT}
     redis = {port + offset for port in ports.REDIS_PORTS for offset in (0, _BUS_OFFSET)}
-    ours = {ports.API_PORT, ports.LIVE_PORT, ports.API_ADMIN_PORT, ports.LIVE_ADMIN_PORT}
+    processes = inventory.processes_of(host)
+    ours = {port for each in processes for port in (each.port, each.admin_port) if port}
     patroni = {ports.PATRONI_PORT, ports.ANALYSTS_PATRONI_PORT}
     etcd = {ports.ETCD_PORT, ports.ETCD_PEER_PORT}
-    metrics = {ports.WORKER_METRICS_PORT, ports.ROUTING_METRICS_PORT}
-    return postgres | redis | ours | patroni | etcd | metrics
+    return ours | (postgres | redis | patroni | etcd if host in inventory.hosts else set())

@@ -1,6 +1,7 @@
 """A highly available cluster, on simulated or real hosts: its files, programs and state."""
 
 import contextlib
+import json
 import os
 import shutil
 import signal
@@ -18,6 +19,7 @@ from ops.deployment.ha.place import Place
 from ops.deployment.ha.programs import programs
 from ops.deployment.ha.secrets import Secrets, known
 from ops.servers import supervision
+from ops.servers.alarm_calls import BUILT_IN, AlarmCalls
 from ops.servers.identity import Identity
 from ops.servers.postgres import SYSTEM_STATE, servers_folder
 from ops.servers.redis_cluster import RedisNode
@@ -26,6 +28,7 @@ from ops.shared import settings_file
 
 CLONE = "clone"
 """The name of the file that records which Git clone created a simulated cluster."""
+STARTED, ALARM_CALLS = "inventory.json", "alarm-calls.json"
 
 
 @dataclass(frozen=True)
@@ -86,6 +89,19 @@ class Cluster:
         """The folder with all issued certificates and the certificate authority's key."""
         return self.state / "certificates"
 
+    @property
+    def alarm_calls(self) -> AlarmCalls:
+        """The calls for the lane: the built-in ones, and those that the database last listed."""
+        path = self.state / ALARM_CALLS
+        return {**(json.loads(path.read_text()) if path.exists() else {}), **BUILT_IN}
+
+    def as_started(self) -> "Cluster":
+        """Return the simulated cluster with the hosts that `saferoute ha up` last started."""
+        path = self.state / STARTED
+        if not os.access(path, os.R_OK):
+            return self
+        return Cluster(Inventory.model_validate_json(path.read_text()), self.state)
+
     def place(self, host: Host) -> Place:
         """Return the folder layout of a simulated host."""
         return place.simulated(self.state, host.name)
@@ -116,22 +132,26 @@ class Cluster:
             # Servers' folders get 0700, as PostgreSQL requires. Their parents, which root owns, get
             # 0755 so that the servers can enter them.
             folder.chmod(0o755 if owner == "root" else 0o700)
-        return files.write(files.render(self.inventory, host, there, self.secrets, self.issued))
+        return files.write(
+            files.render(self.inventory, host, there, self.secrets, self.issued, self.alarm_calls)
+        )
 
     def start(self, host: Host) -> None:
         """Start supervisord on a simulated host, and start each program that is not running.
 
-        A running supervisord is restarted first if its configuration has changed.
+        Programs whose command has changed are restarted, and nginx reloads changed files.
         """
-        self.render(host)
+        has_changed = self.render(host)
         supervisor, wanted = self.supervisor(host), self.programs(host)
         configuration = supervision.configuration(supervisor.folder, wanted, like_systemd=True)
         if supervisor.runs and supervisor.configuration != configuration:
-            supervisor.stop()
+            supervisor.update(configuration)
         if not supervisor.runs:
             supervisor.start(configuration, {})
         for program in wanted:
-            supervisor.start_process(program.name)
+            was_running = not supervisor.start_process(program.name)
+            if was_running and has_changed and program.name == "nginx":
+                supervisor.signal_process(program.name, "HUP")
 
     def kill(self, host: Host) -> None:
         """Kill all of a host's processes at once, to simulate a power failure."""
@@ -158,6 +178,11 @@ def of(path: Path) -> Cluster:
     elsewhere = SYSTEM_STATE / "ha" / found.name
     is_there = not state.exists() and is_anothers(elsewhere) is False
     return Cluster(found, elsewhere if is_there else state)
+
+
+def simulated() -> Cluster:
+    """Return the simulated cluster that commands without --inventory act on."""
+    return of(inventory.DEFAULT).as_started()
 
 
 def is_anothers(state: Path) -> bool | None:

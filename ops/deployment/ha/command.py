@@ -33,7 +33,8 @@ InventoryOfClone = Annotated[
 def up(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
     """Start the simulated cluster.
 
-    Missing hosts are created. Programs that are already running are left alone.
+    Run it again after a change of the inventory. It adds new hosts and processes, and drains and
+    removes the stateless hosts that are no longer listed, while the cluster serves.
     """
     found = cluster.of(inventory_file)
     startup.up(found)
@@ -49,7 +50,7 @@ def down(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
 @app.command()
 def status(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
     """Show which programs run on each host."""
-    _show(cluster.of(inventory_file))
+    _show(cluster.of(inventory_file).as_started())
 
 
 @app.command()
@@ -75,10 +76,12 @@ def render(
     if not signing_keys.read(out / "keys"):
         signing_keys.add(out / "keys")
     for host in found.inventory.everyone:
-        content = files.render(found.inventory, host, there, passwords, found.issued)
+        content = files.render(
+            found.inventory, host, there, passwords, found.issued, found.alarm_calls
+        )
         content |= units.render(found.inventory, host, there)
         content[there.etc / "inventory.toml"] = place.File(inventory_file.read_text())
-        if host in found.inventory.hosts:
+        if host in found.inventory.serving:
             for key in (out / "keys").glob("*.jwk"):
                 known = place.File(key.read_text(), "saferoute", 0o600)
                 content[there.shared / "keys" / key.name] = known
@@ -87,6 +90,7 @@ def render(
     typer.echo(
         f"{found.settings_file}: the settings for running `saferoute` commands on this cluster"
     )
+    _show_budget(found.inventory)
 
 
 @app.command()
@@ -105,6 +109,15 @@ def install(
     startup.finish(found)
 
 
+def _show_budget(known: inventory.Inventory) -> None:
+    budget = known.budget
+    typer.echo(
+        f"Each API process and live gateway has a pool of {budget.pool(inventory.POOL)}. The "
+        f"cluster needs at least {budget.needed()} of PostgreSQL's {budget.max_connections} "
+        "connections."
+    )
+
+
 def _show(found: Cluster) -> None:
     table = Table("host", "address", "programs", "down", box=None)
     for host in found.inventory.everyone:
@@ -114,6 +127,7 @@ def _show(found: Cluster) -> None:
         missing = [each.name for each in found.programs(host) if each.name not in running]
         table.add_row(host.name, str(host.address), " ".join(running), " ".join(missing))
     print_table(table)
+    _show_budget(found.inventory)
     typer.echo(
         f"The public address is {found.url}. Settings and passwords are in "
         f"{found.state}/saferoute.env"

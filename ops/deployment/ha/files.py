@@ -4,6 +4,7 @@ import io
 import tarfile
 import time
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -16,24 +17,20 @@ from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.place import File, Place
 from ops.deployment.ha.secrets import Secrets
 from ops.servers import private, templates
+from ops.servers.alarm_calls import BUILT_IN, AlarmCalls
 from ops.servers.identity import Identity
 from ops.servers.nginx import Certificate, Gateway
 from ops.servers.nodes import ANALYST_OPTIONS, OPTIONS
+from ops.servers.processes import LANE, addresses
 from ops.servers.redis_cluster import OPTIONS as REDIS_OPTIONS
 from ops.servers.redis_cluster import RedisNode
 
 TEMPLATES = FILES / "deploy" / "ha"
 DATABASE = "saferoute"
 _BUS_OFFSET = 10_000  # Redis's default cluster bus port is the client port plus this.
-_WORKER_CONNECTIONS = 32
-"""The full pools of one host's workers: 7 each for alarm, default and beat, and 11 for bulk."""
-_OTHER_CONNECTIONS = 140
-"""Connections reserved for the API (97), the owner and operators (30), and other roles (13)."""
 POSTGRES_OPTIONS = {
     **OPTIONS,
-    # 300 connections are enough for the workers of five hosts. The limit is deliberately generous,
-    # because raising it later requires restarting every server.
-    "max_connections": "300",
+    "max_connections": str(ports.MAX_CONNECTIONS),
     "wal_level": "replica",
     "wal_log_hints": "on",
     "max_replication_slots": "10",
@@ -87,14 +84,13 @@ def dcs(inventory: Inventory) -> dict[str, Any]:
     }
 
 
-def worker_connections(inventory: Inventory) -> int:
-    """Return the connection limit that the role `worker` needs, as far as the primary has room."""
-    most = int(dcs(inventory)["postgresql"]["parameters"]["max_connections"])
-    return min(_WORKER_CONNECTIONS * len(inventory.hosts), most - _OTHER_CONNECTIONS)
-
-
 def render(
-    inventory: Inventory, host: Host | None, place: Place, secrets: Secrets, issued: Path
+    inventory: Inventory,
+    host: Host | None,
+    place: Place,
+    secrets: Secrets,
+    issued: Path,
+    calls: AlarmCalls = BUILT_IN,
 ) -> dict[Path, File]:
     """Return a host's files under `place.etc`, or the operator's files if `host` is None.
 
@@ -109,9 +105,9 @@ def render(
     }
     found = identities.render(inventory, host, place, issued) if inventory.tls else {}
     if host in inventory.gateways:
-        return found | _gateway(values, gateway(inventory, place))
+        return found | _gateway(values, replace(gateway(inventory, place), alarm_calls=calls))
     found[place.etc / "saferoute.env"] = _environment(values)
-    if host is None:
+    if host is None or host in inventory.stateless.hosts:
         return found
     found[place.etc / "etcd.yaml"] = File(text("etcd.yaml.j2", values), "etcd", 0o640)
     found[place.etc / "pgbackrest.conf"] = _backups(inventory, place, secrets)
@@ -130,11 +126,13 @@ def render(
 def gateway(inventory: Inventory, place: Place) -> Gateway:
     """Return the nginx configuration of a gateway host. nginx listens on all IPv4 addresses."""
     own = identities.identity(place, "nginx") if inventory.tls else None
+    ours = inventory.processes_of(*inventory.serving)
     return Gateway(
         data=place.data / "nginx",
         listen=("0.0.0.0:443" if inventory.scheme == "https" else "0.0.0.0:80",),
-        api=tuple(host.at(ports.API_PORT) for host in inventory.hosts),
-        live=tuple(host.at(ports.LIVE_PORT) for host in inventory.hosts),
+        api=addresses(ours, "api"),
+        live=addresses(ours, "live"),
+        lanes=addresses(ours, LANE),
         status=f"127.0.0.1:{ports.NGINX_STATUS_PORT}",
         schedulers=tuple(host.at(ports.WORKER_METRICS_PORT) for host in inventory.hosts),
         etc=place.etc,
@@ -170,6 +168,8 @@ def folders(inventory: Inventory, host: Host, place: Place) -> dict[Path, str]:
     if host in inventory.gateways:
         nginx = {place.data / "nginx": "www-data", place.data / "nginx" / "temporary": "www-data"}
         return common | nginx | {place.data / "haproxy": "haproxy"}
+    if host in inventory.stateless.hosts:
+        return common
     owned = {place.data / "etcd": "etcd", place.data / "patroni": "postgres"}
     if host.name == inventory.analysts:
         owned[place.data / "patroni-analysts"] = "postgres"

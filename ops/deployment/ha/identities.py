@@ -68,7 +68,8 @@ def _readers(inventory: Inventory, host: Host | None, place: Place) -> dict[str,
         return {"product": "root"}
     if host in inventory.gateways:
         return {"nginx": "www-data"}
-    return {**_SERVERS, "product": "root" if place.is_simulated else "saferoute"}
+    servers = _SERVERS if host in inventory.hosts else {}
+    return {**servers, "product": "root" if place.is_simulated else "saferoute"}
 
 
 def _names(inventory: Inventory) -> dict[str, list[str]]:
@@ -78,6 +79,10 @@ def _names(inventory: Inventory) -> dict[str, list[str]]:
     hosts = {
         host.name: [str(host.address), host.name, process_name(inventory), *shared]
         for host in inventory.hosts
+    }
+    hosts |= {
+        host.name: [str(host.address), host.name, process_name(inventory)]
+        for host in inventory.stateless.hosts
     }
     gateways = {host.name: [str(host.address), host.name, *shared] for host in inventory.gateways}
     return {**hosts, **gateways, OPERATOR: [OPERATOR]}

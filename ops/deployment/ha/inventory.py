@@ -1,14 +1,26 @@
 """The inventory: a TOML file that lists a cluster's hosts."""
 
+import re
 import tomllib
+from dataclasses import replace
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
 from typing import Annotated, Self
 
-from pydantic import BaseModel, Field, ValidationError, model_validator
+from pydantic import (
+    AfterValidator,
+    BaseModel,
+    BeforeValidator,
+    Field,
+    StrictInt,
+    ValidationError,
+    model_validator,
+)
 
 from common.places import FILES
 from common.settings import Settings
+from ops.servers.counts import Budget, Counts, fitting
+from ops.servers.processes import Ports, Process, on_ports
 from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError
 
@@ -32,6 +44,13 @@ API_ADMIN_PORT, LIVE_ADMIN_PORT, WORKER_METRICS_PORT = 18090, 18092, 18094
 ROUTING_METRICS_PORT = 18096
 HAPROXY_STATISTICS_PORT = 8404
 NGINX_STATUS_PORT = 8405
+_PORTS = Ports(API_PORT, LIVE_PORT, API_ADMIN_PORT, ROUTING_METRICS_PORT)
+MAX_CONNECTIONS = 300
+"""PostgreSQL's default limit. It is generous, because raising it restarts every server."""
+POOL = 11
+"""The connections of each API process and live gateway, if PostgreSQL has room for them."""
+_BESIDE_DATABASES = ("worker-bulk", "worker-beat")
+"""The programs that need the folder of archives, or of which more would do no more work."""
 
 
 class Host(BaseModel, frozen=True):
@@ -43,6 +62,32 @@ class Host(BaseModel, frozen=True):
     def at(self, port: int) -> str:
         """Return `address:port` for this host."""
         return f"{self.address}:{port}"
+
+
+def _named(given: object) -> object:
+    if isinstance(given, dict):
+        return [{"name": name, "address": address} for name, address in given.items()]
+    return given
+
+
+def _possible(given: dict[str, int]) -> dict[str, int]:
+    Counts().overruled(given)
+    return given
+
+
+Hosts = Annotated[tuple[Host, ...], BeforeValidator(_named)]
+OwnCounts = Annotated[dict[str, StrictInt], AfterValidator(_possible)]
+
+
+class Stateless(BaseModel, frozen=True, extra="forbid"):
+    """The hosts that store nothing, and run only the API, live gateways, routing and workers."""
+
+    hosts: Hosts = ()
+    cores: int = Field(default=2, ge=1)
+    """The cores of the smallest of them."""
+    memory_gb: float = Field(default=4, ge=1, le=100_000)
+    processes: OwnCounts = {}
+    """The operator's counts for each of them, which override those that fit their size."""
 
 
 class Inventory(BaseModel, frozen=True, extra="forbid"):
@@ -60,9 +105,10 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     """The value of SAFEROUTE_PUBLIC_URL on every host, such as https://walks.example. It is None if
     the cluster has no domain name.
     """
-    hosts: tuple[Host, ...]
+    hosts: Hosts
     """The hosts that run etcd, PostgreSQL, Redis, the API, the live gateway and the workers."""
-    gateways: tuple[Host, ...]
+    stateless: Stateless = Stateless()
+    gateways: Hosts
     """The two hosts that run nginx, HAProxy and keepalived."""
     analysts: Name | None = None
     """The name of the host that also runs the read-only standby for analysts, if there is one."""
@@ -77,22 +123,16 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
     """
     memory_gb: float = Field(default=4, ge=2, le=100_000)
     """The memory of the smallest host, for which PostgreSQL and Redis are sized."""
+    cores: int = Field(default=2, ge=1)
+    """The cores of the smallest host."""
+    processes: OwnCounts = {}
+    """The operator's counts for each host, which override those that fit its size."""
     disk_gb: float = Field(default=40, ge=2, le=10_000_000)
     """The size of the smallest host's data disk, which limits the WAL."""
     postgresql: OwnSettings = {}
     """The operator's own PostgreSQL settings, which override the generated ones."""
     redis: OwnSettings = {}
     """The operator's own Redis settings, which override the generated ones."""
-
-    @model_validator(mode="before")
-    @classmethod
-    def _tables(cls, given: object) -> object:
-        if isinstance(given, dict):
-            for key in ("hosts", "gateways"):
-                if isinstance(given.get(key), dict):
-                    named = given[key].items()
-                    given = {**given, key: [{"name": n, "address": a} for n, a in named]}
-        return given
 
     @model_validator(mode="after")
     def _consistent(self) -> Self:
@@ -116,12 +156,49 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
             raise ValueError(
                 f"analysts: {self.analysts} is not a listed host. Use a name from `hosts`."
             )
+        if not re.fullmatch("[0-9]{1,6}", self.postgresql.get("max_connections", "0")):
+            raise ValueError("postgresql.max_connections: write a whole number")
         return self
 
     @property
     def everyone(self) -> tuple[Host, ...]:
         """All hosts, followed by the gateways."""
-        return (*self.hosts, *self.gateways)
+        return (*self.serving, *self.gateways)
+
+    @property
+    def serving(self) -> tuple[Host, ...]:
+        """The hosts that run the platform's own processes, with or without a database."""
+        return (*self.hosts, *self.stateless.hosts)
+
+    def counts(self, host: Host) -> Counts:
+        """Return how many processes of each kind a host runs."""
+        size = self if host in self.hosts else self.stateless
+        found = fitting(size.cores, int(size.memory_gb * 1024), has_database=size is self)
+        return found.overruled(size.processes)
+
+    def processes_of(self, *hosts: Host) -> list[Process]:
+        """Return the platform's own processes on these hosts, each host's in start order."""
+        return [
+            replace(each, host=str(host.address))
+            for host in hosts
+            for each in on_ports(_PORTS, self.counts(host), Counts())
+            if host in self.hosts or each.name not in _BESIDE_DATABASES
+        ]
+
+    @property
+    def is_scaled(self) -> bool:
+        """Whether the cluster runs more than one process of each kind on each database host."""
+        return bool(self.stateless.hosts) or self.counts(self.hosts[0]) != Counts()
+
+    @property
+    def budget(self) -> Budget:
+        """The connections of all hosts.
+
+        One host counts twice, because it can restart before PostgreSQL has noticed its death.
+        """
+        counts = [self.counts(host) for host in self.serving]
+        most = int(self.postgresql.get("max_connections", MAX_CONNECTIONS))
+        return Budget(counts, len(self.hosts), most, max(each.sharing for each in counts))
 
     @property
     def machine(self) -> Machine:
@@ -150,7 +227,7 @@ class Inventory(BaseModel, frozen=True, extra="forbid"):
 def read(path: Path) -> Inventory:
     """Read an inventory file. Raise OperatorError if it is invalid."""
     try:
-        return Inventory.model_validate(tomllib.loads(path.read_text()))
+        found = Inventory.model_validate(tomllib.loads(path.read_text("utf-8-sig")))
     except OSError as error:
         raise OperatorError(
             f"The inventory {path} cannot be read: {error.strerror}. Check --inventory."
@@ -165,3 +242,6 @@ def read(path: Path) -> Inventory:
             f"The inventory {path} is invalid (deploy/ha/inventory.toml is an example): "
             f"{f'{where}: ' if where else ''}{said}"
         ) from error
+    if found.is_scaled:
+        found.budget.check(f"under [postgresql] in {path}")
+    return found

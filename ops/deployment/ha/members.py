@@ -2,31 +2,38 @@
 
 import socket
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import Host, Inventory
-from ops.deployment.ha.programs import PROCESSES
 from ops.servers.roll import Keeper, Kind, Member
 from ops.servers.systemd import Systemd
 from ops.shared.errors import OperatorError
 
 
 def of_cluster(cluster: Cluster) -> list[Member]:
-    """Return the processes of all simulated hosts, ordered by kind and then by host."""
-    return _ordered(cluster.inventory, cluster.supervisor)
+    """Return the processes of all simulated hosts, ordered by kind, name and host."""
+    inventory = cluster.inventory
+    known = {host.name: cluster.supervisor(host).configuration or "" for host in inventory.serving}
+    # After an upgrade, a host has its new programs only when `saferoute ha up` has run.
+    return [
+        each
+        for each in _ordered(inventory, cluster.supervisor)
+        if f"[program:{each.program}]" in known[str(each.host)]
+    ]
 
 
 def of_this_host(inventory: Inventory) -> tuple[list[Member], list[Member]]:
     """Return two lists for a real cluster: this host's processes, and those of the other hosts."""
-    here = next((host for host in inventory.hosts if _is_here(host)), None)
+    here = next((host for host in inventory.serving if _is_here(host)), None)
     if here is None:
         raise OperatorError(
             "This machine's IP address is not in the cluster's inventory. Run the command on one "
-            "of the cluster's database hosts."
+            "of the cluster's hosts, not on a gateway."
         )
     found = _ordered(inventory, lambda host: Systemd() if host == here else _RemoteHost())
-    mine = [member for member in found if member.host == here.name]
+    # An upgrade replaces the processes before the units of new programs are unpacked.
+    mine = [each for each in found if each.host == here.name and Systemd().has(each.program)]
     # Omit other hosts' processes that have no URL, such as workers: we cannot check their state.
     others = [member for member in found if member.host != here.name and member.url]
     return mine, others
@@ -34,11 +41,11 @@ def of_this_host(inventory: Inventory) -> tuple[list[Member], list[Member]]:
 
 def _ordered(inventory: Inventory, keeper: Callable[[Host], Keeper]) -> list[Member]:
     found = [
-        Member(each.name, keeper(host), replace(each, host=str(host.address)).ready_url, host.name)
-        for each in PROCESSES
-        for host in inventory.hosts
+        Member(each.name, keeper(host), each.ready_url, host.name)
+        for host in inventory.serving
+        for each in inventory.processes_of(host)
     ]
-    return sorted(found, key=lambda each: list(Kind).index(each.kind))
+    return sorted(found, key=lambda each: (list(Kind).index(each.kind), each.program))
 
 
 def _is_here(host: Host) -> bool:

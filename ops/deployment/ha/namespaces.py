@@ -70,18 +70,21 @@ def create(inventory: Inventory) -> None:
 
 def remove(inventory: Inventory) -> None:
     """Remove the hosts' network namespaces and the bridge. The hosts' programs must have exited."""
-    there = existing(inventory)
     for host in inventory.everyone:
-        if host.name in there:
-            _ip("netns", "delete", namespace(inventory, host))
-    # Delete the veth pairs explicitly. The kernel would do so only some time after deleting the
-    # namespace, and until then their names would collide with those of a new cluster.
-    for host in inventory.everyone:
-        if _exists(link(inventory, host)):
-            with suppress(OperatorError):
-                _ip("link", "delete", link(inventory, host))
+        remove_host(inventory, host)
     if _exists(bridge(inventory)):
         _ip("link", "delete", bridge(inventory))
+
+
+def remove_host(inventory: Inventory, host: Host) -> None:
+    """Remove one host's network namespace. Its programs must have exited."""
+    if host.name in existing(inventory):
+        _ip("netns", "delete", namespace(inventory, host))
+    # Delete the veth pair explicitly. The kernel would do so only some time after deleting the
+    # namespace, and until then its name would collide with that of a new host.
+    if _exists(link(inventory, host)):
+        with suppress(OperatorError):
+            _ip("link", "delete", link(inventory, host))
 
 
 def processes(inventory: Inventory, host: Host) -> list[int]:

@@ -6,23 +6,18 @@ from ops.deployment.ha import files
 from ops.deployment.ha import inventory as ports
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.place import Place
-from ops.servers.processes import on_ports
 from ops.servers.supervision import Program
 
 ROUTING_FOLDER = "/run/saferoute-routing"
 """The folder of the route engine's socket on a real host."""
-PROCESSES = on_ports(
-    api=[(ports.API_PORT, ports.API_ADMIN_PORT)],
-    live=[(ports.LIVE_PORT, ports.LIVE_ADMIN_PORT)],
-    beat=ports.WORKER_METRICS_PORT,
-    routing=ports.ROUTING_METRICS_PORT,
-)
 
 
 def programs(inventory: Inventory, host: Host, place: Place) -> tuple[Program, ...]:
     """Return a host's programs in start order."""
     if host in inventory.gateways:
         return _gateway(inventory, place)
+    if host in inventory.stateless.hosts:
+        return tuple(_platform_programs(inventory, host, place))
     members = [_patroni(place, "patroni")]
     if host.name == inventory.analysts:
         members.append(_patroni(place, "patroni-analysts"))
@@ -31,7 +26,7 @@ def programs(inventory: Inventory, host: Host, place: Place) -> tuple[Program, .
         *(_redis(place, number) for number, _ in enumerate(ports.REDIS_PORTS, 1)),
         *members,
         Program("guard", (*_guard(place), f"{place.etc}/patroni.yaml"), "postgres"),
-        *_platform_programs(inventory, place),
+        *_platform_programs(inventory, host, place),
     )
 
 
@@ -55,13 +50,13 @@ def _redis(place: Place, number: int) -> Program:
     return Program(f"redis-{number}", command, "redis")
 
 
-def _platform_programs(inventory: Inventory, place: Place) -> Iterator[Program]:
+def _platform_programs(inventory: Inventory, host: Host, place: Place) -> Iterator[Program]:
     known = {"SAFEROUTE_ENV_FILE": f"{place.etc}/saferoute.env"}
     # The route engine's socket is local to each host. On a real host, systemd creates its folder
     # (see units.py).
     folder = place.data if place.is_simulated else ROUTING_FOLDER
     known["SAFEROUTE_ROUTING_SOCKET"] = f"{folder}/routing.sock"
-    for process in PROCESSES:
+    for process in inventory.processes_of(host):
         has_url = inventory.url and process.name != "routing"
         url = {"SAFEROUTE_PUBLIC_URL": str(inventory.url)} if has_url else {}
         yield Program(
@@ -70,6 +65,7 @@ def _platform_programs(inventory: Inventory, place: Place) -> Iterator[Program]:
             environment=known | url | process.environment,
             stop_s=20 if process.name in ("routing", "live-1", "worker-beat") else 30,
             directory=place.code,
+            is_extra=process.is_extra,
         )
 
 

@@ -2,14 +2,15 @@
 
 import contextlib
 import fcntl
+import json
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
 import psycopg
-from psycopg import sql
 
 from common import signing_keys
 from common.places import FILES, REPOSITORY
@@ -17,12 +18,14 @@ from common.settings import settings
 from ops.database.backups.pgbackrest import Repository
 from ops.database.schema import installation, sources
 from ops.deployment.ha import checks, files, identities, inventory, namespaces, place
-from ops.deployment.ha.cluster import CLONE, Cluster, is_whole, members, use
-from ops.servers import redis_cluster
+from ops.deployment.ha.cluster import ALARM_CALLS, CLONE, STARTED, Cluster, is_whole, members, use
+from ops.deployment.ha.members import of_cluster
+from ops.servers import alarm_calls, connections, redis_cluster
 from ops.servers.ports import listens
 from ops.servers.postgres import make_parent
 from ops.servers.processes import answers
 from ops.servers.programs import run
+from ops.servers.roll import roll
 from ops.servers.waiting import wait
 from ops.shared import logins
 from ops.shared.errors import OperatorError
@@ -38,14 +41,49 @@ def up(cluster: Cluster) -> None:
     checks.refuse_too_little_memory(cluster.inventory)
     with held(cluster):
         checks.refuse_taken_ports(cluster.inventory, lambda host: cluster.supervisor(host).runs)
+        wanted, before = cluster.inventory, cluster.as_started()
+        running = [host for host in wanted.everyone if cluster.supervisor(host).runs]
         _prepare(cluster)
-        with step(
-            f"Starting the hosts {', '.join(host.name for host in cluster.inventory.everyone)}"
-        ):
-            namespaces.create(cluster.inventory)
-            for host in cluster.inventory.everyone:
+        if running and is_whole(cluster):
+            _configure_servers(cluster)
+        _remove_hosts(before, wanted)
+        (cluster.state / STARTED).write_text(wanted.model_dump_json())
+        with step(f"Starting the hosts {', '.join(host.name for host in wanted.everyone)}"):
+            namespaces.create(wanted)
+            # A running gateway learns of new processes only when they are ready.
+            for host in (*wanted.serving, *(set(wanted.gateways) - set(running))):
                 cluster.start(host)
         finish(cluster)
+        if wanted.budget.pool(inventory.POOL) < before.inventory.budget.pool(inventory.POOL):
+            _shrink_pools(cluster, running)
+        for host in wanted.gateways:
+            cluster.start(host)
+
+
+def _remove_hosts(before: Cluster, wanted: inventory.Inventory) -> None:
+    """Drain and remove the stateless hosts that the inventory no longer lists."""
+    known = before.inventory.stateless
+    kept = tuple(host for host in known.hosts if host in wanted.stateless.hosts)
+    fewer = {"stateless": known.model_copy(update={"hosts": kept})}
+    without = replace(before, inventory=before.inventory.model_copy(update=fewer))
+    for host in (each for each in known.hosts if each not in kept):
+        with step(f"Draining and removing the host {host.name}"):
+            for gateway in before.inventory.gateways:
+                if without.supervisor(gateway).runs:
+                    without.start(gateway)
+            if before.supervisor(host).runs:
+                before.supervisor(host).stop()
+            before.kill(host)
+            namespaces.remove_host(before.inventory, host)
+            shutil.rmtree(before.place(host).root, ignore_errors=True)
+
+
+def _shrink_pools(cluster: Cluster, hosts: list[inventory.Host]) -> None:
+    """Restart the API and the live gateways of these hosts, which then leave room for new ones."""
+    names, everybody = [host.name for host in hosts], of_cluster(cluster)
+    old = [each for each in everybody if each.host in names and each.kind in ("api", "live")]
+    with step(f"Restarting {len(old)} processes one by one, with smaller pools"):
+        roll(old, lambda _: None, everybody)
 
 
 def finish(cluster: Cluster) -> None:
@@ -55,13 +93,12 @@ def finish(cluster: Cluster) -> None:
     """
     with step("Waiting for PostgreSQL's primary and standbys"):
         wait(partial(is_whole, cluster), WHOLE_S, partial(_diagnosis, cluster))
-    use(cluster)
+    _configure_servers(cluster)
     _bring_up_to_date(cluster)
     _join_redis(cluster)
     with step("Waiting for the API, live gateways and workers"):
-        for host in cluster.inventory.hosts:
-            for port in (inventory.API_ADMIN_PORT, inventory.LIVE_ADMIN_PORT):
-                url = f"http://{host.at(port)}/ready"
+        for process in cluster.inventory.processes_of(*cluster.inventory.serving):
+            if process.port and (url := process.ready_url):
                 wait(
                     partial(answers, url),
                     60,
@@ -77,6 +114,7 @@ def finish(cluster: Cluster) -> None:
 
 def down(cluster: Cluster) -> None:
     """Stop a simulated cluster, and remove its network namespaces and files."""
+    cluster = cluster.as_started()
     if not cluster.state.exists():
         if not namespaces.existing(cluster.inventory):
             return
@@ -149,21 +187,27 @@ def _install_patroni(folder: Path) -> None:
         mark.write_text(wanted)
 
 
-def _bring_up_to_date(cluster: Cluster) -> None:
+def _configure_servers(cluster: Cluster) -> None:
+    """Give Patroni the settings. Raise OperatorError if PostgreSQL must restart first."""
+    use(cluster)
     cluster.patroni.configure(files.dcs(cluster.inventory))
+    budget, running = cluster.inventory.budget, connections.running_limit()
+    if cluster.inventory.is_scaled and budget.needed(budget.pool(inventory.POOL)) > running:
+        raise OperatorError(
+            f"PostgreSQL still allows only {running} connections, because max_connections = "
+            f"{budget.max_connections} applies after a restart. Restart the servers one by one "
+            "(docs/how-to/scale-out.md#more-connections), and run this command again."
+        )
+
+
+def _bring_up_to_date(cluster: Cluster) -> None:
     _prepare_backups(cluster)
     installation.install()
     analyst = logins.password("analyst_password")
     sources.set_passwords(settings().admin_conninfo, {"analyst": analyst})
-    _raise_worker_connection_limit(files.worker_connections(cluster.inventory))
-
-
-def _raise_worker_connection_limit(connections: int) -> None:
-    """Raise the connection limit of the role `worker` if it is lower than `connections`."""
+    connections.admit_workers(cluster.inventory.budget.worker_limit)
     with psycopg.connect(settings().admin_conninfo) as db:
-        is_lower = "select rolconnlimit between 0 and %s from pg_roles where rolname = 'worker'"
-        if db.execute(is_lower, [connections - 1]).fetchone() == (True,):
-            db.execute(sql.SQL("alter role worker connection limit {}").format(connections))
+        (cluster.state / ALARM_CALLS).write_text(json.dumps(alarm_calls.read(db)))
 
 
 def _prepare_backups(cluster: Cluster) -> None:

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from common.places import FILES
+from common.priority import URGENT
 from ops.deployment.ha.files import TEMPLATES, folders, text
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.place import File, Place
@@ -30,6 +31,8 @@ _REPOSITORY = "EnvironmentFile=-/etc/saferoute/repository.env"
 """A line for a systemd unit. It loads pgBackRest's options for a remote backup repository from
 `repository.env`, if that file exists.
 """
+_WEIGHT = "CPUWeight=2800"
+"""The same share as the lane's niceness, which does not count between control groups."""
 _WATCHDOG_RULE = 'KERNEL=="watchdog", OWNER="postgres", GROUP="postgres", MODE="0600"\n'
 
 
@@ -83,6 +86,10 @@ def needs(program: Program, place: Place) -> Needs:
             # Kill the route engine first when memory runs out: PostgreSQL can route without it.
             lines = (f"RuntimeDirectory={Path(ROUTING_FOLDER).name}", "OOMScoreAdjust=500")
             return Needs(after=("saferoute-patroni.service",), lines=lines)
+        case "sos":
+            return Needs(
+                after=("saferoute-patroni.service",), lines=(f"LimitNICE={URGENT}", _WEIGHT)
+            )
         case "worker":
             return Needs("notify", ("saferoute-patroni.service",), (str(place.shared),))
         case "nginx":
@@ -142,7 +149,7 @@ def render(inventory: Inventory, host: Host, place: Place) -> dict[Path, File]:
 def _folders(inventory: Inventory, host: Host, place: Place) -> str:
     """Return the systemd-tmpfiles configuration that creates a host's folders."""
     found = folders(inventory, host, place)
-    if host in inventory.hosts:
+    if host in inventory.serving:
         found |= {place.shared: "saferoute", place.shared / "keys": "saferoute"}
     lines = [
         f"d {path} {'0755' if owner == 'root' else '0700'} {owner} {owner} -"

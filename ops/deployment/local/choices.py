@@ -8,7 +8,7 @@ from pathlib import Path
 
 from common.settings import Settings, environment_file, settings
 from ops.database.backups import destination
-from ops.deployment.local import backups, certificates, environment, public
+from ops.deployment.local import backups, certificates, environment, public, scaling
 from ops.deployment.local.profile import NAMES, Profile, open_profile, refuse_anothers_folder
 from ops.servers.ports import refuse_taken_ports
 from ops.shared.errors import OperatorError
@@ -19,7 +19,8 @@ _REDIS = "SAFEROUTE_REDIS_HOSTS"
 _MACHINE_SPECIFIC = (
     *(_HOSTS, NAMES, _ANALYSTS, _REDIS, "SAFEROUTE_SERVERS", "SAFEROUTE_BACKUP_CONFIG"),
     *("SAFEROUTE_SIGNING_KEYS_DIRECTORY", "SAFEROUTE_ARCHIVE_DIRECTORY"),
-    *("SAFEROUTE_API_PROCESSES", "SAFEROUTE_DATABASE_CONNECTIONS"),
+    *("SAFEROUTE_API_PROCESSES", "SAFEROUTE_DATABASE_CONNECTIONS", "SAFEROUTE_PROCESSES"),
+    *(scaling.APPLIED, scaling.SUGGESTED),
 )
 
 

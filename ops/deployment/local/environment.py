@@ -11,10 +11,9 @@ from dotenv import dotenv_values
 
 from common.settings import settings
 from ops.database.backups import archiving
-from ops.deployment.local import public
+from ops.deployment.local import public, scaling
 from ops.servers import postgres as cluster
 from ops.servers import private
-from ops.servers.processes import connected
 from ops.shared.errors import OperatorError
 
 _SECRETS = (
@@ -43,8 +42,11 @@ def read(path: Path) -> dict[str, str]:
     return {key: value or "" for key, value in dotenv_values(path).items()}
 
 
-def settle(path: Path) -> dict[str, str]:
-    """Add any missing settings to the settings file, and return all settings in it."""
+def settle(path: Path, *, must_start: bool = False) -> dict[str, str]:
+    """Add any missing settings to the settings file, and return all settings in it.
+
+    With `must_start`, as after a reboot, impossible counts of processes leave the previous ones.
+    """
     known = read(path)
     if _is_without_gateway(known):
         known = _with_gateway(known)
@@ -52,6 +54,13 @@ def settle(path: Path) -> dict[str, str]:
     if public.read(known) is not None:
         known = _without_development(path, known)
     wanted = _complete(known, path.parent)
+    is_server = public.read(known) is not None or public.is_reached_by_others(settings().public_url)
+    try:
+        wanted |= scaling.refit(wanted, settings(), is_server=is_server)
+    except OperatorError as error:
+        if not must_start or "SAFEROUTE_SERVERS" not in known:
+            raise
+        typer.echo(f"saferoute: The number of processes stays as it was. {error}", err=True)
     if wanted != known:
         write(path, wanted)
     return wanted
@@ -119,18 +128,10 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
         later[_MODELS] = values.ai_provider or "stand-in"
     if later.get(_MODELS) == "stand-in" and values.ai_url is not None:
         later["SAFEROUTE_AI_URL"] = values.ai_url
-    sharing = connected(is_small="," not in values.redis_hosts)
-    # Each API process gets a pool and one monitoring connection. On a small public server, a large
-    # pool only makes a surge worse: each new backend first spends CPU time on filling its caches.
-    pool = min(16, 2 * (os.cpu_count() or 1) + 2) if site else 16
     issuing = {
         "SAFEROUTE_ISSUER": f"http://127.0.0.1:{values.gateway_port}",
         "SAFEROUTE_OUTBOX_DIRECTORY": str(folder / "outbox"),
         "SAFEROUTE_TRUSTED_PROXIES": "127.0.0.1",
-        # A rolling restart needs no extra connections, because the old process exits before the new
-        # one starts.
-        "SAFEROUTE_API_PROCESSES": str(sharing),
-        "SAFEROUTE_DATABASE_CONNECTIONS": str((pool + 1) * sharing + 1),
         "SAFEROUTE_SIGNING_KEYS_DIRECTORY": str(folder / "keys"),
     }
     usual = {**addresses, **passwords, **issuing}

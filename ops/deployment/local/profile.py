@@ -18,13 +18,13 @@ from common.places import FILES, REPOSITORY, STATE
 from common.settings import Settings, environment_file, settings
 from ops.database.backups import archiving, destination
 from ops.database.backups.destination import Destination
-from ops.deployment.local import environment, public
+from ops.deployment.local import environment, public, scaling
 from ops.deployment.local.public import Public
 from ops.servers import redis_cluster, sizing
 from ops.servers.nginx import Gateway
 from ops.servers.nodes import Node, analysts_standby, api_server
 from ops.servers.postgres import Server
-from ops.servers.processes import Process, processes
+from ops.servers.processes import LANE, Process, addresses, processes
 from ops.servers.redis_cluster import RedisNode
 from ops.servers.supervision import Supervisor
 from ops.shared.errors import OperatorError
@@ -182,7 +182,7 @@ class Profile:
             yield
 
 
-def open_profile() -> Profile:
+def open_profile(*, must_start: bool = False) -> Profile:
     """Return the local installation's `Profile`, creating any missing folders and secrets."""
     _check_addresses(settings())
     env_file = environment_file()
@@ -190,7 +190,7 @@ def open_profile() -> Profile:
     env_file.parent.mkdir(parents=True, exist_ok=True)
     # Other users may traverse the folder to reach the servers' data, but may not list it.
     env_file.parent.chmod(0o711)
-    wanted = environment.settle(env_file)
+    wanted = environment.settle(env_file, must_start=must_start)
     if not signing_keys.read(settings().signing_keys_directory):
         signing_keys.add(settings().signing_keys_directory)
     profile = _profile(env_file.parent, Path(wanted["SAFEROUTE_SERVERS"]), settings())
@@ -272,7 +272,7 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
     is_server = site is not None or public.is_reached_by_others(values.public_url)
     sizes = (machine if is_server else machine.shared).postgres(len(values.hosts) + (not is_shared))
     options |= sizes
-    ours = processes(values, is_small=is_small)
+    ours = processes(values, scaling.applied(known, values), scaling.least(values))
     address = f"{known.get(GATEWAY_HOST, '127.0.0.1')}:{values.gateway_port}"
     gateway = gateway_of(servers, ours, address)
     if site:
@@ -312,16 +312,15 @@ def gateway_of(servers: Path, ours: tuple[Process, ...], address: str) -> Gatewa
 
     It forwards requests to the API and live gateway processes in `ours`.
     """
-    api, live = (
-        tuple(f"127.0.0.1:{process.port}" for process in ours if process.words == (package,))
-        for package in ("api", "api.live")
-    )
+    api, live, lanes = (addresses(ours, kind) for kind in ("api", "live", LANE))
     beat = tuple(f"127.0.0.1:{each.admin_port}" for each in ours if each.name == "worker-beat")
     # Run one nginx worker per API process. That is plenty, because nginx needs only a fifth of the
     # API's CPU time. More workers are slower, because each wake-up then handles a single event
     # instead of a batch: with two API processes, four workers took 110 µs per request instead of
     # 70 µs.
-    return Gateway(servers / "gateway", (address,), api, live, schedulers=beat, workers=len(api))
+    return Gateway(
+        servers / "gateway", (address,), api, live, lanes=lanes, schedulers=beat, workers=len(api)
+    )
 
 
 def _check_addresses(values: Settings) -> None:

@@ -31,9 +31,17 @@ def _programs(profile: Profile) -> Iterator[Program]:
         command = (redis_cluster.program(), redis.configuration)
         yield Program(redis.name, command, redis_cluster.user(), priority=20)
     home = profile.folder if profile.public and not IS_CLONE else HOME
-    for priority, each in enumerate(profile.processes, 31):
+    for priority, each in enumerate(sorted(profile.processes, key=lambda each: each.is_extra), 31):
         command = (sys.executable, "-m", *each.words)
-        yield Program(each.name, command, None, each.environment, directory=home, priority=priority)
+        yield Program(
+            each.name,
+            command,
+            None,
+            each.environment,
+            directory=home,
+            priority=priority,
+            is_extra=each.is_extra,
+        )
     # QUIT lets running requests finish. The gateway starts last, so it stops first.
     command = (*gateway.privilege, _GATEWAY, *gateway.command)
     user = None if gateway.privilege else nginx.user()

@@ -1,16 +1,21 @@
 """Start and stop the programs of a local installation in dependency order."""
 
 import time
+from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 
+import psycopg
 import typer
 
+from common.settings import environment_file, settings
 from ops.database.schema import installation
-from ops.deployment.local import backups, databases, interruptions, unfinished
+from ops.deployment.local import backups, databases, environment, interruptions, scaling, unfinished
 from ops.deployment.local.profile import Profile, find_profile
 from ops.deployment.local.programs import supervisors_configuration
-from ops.servers import redis_cluster
+from ops.servers import alarm_calls, connections, redis_cluster
 from ops.servers import roll as rolling
+from ops.servers.counts import Budget
 from ops.servers.ports import listens, refuse_taken_ports
 from ops.servers.processes import STAND_IN
 from ops.servers.roll import Member
@@ -18,7 +23,7 @@ from ops.shared import logins
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
-_CAN_WAIT = ("routing", "worker", "mirror", "model")
+_CAN_WAIT = ("routing", "sos", "worker", "mirror", "model")
 """The kinds of program whose restart fails no call: their work waits, or is done elsewhere."""
 
 
@@ -61,10 +66,25 @@ def start_or_update(profile: Profile, restart: bool | None) -> None:
     is_rolling = _is_serving(profile)
     changed = start_database(profile, "pre" if is_rolling else None)
     start_followers(profile)
+    _make_room(profile, restart)
     start_services(profile, changed)
     if is_rolling:
         installation.finish()
     _restart_databases(profile, restart)
+
+
+def _make_room(profile: Profile, restart: bool | None) -> None:
+    """Have PostgreSQL admit the connections of all processes before further ones start."""
+    values = settings()
+    counts = scaling.applied(environment.read(environment_file()), values)
+    budget = Budget([counts], 1, connections.running_limit())
+    is_short = budget.needed(values.connections_per_process) > budget.max_connections
+    if is_short and "max_connections" in databases.pending_restart(profile.primary):
+        what = "PostgreSQL must restart to allow more connections. Meanwhile even an SOS fails."
+        _require_consent(profile, what, restart)
+        for node in (*profile.standbys, profile.primary):
+            databases.restart(profile, node)
+    connections.admit_workers(budget.workers)
 
 
 def _restart_databases(profile: Profile, restart: bool | None) -> None:
@@ -154,7 +174,9 @@ def start_supervisor(profile: Profile, restart: bool | None = True) -> None:
     configuration = supervisors_configuration(profile)
     if supervisor.runs and supervisor.configuration != configuration:
         affected = supervisor.affected_by(configuration)
-        if needed := [name for name in affected if not name.startswith(_CAN_WAIT)]:
+        # A process that is no longer wanted leaves its calls to its peers.
+        kept = [name for name in affected if name in profile.programs]
+        if needed := [name for name in kept if not name.startswith(_CAN_WAIT)]:
             what = (
                 f"These programs must restart together, so requests will fail: {', '.join(needed)}."
             )
@@ -242,6 +264,11 @@ def _stop_outdated_stand_in(profile: Profile) -> None:
 
 def _start_gateway(profile: Profile) -> None:
     supervisor, gateway = profile.supervisor, profile.gateway
+    values = settings()
+    login = values.conninfo("authenticator", values.authenticator_password)
+    # The gateway must start even if the database is away. It then knows the built-in calls.
+    with suppress(psycopg.Error), psycopg.connect(login) as connection:
+        gateway = replace(gateway, alarm_calls=alarm_calls.read(connection))
     if gateway.configure() and supervisor.process("gateway").runs:
         supervisor.signal_process("gateway", "HUP")
     with step(f"Gateway on {profile.public.url if profile.public else profile.url}"):

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import psycopg
 
-from ops.servers.nginx import VITAL
+from ops.servers import alarm_calls
 from tests.contract.gateway.conftest import BURST, CALLS_AT_ONCE, ME, client, refilled_since
 from tests.support.held import holding
 from tests.support.nginx import Front
@@ -29,7 +29,7 @@ def test_each_address_has_its_own_burst_limit(strict_front: Front) -> None:
 
 def test_a_rate_limited_client_can_still_call_for_help(strict_front: Front) -> None:
     with client(strict_front, "127.0.5.3") as greedy:
-        for name in VITAL:
+        for name in alarm_calls.BUILT_IN:
             while greedy.get("/rpc/echo?words=x").status_code != 429:
                 pass
             answers = [greedy.post(f"/rpc/{name}", json={}).status_code for _ in range(BURST + 5)]
@@ -38,7 +38,8 @@ def test_a_rate_limited_client_can_still_call_for_help(strict_front: Front) -> N
 
 def test_nginx_exempts_exactly_the_endpoints_of_class_sos(db: psycopg.Connection) -> None:
     rows = db.execute("select endpoint from core.endpoints where class = 'sos'").fetchall()
-    assert {name for (name,) in rows} == set(VITAL)
+    assert {name for (name,) in rows} == set(alarm_calls.BUILT_IN)
+    assert alarm_calls.read(db) == alarm_calls.BUILT_IN
 
 
 def test_an_api_key_is_rate_limited_across_ip_addresses(strict_front: Front) -> None:
