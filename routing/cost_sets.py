@@ -14,7 +14,9 @@ _BYTES_PER_ARC, _BYTES_PER_NODE = 12, 30
 _SETS_PER_CITY = 48
 """This keeps a small town on a large machine from filling gigabytes with sets of past hours."""
 _LEAST_MISSES = 3
+"""A set must be missed this often, so that one long walk cannot evict another set."""
 _MOST_COUNTED = 10_000
+"""The limit on the keys whose misses are counted, because callers can choose any aversion."""
 
 
 @dataclass(frozen=True, slots=True)

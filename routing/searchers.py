@@ -46,22 +46,26 @@ def serve(engine: Engine, line: socket.socket, links: float) -> None:
     incoming.register(line, select.POLLIN)
     while question := _receive(line):
         if question.endswith(b"\n" + CANCEL):
-            line.sendall(OVER_BUDGET + b"\n")
-            continue
-        # Leave a list of departures to the last lane, because it needs a search for each hour.
-        allowed = 0 if question.startswith(b"[") and links < LANES[-1] else links
-        try:
-            answer = engine.answer(question, Budget(allowed, lambda: bool(incoming.poll(0))))
-        except OverBudgetError:
             answer = OVER_BUDGET
-        except Exception as error:  # Keep serving. The caller falls back to searching in SQL.
-            logger.error(
-                "[routing.search_failed] A route search failed (%s), so PostgreSQL finds this "
-                "route instead. If this recurs, report it as a bug.",
-                type(error).__name__,
-            )
-            answer = FAILED
+        else:
+            # Leave a list of departures to the last lane, because it needs a search for each hour.
+            allowed = 0 if question.startswith(b"[") and links < LANES[-1] else links
+            answer = _answer(engine, question, Budget(allowed, lambda: bool(incoming.poll(0))))
         line.sendall(answer + b"\n")
+
+
+def _answer(engine: Engine, question: bytes, budget: Budget) -> bytes:
+    try:
+        return engine.answer(question, budget)
+    except OverBudgetError:
+        return OVER_BUDGET
+    except Exception as error:  # Keep serving. The caller falls back to searching in SQL.
+        logger.error(
+            "[routing.search_failed] A route search failed (%s), so PostgreSQL finds this route "
+            "instead. If this recurs, report it as a bug.",
+            type(error).__name__,
+        )
+        return FAILED
 
 
 def _receive(line: socket.socket) -> bytes:

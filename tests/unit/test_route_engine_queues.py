@@ -1,4 +1,4 @@
-"""The route engine's server while it is behind. The tests play the keeper and the searchers."""
+"""The route engine while it is behind. Each test runs one of its processes, and plays the rest."""
 
 import asyncio
 import json
@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from routing import searchers
+from routing.engine import Budget, Engine
 from routing.server import Server
 
 
@@ -123,3 +124,27 @@ def test_the_queue_of_dead_searchers_is_left_to_postgresql(stage):
     for lane in lanes:
         lane.close()
     assert [client.recv(99) for client in clients] == [b"null\n"] * 2
+
+
+@pytest.mark.parametrize("has_begun", [False, True])
+def test_a_searcher_stops_a_cancelled_search_and_answers_the_next(has_begun):
+    server, line = socket.socketpair()
+
+    class Interrupted(Engine):
+        def answer(self, question: bytes, budget: Budget | None = None) -> bytes:
+            assert budget is not None
+            if question == b"abandoned\n":
+                server.sendall(searchers.CANCEL)
+            budget.spend(1)
+            return b"[]"
+
+    searcher = threading.Thread(target=searchers.serve, args=[Interrupted(0), line, 100])
+    with line:
+        with server:
+            server.settimeout(10)
+            server.sendall(b"abandoned\n" + (b"" if has_begun else searchers.CANCEL))
+            searcher.start()
+            assert server.recv(99) == searchers.OVER_BUDGET + b"\n"
+            server.sendall(b"wanted\n")
+            assert server.recv(99) == b"[]\n"
+        searcher.join()
