@@ -15,7 +15,7 @@ from celery.exceptions import CPendingDeprecationWarning
 
 from common import logs, providers_file, tls
 from common.settings import settings
-from worker import database, health, metrics
+from worker import database, health, metrics, telemetry
 from worker.app import QUEUES, app, transport_options
 
 
@@ -53,6 +53,7 @@ def _work(queue: str) -> None:
         with suppress(psycopg.Error):
             database.discard_expired(queue)
     app.conf.broker_transport_options = transport_options(settings(), queue)
+    telemetry.tracer()  # Import its libraries now, so that the first alarm does not wait for that.
     app.worker_main(
         [
             *("--quiet", "worker"),

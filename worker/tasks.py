@@ -21,7 +21,7 @@ import psycopg
 
 from common.redis import RedisGoneError
 from common.settings import settings
-from worker import command, database, masters, redis_files, relay
+from worker import command, database, masters, redis_files, relay, telemetry
 from worker.app import app
 from worker.channels import (
     BlockedError,
@@ -67,7 +67,7 @@ def deliver(delivery_id: str) -> None:
                 claim["provider"],
             )
         attempt = partial(_attempt, claim, "note_sent", "note_failed")
-        sending_pools.attempt(claim, begun, attempt)
+        sending_pools.attempt(claim, begun, telemetry.traced_attempt(claim, begun, attempt))
 
 
 @app.task(name="send_message")

@@ -124,7 +124,8 @@ class Track(BareEndpoint):
         """
         # Count this request as `raise_sos` in the metrics, so that a failure pages the operator.
         call.function = "raise_sos"
-        alert = await self._reports.raise_sos(digest, report)
+        trace = call.trace if b"traceparent" in call.headers else None
+        alert = await self._reports.raise_sos(digest, report, trace)
         if alert is None:
             raise self._invalid_key()
         # Ignore errors from here on. The alert is already stored with its position, so the app must

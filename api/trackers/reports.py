@@ -29,7 +29,9 @@ from core.store_reports($1, $2, $3, $4)
 # replicated before we acknowledge it.
 _SOS = """
 select alert, publications, pg_logical_emit_message(true, 'saferoute', '')
-from tasks.raise_tracker_sos($1, $2, $3, $4)
+from tasks.raise_tracker_sos(
+    $1, $2, $3, core.with_settings($4, json_build_object('request.headers', $5::text))
+)
 """
 _CONFIRM = "select tasks.confirm_tracker_sos($1, $2)"
 
@@ -85,7 +87,7 @@ class Reports:
             )
         return receipt
 
-    async def raise_sos(self, digest: bytes, report: Report) -> str | None:
+    async def raise_sos(self, digest: bytes, report: Report, trace: Trace | None) -> str | None:
         """Raise the report's SOS. Returns the alert as JSON, or None if the key is not valid.
 
         Raises RequestError or asyncpg.PostgresError.
@@ -96,9 +98,10 @@ class Reports:
         # button was pressed. The other apps send an SOS at once, with the timestamp of their last
         # known position.
         pressed_at = sent_at if report.format == "traccar_json" else None
+        headers = {} if trace is None else {"traceparent": trace.traceparent}
         [row] = await self._servers.write(
             _SOS,
-            [digest, sent_at, pressed_at, point],
+            [digest, sent_at, pressed_at, point, orjson.dumps(headers).decode()],
             _TIMEOUT,
             is_priority=True,
             is_repeatable=True,

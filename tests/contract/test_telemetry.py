@@ -3,47 +3,17 @@
 import json
 import subprocess
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler
 
 import httpx
 import psycopg
-from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 from opentelemetry.proto.trace.v1.trace_pb2 import Span
 
-from tests.support.http_server import respond, serve_http
+from tests.support.collector import attributes, collector
 from tests.support.postgres import Primary
 from tests.support.serving import serve
 
 TRACE = "0af7651916cd43dd8448eb211c80319c"
 PARENT = "b7ad6b7169203331"
-
-
-@contextmanager
-def collector() -> Iterator[tuple[str, list[Span]]]:
-    """Run a collector, and yield its URL and the list of spans that it receives."""
-    spans: list[Span] = []
-
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self) -> None:
-            assert self.path == "/v1/traces"
-            request = ExportTraceServiceRequest()
-            request.ParseFromString(self.rfile.read(int(self.headers["content-length"])))
-            for resource in request.resource_spans:
-                for scope in resource.scope_spans:
-                    spans.extend(scope.spans)
-            respond(self, 200)
-
-    with serve_http(Handler) as url:
-        yield url, spans
-
-
-def attributes(span: Span) -> dict[str, object]:
-    return {
-        a.key: a.value.int_value if a.value.HasField("int_value") else a.value.string_value
-        for a in span.attributes
-    }
 
 
 def test_a_request_produces_a_span_with_child_spans_for_its_sql(
@@ -78,7 +48,7 @@ def test_a_request_produces_a_span_with_child_spans_for_its_sql(
 
 
 def test_without_a_collector_the_tracing_modules_are_not_imported() -> None:
-    program = "import sys, json, api.__main__; print(json.dumps(sorted(sys.modules)))"
+    program = "import sys, json, api.__main__, worker.tasks; print(json.dumps([*sys.modules]))"
     output = subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, check=True
     ).stdout

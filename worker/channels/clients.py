@@ -9,6 +9,7 @@ from celery import signals
 from common.providers_file import providers_file
 from common.senders import Sender, senders
 from common.settings import Settings, settings
+from worker import telemetry
 from worker.channels import Channels, Client
 from worker.channels.failover import Failover, Provider
 from worker.channels.fcm import Fcm, key_file_problem
@@ -63,9 +64,7 @@ def channels_of(values: Settings) -> Channels:
         return Failover([provider(sender) for sender in senders(values, channel)])
 
     clients: dict[str, Callable[[], Client]] = {
-        "sms": lambda: in_order("sms"),
         "voice": lambda: Voice(account()),
-        "email": lambda: in_order("email"),
         "web_push": lambda: WebPush(values, outgoing()),
         "fcm": lambda: Fcm(values, outgoing()),
         "webhook": lambda: Webhook(outgoing()),
@@ -73,7 +72,16 @@ def channels_of(values: Settings) -> Channels:
     }
     if any(sender.provider == "outbox" for sender in senders(values, "voice")):
         clients["voice"] = outbox
-    return Channels(clients)
+
+    def only(channel: str) -> Client:
+        return telemetry.traced_client(channel, clients[channel]())
+
+    return Channels(
+        {
+            **{channel: partial(in_order, channel) for channel in ("sms", "email")},
+            **{channel: partial(only, channel) for channel in clients},
+        }
+    )
 
 
 @cache

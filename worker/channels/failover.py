@@ -12,7 +12,7 @@ from functools import cached_property
 import psycopg
 
 from common.senders import Sender
-from worker import database
+from worker import database, telemetry
 from worker.channels import (
     BlockedError,
     Client,
@@ -46,7 +46,7 @@ class Provider:
     @cached_property
     def client(self) -> Client:
         """The client, which is created on first use. Raises RefusedError."""
-        return self.create()
+        return telemetry.traced_client(self.name, self.create())
 
     def worded(self, message: Message) -> Message:
         """Return the message without its request for a reply, if this provider takes none."""

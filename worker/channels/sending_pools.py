@@ -18,7 +18,7 @@ from uuid import UUID
 import psycopg
 from celery import signals
 
-from worker import database
+from worker import database, telemetry
 
 _PROMPT = ("sms", "voice")
 """The channels that are sent at once, within their first lease. Every other one counts as slow."""
@@ -122,3 +122,5 @@ def _logged(work: Callable[[], None]) -> None:
 def _finish(**_: object) -> None:
     """Finish the attempts before Python exits, after which they could use no other thread pool."""
     _ATTEMPTS.finish()
+    if (tracer := telemetry.tracer()) is not None:
+        tracer.close()

@@ -66,6 +66,10 @@ begin
     if p_actor = 'walker' and core.current_user_id() = p_alert.user_id then
         p_alert.session_news := coalesce(p_alert.session_news, '{}') || jsonb_build_object(coalesce(core.current_session_id(), ''), p_alert.news);
     end if;
+    if (v_is_new or v_is_call) and p_alert.traceparent is null then
+        -- Unlike a cast to JSON, a pattern cannot fail on an odd header.
+        p_alert.traceparent := substring(current_setting('request.headers', true) from '"traceparent":"([0-9a-f-]{55})"');
+    end if;
     if p_event = 'acknowledged' then
         -- A contact who offers help takes back an earlier "she is safe".
         p_alert.closed_by := array_remove(p_alert.closed_by, v_contact_id);
@@ -100,12 +104,14 @@ begin
     if v_is_new then
         insert into core.alerts (
             alert_id, user_id, journey_id, cause, state, is_silent, is_drill, is_duress, geom, message, raised_at, due_at,
-            pressed_at, position_at, accuracy_m, headline, shown_state, shown_ended_at, kept_facts, call_news, concern, session_news
+            pressed_at, position_at, accuracy_m, headline, shown_state, shown_ended_at, kept_facts, call_news, concern, session_news,
+            traceparent
         ) values (
             p_alert.alert_id, p_alert.user_id, p_alert.journey_id, p_alert.cause, p_alert.state, p_alert.is_silent,
             p_alert.is_drill, p_alert.is_duress, p_alert.geom, p_alert.message, p_alert.raised_at, p_alert.due_at,
             p_alert.pressed_at, p_alert.position_at, p_alert.accuracy_m, p_alert.headline, p_alert.shown_state,
-            p_alert.shown_ended_at, p_alert.kept_facts, p_alert.call_news, p_alert.concern, p_alert.session_news
+            p_alert.shown_ended_at, p_alert.kept_facts, p_alert.call_news, p_alert.concern, p_alert.session_news,
+            p_alert.traceparent
         )
         on conflict do nothing
         returning * into p_alert;
@@ -121,7 +127,7 @@ begin
             ended_by = p_alert.ended_by, ended_by_role = p_alert.ended_by_role, shown_state = p_alert.shown_state,
             shown_ended_at = p_alert.shown_ended_at, kept_facts = p_alert.kept_facts,
             news = p_alert.news, call_news = p_alert.call_news, concern = p_alert.concern, session_news = p_alert.session_news,
-            cause = p_alert.cause, is_silent = p_alert.is_silent
+            cause = p_alert.cause, is_silent = p_alert.is_silent, traceparent = p_alert.traceparent
         where a.alert_id = p_alert.alert_id;
     end if;
 

@@ -112,6 +112,9 @@ begin
         ),
         'idempotency_key', p_delivery.delivery_id,
         'attempts', p_delivery.attempts,
+        'tier', p_delivery.tier,
+        'traceparent', v_alert.traceparent,
+        'waited_s', greatest(0, extract(epoch from now() - greatest(p_delivery.queued_at, p_delivery.due_at, p_delivery.next_attempt_at))),
         -- Pass the digests of this delivery's links. Before a retry, the worker looks for these links among the
         -- provider's messages, to see whether an earlier attempt got through. The wording alone is not enough, because
         -- another alert may have the same text.

@@ -36,6 +36,7 @@ create table if not exists core.alerts (
     call_news integer not null default 1,
     concern text,
     session_news jsonb,
+    traceparent text,
     check ((ended_at is not null) = (state in ('resolved', 'cancelled', 'lapsed')))
 );
 comment on table core.alerts is 'All alerts. Only core.apply_alert_event changes their state. When they expire or their user is erased, they are anonymised but not deleted, so that the hash chain in core.alert_events stays intact.';
@@ -73,6 +74,7 @@ comment on column core.alerts.news is 'The count of bad news: calls for help, th
 comment on column core.alerts.call_news is 'The value of news at the newest call for help; 0 if there is none, or if the walker has cancelled it.';
 comment on column core.alerts.concern is 'The cause of the newest alarm of a watch within this alert; null if there is none.';
 comment on column core.alerts.session_news is 'The count that each of the walker''s sessions was last answered, for apps that send none. It is cleared when the alert ends.';
+comment on column core.alerts.traceparent is 'The W3C trace context of the first traced call for help, which the workers continue; null if there was none, or once the alert is anonymised.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
 create index if not exists alerts_journey on core.alerts (journey_id);
 
@@ -322,7 +324,7 @@ insert into core.user_data (relation, user_column, erase_order, erase_with, desc
 ),
 (
     'core.alerts', 'user_id', 65, 'erase_alerts', 'Your calls for help, and the alerts that were raised for you.',
-    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts,shown_holds_contacts,news,call_news,concern,session_news}'
+    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts,shown_holds_contacts,news,call_news,concern,session_news,traceparent}'
 ),
 (
     'core.alert_settings', 'user_id', 66, null, 'How you want your calls for help handled.',

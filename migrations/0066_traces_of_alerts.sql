@@ -1,0 +1,3 @@
+-- migration: pre
+alter table core.alerts
+add column if not exists traceparent text;
