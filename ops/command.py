@@ -73,7 +73,7 @@ READS = frozenset(
         *("partitions health", "partitions list", "partitions regions list"),
         *("partitions regions suggest", "pooler", "reference", "replicas status", "token"),
         *("plan traffic", "plan cost", "plan compare", "plan sensitivity", "plan explain"),
-        *("plan inputs", "plan limits", "plan optimise", "plan charts"),
+        *("plan inputs", "plan limits", "plan optimise", "plan charts", "plan deployment"),
         *("users find", "users receipt", "retention show", "export", "check", "status"),
     }
 )

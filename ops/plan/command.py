@@ -8,7 +8,7 @@ from typing import Annotated
 from typer import Argument, Option, Typer
 
 from common.settings import settings
-from ops.plan import charts, formulas, limits, measuring, model, questions
+from ops.plan import charts, deployment, formulas, limits, measuring, model, questions
 from ops.plan.model import SEED, Model
 from ops.plan.model_prices import with_listed_prices
 from ops.plan.options import (
@@ -69,6 +69,19 @@ def cost(
     wish = Wish(tier, scenario, provider, ranges(known, given or []), seed, shape)
     title = f"{tier} users on {provider}, ready for {wish.scenario_of(known).scenario}, US dollars"
     _show(known, wish, title, chosen(as_json, as_csv), of_money=True)
+
+
+@app.command(name="deployment")
+def show_deployment(
+    tier: Tier = "100k",
+    scenario: OfScenario = "ordinary-day",
+    shape: OfShape = None,
+    given: Settings = None,
+) -> None:
+    """Print a cluster's inventory, or one machine's SAFEROUTE_PROCESSES, for the forecast load."""
+    known = _model()
+    wish = Wish(tier, scenario, known.providers[0], ranges(known, given or []), shape=shape)
+    print(deployment.written(known, wish))
 
 
 @app.command()
@@ -146,7 +159,7 @@ def show_limits(
     as_json: AsJson = False,
     as_csv: AsCsv = False,
 ) -> None:
-    """Show the numbers of users beyond which more machines do not help, and what to do then."""
+    """Show the numbers of users at which a shape reaches its limits, and what to do then."""
     known = _model()
     scenarios = [scenario] if scenario else list(known.scenarios)
     tier, provider = next(iter(known.tiers)), known.providers[0]
@@ -303,7 +316,7 @@ def _show(known: Model, wish: Wish, title: str, form: Format, *, of_money: bool)
             "meaning": each.meaning,
         }
         for name, each in sorted(known.quantities.items(), key=lambda item: item[1].place)
-        if (each.component == "money") is of_money
+        if (each.component == "money") is of_money and each.component != deployment.COMPONENT
     ]
     shape = wish.shape_of(known)
     notes = [f"Shape {shape.shape}: {shape.meaning}"]
@@ -312,6 +325,8 @@ def _show(known: Model, wish: Wish, title: str, form: Format, *, of_money: bool)
         if form is Format.table:
             title += f": {median} a month ({low} to {high})"
         notes += _price_notes(known, wish)
+    else:
+        notes.append("`saferoute plan deployment` spreads these processes over machines.")
     worst = limits.reached(known, wish, [limits.busiest_scenario(known, wish)])
     notes += [f"What breaks first: {each}" for each in worst[:1]]
     show(rows, title, form, [*notes, *_closing_notes(known, wish)])
@@ -340,6 +355,10 @@ def _price_notes(known: Model, wish: Wish) -> list[str]:
 
 def _model() -> Model:
     stored = model.read(settings().owner_conninfo)
+    if "live_connections" in settings().model_fields_set and "live_connections" in stored.inputs:
+        most = settings().live_connections
+        sockets = replace(stored.inputs["live_connections"], low=most, likely=most, high=most)
+        stored = replace(stored, inputs={**stored.inputs, sockets.name: sockets})
     return with_listed_prices(stored, settings(), datetime.now(UTC))
 
 

@@ -64,7 +64,7 @@ class Platform:
         """
         found = {_GROUPS: 0.0, _GROUP_SECONDS: 0.0, "posts": 0.0}
         for process in self.profile.processes:
-            if process.words != ("api",):
+            if process.words[0] != "api":
                 continue
             text = httpx.get(f"{process.admin_url}/metrics", timeout=60).text
             for family in text_string_to_metric_families(text):

@@ -27,6 +27,7 @@ _TICKS = os.sysconf("SC_CLK_TCK")
 _PARTS = {
     "gateway": "gateway",
     "api": "api",
+    "sos": "api",
     "live": "live",
     "routing": "routing",
     "worker": "worker",

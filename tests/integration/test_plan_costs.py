@@ -78,7 +78,7 @@ def test_a_limit_reports_its_range_worst_scenario_and_extrapolation_factor(where
 
 def test_the_one_server_shape_has_its_own_limits(where):
     limits = list(rows(where, "limits", "--shape", "one-server"))
-    assert limits[0] == "one_server_cores"
+    assert limits[:2] == ["default_sockets_share", "one_server_cores"]
     assert "replay_work" not in limits
 
 
@@ -113,3 +113,26 @@ def test_the_forecast_uses_a_model_price_that_an_operator_has_changed(db):
     db.execute("update core.plan_prices set price = 10 * price where item like 'ai\\_light%'")
     db.commit()
     assert rows(where, "cost")["ai_cost"]["p50"] > 5 * before
+
+
+def test_stored_model_prices_follow_their_dates_unless_an_operator_has_set_them(db, known):
+    query = "select item, price::float8 from core.plan_prices_on(%s) where item ~ '^ai_'"
+    for day in ("2026-12-31", "2027-01-01", "2030-01-01"):
+        listed = prices(known, datetime.fromisoformat(f"{day}T12:00Z"))
+        stored = dict(db.execute(query, [day]).fetchall())
+        assert stored == {item: listed[item].price for item in stored}
+    cost = "select value from ops.plan('1M') where quantity = 'ai_cost'"
+    db.execute("update core.plan_prices set as_of = '2020-01-01'")
+    move = (
+        "update core.plan_model_prices set valid = case when lower_inf(valid)"
+        " then daterange(null, current_date + %(days)s)"
+        " else daterange(current_date + %(days)s, null) end"
+    )
+    db.execute(move, {"days": 1})
+    before = db.execute(cost).fetchone()
+    db.execute(move, {"days": 0})
+    assert db.execute(cost).fetchone() > before
+    db.execute("update core.plan_prices set price = 0.5 where item = 'ai_strong_input'")
+    db.execute("update core.plan_prices set source = 'contract' where item = 'ai_strong_output'")
+    own = dict(db.execute(query, ["2100-01-01"]).fetchall())
+    assert (own["ai_strong_input"], own["ai_strong_output"]) == (0.5, 3.75)

@@ -18,7 +18,7 @@ begin
     ) || (
         select jsonb_object_agg(p.item, p.price) from core.plan_city_prices() as p
     ) || (
-        select jsonb_object_agg(p.item, p.price) from core.plan_prices as p where p.provider in (p_provider, '*')
+        select jsonb_object_agg(p.item, p.price) from core.plan_prices_on(current_date) as p where p.provider in (p_provider, '*')
     ) || jsonb_build_object(
         'users', v_users,
         'peak_share', (

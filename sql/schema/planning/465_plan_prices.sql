@@ -51,3 +51,19 @@ insert into core.plan_prices (provider, item, price, unit, detail, source, as_of
 ('*', 'ai_strong_input', 0.75, 'USD/million tokens', 'gemini-3.8-flash', 'genai-prices 0.4.0', '2026-12-20'),
 ('*', 'ai_strong_output', 3.75, 'USD/million tokens', 'gemini-3.8-flash', 'genai-prices 0.4.0', '2026-12-20')
 on conflict (provider, item) do nothing;
+
+create table if not exists core.plan_model_prices (
+    item text not null,
+    model text not null,
+    valid daterange not null,
+    price numeric not null check (price >= 0),
+    primary key (item, model, valid)
+);
+comment on table core.plan_model_prices is 'The list prices of those default language models for which a change has been announced. Each upgrade replaces the rows, so enter your own prices in core.plan_prices.';
+comment on column core.plan_model_prices.valid is 'The days on which the price applies.';
+delete from core.plan_model_prices;
+insert into core.plan_model_prices (item, model, valid, price) values
+('ai_strong_input', 'gemini-3.8-flash', '(,2027-01-01)', 0.75),
+('ai_strong_input', 'gemini-3.8-flash', '[2027-01-01,)', 1.5),
+('ai_strong_output', 'gemini-3.8-flash', '(,2027-01-01)', 3.75),
+('ai_strong_output', 'gemini-3.8-flash', '[2027-01-01,)', 7.5);

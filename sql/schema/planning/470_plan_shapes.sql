@@ -34,10 +34,34 @@ insert into core.plan_shape_formulas (shape, quantity, formula) values
 ('one-server', 'database_server_cores', '0'),
 ('one-server', 'database_cores', '0'),
 ('one-server', 'disks_cost', '(storage_gb * disk_gb_month + (archive_gb + backup_gb) * archive_gb_month) * (1 + other_regions)'),
+('one-server', 'host_api', 'greatest(api_processes, nginx_workers)'),
+('one-server', 'host_disk_gb', 'ceil(1.25 * (storage_gb + archive_gb + backup_gb))'),
+('managed', 'host_api', 'api_processes'),
+('managed', 'host_disk_gb', 'ceil(1.25 * (20 + archive_gb))'),
 ('managed', 'replicas', '0'),
 ('managed', 'app_cores', 'greatest(2, ceil((gateway_cores + api_cores + live_cores + routing_cores + worker_cores) / utilisation))'),
 ('managed', 'database_server_cores', 'greatest(2, ceil((primary_cores + read_cores) / utilisation))'),
 ('managed', 'database_cores', 'database_server_cores * (1 + managed_standbys)'),
 ('managed', 'machines_cost', '(app_cores * core_month + database_cores * managed_core_month + ceil(redis_memory_gb) * managed_redis_gb_month) * (1 + other_regions)'),
 ('managed', 'disks_cost', '(storage_gb * (1 + managed_standbys) * managed_disk_gb_month + (archive_gb + backup_gb) * archive_gb_month) * (1 + other_regions)')
+on conflict (shape, quantity) do update set formula = excluded.formula;
+
+-- Both of these shapes run all processes on one machine.
+insert into core.plan_shape_formulas (shape, quantity, formula)
+select
+    s.shape,
+    f.quantity,
+    f.formula
+from (values ('one-server'), ('managed')) as s (shape)
+cross join (
+    values
+    ('host_live', 'greatest(1, ceil(greatest(live_cores / utilisation, connections / live_connections)))'),
+    ('host_alarm_workers', 'alarm_workers'),
+    ('host_cores', 'app_cores'),
+    ('further_api', '0'),
+    ('further_live', '0'),
+    ('further_alarm_workers', '0'),
+    ('further_hosts', '0'),
+    ('default_sockets_share', 'connections / (4 * live_connections)')
+) as f (quantity, formula)
 on conflict (shape, quantity) do update set formula = excluded.formula;
