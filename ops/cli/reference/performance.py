@@ -68,6 +68,10 @@ HEADLINES = {
         "busy host: users": "users on a busy host, partly during a nightly job",
         "error of the CPU forecast": "error of the CPU forecast of `saferoute plan`",
     },
+    "scale_out": {
+        "SOS during a flood of searches, median": "SOS during a flood of searches, median",
+        "calls of four stateless hosts": "calls of four hosts with an eighth of a core each",
+    },
     "rpc": {"throughput of one process, my_journeys": "calls of one API process"},
     "live": {
         "p99 until it is there, 1 x 1,000": "position until 1,000 watchers have it, p99",
