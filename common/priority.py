@@ -9,7 +9,9 @@ from pathlib import Path
 from tenacity import retry, retry_if_exception_type, stop_after_attempt, wait_fixed
 
 URGENT = -15
-"""The niceness of what a call for help passes through. It gives 28 times the usual weight."""
+"""The niceness of the lane for alarms. It gives 28 times the usual weight."""
+GATEWAY = -5
+"""The niceness of nginx. With more weight, a flood could starve the workers that send alerts."""
 
 
 def is_backend_of(pid: int, client: tuple[str, int]) -> bool:

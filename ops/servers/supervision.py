@@ -6,7 +6,6 @@ Each installation has its own supervisord, whose socket is in the installation's
 import contextlib
 import getpass
 import os
-import resource
 import sys
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -20,7 +19,6 @@ from xmlrpc.client import Fault, ServerProxy
 from supervisor.xmlrpc import Faults, SupervisorTransport
 
 from common.places import FILES
-from common.priority import URGENT
 from ops.servers import programs, templates
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError
@@ -162,9 +160,6 @@ class Supervisor:
 
     def _prepare(self, configuration: str) -> list[str]:
         """Write the configuration, and return the command that starts supervisord with it."""
-        # Let nginx, which does not run as root, raise its priority. Only root can allow that.
-        with contextlib.suppress(ValueError, OSError):
-            resource.setrlimit(resource.RLIMIT_NICE, (20 - URGENT, 20 - URGENT))
         (self.folder / "logs").mkdir(exist_ok=True)
         self._configuration_file.write_text(configuration)
         program = (*self.inside, sys.executable, "-m", "supervisor.supervisord")

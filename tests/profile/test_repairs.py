@@ -37,6 +37,16 @@ def test_roll_replaces_only_the_named_processes(stack: Stack) -> None:
     assert {name for name in before if before[name] != after[name]} == {"live-1", "live-2"}
 
 
+def test_a_process_is_added_and_removed_without_a_restart_that_interrupts(stack: Stack) -> None:
+    gateway = stack.processes()["gateway"]
+    for count, more in ((3, {"api-3"}), (2, set())):
+        wanted = {**stack.environment, "SAFEROUTE_PROCESSES": f"api={count}"}
+        result = saferoute("stack", "up", "--no-restart", **wanted)
+        assert result.returncode == 0, result.stderr
+        assert set(stack.processes()) == {*EVERYTHING, *more}
+    assert stack.processes()["gateway"] == gateway
+
+
 def test_an_sos_is_visible_at_once_while_the_replica_lags(stack: Stack) -> None:
     with stack.connect("admin", "replica") as replica:
         replica.execute("select pg_wal_replay_pause()")

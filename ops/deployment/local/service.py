@@ -32,6 +32,7 @@ UNIT = "saferoute.service"
 _TIMER = "saferoute-daily.timer"
 _UNITS = (UNIT, "saferoute-daily.service", _TIMER)
 _UNIT_FOLDER = Path("/etc/systemd/system")
+_CAP_SYS_NICE = 23
 _LINK = Path("/usr/local/bin/saferoute")
 _PROGRAM = Path(sys.executable).with_name("saferoute")
 _HOMES = (Path("/root"), Path("/home"))
@@ -113,7 +114,7 @@ def start() -> None:
         _systemctl("start", UNIT)
         where = f"journalctl -u {UNIT}"
     else:
-        command = [*programs.as_user(USER, ["net_bind_service"]), str(_PROGRAM), "run", "all"]
+        command = [*programs.as_user(USER, _capabilities()), str(_PROGRAM), "run", "all"]
         log = Path("/var/log/saferoute.log")
         with log.open("a") as output:
             subprocess.Popen(
@@ -170,8 +171,14 @@ def _as_user(arguments: Sequence[str]) -> list[str]:
     # Set this Linux securebits flag so that access(2) honours the capability to read any file.
     # Typer checks paths with access(2), and would otherwise reject files that the command can read.
     bit = "--securebits=+no_setuid_fixup"
-    switch = programs.as_user(USER, ["net_bind_service", "dac_read_search"], bit)
+    switch = programs.as_user(USER, [*_capabilities(), "dac_read_search"], bit)
     return [*switch, str(_PROGRAM), *arguments]
+
+
+def _capabilities() -> list[str]:
+    """Return the capabilities for ports below 1024 and, if root has it, for CPU priorities."""
+    held = Path("/proc/self/status").read_text().partition("CapEff:")[2].split()[0]
+    return ["net_bind_service", *(["sys_nice"] if int(held, 16) >> _CAP_SYS_NICE & 1 else [])]
 
 
 def _variables() -> dict[str, str]:

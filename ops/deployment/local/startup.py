@@ -1,5 +1,6 @@
 """Start and stop the programs of a local installation in dependency order."""
 
+import os
 import time
 from contextlib import suppress
 from dataclasses import replace
@@ -8,6 +9,7 @@ from functools import partial
 import psycopg
 import typer
 
+from common import priority
 from common.settings import environment_file, settings
 from ops.database.schema import installation
 from ops.deployment.local import backups, databases, environment, interruptions, scaling, unfinished
@@ -274,3 +276,8 @@ def _start_gateway(profile: Profile) -> None:
     with step(f"Gateway on {profile.public.url if profile.public else profile.url}"):
         supervisor.start_process("gateway")
         supervisor.wait("gateway", lambda: listens("127.0.0.1", gateway.port))
+    # Every call for help passes through nginx. Its later workers inherit the master's priority.
+    with suppress(OSError):
+        if master := supervisor.process("gateway").pid:
+            priority.set_niceness(master, priority.GATEWAY)
+            os.setpriority(os.PRIO_PGRP, master, priority.GATEWAY)
