@@ -41,4 +41,4 @@ def platform(inventory: Inventory = INVENTORY) -> Iterator[Scene]:
         yield scene
     finally:
         startup.down(cluster)
-        shutil.rmtree(folder)
+        shutil.rmtree(folder, ignore_errors=True)

@@ -24,7 +24,9 @@ _IN_FLIGHT = 8  # for each host
 def hosts() -> list[Result]:
     """Let the gateway send calls to one host and to all four, in turns."""
     stateless = Stateless(hosts={f"s{n + 1}": INVENTORY.network[31 + n] for n in range(HOSTS)})
-    inventory = INVENTORY.model_copy(update={"stateless": stateless})
+    inventory = INVENTORY.model_copy(
+        update={"stateless": stateless, "postgresql": {"max_connections": "400"}}
+    )
     with scale.hosts(HOSTS, SHARE) as groups, platform(inventory) as scene:
         with scene.primary() as db:
             raise_limits(db)
