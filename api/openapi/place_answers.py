@@ -20,7 +20,7 @@ COMPONENTS: dict[str, Schema] = {
         name=TEXT,
         kind={
             "type": "string",
-            "description": "address, street, crossing, coordinates, or an OSM value such as bar.",
+            "description": "address, street, crossing, postcode, coordinates, or an OSM value.",
         },
         lon=LON,
         lat=LAT,
@@ -50,6 +50,8 @@ COMPONENTS: dict[str, Schema] = {
                 **nullables(TEXT, "name", "address", "opening_hours"),
                 length_m=METRES,
                 duration_s=SECONDS,
+                start_distance_m=METRES,
+                end_distance_m=METRES,
                 walk=ref("Route"),
             )
         ),

@@ -14,6 +14,8 @@ const WELL_COVERED = 0.8;
 const ISOLATED_M = 100;
 /** A route's summary mentions fast roads from this many metres, as the warning of `safe_routes` does. */
 const FAST_M = 50;
+/** A route's summary says so if it begins or ends this many metres from what was asked, as the notice of `safe_routes` does. */
+const AWAY_M = 50;
 
 /**
  * @param {{lon: number, lat: number}} from
@@ -89,6 +91,14 @@ function gains(walk, shortest) {
   return found;
 }
 
+/** Return a sentence for each end of the routes that is far from what was asked. @param {any} answer @returns {string[]} */
+function distantEnds({ start_distance_m, end_distance_m }) {
+  return [
+    start_distance_m >= AWAY_M && t("begins_away", { distance: distance(start_distance_m) }),
+    end_distance_m >= AWAY_M && t("ends_away", { distance: distance(end_distance_m) }),
+  ].filter((sentence) => sentence !== false);
+}
+
 /** Return the sentences that a walker must see before she starts a route, the most serious first. @param {any} walk @returns {string[]} */
 function warnings(walk) {
   const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
@@ -110,7 +120,7 @@ function warnings(walk) {
  */
 export function facts(walk, answer) {
   const shortest = answer.features[0].properties;
-  const warned = warnings(walk);
+  const warned = [...warnings(walk), ...distantEnds(answer)];
   const [gain, ...details] = walk === shortest ? [] : gains(walk, shortest);
   const isOnlyWalk = answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && walk.fast_road_m < FAST_M;
   if (isOnlyWalk) {

@@ -13,13 +13,14 @@ from rich.progress import Progress
 
 from common import heap
 from ops.loading.osm_files import not_whole, open_map
+from ops.loading.places import access
 from ops.loading.places import tags as osm_tags
 from ops.loading.places.hours import PlaceHours, Schedule
 from ops.loading.places.reader import MapObject, ObjectReader
 from ops.loading.places.sea import sea
 from ops.loading.schedule import Clock
 
-READER = 3
+READER = 4
 """The version of the code that reads places. Increase it if a change yields different places from
 the same file, so that the next import reads the file again.
 """
@@ -90,37 +91,48 @@ def _rows(path: Path, clock: Clock, bounds: tuple[float, ...]) -> Iterator[tuple
             if found.tags.get("natural") == "coastline" and found.wkb:
                 coastlines.append(shapely.from_wkb(found.wkb))
             if found.is_area and (level := osm_tags.admin_level(found.tags)):
-                name = osm_tags.name(found.tags)
-                yield found.wkb, True, "boundaries", level, None, name, *[None] * 5, *Schedule()
-            if found.tags.get("type") != "boundary" and (row := _row(found, hours)):
-                yield row
+                yield _shape_row(found.wkb, True, "boundaries", level, osm_tags.name(found.tags))
+            if found.tags.get("type") != "boundary":
+                yield from _object_rows(found, hours)
     except (RuntimeError, UnicodeDecodeError) as error:
         raise not_whole(path, error) from None
     lines = [line for line in coastlines if shapely.get_dimensions(line) == 1]
     for polygon in sea(lines, bounds) if lines else []:
-        yield polygon.wkb_hex, True, "water", "sea", *[None] * 7, *Schedule()
+        yield _shape_row(polygon.wkb_hex, True, "water", "sea")
 
 
-def _row(found: MapObject, hours: Callable[[str], Schedule]) -> tuple[Any, ...] | None:
-    """Return the `core.map_object` row for an OSM object.
+def _shape_row(
+    wkb: str | None, is_area: bool, layer: str, drawn_as: str, name: str | None = None
+) -> tuple[Any, ...]:
+    """Return the `core.map_object` row for something that is neither a place nor an address."""
+    return wkb, is_area, layer, drawn_as, None, name, *[None] * 5, *Schedule(), None
 
-    Return None if neither the place search nor the base map needs the object.
-    """
+
+def _object_rows(found: MapObject, hours: Callable[[str], Schedule]) -> Iterator[tuple[Any, ...]]:
+    """Yield an object's rows: as an entrance, as a barrier, and for the search and the base map."""
     tags = found.tags
     name = osm_tags.name(tags)
     if found.wkb is None:
-        if not name or "highway" not in tags:
-            return None
-        return *[None] * 5, name, osm_tags.other_names(tags), *[None] * 4, *Schedule()
+        if name:
+            yield *[None] * 5, name, osm_tags.other_names(tags), *[None] * 4, *Schedule(), None
+        return
     area = osm_tags.area_drawing(tags) if found.is_area else None
     drawing = area or (None if found.is_node else osm_tags.line_drawing(tags))
+    if found.is_node:
+        if rank := access.entrance(tags):
+            yield _shape_row(found.wkb, False, "entrances", rank)
+        if access.is_open_gate(tags):
+            yield _shape_row(found.wkb, False, "barriers", "gate")
+    elif barrier := access.barrier(tags, drawing):
+        yield _shape_row(found.wkb, False, "barriers", barrier)
     kind = osm_tags.place_kind(tags, is_node=found.is_node)
     house_number = tags.get("addr:housenumber")
-    if not (drawing or kind or house_number):
-        return None
+    postcode = tags.get("addr:postcode", "").partition(";")[0].strip()[:12] or None
+    if not (drawing or kind or house_number or postcode):
+        return
     help_kind = osm_tags.help_kind(tags, kind) if kind else None
     opening_hours = tags.get("opening_hours") if help_kind else None
-    return (
+    yield (
         found.wkb,
         found.is_area and (area is not None or drawing is None),
         *(drawing or (None, None)),
@@ -132,4 +144,5 @@ def _row(found: MapObject, hours: Callable[[str], Schedule]) -> tuple[Any, ...] 
         help_kind,
         opening_hours,
         *(hours(opening_hours) if opening_hours else Schedule()),
+        postcode,
     )

@@ -44,7 +44,7 @@ class ObjectReader:
         """Yield nodes, then ways, then multipolygons."""
         self._street_of = self._associated_streets()
         relations: list[tuple[Tags, list[int]]] = []
-        wanted = osmium.filter.KeyFilter("name", "brand", *KEYS)
+        wanted = osmium.filter.KeyFilter("name", "brand", "emergency", *KEYS)
         for entity in self._read(osmium.osm.NODE | osmium.osm.RELATION, self._positions, wanted):
             if entity.is_node():
                 if (at := entity.location).valid():
@@ -108,9 +108,9 @@ class ObjectReader:
         wanted = osmium.filter.KeyFilter(*KEYS, *STREET_NAME_KEYS)
         for way in self._read(osmium.osm.WAY, wanted, *handlers):
             tags = self._tags(way)
-            if KEYS.isdisjoint(tags):
+            if "highway" in tags:
                 yield MapObject(tags, None)
-            elif wkb := self._line(way):
+            if not KEYS.isdisjoint(tags) and (wkb := self._line(way)):
                 yield MapObject(tags, wkb, is_area=way.is_closed())
 
     def _line(self, way: Any) -> str | None:

@@ -22,8 +22,9 @@ STREET_NAME_KEYS = (*_NAME_KEYS, *(f"name:{language}" for language in _LANGUAGES
 The place reader skips streets that have none of these keys. Each key is listed explicitly, because
 osmium cannot filter keys by a pattern.
 """
-KEYS = frozenset({*_KIND_KEYS, "waterway", "addr:housenumber", "addr:housename"})
-"""An object needs one of these tag keys to become a place, an address or part of the base map."""
+_ADDRESS_KEYS = ("addr:housenumber", "addr:housename", "addr:postcode")
+KEYS = frozenset({*_KIND_KEYS, *_ADDRESS_KEYS, "waterway", "entrance", "barrier"})
+"""An object needs one of these tag keys to be searched, drawn, or heeded at the end of a walk."""
 
 _OTHER_NAME = re.compile(r"((alt|short|official|old|loc|int)_)?name(:[a-z]{2,3}([-_]\w+)?)?")
 _MOST_NAMES = 40
@@ -112,9 +113,9 @@ def place_kind(tags: Tags, *, is_node: bool) -> str | None:
     kind = _kind(tags, is_node=is_node)
     if kind in _NOT_DESTINATIONS or not (name(tags) or kind in _FOUND_WITHOUT_NAME):
         return None
-    # The place search reserves these four kinds for its results that are not places. If an OSM tag
+    # The place search reserves these kinds for its results that are not places. If an OSM tag
     # happens to yield one of them, use the generic kind "place" instead.
-    return "place" if kind in ("street", "address", "crossing", "coordinates") else kind
+    return "place" if kind in ("street", "address", "crossing", "coordinates", "postcode") else kind
 
 
 def _kind(tags: Tags, *, is_node: bool) -> str | None:

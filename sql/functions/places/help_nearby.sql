@@ -11,6 +11,7 @@ declare
     v_local timestamp;
     v_place core.help_place;
     v_n integer := 0;
+    v_answer record;
     v_walk json;
     v_figures record;
     v_places json[] := '{}';
@@ -27,7 +28,10 @@ begin
         begin
             -- Take the last route of the response. There is usually only one. After dark and without crime data there
             -- may be two, and the last one avoids isolated ways.
-            v_walk := coalesce(p_routes[v_n], core.safe_routes(core.help_wish(p_position, v_place, p_at))) -> 'features' -> -1;
+            select * into v_answer
+            from json_to_record(coalesce(p_routes[v_n], core.safe_routes(core.help_wish(p_position, v_place, p_at))))
+                as a (features json, start_distance_m numeric, end_distance_m numeric);
+            v_walk := v_answer.features -> -1;
         exception
             when sqlstate 'SR011' or sqlstate 'SR012' or sqlstate 'SR014' then
                 continue; -- Skip this place, because no route leads there.
@@ -47,6 +51,8 @@ begin
             'opening_hours', v_place.opening_hours,
             'length_m', v_figures.length_m,
             'duration_s', v_figures.duration_s,
+            'start_distance_m', v_answer.start_distance_m,
+            'end_distance_m', v_answer.end_distance_m,
             'walk', v_walk
         );
     end loop;

@@ -25,6 +25,8 @@ begin
             from (
                 select * from core.typed_places(p_query, v_lon, v_lat)
                 union all
+                select * from core.postcode_places(p_query, v_lon, v_lat) where p_query ~ '[0-9]'
+                union all
                 select * from core.crossings(p_query, v_lon, v_lat)
             ) as f
             cross join lateral (select row(f.*)::core.found_place) as r (p)
@@ -45,7 +47,7 @@ begin
         end loop;
         v_shown := v_shown || v_place;
     end loop;
-    -- Tell houses with the same address apart. The postcode is not stored, so it cannot choose between them.
+    -- Tell houses with the same address apart, unless a postcode or a village has chosen between them.
     for v_n in 1..cardinality(v_shown) loop
         v_place := v_shown[v_n];
         continue when v_place.kind <> 'address' or v_place.notice is not null;

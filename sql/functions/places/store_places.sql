@@ -16,18 +16,15 @@ begin
         select
             o.layer, o.drawn_as, o.kind, left(o.name, 200) as name, o.other_names, left(o.street, 200) as street, o.house_number,
             o.help_kind, o.opening_hours, o.open_minutes, o.unknown_minutes, o.first_week, o.week_schedules,
-            st_setsrid(case
-                when o.is_area and st_geometrytype(o.geom) = 'ST_LineString' and st_npoints(o.geom) > 3 then st_makepolygon(o.geom)
-                else o.geom
-            end, 4326) as shape
+            o.postcode, core.object_shape(o.geom, o.is_area) as shape
         from map_objects as o
-        where st_setsrid(o.geom, 4326) && v_bounds and o.layer is distinct from 'boundaries'
+        where st_setsrid(o.geom, 4326) && v_bounds and coalesce(o.layer, '') not in ('boundaries', 'entrances', 'barriers')
     ),
 
     located as materialized (
         select s.*, case when st_dimension(s.shape) = 0 then s.shape else st_pointonsurface(s.shape) end as geom
         from shapes as s
-        where s.kind is not null or s.house_number is not null
+        where s.kind is not null or s.house_number is not null or s.postcode is not null
     ),
 
     new_places as (
@@ -42,17 +39,29 @@ begin
         where l.kind is not null and l.geom && v_bounds
     ),
 
+    new_postcodes as (
+        insert into core.postcodes (city_id, code, name, geom, bounds)
+        select
+            p_city_id, core.plain_postcode(c.name), min(upper(c.name) collate "C"),
+            st_point(percentile_disc(0.5) within group (order by st_x(l.geom)), percentile_disc(0.5) within group (order by st_y(l.geom)), 4326),
+            st_setsrid(st_extent(l.geom), 4326)
+        from located as l
+        cross join lateral (values (l.postcode), (case when l.postcode ~ '^[A-Z].* ' then split_part(l.postcode, ' ', 1) end)) as c (name)
+        where l.postcode is not null and l.geom && v_bounds and c.name ~ '[0-9]'
+        group by 2
+    ),
+
     new_addresses as (
-        insert into core.addresses (city_id, street, number, house_number, geom)
+        insert into core.addresses (city_id, street, number, house_number, geom, postcode)
         -- Keep one row for each address, preferably the building's own, because every shop in a building repeats its
         -- address.
         select distinct on (l.street collate "C", h.number, h.house_number, floor(st_x(l.geom) * 500), floor(st_y(l.geom) * 500))
-            p_city_id, l.street, h.number, h.house_number, l.geom
+            p_city_id, l.street, h.number, h.house_number, l.geom, core.plain_postcode(l.postcode)
         from located as l
         cross join lateral core.house_numbers(l.house_number) as h
         where l.street <> '' and l.geom && v_bounds
         order by l.street collate "C", h.number, h.house_number, floor(st_x(l.geom) * 500), floor(st_y(l.geom) * 500),
-            l.kind is not null
+            l.kind is not null, l.postcode is null
     )
 
     insert into core.map_features (city_id, layer, kind, name, min_zoom, geom)
@@ -108,6 +117,9 @@ begin
     ) as b (geom)
     where o.layer = 'boundaries' and not st_isempty(b.geom);
 
+    perform core.store_ways_in(p_city_id, v_bounds);
+    perform core.store_barriers(p_city_id, v_bounds);
+
     -- Keep a name that the operator chose. Replace a file name such as "sao-paulo-latest" with the map's "São Paulo".
     update core.cities as c
     set display_name = (
@@ -127,4 +139,4 @@ end
 $$;
 
 comment on function core.store_places(integer) is
-'Stores the places, addresses, boundaries and base map of a city from the temporary table map_objects, of type core.map_object. Objects more than 1 km outside the streets are left out. A city without a display name gets one from the map.';
+'Stores the places, addresses, postcodes, ways in, barriers, boundaries and base map of a city from the temporary table map_objects, of type core.map_object. Objects more than 1 km outside the streets are left out. A city without a display name gets one from the map.';

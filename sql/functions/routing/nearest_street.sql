@@ -5,15 +5,20 @@ create or replace function core.nearest_street(
     p_month integer default null,
     p_minutes int4multirange default null,
     p_prefers_ground boolean default true,
+    p_heeds_barriers boolean default false,
+    p_building_m geometry default null,
     out edge_id bigint,
     out fraction float8,
     out distance_m float8,
-    out component integer
+    out component integer,
+    out at_m geometry
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 set plan_cache_mode = 'force_generic_plan'
 set enable_sort = 'off'
+set enable_seqscan = 'off'
+set enable_bitmapscan = 'off'
 as $$
 declare
     v_reach_m constant float8 := 300;
@@ -22,6 +27,12 @@ declare
     -- ground. The bridge penalty is small, so that somebody in the middle of a long bridge is still placed on it.
     v_bridge_m constant float8 := 40;
     v_tunnel_m constant float8 := 150;
+    -- A fence may have a gate that the map lacks, so it does not rule a way out, as water and rails do.
+    v_fence_m constant float8 := 150;
+    -- Every way is separated from a fenced yard. Give up after this many, because a city centre has thousands in reach.
+    v_tries_left integer := 40;
+    v_step geometry;
+    v_barriers_m float8;
     v_at constant geometry := st_transform(p_position, p_city.utm_srid);
     v_point constant point := v_at::point;
     -- Limit the index scan to this box, so that it need not compute the distance to most entries.
@@ -48,7 +59,7 @@ begin
     -- hundreds of geometries and took 8 ms.
     loop
         fetch v_nearest_first into v_edge_id, v_component, v_box_distance_m;
-        exit when not found or v_box_distance_m >= least(v_best_m, v_reach_m);
+        exit when not found or v_tries_left = 0 or v_box_distance_m >= least(v_best_m, v_reach_m);
         continue when v_component <> p_component;
         select core.line_in_metres(e.geom, p_city.utm_srid), e.level into strict v_line, v_level
         from core.road_edges as e
@@ -60,6 +71,21 @@ begin
             perform from core.road_closures as c where c.edge_id = v_edge_id and c.month = p_month and c.closed && p_minutes;
             v_score_m := v_score_m + case when found then v_detour_m else 0 end;
         end if;
+        if p_heeds_barriers and v_score_m < v_best_m and v_distance_m < v_reach_m
+            and v_distance_m > (case when v_level > 0 then 10 else 2 end) then
+            -- Leave out half a metre at each end, because doors and ways are often drawn on a wall.
+            v_step := st_linesubstring(st_shortestline(v_at, v_line), 0.5 / v_distance_m, 1 - 0.5 / v_distance_m);
+            select max(case when b.kind = 'fence' then v_fence_m else v_reach_m end) into v_barriers_m
+            from core.barriers as b
+            where b.line_m && v_step and case when b.city_id = p_city.city_id then st_distance(b.line_m, v_step) = 0 end;
+            if p_building_m is not null and core.leads_through(v_step, p_building_m) then
+                v_barriers_m := coalesce(v_barriers_m, 0) + v_fence_m;
+            end if;
+            if v_barriers_m is not null then
+                v_score_m := v_score_m + v_barriers_m;
+                v_tries_left := v_tries_left - 1;
+            end if;
+        end if;
         if v_distance_m < v_reach_m and v_score_m < v_best_m then
             v_best_m := v_score_m;
             edge_id := v_edge_id;
@@ -70,10 +96,11 @@ begin
     end loop;
     close v_nearest_first;
     fraction := st_linelocatepoint(v_nearest, v_at);
+    at_m := st_closestpoint(v_nearest, v_at);
 end
 $$;
 
-comment on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean) is
-'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges that are closed during p_minutes of p_month (see core.walk_minutes) count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away.';
-grant execute on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean)
+comment on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean, boolean, geometry) is
+'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges that are closed during p_minutes of p_month (see core.walk_minutes) count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away. With p_heeds_barriers, a way behind a fence or behind p_building_m counts as 150 m farther away, and one behind another barrier as 300 m. p_building_m and the nearest point at_m are in the city''s UTM zone.';
+grant execute on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean, boolean, geometry)
 to saferoute_api, saferoute_live, saferoute_tasks;

@@ -17,7 +17,7 @@ begin
         perform core.fail('SR018', format('minutes must be a number from 1 to 60, not %s.', p_minutes));
     end if;
     v_city := core.city_at(p_position);
-    v_start := core.snap_position(v_city, p_position);
+    v_start := core.connected_start(v_city, p_position);
     v_clock := p_at at time zone v_city.time_zone;
     v_period := core.city_data_period(v_city.city_id);
     v_is_dark := core.is_dark(p_position, p_at, p_minutes * 60 * core.walking_speed());

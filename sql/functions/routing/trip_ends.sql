@@ -20,8 +20,8 @@ declare
     -- is a kerb, a gate or a passage through a house, whereas a wider one is water, rails or a building site. In Porto,
     -- Washington and Monaco, 87 % of the components come this close to the largest one.
     v_gap_m constant float8 := 30;
-    v_nearest_from constant record := core.nearest_street(p_city, p_from, null, p_month, p_minutes);
-    v_nearest_to constant record := core.nearest_street(p_to_city, p_to, null, p_month, p_minutes);
+    v_nearest_from constant record := core.walk_end(p_city, p_from, true, null, p_month, p_minutes);
+    v_nearest_to constant record := core.walk_end(p_to_city, p_to, false, null, p_month, p_minutes);
     v_from record := v_nearest_from;
     v_to record := v_nearest_to;
     v_start record;
@@ -36,9 +36,11 @@ begin
     if v_from.component <> 1 or v_to.component <> 1 then
         foreach v_component in array
             case when p_to_city.city_id = p_city.city_id then array[1, v_from.component, v_to.component] else '{1}' end loop
-            v_start := core.nearest_street(p_city, p_from, v_component, p_month, p_minutes);
-            v_finish := core.nearest_street(p_to_city, p_to, v_component, p_month, p_minutes);
-            v_off_street_m := v_start.distance_m + v_finish.distance_m + case when v_component = 1 then 0 else v_gap_m end;
+            v_start := core.walk_end(p_city, p_from, true, v_component, p_month, p_minutes);
+            -- A walker is not moved into the unconnected grounds of her destination. Her walk ends outside them.
+            continue when v_component <> 1 and v_start.gap_m > v_nearest_from.gap_m + v_gap_m;
+            v_finish := core.walk_end(p_to_city, p_to, false, v_component, p_month, p_minutes);
+            v_off_street_m := v_start.gap_m + v_finish.gap_m + case when v_component = 1 then 0 else v_gap_m end;
             if v_off_street_m < v_least_m then
                 v_least_m := v_off_street_m;
                 v_from := v_start;
@@ -46,9 +48,9 @@ begin
             end if;
         end loop;
         if v_from.component <> v_to.component
-            or v_from.distance_m > v_nearest_from.distance_m + v_gap_m
+            or v_from.gap_m > v_nearest_from.gap_m + v_gap_m
             and not core.parts_meet(p_city, p_from, v_nearest_from.component, v_from.component, v_gap_m)
-            or v_to.distance_m > v_nearest_to.distance_m + v_gap_m
+            or v_to.gap_m > v_nearest_to.gap_m + v_gap_m
             and not core.parts_meet(p_to_city, p_to, v_nearest_to.component, v_to.component, v_gap_m) then
             perform core.fail('SR012', concat(
                 'On the map, no way joins the streets near one position to those near the other.',
@@ -67,5 +69,5 @@ end
 $$;
 
 comment on function core.trip_ends(core.cities, core.cities, geometry, geometry, integer, int4multirange) is
-'Snap a route''s start and destination to the streets. Within one city, both are snapped to the same connected component of the street network. It is the component with the smallest combined distance to both positions, where the largest component counts as 30 m nearer. Across two cities, each position is snapped to its city''s largest component. A street that is closed during p_minutes of p_month counts as 30 m farther away. Raises SR011 if no street is within 300 m, and SR012 if the walker would have to cross a gap of more than 30 m between components.';
+'Snap a route''s start and destination to the streets, with core.walk_end. Within one city, both are snapped to the same connected component of the street network. It is the component with the smallest combined distance to both positions, where the largest component counts as 30 m nearer. Across two cities, each position is snapped to its city''s largest component. A street that is closed during p_minutes of p_month counts as 30 m farther away. Raises SR011 if no street is within 300 m, and SR012 if the walker would have to cross a gap of more than 30 m between components.';
 grant execute on function core.trip_ends(core.cities, core.cities, geometry, geometry, integer, int4multirange) to saferoute_api;

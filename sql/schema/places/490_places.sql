@@ -35,13 +35,30 @@ create table if not exists core.addresses (
     street text collate "C" not null,
     number integer not null,
     house_number text not null,
-    geom geometry (point, 4326) not null
+    geom geometry (point, 4326) not null,
+    postcode text
 );
 comment on table core.addresses is 'House numbers from the map. A search finds the street first, and then the number here.';
 comment on column core.addresses.number is 'The numeric part of the house number. A range such as 1-5 has a row for each of 1, 3 and 5.';
 comment on column core.addresses.house_number is 'The house number as written on the map, such as 14 B.';
+comment on column core.addresses.postcode is 'The postcode in the form of core.plain_postcode; null if the map has none.';
+create index if not exists addresses_postcode on core.addresses (postcode, number) where postcode is not null;
 create index if not exists addresses_street on core.addresses (city_id, street, number);
 grant select on core.addresses to saferoute_api;
+
+create table if not exists core.postcodes (
+    city_id integer not null,
+    code text not null,
+    name text not null,
+    geom geometry (point, 4326) not null,
+    bounds geometry not null,
+    primary key (code, city_id)
+);
+comment on table core.postcodes is 'The postcodes of the map''s addresses. The first part of a code such as ZZ8 7XY also has a row.';
+comment on column core.postcodes.code is 'The postcode in the form of core.plain_postcode.';
+comment on column core.postcodes.geom is 'The median position of its addresses, which a mistyped one does not move.';
+comment on column core.postcodes.bounds is 'The bounding box of its addresses, EPSG:4326.';
+grant select on core.postcodes to saferoute_api;
 
 create table if not exists core.other_street_names (
     city_id integer not null,
@@ -173,12 +190,13 @@ begin
             open_minutes text[],
             unknown_minutes text[],
             first_week date,
-            week_schedules smallint[]
+            week_schedules smallint[],
+            postcode text
         );
     end if;
 end
 $$;
-comment on type core.map_object is 'An OSM object in the form in which an import stages it for loading. A row without geom holds the alternative names of a street. A row of the layer "boundaries" has its admin_level in drawn_as.';
+comment on type core.map_object is 'An OSM object in the form in which an import stages it for loading. A row without geom holds the alternative names of a street. A row of the layer "boundaries" has its admin_level in drawn_as, one of "entrances" its rank, and one of "barriers" its kind.';
 comment on type core.search_term is 'A word of a search query. It has one tsquery for each way of matching the word (exactly, as a prefix, with a typing error, or as a kind of place), and one for the index lookup.';
 comment on type core.found_place is 'A search result with its score, before distance is taken into account.';
 

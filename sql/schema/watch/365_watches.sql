@@ -53,6 +53,8 @@ create table if not exists core.watches (
     stop_m geometry,
     stop_since timestamptz,
     nearest_m real,
+    door_m geometry,
+    building_m geometry,
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -113,6 +115,8 @@ comment on column core.watches.last_leg is 'If the route passes the destination 
 comment on column core.watches.stop_m is 'The spot near the destination where the walker has been since stop_since, in UTM coordinates.';
 comment on column core.watches.stop_since is 'When the walker reached stop_m.';
 comment on column core.watches.nearest_m is 'The walker''s least distance from the destination since she checked in off her route.';
+comment on column core.watches.door_m is 'The door of the destination, in UTM coordinates; null if the map has neither an entrance nor a building there.';
+comment on column core.watches.building_m is 'The outline of the destination''s building, in UTM coordinates; null if the map has none.';
 create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
 create index if not exists watches_user on core.watches (user_id);

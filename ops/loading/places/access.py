@@ -1,0 +1,56 @@
+"""Decide from an OSM object's tags whether it is a way into a place, or stands in the way."""
+
+from ops.loading.places.tags import Drawing, Tags
+
+_NOT_WAYS_IN = {"no", "exit", "emergency", "service", "garage", "parking", "cellar", "basement"}
+_NOBODY = {"no", "delivery", "emergency"}
+_PUBLIC = {None, "yes", "permissive", "designated", "destination", "customers"}
+_FENCES = {"wall", "city_wall", "retaining_wall", "fence", "hedge", "ditch"}
+_GATES = {"gate", "entrance", "kissing_gate", "wicket_gate", "swing_gate", "lift_gate", "stile"}
+_HOURS = ("opening_hours", "access:conditional", "foot:conditional", "locked:conditional")
+
+
+def entrance(tags: Tags) -> str | None:
+    """Return the rank of a node's entrance (main, station, other or private), if it is usable."""
+    kind, access = tags.get("entrance"), tags.get("foot") or tags.get("access")
+    if access in _NOBODY or tags.get("amenity") == "parking_entrance":
+        return None
+    if tags.get("emergency") == "emergency_ward_entrance":
+        return "main"
+    if kind in _NOT_WAYS_IN or tags.get("exit") == "emergency":
+        return None
+    if tags.get("railway") in ("subway_entrance", "train_station_entrance"):
+        return "station"
+    if kind is None:
+        return None
+    # Residents have the key to a front door, but a locked side door may be nobody's way in.
+    if kind == "main":
+        return "main"
+    if tags.get("locked") == "yes" and kind not in ("home", "staircase"):
+        return None
+    return "other" if access in _PUBLIC and kind != "secondary" else "private"
+
+
+def is_open_gate(tags: Tags) -> bool:
+    """Return whether a node lets everybody through a fence at all hours."""
+    return (
+        tags.get("barrier") in _GATES
+        and (tags.get("foot") or tags.get("access")) in _PUBLIC
+        and tags.get("locked") != "yes"
+        and not any(key in tags for key in _HOURS)
+    )
+
+
+def barrier(tags: Tags, drawing: Drawing | None) -> str | None:
+    """Return the kind of barrier that a line or an outline is on the ground, if it is one."""
+    if tags.get("bridge", "no") != "no" or tags.get("location") == "underground":
+        return None
+    if tags.get("barrier") in _FENCES:
+        return "fence"
+    if tags.get("natural") == "cliff":
+        return "cliff"
+    if tags.get("natural") == "coastline" or (drawing and drawing.layer == "water"):
+        return None if tags.get("amenity") == "fountain" else "water"
+    if drawing and drawing.layer == "railways" and drawing.kind not in ("tram", "monorail"):
+        return None if tags.get("embedded") == "yes" else "railway"
+    return None

@@ -1,0 +1,78 @@
+create or replace function core.postcode_places(p_query text, p_lon float8, p_lat float8) returns setof core.found_place
+language plpgsql stable parallel safe security invoker rows 10
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_words constant text[] := (core.plain_words(p_query))[:12];
+    v_code text;
+    v_pattern text;
+    v_rest text;
+    v_rest_words text[];
+    v_number integer;
+    v_numbers integer[];
+begin
+    -- Take the last postcode, because a house number may look like one, and usually comes first.
+    <<words>>
+    for v_last in reverse cardinality(v_words)..1 loop
+        for v_first in greatest(v_last - 1, 1)..v_last loop
+            v_code := array_to_string(v_words[v_first:v_last], '');
+            continue when v_code !~ '^[a-z0-9]{3,10}$' or v_code !~ '[0-9]';
+            perform from core.postcodes as p where p.code = v_code;
+            continue when not found;
+            v_pattern := array_to_string(v_words[v_first:v_last], '[\s-]*');
+            exit words;
+        end loop;
+    end loop;
+    if v_pattern is null then
+        return;
+    end if;
+    v_rest := btrim(regexp_replace(lower(normalize(p_query, nfkc)), '^(.*)\m' || v_pattern || '(?:-[0-9]{4})?\M', '\1'), ', ');
+    v_rest_words := core.plain_words(v_rest);
+    v_number := substring(v_rest from '^([0-9]{1,6}) ?[a-z]?$');
+    if v_number is not null then
+        return query
+        select
+            a.city_id, core.address_text(a.street collate "default", a.house_number, (core.city_facts(c)).country), 'address',
+            st_x(a.geom), st_y(a.geom), null, m.missing,
+            'House number ' || m.missing || ' is not on the map. This is number ' || a.house_number || '.',
+            case when m.missing is null then 1.5 else 1.1 end::float8
+        from core.addresses as a
+        inner join core.cities as c on c.city_id = a.city_id
+        cross join lateral (
+            select case when core.plain_house_number(a.house_number) <> core.plain_house_number(v_rest) and a.house_number !~ '[-–]' then v_rest end
+        ) as m (missing)
+        where a.postcode = v_code and a.number = v_number
+        order by m.missing is not null, core.flat_distance(p_lon, p_lat, st_x(a.geom), st_y(a.geom))
+        limit 20;
+        if found then
+            return;
+        end if;
+    end if;
+    return query
+    select
+        p.city_id, p.name, 'postcode', st_x(p.geom), st_y(p.geom), null, case when v_number is not null then v_rest end,
+        case when v_number is not null then format('House number %s is not on the map. This is the middle of the postcode.', v_rest) end,
+        1.1::float8
+    from core.postcodes as p inner join core.cities as c on c.city_id = p.city_id
+    where p.code = v_code and (v_number is not null or v_rest_words <@ core.plain_words((core.city_facts(c)).display_name));
+    -- In "2400 Boston Street", the only number is that of the house.
+    if found or v_code ~ '^[0-9]+$' and v_rest !~ '\m[0-9]+[a-z]?\M' and (v_words[1] = v_code or length(v_code) < 5 and p_query !~ ',') then
+        return;
+    end if;
+    v_numbers := array(select m[1]::integer from regexp_matches(v_rest, '[0-9]{1,6}', 'g') as m);
+    return query
+    select f.city_id, f.name, f.kind, f.lon, f.lat, f.address, f.missing_house_number, f.notice,
+        -- The areas of postcodes overlap, so a house that has this one outranks a house that only lies in its area.
+        f.score + case when f.kind = 'address' and exists (
+            select from core.addresses as a
+            where a.postcode = v_code and a.number = any(v_numbers) and st_x(a.geom) = f.lon and st_y(a.geom) = f.lat
+        ) then 0.3 else 0.15 end
+    from core.postcodes as p
+    cross join lateral core.typed_places(v_rest, st_x(p.geom), st_y(p.geom)) as f
+    where p.code = v_code and f.city_id = p.city_id and core.expand_metres(p.bounds, 300) && st_point(f.lon, f.lat, 4326);
+end
+$$;
+
+comment on function core.postcode_places(text, float8, float8) is
+'Returns the results for a query that contains a postcode of the map: the postcode itself, its houses with the typed number, or what the rest of the query finds in its area, with a higher score.';
+grant execute on function core.postcode_places(text, float8, float8) to saferoute_api;

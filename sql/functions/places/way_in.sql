@@ -1,0 +1,53 @@
+create or replace function core.way_in(
+    p_city_id integer, p_position geometry, out street text, out doors geometry, out building geometry, out is_place boolean
+)
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+set plan_cache_mode = 'force_generic_plan'
+set enable_seqscan = 'off'
+set enable_bitmapscan = 'off'
+as $$
+declare
+    -- The search rounds positions to six decimals.
+    v_rounding constant float8 := 0.000001;
+    v_box constant geometry := st_expand(p_position, v_rounding);
+    v_row core.ways_in;
+    v_house core.ways_in;
+    v_door geometry;
+begin
+    for v_row in select w.* from core.ways_in as w where w.geom && v_box and (w.city_id <> p_city_id) is not true loop
+        continue when st_distance(v_row.geom, p_position) > v_rounding;
+        if st_dimension(v_row.geom) = 0 then
+            is_place := true;
+            street := coalesce(street, v_row.street);
+            doors := coalesce(doors, v_row.main_doors);
+        elsif building is null or st_area(v_row.geom) < st_area(building) then
+            v_house := v_row;
+            building := v_row.geom;
+        end if;
+    end loop;
+    if building is null then
+        return;
+    end if;
+    if street is null and doors is null and v_house.is_shared then
+        select w.street into street from core.ways_in as w
+        where st_dwithin(w.geom, building, v_rounding) and (w.city_id <> p_city_id) is not true and st_dimension(w.geom) = 0 and w.street is not null
+        order by core.metres_apart(p_position, w.geom)
+        limit 1;
+    end if;
+    if doors is null then
+        street := coalesce(street, v_house.street);
+        if v_house.doors is not null then
+            select d.geom into v_door from st_dump(v_house.doors) as d order by core.metres_apart(p_position, d.geom) limit 1;
+            doors := case
+                when core.metres_apart(p_position, v_door) <= case when v_house.is_shared then 20 else 3 end then v_door
+                when not v_house.is_shared then v_house.main_doors
+            end;
+        end if;
+    end if;
+end
+$$;
+
+comment on function core.way_in(integer, geometry) is
+'Returns the street, the entrances and the building of the address, place or building at a position (all EPSG:4326), or nulls. is_place is true if the position is exactly that of an address or a place. In a building with several addresses, only an entrance within 20 m counts, and the street is that of the nearest address. Without p_city_id, every map counts.';
+grant execute on function core.way_in(integer, geometry) to saferoute_api;

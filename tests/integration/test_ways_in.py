@@ -1,0 +1,176 @@
+"""Walks end at the front door, begin where the walker stands, and find houses by their postcode."""
+
+import psycopg
+import pytest
+
+from ops.loading.streets import command as osm
+from tests.support.postgres import owners_conninfo
+from tests.support.sketch import Sketch, degrees, metres
+
+FAR = (0, -300)
+HOUSE = "building=house|addr:street=Maple Street|addr:housenumber="
+
+
+def draw() -> Sketch:
+    """Draw Maple Street along y = 0, an alley along y = 36, and a towpath along y = -130."""
+    t = Sketch()
+    t.way("highway=residential|name=Maple Street|name:cy=Stryd Masarn", (0, 0), (3000, 0))
+    t.way("highway=residential|name=First Avenue", FAR, (0, -130), (0, 0), (0, 36), (0, 300))
+    t.way("highway=service|service=alley|lit=no", (0, 36), (2900, 36))
+    t.way("highway=path|name=Towpath", (0, -130), (2900, -130))
+    for x in (100, 200, 300, 400):
+        t.box(f"{HOUSE}{x}", x - 5, 20, x + 5, 34)
+    t.node("entrance=main", (203, 20))
+    t.node("entrance=yes", (200, 34))
+    t.node("entrance=emergency", (300, 34))
+    t.node("entrance=service", (302, 34))
+    t.node("entrance=yes", (400, 34))
+    t.node("entrance=yes", (404, 20))
+    t.box("building=yes", 495, 15, 505, 33)
+    t.node("addr:street=MAPLE ST.|addr:housenumber=500", (500, 30))
+    t.node("addr:street=Stryd Masarn|addr:housenumber=550", (550, 30))
+    t.box("building=yes", 595, 22, 605, 33)
+    t.node("entrance=yes", (600, 22))
+    t.box("building=terrace", 650, 15, 750, 33)
+    t.node("entrance=main", (655, 15))
+    for x in (660, 740):
+        t.node(f"addr:street=Maple Street|addr:housenumber={x}", (x, 28))
+    t.box("amenity=hospital|building=yes|name=County Hospital", 140, -120, 260, -20)
+    t.node("entrance=main", (180, -20))
+    t.box("amenity=school|name=Hill School", 340, -125, 460, -20)
+    t.box("building=school", 350, -50, 380, -30)
+    t.node("entrance=main", (360, -30))
+    t.node("railway=station|name=Deep Cross", (600, -110))
+    t.node("railway=subway_entrance", (640, -8))
+    lines = ["barrier=wall", "railway=rail", "waterway=canal", "railway=rail|bridge=yes"]
+    for n, tags in enumerate([*lines, "railway=tram", "barrier=fence"]):
+        t.way(tags, (950 + 200 * n, -120), (1050 + 200 * n, -120))
+    t.node("barrier=gate", (2005, -120))
+    t.way("barrier=hedge", (2195, -120), (2205, -120))
+    t.box("barrier=fence", 2380, -120, 2420, -100)
+    t.way("highway=footway", (2600, -15), (2620, -15))
+    t.way("highway=footway", (20, 200), (200, 200))
+    t.way("highway=residential|name=Chapel Road", (0, 300), (0, 600))
+    t.way("highway=residential|name=Chapel Road", (3000, 0), (3000, 600))
+    for x, number, postcode in [(10, 12, "ZZ2 4AB"), (2990, 12, "ZZ8 7XY"), (2950, 14, "400")]:
+        address = f"addr:street=Chapel Road|addr:housenumber={number}"
+        t.node(f"{address}|addr:postcode={postcode}", (x, 400))
+    t.node("addr:street=Chapel Road|addr:housenumber=20", (10, 500))
+    t.node("addr:street=Chapel Road|addr:housenumber=20|addr:postcode=21231-1234", (2990, 500))
+    return t
+
+
+@pytest.fixture(scope="module", autouse=True)
+def imported(shared_database, tmp_path_factory):
+    file = draw().write(tmp_path_factory.mktemp("ways_in") / "town.osm")
+    with psycopg.connect(shared_database) as connection:
+        osm.load(owners_conninfo(connection), file, "Doorton")
+
+
+def ask(db, call, *arguments):
+    return db.execute(f"select api.{call}", arguments).fetchone()[0]
+
+
+def search(db, query):
+    return ask(db, "search_places(%s, %s, %s)", query, *degrees((0, 0)))[0]
+
+
+def position(db, place):
+    if isinstance(place, tuple):
+        return degrees(place)
+    found = search(db, place)
+    return found["lon"], found["lat"]
+
+
+def walk(db, start, end):
+    return ask(db, "safe_routes(%s, %s, %s, %s)", *position(db, start), *position(db, end))
+
+
+def point_of(answer, index):
+    return pytest.approx(metres(answer["features"][-1]["geometry"]["coordinates"][index]), abs=1.5)
+
+
+ENDS = {
+    "the street of the address": ("100 Maple Street", (100, 0)),
+    "coordinates in the house": ((102, 29), (102, 0)),
+    "the main entrance": ("200 Maple Street", (203, 0)),
+    "no emergency exit": ("300 Maple Street", (300, 0)),
+    "the front one of two doors": ("400 Maple Street", (404, 0)),
+    "an abbreviated street of a point in the house": ((498, 25), (498, 0)),
+    "another name of the street": ((550, 30), (550, 0)),
+    "the side that the door faces": ((600, 29), (600, 0)),
+    "her own door in a terrace": ("660 Maple Street", (655, 0)),
+    "not the neighbour's door": ("740 Maple Street", (740, 0)),
+    "a large building": ("County Hospital", (180, 0)),
+    "grounds": ("Hill School", (360, 0)),
+    "an underground station": ("Deep Cross", (640, 0)),
+    "the alley": ((100, 35), (100, 36)),
+    "a wall": ((1000, -110), (1000, 0)),
+    "a railway": ((1200, -110), (1200, 0)),
+    "a canal": ((1400, -110), (1400, 0)),
+    "a viaduct": ((1600, -110), (1600, -130)),
+    "tram rails": ((1800, -110), (1800, -130)),
+    "a gate": ((2000, -110), (2000, -130)),
+    "a short hedge": ((2200, -110), (2200, -130)),
+    "a yard without a mapped gate": ((2400, -110), (2400, -130)),
+}
+
+
+@pytest.mark.parametrize(("place", "end"), ENDS.values(), ids=ENDS)
+def test_a_place_is_entered_and_left_by_its_way_in(shared_db, place, end):
+    assert end == point_of(walk(shared_db, FAR, place), -1)
+    assert end == point_of(walk(shared_db, place, FAR), 0)
+
+
+def test_a_walker_whose_position_drifts_into_the_back_wall_stays_in_the_alley(shared_db):
+    assert point_of(walk(shared_db, (100, 33), FAR), 0) == (100, 36)
+
+
+def test_a_walker_is_not_moved_into_unconnected_grounds(shared_db):
+    assert point_of(walk(shared_db, (0, 120), (200, 200)), 0) == (0, 120)
+
+
+def test_the_answer_says_if_an_end_is_far_from_what_was_asked(shared_db):
+    assert "begins 110 m from" in walk(shared_db, (1000, -110), FAR)["notice"]
+    assert "ends 110 m from" in walk(shared_db, FAR, (1000, -110))["notice"]
+    home = walk(shared_db, FAR, "200 Maple Street")
+    assert "asked for" not in home["notice"]
+    assert home["end_distance_m"] == pytest.approx(27, abs=1)
+
+
+def test_help_is_reached_at_its_entrance(shared_db):
+    place = ask(shared_db, "help_nearby(%s, %s)", *degrees((80, 0)))["places"][0]
+    assert place["length_m"] == pytest.approx(100, abs=2)
+    assert place["end_distance_m"] == pytest.approx(73, abs=1)
+    assert metres((place["lon"], place["lat"])) == pytest.approx((200, -70), abs=1)
+
+
+def test_the_reachable_area_does_not_begin_on_a_loose_piece_of_path(shared_db):
+    area = ask(shared_db, "reachable_safely(%s, %s, 5)", *degrees((2610, -14)))["features"][0]
+    assert area["properties"]["streets_m"] > 200
+
+
+@pytest.mark.parametrize(
+    ("query", "kind", "place"),
+    [
+        ("12 Chapel Road, ZZ8 7XY", "address", (2990, 400)),
+        ("zz2 4ab chapel rd 12", "address", (10, 400)),
+        ("12 Chapel Road ZZ8", "address", (2990, 400)),
+        ("12 ZZ8 7XY", "address", (2990, 400)),
+        ("ZZ8 7XY", "postcode", (2990, 400)),
+        ("zz87xy doorton", "postcode", (2990, 400)),
+        ("Chapel Road ZZ8 7XY", "street", (3000, 300)),
+        ("21231", "postcode", (2990, 500)),
+        ("20 Chapel Road, Doorton 21231-9999", "address", (2990, 500)),
+        ("400 Maple Street", "address", (400, 27)),
+    ],
+)
+def test_a_postcode_is_found_and_chooses_among_houses(shared_db, query, kind, place):
+    found = search(shared_db, query)
+    assert (found["kind"], found["notice"]) == (kind, None)
+    assert metres((found["lon"], found["lat"])) == pytest.approx(place, abs=2)
+
+
+def test_a_postcode_without_that_house_says_so(shared_db):
+    found = search(shared_db, "99 ZZ8 7XY")
+    assert (found["kind"], found["missing_house_number"]) == ("postcode", "99")
