@@ -191,6 +191,10 @@ def home_wakes_nobody(r: Record, her: str) -> Findings:
             "she was home, and somebody was woken",
             said.at,
         )
+    for went_in in r.of(her, "went_in"):
+        wants_time = any(f.wants_time for f in r.of(her, "checked_in"))
+        if not (calls or wants_time or r.sent(her, ALARMS, until=went_in.at)):
+            yield not r.sent(her, ALARMS), "she was seen going in, and raised an alarm", went_in.at
     for m in r.sent(her, CALLS) if not calls else ():
         yield False, "an SOS was raised that she did not mean", m.at
 

@@ -113,7 +113,8 @@ class _Author(Random):
             checks=not by_time,
             locked=by_time and self.maybe(0.7),
             overshoots=self.maybe(0.08),
-            pace=self.randrange(50),
+            pace=(pace := self.randrange(50)),
+            dormitory=pace % 4 == 0,
         )  # fmt: skip
         for _ in range(self.choice((0, 0, 1, 1, 2))):
             does = self.choice(("stops", "rides", "starts_again", "loses_battery", "gps_jumps"))

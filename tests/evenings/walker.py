@@ -13,6 +13,20 @@ from tests.evenings.record import GRACE_S, WARNINGS
 START, HOME = -450 + 20j, 0j
 """Places are metres east and north of her home."""
 _PAST_HOME = [200 + 20j, 200 - 20j, HOME]
+_DORMITORY = (-170 - 150j, -12 - 12j)
+"""Two corners of a large building. The second is its door."""
+_ROOM = -25 - 110j
+_BUILD = """
+with outline (geom) as (select st_makeenvelope(%s, %s, %s, %s, 4326)),
+drawn as (
+    insert into core.map_features (city_id, layer, kind, min_zoom, geom)
+    select 0, 'buildings', 'building', 15, st_transform(geom, 3857) from outline
+    where not exists (select from core.ways_in)
+)
+insert into core.ways_in (city_id, main_doors, doors, geom)
+select 0, door, door, geom from outline, st_point(st_xmax(geom), st_ymax(geom), 4326) as door
+where not exists (select from core.ways_in)
+"""
 _FIX_S, _UPLOAD_S = 20, 60
 _TRACK = "select calls[1] from core.store_reports(array[%s], '{osmand}', '{f}', %s)"
 _ASKED = WARNINGS | {"are_you_home", "own_alarm_raised"}
@@ -41,7 +55,13 @@ class Walker(Contact):
         self._error = complex(*error)
         return {"recorded_at": self.clock(), **degrees(place + self._error), "accuracy_m": 10}
 
-    def sets_out(self, route="straight", checks=False, locked=False, overshoots=False, pace=0):
+    def sets_out(
+        self, route="straight", checks=False, locked=False, overshoots=False, pace=0, dormitory=False
+    ):
+        self._address, self._room = (sum(_DORMITORY) / 2, _ROOM) if dormitory else (HOME, HOME)
+        if dormitory:
+            corners = [axis for corner in _DORMITORY for axis in degrees(corner).values()]
+            self.server.database.execute(_BUILD, corners)
         self._chance.seed(pace)
         self._speed, self.is_locked = walking_speed(self._chance), locked
         self.ahead = list(_PAST_HOME) if route == "past_home" else [HOME]
@@ -67,8 +87,9 @@ class Walker(Contact):
             sum(abs(b - a) for a, b in pairwise(corners)) / 1.35
         )
         line = [list(degrees(corner).values()) for corner in corners]
+        goal = list(degrees(self._address).values())
         ends = dict(
-            zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + line[-1], strict=True)
+            zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + goal, strict=True)
         )
         route = json.dumps({"type": "LineString", "coordinates": line})
         self.rpc("start_journey", device, journey_id=walk, **ends)
@@ -97,11 +118,14 @@ class Walker(Contact):
             self.evening.note("was_at", self.name, place=self.place)
             if self.is_home:
                 self.evening.note("got_home", self.name)
-        self._fixes.append(self.fix(self.place))
+        indoors = min(1, (now - self._moved_at) / 80) if self.is_home else 0
+        self._fixes.append(self.fix(self.place + indoors * (self._room - HOME)))
         if len(self._fixes) * _FIX_S >= _UPLOAD_S:
             self._upload()
         if self.ahead or self._fixes or now < self._moved_at + 100:
             self.evening.plan(now + _FIX_S, self._move)
+        elif self.is_home and self.evening.is_online and not (self.is_dead or self.is_locked):
+            self.evening.note("went_in", self.name)
 
     def _upload(self):
         fixes, self._fixes = self._fixes, []

@@ -29,7 +29,7 @@ select json_build_object(
     'is_far', exists (
         -- Without positions, core.last_position returns the walk's start, which counts too.
         select from core.last_position(p_link.user_id, p_link.journey_id) as p
-        where w.state <> 'ended' and core.is_far_from(p, coalesce(st_transform(w.destination_m, 4326), j.destination), now())
+        where w.state <> 'ended' and core.is_far_from(p, coalesce(core.nearest_goal(w, p.geom), j.destination), now())
     )
 )
 from (select (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean) as s (has_code)

@@ -9,8 +9,11 @@ declare
     -- Beyond this many metres, the walker has left the destination again. The value exceeds c_door because GPS
     -- positions drift indoors.
     c_gone constant float8 := 75;
+    -- Both circles are this much smaller around the door, whose place is known better.
+    c_exact constant float8 := 20;
     v_accuracy_m constant float8 := coalesce(p_point.accuracy_m, 0);
-    v_away_m constant float8 := st_distance(p_watch.destination_m, p_at_m);
+    v_away_m float8 := least(st_distance(p_watch.destination_m, p_at_m), st_distance(p_watch.door_m, p_at_m) + c_exact);
+    v_outside_m constant float8 := st_distance(p_watch.building_m, p_at_m);
     v_length_m float8;
     v_step geometry;
     v_reach_m float8;
@@ -19,11 +22,21 @@ declare
 begin
     watch := p_watch;
     has_arrived := false;
+    -- A position on the sidewalk often drifts just across the wall. So she must be seen clearly inside, and only after
+    -- that may positions drift out.
+    if v_outside_m = 0 and st_distance(st_boundary(watch.building_m), p_at_m) >= v_accuracy_m / 2 then
+        v_away_m := 0;
+    elsif st_distance(watch.building_m, watch.stop_m) = 0 and v_moved_m - v_accuracy_m <= c_gone then
+        v_away_m := least(v_away_m, c_door + greatest(v_outside_m, 1));
+    end if;
     if watch.start_m is not null then
         -- The walker counts as having left the start once they are 100 m from it, or half the distance to the
         -- destination if that is less. On a round trip the threshold is always 100 m, so that GPS drift alone cannot
         -- exceed it.
-        v_length_m := st_distance(watch.start_m, watch.destination_m);
+        v_length_m := case
+            when st_distance(watch.start_m, watch.building_m) = 0 then 0
+            else least(st_distance(watch.start_m, watch.destination_m), greatest(c_door + 1, coalesce(st_distance(watch.start_m, watch.door_m), 'infinity')))
+        end;
         if st_distance(watch.start_m, p_at_m) - v_accuracy_m
             > (case when v_length_m > c_door then least(100, v_length_m / 2) else 100 end)
         then
@@ -73,6 +86,6 @@ end
 $$;
 
 comment on function core.follow_arrival(core.watches, geometry, core.journey_points) is
-'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it, after a plausible approach on the last leg of the route. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. They have arrived once they have stopped there. Returns the updated watch without storing it.';
+'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it, within 30 m of its door or inside its building, after a plausible approach on the last leg of the route. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. They have arrived once they have stopped there. Returns the updated watch without storing it.';
 grant execute on function core.follow_arrival(core.watches, geometry, core.journey_points)
 to saferoute_api, saferoute_tasks;

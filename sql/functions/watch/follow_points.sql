@@ -29,7 +29,7 @@ begin
             -- Skip core.follow_arrival while the walker has left the start but is not yet near the destination. It
             -- would change nothing there, and each call copies the whole watch row.
             if coalesce(watch.start_m, watch.checkpoints_m, watch.stop_m) is not null or watch.arriving_since is not null or watch.last_leg is not null
-                or st_distance(watch.destination_m, v_at_m) <= 100
+                or least(st_distance(watch.destination_m, v_at_m), st_distance(watch.door_m, v_at_m), st_distance(watch.building_m, v_at_m)) <= 100
             then
                 v_arrival := core.follow_arrival(watch, v_at_m, v_point);
                 watch := v_arrival.watch;
@@ -38,6 +38,10 @@ begin
         end if;
 
         v_away_m := st_distance(watch.route_m, v_at_m);
+        -- A route may end up to 300 m short of its destination, and she has to walk the rest.
+        if v_away_m > watch.deviation_m * 0.8 and st_distance(st_endpoint(watch.route_m), watch.destination_m) <= 300 then
+            v_away_m := least(v_away_m, st_distance(st_makeline(st_endpoint(watch.route_m), watch.destination_m), v_at_m));
+        end if;
         if v_away_m - coalesce(v_point.accuracy_m, 0) > watch.deviation_m then
             watch.off_route_points := watch.off_route_points + 1;
             watch.off_route_since := coalesce(watch.off_route_since, v_point.recorded_at);

@@ -62,6 +62,8 @@ begin
         route = v_new.route,
         route_m = v_new.route_m,
         destination_m = v_new.destination_m,
+        door_m = v_new.door_m,
+        building_m = v_new.building_m,
         start_m = v_new.start_m,
         checkpoints_m = v_new.checkpoints_m,
         last_leg = v_new.last_leg,

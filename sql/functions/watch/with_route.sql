@@ -11,6 +11,7 @@ declare
     v_is_new_route boolean;
     v_srid integer;
     v_destination geometry;
+    v_goals_m geometry;
     v_gap_m float8;
 begin
     if p_route is not null then
@@ -40,17 +41,20 @@ begin
             p_watch.start_m := st_transform(coalesce(v_origin, st_startpoint(v_route)), v_srid);
         end if;
         p_watch.destination_m := st_transform(v_destination, v_srid);
+        p_watch := core.with_door(p_watch);
+        v_goals_m := st_collect(p_watch.destination_m, p_watch.door_m);
         -- Treat the route as a round trip if its start is near the destination and the route is far longer than the
         -- distance between the two.
-        v_gap_m := st_distance(st_startpoint(p_watch.route_m), p_watch.destination_m);
+        v_gap_m := st_distance(st_startpoint(p_watch.route_m), v_goals_m);
         p_watch.checkpoints_m := case
             when v_gap_m <= 150 and st_length(p_watch.route_m) > greatest(300, 3 * v_gap_m) then (
                 select st_collect(st_lineinterpolatepoint(p_watch.route_m, (n.nth - 0.5) / 24))
                 from generate_series(1, 24) as n (nth)
             )
         end;
-        p_watch.last_leg := case when p_watch.checkpoints_m is null then core.last_leg(p_watch.route_m, p_watch.destination_m) end;
-        if p_watch.checkpoints_m is not null or p_watch.last_leg is not null or st_distance(p_watch.destination_m, st_transform(p_watch.last_position, v_srid)) > 100 then
+        p_watch.last_leg := case when p_watch.checkpoints_m is null then core.last_leg(p_watch.route_m, v_goals_m) end;
+        if p_watch.checkpoints_m is not null or p_watch.last_leg is not null
+            or st_distance(st_collect(v_goals_m, p_watch.building_m), st_transform(p_watch.last_position, v_srid)) > 100 then
             p_watch.arriving_since := null;
         end if;
     end if;

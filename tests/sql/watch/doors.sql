@@ -1,0 +1,49 @@
+-- Tests arrival at a building whose middle is far from its door. The street runs along y = 80.
+-- noqa: disable=LT09,LT14
+select plan(11);
+
+create temporary sequence walks;
+select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
+insert into core.ways_in (city_id, main_doors, doors, geom)
+select 1, d, d, st_envelope(st_collect(tests.town_point(700, -70), tests.town_point(1300, 70)))
+from tests.town_point(1000, 70) as d;
+insert into core.map_features (city_id, layer, kind, min_zoom, geom)
+select 1, 'buildings', 'building', 15, st_transform(w.geom, 3857) from core.ways_in as w;
+
+create function pg_temp.approach() returns void language sql as $$
+select tests.set_off(1000, tests.route(0, 0, 0, 80, 1000, 80)), tests.send(6, 500, 80)
+$$;
+
+select pg_temp.approach(), tests.send(12, 1000, 78), tests.send(13, 1000, 76);
+select is(tests.sweep(13), 'ended arrived', 'a minute at the door is an arrival');
+
+select pg_temp.approach(), tests.send(12, 1000, 78);
+select is(tests.sweep(22, 27, 32), 'ended last_seen_at_destination', 'a phone that falls silent at the door raises no alarm');
+
+select pg_temp.approach(), tests.send(12, 800, -50), tests.send(13, 800, -50);
+select is(tests.sweep(13), 'ended arrived', 'a minute anywhere inside the building is an arrival');
+
+select pg_temp.approach(), tests.send(12, 800, 50), tests.send(12.5, 800, 85);
+select is(tests.sweep(22, 27, 32), 'ended last_seen_at_destination', 'a position that drifts out of the building does not undo that');
+
+select pg_temp.approach(), tests.send(12, 720, 0);
+select core.end_watch(j, true, null, tests.at(12)) from core.journeys as j where j.journey_id = tests.this_walk();
+select is(tests.state(), 'ended arrived', 'she is believed if she ends her walk in a far wing');
+
+select pg_temp.approach(), tests.send(10, 800, 76), tests.send(12, 800, 76);
+select is(tests.sweep(22, 27, 32), 'alarm silence', 'a walker who vanishes beside the wall is reported');
+
+select pg_temp.approach(), tests.send(12, 1000, 78), tests.send(13.5, 1120, 76);
+select is(tests.sweep(24, 29, 34), 'alarm silence', 'so is one who passes the door and goes on along the wall');
+
+select pg_temp.approach(), tests.send(10, 800, 65, 20);
+select is(tests.sweep(20, 25, 30), 'alarm silence', 'a vague position just inside the wall is no arrival');
+
+delete from core.ways_in;
+select pg_temp.approach(), tests.send(12, 1000, 78), tests.send(13, 1000, 76);
+select is(tests.sweep(13), 'ended arrived', 'without a mapped entrance, the door is where the route comes to the building');
+
+select tests.set_off(600, tests.route(0, 0, 350, 0)), tests.send(4, 350), tests.send(6, 470), tests.send(6.5, 500), tests.send(7, 530);
+select is(tests.sweep(7), 'active started', 'going on from the end of the route to the destination is no deviation');
+select tests.send(9, 500, 150), tests.send(9.5, 500, 180), tests.send(10, 500, 210);
+select is(tests.sweep(10), 'late deviation', 'going elsewhere from there is one');
