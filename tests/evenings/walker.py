@@ -56,7 +56,13 @@ class Walker(Contact):
         return {"recorded_at": self.clock(), **degrees(place + self._error), "accuracy_m": 10}
 
     def sets_out(
-        self, route="straight", checks=False, locked=False, overshoots=False, pace=0, dormitory=False
+        self,
+        route="straight",
+        checks=False,
+        locked=False,
+        overshoots=False,
+        pace=0,
+        dormitory=False,
     ):
         self._address, self._room = (sum(_DORMITORY) / 2, _ROOM) if dormitory else (HOME, HOME)
         if dormitory:
@@ -88,9 +94,7 @@ class Walker(Contact):
         )
         line = [list(degrees(corner).values()) for corner in corners]
         goal = list(degrees(self._address).values())
-        ends = dict(
-            zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + goal, strict=True)
-        )
+        ends = dict(zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + goal, strict=True))
         route = json.dumps({"type": "LineString", "coordinates": line})
         self.rpc("start_journey", device, journey_id=walk, **ends)
         self.rpc(

@@ -42,6 +42,9 @@ def draw() -> Sketch:
     t.node("entrance=main", (360, -30))
     t.node("railway=station|name=Deep Cross", (600, -110))
     t.node("railway=subway_entrance", (640, -8))
+    t.node("railway=station|name=Central", (850, -110))
+    t.box("building=train_station", 830, -60, 890, -10)
+    t.node("entrance=main", (870, -10))
     lines = ["barrier=wall", "railway=rail", "waterway=canal", "railway=rail|bridge=yes"]
     for n, tags in enumerate([*lines, "railway=tram", "barrier=fence"]):
         t.way(tags, (950 + 200 * n, -120), (1050 + 200 * n, -120))
@@ -104,6 +107,7 @@ ENDS = {
     "a large building": ("County Hospital", (180, 0)),
     "grounds": ("Hill School", (360, 0)),
     "an underground station": ("Deep Cross", (640, 0)),
+    "the hall of a station": ("Central", (870, 0)),
     "the alley": ((100, 35), (100, 36)),
     "a wall": ((1000, -110), (1000, 0)),
     "a railway": ((1200, -110), (1200, 0)),

@@ -123,6 +123,8 @@ def _object_rows(found: MapObject, hours: Callable[[str], Schedule]) -> Iterator
             yield _shape_row(found.wkb, False, "entrances", rank)
         if access.is_open_gate(tags):
             yield _shape_row(found.wkb, False, "barriers", "gate")
+    elif found.is_area and tags.get("building") == "train_station":
+        yield _shape_row(found.wkb, True, "entrances", "hall")
     elif barrier := access.barrier(tags, drawing):
         yield _shape_row(found.wkb, False, "barriers", barrier)
     kind = osm_tags.place_kind(tags, is_node=found.is_node)

@@ -19,8 +19,13 @@ begin
         array_position('{main,station,other,private}', o.drawn_as) as rank, o.drawn_as = 'station' as is_of_station,
         st_setsrid(o.geom, 4326) as geom
     from map_objects as o
-    where o.layer = 'entrances';
+    where o.layer = 'entrances' and o.drawn_as <> 'hall';
     create index on new_doors using gist (geom);
+    -- A station is mapped on its tracks, outside its hall.
+    insert into new_doors (rank, is_of_station, geom)
+    select d.rank, true, d.geom
+    from map_objects as o inner join new_doors as d on st_dwithin(d.geom, core.object_shape(o.geom, o.is_area), v_touch)
+    where o.layer = 'entrances' and o.drawn_as = 'hall' and not d.is_of_station;
 
     create temporary table new_points on commit drop as
     select left(o.street, 200) as street, o.house_number as number, o.kind in ('station', 'halt') as is_station, st_setsrid(o.geom, 4326) as geom

@@ -31,6 +31,10 @@ declare
     v_fence_m constant float8 := 150;
     -- Every way is separated from a fenced yard. Give up after this many, because a city centre has thousands in reach.
     v_tries_left integer := 40;
+    v_read_m float8 := 0; -- The barriers within this distance have been read.
+    v_barrier record;
+    v_fences geometry[];
+    v_obstacles geometry[];
     v_step geometry;
     v_barriers_m float8;
     v_at constant geometry := st_transform(p_position, p_city.utm_srid);
@@ -73,17 +77,29 @@ begin
         end if;
         if p_heeds_barriers and v_score_m < v_best_m and v_distance_m < v_reach_m
             and v_distance_m > (case when v_level > 0 then 10 else 2 end) then
-            -- Leave out half a metre at each end, because doors and ways are often drawn on a wall.
-            v_step := st_linesubstring(st_shortestline(v_at, v_line), 0.5 / v_distance_m, 1 - 0.5 / v_distance_m);
-            select max(case when b.kind = 'fence' then v_fence_m else v_reach_m end) into v_barriers_m
-            from core.barriers as b
-            where b.line_m && v_step and case when b.city_id = p_city.city_id then st_distance(b.line_m, v_step) = 0 end;
-            if p_building_m is not null and core.leads_through(v_step, p_building_m) then
-                v_barriers_m := coalesce(v_barriers_m, 0) + v_fence_m;
+            if v_distance_m > v_read_m then
+                v_read_m := v_distance_m + 5;
+                v_fences := null;
+                v_obstacles := null;
+                for v_barrier in select b.* from core.barriers as b where b.line_m && st_expand(v_at, v_read_m) loop
+                    continue when v_barrier.city_id <> p_city.city_id;
+                    if v_barrier.kind = 'fence' then
+                        v_fences := array_append(v_fences, v_barrier.line_m);
+                    else
+                        v_obstacles := array_append(v_obstacles, v_barrier.line_m);
+                    end if;
+                end loop;
             end if;
-            if v_barriers_m is not null then
+            if num_nonnulls(v_fences, v_obstacles, p_building_m) > 0 then
+                -- Leave out half a metre at each end, because doors and ways are often drawn on a wall.
+                v_step := st_linesubstring(st_shortestline(v_at, v_line), 0.5 / v_distance_m, 1 - 0.5 / v_distance_m);
+                v_barriers_m := case
+                    when st_distance(st_collect(v_obstacles), v_step) < 0.01 then v_reach_m
+                    when st_distance(st_collect(v_fences), v_step) < 0.01 then v_fence_m
+                    else 0
+                end + case when core.leads_through(v_step, p_building_m) then v_fence_m else 0 end;
                 v_score_m := v_score_m + v_barriers_m;
-                v_tries_left := v_tries_left - 1;
+                v_tries_left := v_tries_left - (v_barriers_m > 0)::integer;
             end if;
         end if;
         if v_distance_m < v_reach_m and v_score_m < v_best_m then

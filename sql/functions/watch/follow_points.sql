@@ -10,6 +10,7 @@ declare
     v_at_m geometry;
     v_located_m geometry;
     v_away_m float8;
+    v_gap geometry;
     v_arrival record;
     v_anchor geometry := p_watch.last_position;
     v_anchor_at timestamptz := p_watch.located_at;
@@ -38,9 +39,13 @@ begin
         end if;
 
         v_away_m := st_distance(watch.route_m, v_at_m);
-        -- A route may end up to 300 m short of its destination, and she has to walk the rest.
-        if v_away_m > watch.deviation_m * 0.8 and st_distance(st_endpoint(watch.route_m), watch.destination_m) <= 300 then
-            v_away_m := least(v_away_m, st_distance(st_makeline(st_endpoint(watch.route_m), watch.destination_m), v_at_m));
+        -- A route may begin or end up to 300 m from what she asked for, and she has to walk the rest.
+        if v_away_m > watch.deviation_m * 0.8 then
+            foreach v_gap in array array[
+                st_makeline(watch.start_m, st_startpoint(watch.route_m)), st_makeline(st_endpoint(watch.route_m), watch.destination_m)
+            ] loop
+                v_away_m := least(v_away_m, case when st_length(v_gap) <= 300 then st_distance(v_gap, v_at_m) end);
+            end loop;
         end if;
         if v_away_m - coalesce(v_point.accuracy_m, 0) > watch.deviation_m then
             watch.off_route_points := watch.off_route_points + 1;

@@ -1,6 +1,6 @@
 -- Tests arrival at a building whose middle is far from its door. The street runs along y = 80.
 -- noqa: disable=LT09,LT14
-select plan(11);
+select plan(12);
 
 create temporary sequence walks;
 select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
@@ -47,3 +47,6 @@ select tests.set_off(600, tests.route(0, 0, 350, 0)), tests.send(4, 350), tests.
 select is(tests.sweep(7), 'active started', 'going on from the end of the route to the destination is no deviation');
 select tests.send(9, 500, 150), tests.send(9.5, 500, 180), tests.send(10, 500, 210);
 select is(tests.sweep(10), 'late deviation', 'going elsewhere from there is one');
+
+select tests.set_off(1000, tests.route(0, 250, 1000, 250)), tests.send(0.5, 0, 10), tests.send(1, 0, 50), tests.send(1.5, 0, 90);
+select is(tests.sweep(1.5), 'active started', 'walking to a route that begins far from her is no deviation');
