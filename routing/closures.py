@@ -19,7 +19,7 @@ class Schedule:
 
     month: int
     minutes: Sequence[tuple[int, int]]
-    """Ranges of minutes since Monday 00:00, as (begin, end)."""
+    """Ranges of minutes since Monday 00:00, or since 1970 for certain dates, as (begin, end)."""
     links: Numbers
     gates: Numbers
 

@@ -211,9 +211,13 @@ class Engine:
             return None  # SQL handles walks that start or end at a closed gate
         if trip.avoided:  # Such costs serve only one caller, so they never get a cost set.
             barred = replace(trip.closed, links=trip.closed.links.union(trip.avoided))
-            return _search_area(trip, key, start, end, barred)[0]
-        key = replace(key, closures=trip.closed.digest, month=trip.month, minutes=trip.minutes)
-        return self._search(trip, key, start, end)
+            detour = _search_area(trip, key, start, end, barred)[0]
+        else:
+            key = replace(key, closures=trip.closed.digest, month=trip.month, minutes=trip.minutes)
+            detour = self._search(trip, key, start, end)
+        if detour and _thresholds(trip.network, detour) > _thresholds(trip.network, walk):
+            return None  # The only way round leads over private ground, so SQL decides.
+        return detour
 
     def _search(self, trip: _Trip, key: Key, start: Point, end: Point) -> list[Piece] | None:
         """Search with the cost set if it is ready, and otherwise in the area around the points."""
@@ -259,6 +263,11 @@ def _trip(request: _Request, network: Network, asked: dict[str, Any]) -> _Trip |
     stops = list(zip(links[:count], asked["fractions"], strict=True))
     when = asked["week_hour"], bool(asked.get("is_dark")), asked["month"], asked["minutes"]
     return _Trip(request, network, *when, stops, closed, links[count:])
+
+
+def _thresholds(network: Network, walk: list[Piece]) -> int:
+    """Return how often a walk enters or leaves private ground."""
+    return int(network.is_threshold[[link for link, begin, end in walk if begin != end]].sum())
 
 
 def _corners(network: Network, points: Iterable[Point]) -> set[int]:

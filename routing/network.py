@@ -23,6 +23,8 @@ _LARGEST = 13_000
 The scale factor is lowered if needed to respect this cap, so that even a walk of 160 km costs less
 than `NEVER`, the cost that marks a closed arc.
 """
+_THRESHOLD_M = 20_000
+"""As in core.threshold_cost."""
 
 
 @dataclass(frozen=True)
@@ -87,6 +89,8 @@ class Network:
     crossing_penalty: Floats
     night_penalty: Floats
     """All that is added to the risk only after dark."""
+    is_threshold: NDArray[np.bool_]
+    """Whether the link leads onto private ground."""
     hours: dict[int, Hour]
     closures: Closures
     hierarchy: Hierarchy
@@ -147,7 +151,9 @@ class Network:
         risk = self.risk(week_hour, links) * (1 + 8 * crossing) + crossing
         risk += self.base_penalty[links] + (self.night_penalty[links] if is_dark else 0)
         units = min(_FINEST, _LARGEST / (1 + aversion * (3 if is_dark else 2)))
-        return units * self.length_m[links] * (1 + aversion * risk)
+        costs: Floats = units * self.length_m[links] * (1 + aversion * risk)
+        costs[self.is_threshold[links]] += units * _THRESHOLD_M * (1 + aversion)
+        return costs
 
     def rounded(self, costs: Floats, closed: Closed, links: Numbers | slice = _ALL) -> Numbers:
         """Round the `costs` of `links` to the integers that the search needs.

@@ -69,6 +69,7 @@ def read(
             "select * from routing.closure_schedules(%s)", [city_id]
         ).fetchall()
         hours = connection.execute("select * from routing.hours(%s)", [city_id]).fetchall()
+        [[thresholds]] = connection.execute("select routing.thresholds(%s)", [city_id]).fetchall()
         order = connection.execute("select routing.node_order(%s)", [city_id]).fetchone()
     if not len(links["edge_id"]):
         return None
@@ -96,6 +97,7 @@ def read(
         base_penalty=links["base_penalty"],
         crossing_penalty=links["crossing_penalty"],
         night_penalty=links["night_penalty"] + links["quiet_penalty"],
+        is_threshold=np.isin(links["edge_id"], thresholds),
         hours={
             hour: Hour(np.array(every), np.array(street), mean)
             for hour, every, street, mean in hours

@@ -52,7 +52,7 @@ BARE_TABLE = """
         source bigint, target bigint, highway text, name text, is_lit boolean,
         walkable_direction smallint, length_m float8, is_connected boolean, component integer,
         geom geometry, level smallint, has_sidewalk boolean, is_sidewalk boolean,
-        speed_kmh real)
+        speed_kmh real, privacy text, estate integer, is_threshold boolean)
 """
 
 

@@ -19,7 +19,7 @@ _LINKS = """
     select e.source, e.target, e.walkable_direction, e.length_m,
         st_asbinary(st_transform(e.geom, c.utm_srid))
     from core.road_edges as e inner join core.cities as c using (city_id)
-    where e.component = 1
+    where e.component = 1 and e.estate is null
     order by e.length_m desc
 """
 

@@ -46,7 +46,7 @@ _LATER_VIOLENCE = """
 _PLACES = """
     select st_x(v.geom), st_y(v.geom), v.x_m, v.y_m
     from core.road_edges as e inner join core.road_vertices as v on v.vertex_id = e.source
-    where e.component = 1 and e.name is not null
+    where e.component = 1 and e.name is not null and e.estate is null
         and core.way_class(e.highway) in ('residential', 'street')
         and v.geom && st_makeenvelope(%s, %s, %s, %s, 4326)
     order by e.edge_id

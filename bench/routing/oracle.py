@@ -11,7 +11,8 @@ with link as (
     select l.*, l.length_m * (1 + %(aversion)s * (l.base_penalty::float8 + l.crossing_penalty
         + %(dark)s * (l.night_penalty::float8 + l.quiet_penalty)
         + (1 + 8 * l.crossing_penalty::float8) * core.assumed_risk(
-        l, t.all_factors, t.street_factors, t.mean_risk))) as cost
+        l, t.all_factors, t.street_factors, t.mean_risk)))
+        + 20000 * (1 + %(aversion)s::float8) * l.is_threshold::integer as cost
     from core.road_links as l cross join core.risk_terms(%(city_id)s, %(at)s) as t
     where l.edge_id in (%(from_edge)s, %(to_edge)s)
 ),
@@ -44,10 +45,11 @@ walks as (
                 select l.*, l.length_m * (1 + %%s * (l.base_penalty::float8 + l.crossing_penalty
                     + %%s * (l.night_penalty::float8 + l.quiet_penalty)
                     + (1 + 8 * l.crossing_penalty::float8) * core.assumed_risk(
-                    l, t.all_factors, t.street_factors, t.mean_risk))) as cost
+                    l, t.all_factors, t.street_factors, t.mean_risk)))
+                    + 20000 * (1 + %%s) * l.is_threshold::integer as cost
                 from core.road_links as l cross join core.risk_terms(%%s, %%L) as t
                 where l.city_id = %%s
-            ) as l $$, %(aversion)s, %(dark)s, %(city_id)s, %(at)s, %(city_id)s),
+            ) as l $$, %(aversion)s, %(dark)s, %(aversion)s, %(city_id)s, %(at)s, %(city_id)s),
         array(select vertex from leave), array(select vertex from arrive)) as between
         on between.start_vid = leave.vertex and between.end_vid = arrive.vertex
     where leave.vertex = arrive.vertex or between.agg_cost is not null

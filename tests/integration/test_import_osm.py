@@ -42,7 +42,7 @@ def small(tmp_path: Path) -> Path:
 def test_monaco_gets_its_time_zone_streets_and_regions(monaco_db: psycopg.Connection) -> None:
     city = "select time_zone, utm_srid, osm_digest is not null from core.cities"
     assert monaco_db.execute(city).fetchall() == [("Europe/Monaco", 32632, True)]
-    assert 4_000 < scalar(monaco_db, "select count(*) from core.road_edges") < 4_300
+    assert 4_000 < scalar(monaco_db, "select count(*) from core.road_edges") < 4_500
     assert scalar(monaco_db, "select avg(is_connected::int) > 0.97 from core.road_edges")
     assert scalar(monaco_db, "select bool_and(prefix = 'spv2') from core.regions")
 
@@ -50,7 +50,7 @@ def test_monaco_gets_its_time_zone_streets_and_regions(monaco_db: psycopg.Connec
 def test_washington_gets_its_time_zone_and_streets(washington_db: psycopg.Connection) -> None:
     city = "select time_zone, utm_srid from core.cities"
     assert washington_db.execute(city).fetchall() == [("America/New_York", 32618)]
-    assert 19_300 < scalar(washington_db, "select count(*) from core.road_edges") < 20_000
+    assert 20_000 < scalar(washington_db, "select count(*) from core.road_edges") < 20_800
     assert scalar(washington_db, "select avg(is_connected::int) > 0.96 from core.road_edges")
 
 

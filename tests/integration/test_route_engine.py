@@ -60,7 +60,8 @@ def known(connection: psycopg.Connection) -> Engine:
 def trips(connection: psycopg.Connection, seed: int) -> list[dict[str, Any]]:
     """Generate arguments for safe_routes: two random corners, at a random hour."""
     rows = connection.execute(
-        "select st_x(geom), st_y(geom) from core.road_vertices order by vertex_id"
+        "select st_x(geom), st_y(geom) from core.road_vertices where vertex_id in "
+        "(select source from core.road_links where component = 1) order by vertex_id"
     ).fetchall()
     dice = random.Random(seed)
     names = ("from_lon", "from_lat", "to_lon", "to_lat")

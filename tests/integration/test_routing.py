@@ -114,7 +114,8 @@ def test_reported_lengths_and_exposure_agree_with_the_route_geometry(
 ) -> None:
     corners = city.execute("""
         select st_x(geom), st_y(geom) from core.road_vertices
-        where vertex_id in (select source from core.road_edges where component = 1 and level = 0)
+        where vertex_id in (
+            select source from core.road_edges where component = 1 and level = 0 and estate is null)
         order by md5(vertex_id::text) limit 20
     """).fetchall()
     walked = "select st_length(st_setsrid(st_geomfromgeojson(%s), 4326)::geography)"

@@ -16,7 +16,7 @@ from ops.cli.demo.people import Mail
 from ops.loading.demo import command as demo
 from ops.loading.demo.city import draw
 from ops.loading.streets.network import Streets, Ways, cut, read
-from ops.loading.streets.walkable import CLOSED, NOT_FOR_WALKERS
+from ops.loading.streets.walkable import NOT_FOR_WALKERS
 from ops.shared.errors import OperatorError
 from tests.fixtures import vonage
 
@@ -84,9 +84,9 @@ def test_the_city_has_a_realistic_size_and_mix_of_streets(streets: Streets) -> N
     assert 3_500 < height * 111_260 < 5_000
 
 
-def test_the_motorway_and_private_ways_are_not_walkable(streets: Streets) -> None:
+def test_the_motorway_is_not_walkable_and_some_ways_are_private(streets: Streets) -> None:
     assert streets.rejected[NOT_FOR_WALKERS] >= 3
-    assert streets.rejected[CLOSED] >= 50
+    assert sum(way.is_private for way in streets.ways) >= 50
 
 
 def test_the_island_is_not_connected(streets: Streets) -> None:

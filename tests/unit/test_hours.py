@@ -98,3 +98,22 @@ def test_conditions_that_are_not_hours_are_left_out_and_counted(condition: str) 
     tags = {**GATE, "access:conditional": f"no @ {condition}"}
     assert hours.closed(tags, walkable.closes) == {}
     assert len(hours.left_out) == 1
+
+
+@pytest.mark.parametrize(
+    "dates",
+    [
+        "2027 Mar 09-2027 Mar 13",
+        "2027 Mar 9 - 2027 Mar 13",
+        "2027 Mar 09-13",
+        "2027 Mar 09-Mar 13",
+        "2027-03-09 - 2027-03-13",
+        "09.03.2027-13.03.2027",
+        "9 March 2027 to 13 March 2027",
+        "2027 Mar 09 08:00-2027 Mar 13 17:00",
+    ],
+)
+def test_works_close_a_gate_on_their_days_only(dates: str) -> None:
+    found = Hours(LONDON).closed(GATE | {"access:conditional": f"no @ ({dates})"}, walkable.closes)
+    begin = (date(2027, 3, 9) - date(1970, 1, 1)).days * 1440
+    assert found == {3: [(begin, begin + 5 * 1440)]}

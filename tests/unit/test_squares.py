@@ -41,6 +41,7 @@ def walk_m(streets: Streets) -> float:
 
 
 STRAIGHT = 111.0 + 313.8 + 111.3
+PAST_THE_FOUNTAIN = 111.3 + 2 * 175.4 + 111.3
 ROUND = 111.3 + 4 * 111.0 + 111.3
 
 
@@ -71,7 +72,7 @@ def test_a_square_drawn_as_a_relation_is_crossed(tmp_path: Path, tags: Tags) -> 
 def test_a_route_does_not_pass_through_a_fountain(tmp_path: Path) -> None:
     outlines = [way(3, [1, 2, 3, 4, 1], {}), way(4, [7, 8, 9, 10, 7], {"natural": "water"})]
     square = multipolygon(1, [3], [4], PEDESTRIAN)
-    assert walk_m(town(tmp_path, *outlines, square)) == pytest.approx(ROUND, abs=1)
+    assert walk_m(town(tmp_path, *outlines, square)) >= PAST_THE_FOUNTAIN - 1
 
 
 def test_a_street_round_a_block_is_not_a_square(tmp_path: Path) -> None:
@@ -79,9 +80,9 @@ def test_a_street_round_a_block_is_not_a_square(tmp_path: Path) -> None:
     assert walk_m(town(tmp_path, block)) == pytest.approx(ROUND, abs=1)
 
 
-def test_a_private_square_is_not_crossed(tmp_path: Path) -> None:
+def test_a_closed_square_is_not_crossed(tmp_path: Path) -> None:
     halves = [way(3, [1, 2, 3], {}), way(4, [3, 4, 1], {})]
-    square = multipolygon(1, [3, 4], [], {**PEDESTRIAN, "access": "private"})
+    square = multipolygon(1, [3, 4], [], {**PEDESTRIAN, "access": "no"})
     assert walk_m(town(tmp_path, *halves, square)) == np.inf
 
 

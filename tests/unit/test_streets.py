@@ -65,7 +65,7 @@ def test_a_closed_barrier_disconnects_the_two_sides_of_a_way(path: Path) -> None
 
 def test_a_closed_barrier_at_a_junction_disconnects_all_its_ways(path: Path) -> None:
     ways = (([0, 10], FOOTWAY), ([10, 20], FOOTWAY), ([10, 11], FOOTWAY))
-    streets = network(path, *ways, tagged={10: {"barrier": "gate", "access": "private"}})
+    streets = network(path, *ways, tagged={10: {"barrier": "gate", "access": "no"}})
     assert len(streets.vertices) == 6
 
 

@@ -1,15 +1,17 @@
 """Compute the hours at which a city's ways and gates are closed to walkers."""
 
 from collections.abc import Callable, Iterator
+from itertools import compress
 from typing import NamedTuple
 
 import numpy as np
 
 from ops.loading.schedule import Clock
 from ops.loading.streets import walkable
-from ops.loading.streets.hours import Hours, Ranges
+from ops.loading.streets.hours import Hours, Ranges, has_dates
 from ops.loading.streets.network import Streets
-from ops.loading.streets.squares import inside
+from ops.loading.streets.reader import Way
+from ops.loading.streets.squares import inside, leads_through
 from ops.loading.streets.walkable import Tags, TimedTags
 
 Rule = Callable[[Tags], bool]
@@ -19,7 +21,7 @@ class Closure(NamedTuple):
     """The hours at which an edge or a vertex of `Streets` is closed.
 
     `closed` maps each month (1 to 12) to the times of the week that are closed in that month. Each
-    is a range (start, end) in minutes since Monday 00:00.
+    is a range (start, end) in minutes since Monday 00:00, or since 1970 for certain dates.
     """
 
     edge: int | None
@@ -46,14 +48,19 @@ def closures(streets: Streets, clock: Clock) -> tuple[list[Closure], int]:
 
 def _gates(streets: Streets) -> Iterator[tuple[None, int, TimedTags, Rule]]:
     for vertex, tags in streets.gates.items():
-        yield None, vertex, tags, walkable.closes if tags.get("barrier") else walkable.forbids
+        yield None, vertex, tags, walkable.closes
 
 
 def _ways(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
     has_hours = np.array([way.hours is not None for way in streets.ways])
     for edge in np.flatnonzero(has_hours[streets.way]).tolist():
-        if hours := streets.ways[streets.way[edge]].hours:
-            yield edge, None, hours, _refuses
+        way = streets.ways[streets.way[edge]]
+        if way.hours:
+            yield edge, None, way.hours, _refuses_residents if way.is_private else _refuses
+
+
+def _refuses_residents(tags: Tags) -> bool:
+    return walkable.refusal(tags, is_resident=True) is not None
 
 
 def _refuses(tags: Tags) -> bool:
@@ -61,16 +68,40 @@ def _refuses(tags: Tags) -> bool:
 
 
 def _parks(streets: Streets) -> Iterator[tuple[int, None, TimedTags, Rule]]:
-    """Yield each path in a park, with the park's opening hours.
+    """Yield each path in a park or in other grounds, with their opening hours.
 
-    A path is in a park if its midpoint is. Paths that have opening hours of their own are skipped.
+    A path is in the grounds if its midpoint is. Enclosed grounds also close their service roads,
+    and the ways on the ground that lead through them with another part.
     """
     if not streets.parks:
         return
-    is_path = np.array([way.highway in walkable.PATHS and not way.hours for way in streets.ways])
-    paths = np.flatnonzero(is_path[streets.way])
-    middle = (streets.first[paths] + streets.last[paths] - 1) // 2
+    edges = np.flatnonzero(np.array(list(map(_closes_with_grounds, streets.ways)))[streets.way])
+    middle = (streets.first[edges] + streets.last[edges] - 1) // 2
     places = (streets.lonlat[middle] + streets.lonlat[middle + 1]) / 2
-    for hours, area in streets.parks:
-        for path in paths[inside(area, places)].tolist():
-            yield path, None, hours, walkable.forbids
+    lon, lat = places.T
+    reach = streets.length_m[edges] / (110_000 * np.cos(np.radians(lat)))
+    left, bottom, right, top = lon - reach, lat - reach, lon + reach, lat + reach
+    for hours, area, is_enclosed in streets.parks:
+        west, south, east, north = area.bounds
+        near = np.flatnonzero((left <= east) & (right >= west) & (bottom <= north) & (top >= south))
+        ways = {edge: streets.ways[streets.way[edge]] for edge in edges[near].tolist()}
+        found = set(edges[near[inside(area, places[near])]].tolist())
+        if is_enclosed:
+            others = [edge for edge, way in ways.items() if edge not in found and not way.level]
+            lines = [streets.lonlat[streets.first[e] : streets.last[e] + 1] for e in others]
+            found.update(compress(others, leads_through(area, lines)))
+        for edge in sorted(found):
+            ends = [streets.first[edge], streets.last[edge]]
+            if ways[edge].level and not len(inside(area, streets.lonlat[ends])):
+                continue  # This bridge or tunnel only passes over or under the grounds.
+            if is_enclosed or ways[edge].highway != "service":
+                yield edge, None, hours, walkable.forbids
+
+
+def _closes_with_grounds(way: Way) -> bool:
+    """Return whether a way is a public path or service road without regular hours of its own."""
+    if way.is_private or not (way.highway in walkable.PATHS or way.highway == "service"):
+        return False
+    if way.hours is None or way.hours.get(walkable.ASSUMED):
+        return True
+    return has_dates(way.hours) and not way.hours.get("opening_hours")

@@ -28,12 +28,13 @@ from ops.loading.places import loading as places
 from ops.loading.schedule import Clock
 from ops.loading.streets import replacing, tables
 from ops.loading.streets.closures import closures
+from ops.loading.streets.defaults import walking_defaults
 from ops.loading.streets.network import Streets, cut, read
 from ops.shared.console import print_summary
 from ops.shared.errors import OperatorError
 from ops.shared.progress import progress
 
-READER = 6
+READER = 7
 """The version of the code that reads and rates streets. Increase it if a change yields different
 streets from the same file, so that `check` asks for a new import, which then reads the file again.
 """
@@ -200,7 +201,13 @@ def load(
         announce(needs.describe(connection, estimate))
         needs.require(connection, estimate.without_writing() if dry_run else estimate)
         reading = bars.add_task("Reading ways", total=ways)
-        streets = cut(read(path, lambda done: bars.update(reading, completed=min(done, ways))))
+        streets = cut(
+            read(
+                path,
+                lambda done: bars.update(reading, completed=min(done, ways)),
+                walking_defaults(connection),
+            )
+        )
         if path.stat().st_mtime_ns != written:
             raise OperatorError(f"{path} changed while it was read: wait until it is complete")
         bounds, centre = _bounds(streets, path)

@@ -6,18 +6,30 @@ Source: the OSM wiki, "Conditional restrictions" and "Key:opening_hours". A cond
 
 import re
 from collections.abc import Callable, Iterator
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import lru_cache
+from itertools import pairwise
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ops.loading.schedule import DAY, Calendar, Clock
-from ops.loading.streets.walkable import CONDITIONAL, Tags, clauses
+from ops.loading.streets.walkable import CONDITIONAL, TIMED, Tags, clauses
 
 MOST_CLAUSES = 12
 Flags = NDArray[np.bool_]
 Ranges = list[tuple[int, int]]
+
+_MOST_YEARS = 6
+_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+_MONTH = "|".join(_MONTHS)
+_YEAR = re.compile(r"\b20\d\d\b")
+_DATE = re.compile(rf"{_YEAR.pattern}|\b(?:{_MONTH}) ?\d\d?\b(?![:.]\d)", re.I)
+
+
+def has_dates(tags: Tags) -> bool:
+    """Return whether the hours name a year, or a day of a month."""
+    return any(_DATE.search(tags.get(key) or "") for key in TIMED)
 
 
 class Hours:
@@ -28,24 +40,44 @@ class Hours:
 
     def __init__(self, clock: Clock) -> None:
         self.left_out: set[str] = set()
-        until = clock.since.replace(year=clock.since.year + 1)
+        self._clock = clock
+        self._periods: dict[int, _Period] = {}
+
+    def closed(self, tags: Tags, is_closed: Callable[[Tags], bool]) -> dict[int, Ranges]:
+        """Return, for each month, the ranges of minutes at which these tags close a way or gate.
+
+        The ranges are those of core.road_closures. `is_closed` is called with the tags that apply
+        at a given minute.
+        """
+        years = 1
+        if is_dated := has_dates(tags):
+            # Look a whole year beyond the last date, or works would seem to return every year.
+            named = [int(year) for key in TIMED for year in _YEAR.findall(tags.get(key) or "")]
+            years = min(_MOST_YEARS, 2 + max(0, max(named, default=0) - self._clock.since.year))
+        if years not in self._periods:
+            self._periods[years] = _Period(self._clock, years, self.left_out)
+        period = self._periods[years]
+        closed = period.closed(tags, is_closed)
+        if not closed.any():
+            return {}
+        return period.by_date(closed) if is_dated else dict(period.by_month(closed))
+
+
+class _Period:
+    """Evaluates tags for each minute of some years, from the month of the import on."""
+
+    def __init__(self, clock: Clock, years: int, left_out: set[str]) -> None:
+        self._left_out = left_out
+        until = clock.since.replace(year=clock.since.year + years)
         self._days = [clock.since + timedelta(days) for days in range((until - clock.since).days)]
         self._calendar = Calendar(clock, clock.since, len(self._days), is_strict=False)
         self._month = np.array([day.month for day in self._days])
         self._weekday = np.array([day.weekday() for day in self._days])
         # Keep the cache small, because each entry has a flag for every minute of the year (0.5 MB).
-        self._minutes = lru_cache(maxsize=16)(self._open_minutes)
+        self._minutes = lru_cache(maxsize=16 if years == 1 else 0)(self._open_minutes)
 
-    def closed(self, tags: Tags, is_closed: Callable[[Tags], bool]) -> dict[int, Ranges]:
-        """Return, for each month, the ranges of the week at which these tags close a way or gate.
-
-        The ranges are in minutes since Monday 00:00. `is_closed` is called with the tags that apply
-        at a given minute.
-
-        A minute of the week is reported as closed if it is closed in at least two weeks of the
-        month, so that a single holiday has no effect. A gate that closes at sunset is thus reported
-        as closed from the month's second-earliest sunset on that weekday.
-        """
+    def closed(self, tags: Tags, is_closed: Callable[[Tags], bool]) -> Flags:
+        """Return whether each minute is closed, with one row for each day."""
         timed = [
             (key, value, minutes)
             for key in CONDITIONAL
@@ -54,11 +86,11 @@ class Hours:
         ][:MOST_CLAUSES]
         # For each minute, record which conditional clauses apply as a bit mask. Only a few
         # different masks occur, so `is_closed` is called once per mask rather than once per minute.
-        holding = np.zeros(len(self._days) * DAY, np.int64)
+        holding = np.zeros(len(self._days) * DAY, np.uint16)
         for bit, (_, _, minutes) in enumerate(timed):
-            holding |= minutes.astype(np.int64) << bit
+            holding |= minutes.astype(np.uint16) << np.uint16(bit)
         closes = np.zeros(1 << len(timed), bool)
-        for case in np.flatnonzero(np.bincount(holding)).tolist():
+        for case in {int(holding[0]), *holding[1:][holding[1:] != holding[:-1]].tolist()}:
             values = {key: value for bit, (key, value, _) in enumerate(timed) if case >> bit & 1}
             closes[case] = is_closed(_At(tags, values))
         closed = closes[holding]
@@ -66,11 +98,27 @@ class Hours:
             open_minutes = self._minutes(opening)
             if open_minutes is not None:
                 closed |= ~open_minutes
-        return dict(self._by_month(closed.reshape(-1, DAY)))
+        return closed.reshape(-1, DAY)
 
-    def _by_month(self, closed: Flags) -> Iterator[tuple[int, Ranges]]:
-        if not closed.any():
-            return
+    def by_date(self, closed: Flags) -> dict[int, Ranges]:
+        """Return the minutes that are closed in every week of a month, and the others by date."""
+        weeks = np.ones((13, 7, DAY), bool)
+        for day, minutes in zip(self._days, closed, strict=True):
+            weeks[day.month, day.weekday()] &= minutes
+        found = {month: _ranges(weeks[month]) for month in range(1, 13)}
+        firsts = [number for number, day in enumerate(self._days) if day.day == 1]
+        for begin, end in pairwise([*firsts, len(self._days)]):
+            # Include the next month's first day, because a walk may last beyond midnight.
+            first, days = self._days[begin], slice(begin, end + 1)
+            rest = closed[days] & ~weeks[first.month, self._weekday[days]]
+            found[first.month] += _ranges(rest, (first - date(1970, 1, 1)).days * DAY)
+        return {month: ranges for month, ranges in found.items() if ranges}
+
+    def by_month(self, closed: Flags) -> Iterator[tuple[int, Ranges]]:
+        """Yield the minutes of the week that are closed in at least two weeks of each month.
+
+        A gate that closes at sunset is thus closed from the second-earliest sunset on that weekday.
+        """
         for month in range(1, 13):
             week = np.concatenate(
                 [
@@ -78,12 +126,11 @@ class Hours:
                     for weekday in range(7)
                 ]
             )
-            edges = np.flatnonzero(np.diff(week, prepend=False, append=False)).tolist()
-            if edges:
-                yield month, list(zip(edges[::2], edges[1::2], strict=True))
+            if ranges := _ranges(week):
+                yield month, ranges
 
     def _all_hold(self, condition: str) -> Flags | None:
-        """Return, for each minute of the year, whether `condition` is true at that minute.
+        """Return, for each minute, whether `condition` is true at that minute.
 
         The condition may have several parts joined by AND. Return None if any part cannot be parsed
         as a time.
@@ -96,14 +143,33 @@ class Hours:
         found = np.zeros(len(self._days) * DAY, bool)
         # The rules after "||" are fallbacks, which add their hours to those of the others.
         for part in text.split("||"):
-            if (rules := self._calendar.rules(part)) is None:
-                self.left_out.add(text)
+            if (rules := self._calendar.rules(_tidy_dates(part))) is None:
+                self._left_out.add(text)
                 return None
             days = b"".join(
                 day.open.to_bytes(DAY // 8, "little") for day in self._calendar.days(rules)
             )
             found |= np.unpackbits(np.frombuffer(days, np.uint8), bitorder="little").astype(bool)
         return found
+
+
+def _ranges(minutes: Flags, first: int = 0) -> Ranges:
+    edges = (first + np.flatnonzero(np.diff(minutes.ravel(), prepend=False, append=False))).tolist()
+    return list(zip(edges[::2], edges[1::2], strict=True))
+
+
+def _tidy_dates(text: str) -> str:
+    """Rewrite dates such as "2027-03-09", "09.03.2027" and "9 March 2027" as "2027 Mar 09"."""
+    text = re.sub(r"\b(\d\d?)\.(\d\d?)\.(20\d\d)\b", r"\3-\2-\1", text)
+    text = re.sub(rf"\b(\d\d?) ({_MONTH})[a-z]* (20\d\d)\b", r"\3 \2 \1", text)
+    text = re.sub(
+        r"\b(20\d\d)-(0?[1-9]|1[0-2])-(\d\d?)\b",
+        lambda found: f"{found[1]} {_MONTHS[int(found[2]) - 1]} {found[3]}",
+        text,
+    )
+    # The syntax has no range from a time on one day to a time on another, so take the whole days.
+    moment = rf"(20\d\d (?:{_MONTH}) \d\d?) \d\d?:\d\d"
+    return re.sub(rf"{moment} ?- ?{moment}", r"\1-\2", text)
 
 
 class _At:

@@ -1,26 +1,32 @@
 """Build the walking network of an OSM file: read the ways, cut them into edges, measure them."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, cast
+from typing import cast
 
 import numpy as np
-from numpy.typing import NDArray
 
 from common import heap
 from ops.loading.osm_files import not_whole, open_map
-from ops.loading.streets.reader import MapReader, Way
+from ops.loading.streets import estates, squares
+from ops.loading.streets.arrays import (
+    Flags,
+    Floats,
+    Integers,
+    among,
+    components,
+    numbered,
+    ranked_component,
+    z_order,
+)
+from ops.loading.streets.grounds import Grounds
+from ops.loading.streets.reader import Barriers, Defaults, MapReader, Way
 from ops.loading.streets.squares import area_within
-from ops.loading.streets.squares import crossings as straight_lines
 from ops.loading.streets.surroundings import Surrounding, point_sets
-from ops.loading.streets.walkable import TimedTags
+from ops.loading.streets.walkable import CLOSED, TimedTags
 from ops.shared.errors import OperatorError
-
-Integers = NDArray[np.int64]
-Floats = NDArray[np.float64]
-Flags = NDArray[np.bool_]
 
 TOO_SHORT = "fewer than two nodes in the file"
 
@@ -33,17 +39,16 @@ class Ways:
     is the OSM node, and `lonlat[i]` holds the coordinates (EPSG:4326; NaN if the file lacks the
     node). Longitudes continue across the date line: 180.1 follows 179.9.
 
-    `barriers` are impassable nodes. `gates` are nodes that are closed at some hours, and `parks`
-    are areas that are closed at some hours.
+    `gates` are nodes that are closed at some hours, and `parks` are such areas.
     """
 
     ways: list[Way]
     way: Integers
     node: Integers
     lonlat: Floats
-    barriers: list[int]
+    barriers: Barriers
     gates: dict[int, TimedTags]
-    parks: list[tuple[TimedTags, Any]]
+    parks: list[Grounds]
     ways_read: int
     rejected: Counter[str]
     surroundings: Sequence[Surrounding] = ()
@@ -68,9 +73,10 @@ class Streets:
     target: Integers
     length_m: Floats
     component: Integers
+    access: estates.Access
     gates: dict[int, TimedTags]
     """Vertices that are closed at some hours."""
-    parks: list[tuple[TimedTags, Any]]
+    parks: list[Grounds]
     """Areas, such as parks, whose opening hours apply to the paths in them."""
     ways_read: int
     rejected: Counter[str]
@@ -83,13 +89,15 @@ class Streets:
         return cast(Flags, self.component == 1)
 
 
-def read(path: Path, advance: Callable[[int], object] = lambda _: None) -> Ways:
+def read(
+    path: Path, advance: Callable[[int], object] = lambda _: None, defaults: Defaults | None = None
+) -> Ways:
     """Read the walkable ways of an OSM file, reporting the number of ways read to `advance`.
 
     Raises OperatorError if it is not a complete map of one city, or has no walkable way.
     """
     try:
-        reader = MapReader(open_map(path))
+        reader = MapReader(open_map(path), defaults)
         reader.read(advance)
     except (RuntimeError, UnicodeDecodeError) as error:
         raise not_whole(path, error) from None
@@ -112,6 +120,8 @@ def _ways(reader: MapReader) -> Ways:
     sizes, node = np.asarray(lines.sizes, np.int64), np.asarray(lines.node, np.int64)
     _join_at_date_line(node, np.asarray(lines.x), np.asarray(lines.y))
     lonlat = _continuous(np.column_stack((lines.x, lines.y)) / 1e7)
+    is_outline = np.array([bool(way and squares.is_square(way)) for way in lines.ways], bool)
+    sizes, node, lonlat = squares.subdivided(sizes, node, lonlat, is_outline)
     line, start = np.repeat(np.arange(len(sizes)), sizes), np.concatenate(([0], np.cumsum(sizes)))
     is_walked = np.array([way is not None for way in lines.ways], bool)
     is_joined = _shared(node, np.where(is_walked[line], line, -1)) & ~np.isnan(lonlat[:, 0])
@@ -130,10 +140,14 @@ def _ways(reader: MapReader) -> Ways:
             positions = np.concatenate([*outline, np.zeros(0, np.int64)])
             entrances = np.flatnonzero(is_joined[positions])
             entrances = entrances[np.unique(node[positions[entrances]], return_index=True)[1]]
-            if len(entrances) > 1:
-                pairs = straight_lines([lonlat[part] for part in outline], entrances)
+            if len(entrances):
+                border = [lonlat[part] for part in outline]
+                pairs = squares.crossings(border, entrances)
+                if squares.is_square(area.way):
+                    pairs = squares.with_short_cuts(border, entrances, pairs)
                 crossings.append(positions[pairs].ravel())
-                ways.extend([lines.ways[area.lines[0]]] * len(pairs))
+                osm_way_id = cast(Way, lines.ways[area.lines[0]]).osm_way_id
+                ways.extend([area.way._replace(osm_way_id=osm_way_id)] * len(pairs))
     keep = is_walked[line]
     drawn = np.concatenate([np.flatnonzero(keep), *crossings]).astype(np.int64)
     ways_drawn = np.concatenate((line[keep], np.repeat(np.arange(len(sizes), len(ways)), 2)))
@@ -146,7 +160,11 @@ def _ways(reader: MapReader) -> Ways:
         barriers=reader.barriers,
         gates=reader.gates,
         parks=[
-            (area.hours, area_within([lonlat[start[i] : start[i + 1]] for i in area.lines]))
+            Grounds(
+                area.hours,
+                area_within([lonlat[start[i] : start[i + 1]] for i in area.lines]),
+                area.is_enclosed,
+            )
             for area in reader.areas
             if area.hours
         ],
@@ -181,7 +199,7 @@ def _surroundings(reader: MapReader, lonlat: Floats, start: Integers) -> Iterato
             # Shift longitudes by 360 degrees if needed, to match streets that cross the date line.
             places[:, 0] += 360 * np.round((streets_lon[0] - places[:, 0]) / 360)
             # Keep neighbours in one row, so that `core.survey_map` can merge their cells early.
-            yield from point_sets(kind, places[np.argsort(_z_order(places))])
+            yield from point_sets(kind, places[np.argsort(z_order(places))])
 
 
 def _join_at_date_line(node: Integers, x: Integers, y: Integers) -> None:
@@ -217,14 +235,6 @@ def _shared(node: Integers, line: Integers) -> Flags:
     return is_shared[index]
 
 
-def _among(values: Integers, few: Integers) -> Flags:
-    """Return whether each of `values` is in `few`. Unlike np.isin, this does not sort `values`,
-    which is large.
-    """
-    few = np.sort(few)
-    return np.searchsorted(few, values, "left") < np.searchsorted(few, values, "right")
-
-
 def cut(ways: Ways) -> Streets:
     """Cut ways into edges at shared nodes, barriers, gates and missing nodes.
 
@@ -233,11 +243,20 @@ def cut(ways: Ways) -> Streets:
     """
     way, part, node, lonlat = _runs(ways)
     nodes, node_index, uses = np.unique(node, return_inverse=True, return_counts=True)
-    is_barrier = _among(nodes, np.array(ways.barriers, np.int64))[node_index]
-    is_gate = _among(nodes, np.array(list(ways.gates), np.int64))[node_index]
+
+    def is_at(few: Iterable[int]) -> Flags:
+        return among(nodes, np.fromiter(few, np.int64))[node_index]
+
+    # A square or a sidewalk that shares a node with a house leads past its door, not through it.
+    is_alongside = np.array([each.is_area or each.is_sidewalk for each in ways.ways], bool)
+    is_across = ~(is_at(ways.barriers.doors) & is_alongside[way])
+    is_barrier = is_at(ways.barriers.closed) & is_across
+    is_private_gate = is_at(ways.barriers.private) & is_across
+    is_gate = is_at(ways.gates)
     ends = np.ones(len(part) + 1, bool)
     ends[1:-1] = part[1:] != part[:-1]
     is_cut = (uses[node_index] > 1) | is_barrier | is_gate | ends[:-1] | ends[1:]
+    is_cut |= is_private_gate | is_at(ways.barriers.of_grounds)
     first, last = _pairs(np.flatnonzero(is_cut), part)
     loops = node_index[first] == node_index[last]
     is_cut[(first[loops] + last[loops]) // 2] = True
@@ -248,7 +267,7 @@ def cut(ways: Ways) -> Streets:
             "its ways"
         )
 
-    order = np.argsort(_z_order(lonlat[first]), kind="stable")
+    order = np.argsort(z_order(lonlat[first]), kind="stable")
     first, last = first[order], last[order]
     # Edge ends that have the same key become one vertex. The key is normally the node's index. An
     # end at a barrier gets a unique key instead (`own` or `own + 1`), which disconnects the edge
@@ -260,28 +279,39 @@ def cut(ways: Ways) -> Streets:
             np.where(is_barrier[last], own + 1, node_index[last]),
         )
     )
-    where, vertex = _numbered(keys.ravel())
+    spans = np.column_stack((first, last))
+    edges = estates.Edges(way[first], spans, numbered(keys.ravel())[1].reshape(-1, 2), lonlat)
+    gate_nodes = dict(
+        zip(edges.ends[is_gate[spans]].tolist(), node[spans[is_gate[spans]]].tolist(), strict=True)
+    )
+    drawn = int(np.count_nonzero(np.bincount(edges.way)))
+    at_private_gate = is_private_gate[spans]
+    del way, part, node, lonlat, keys, own, order, first, last, spans, uses
+    edges, access = estates.find(edges, ways.ways, at_private_gate)
+    if not len(edges.way):
+        raise OperatorError("the map holds no walkable way that is open to the public")
+
+    where, vertex = numbered(edges.ends.ravel())
     source, target = vertex.reshape(-1, 2).T
-    edge_ends = np.column_stack((first, last)).ravel()
-    at_gate = is_gate[edge_ends]
-    gates = zip(node[edge_ends[at_gate]].tolist(), vertex[at_gate].tolist(), strict=True)
-    lengths = np.concatenate(([0.0], np.cumsum(segment_metres(lonlat))))
-    lost = len(ways.ways) - int(np.count_nonzero(np.bincount(way[first])))
+    earlier = edges.ends.ravel()[where]
+    gates = np.flatnonzero(among(earlier, np.fromiter(gate_nodes, np.int64))).tolist()
+    kept = int(np.count_nonzero(np.bincount(edges.way)))
     return Streets(
         ways=ways.ways,
-        lonlat=lonlat,
-        vertices=lonlat[edge_ends[where]],
-        way=way[first],
-        first=first,
-        last=last,
+        lonlat=edges.lonlat,
+        vertices=edges.lonlat[edges.spans.ravel()[where]],
+        way=edges.way,
+        first=edges.spans[:, 0],
+        last=edges.spans[:, 1],
         source=source,
         target=target,
-        length_m=lengths[last] - lengths[first],
-        component=_ranked_component(source, target, len(where)),
-        gates={number: ways.gates[gate] for gate, number in gates},
+        length_m=edges.length_m(),
+        component=ranked_component(source, target, len(where)),
+        access=access,
+        gates={number: ways.gates[gate_nodes[earlier[number]]] for number in gates},
         parks=ways.parks,
         ways_read=ways.ways_read,
-        rejected=ways.rejected + Counter({TOO_SHORT: lost}),
+        rejected=ways.rejected + Counter({TOO_SHORT: len(ways.ways) - drawn, CLOSED: drawn - kept}),
         surroundings=ways.surroundings,
     )
 
@@ -309,9 +339,9 @@ def _merge(node: Integers, one: Integers, other: Integers) -> Integers:
         return node
     nodes = np.union1d(one, other)
     one, other = np.searchsorted(nodes, one), np.searchsorted(nodes, other)
-    _, label = _components(one, other, len(nodes))
+    _, label = components(one, other, len(nodes))
     _, representative = np.unique(label, return_index=True)
-    merged, is_merged = node.copy(), _among(node, nodes)
+    merged, is_merged = node.copy(), among(node, nodes)
     merged[is_merged] = nodes[representative[label]][np.searchsorted(nodes, node[is_merged])]
     return merged
 
@@ -324,67 +354,3 @@ def _pairs(cuts: Integers, part: Integers) -> tuple[Integers, Integers]:
     """
     same = part[cuts[:-1]] == part[cuts[1:]]
     return cuts[:-1][same], cuts[1:][same]
-
-
-def _numbered(keys: Integers) -> tuple[Integers, Integers]:
-    """Renumber the distinct keys from 0, in order of first appearance.
-
-    Return two arrays: the index in `keys` at which each distinct key first appears, and `keys` with
-    every key replaced by its new number.
-    """
-    places = np.arange(len(keys))
-    first = np.full(keys.max() + 1, len(keys))
-    np.minimum.at(first, keys, places)
-    is_first = first[keys] == places
-    return np.flatnonzero(is_first), (np.cumsum(is_first) - 1)[first[keys]]
-
-
-def _z_order(lonlat: Floats) -> Integers:
-    """Return each point's position on a Z-order curve over the bounding box.
-
-    Sorting edges by this value keeps neighbouring edges together on disk. A search of 3 km x 3 km
-    in Porto then reads a third as many pages as with the edges in the file's order.
-    """
-    low = lonlat.min(axis=0)
-    size = float((lonlat.max(axis=0) - low).max()) or 1.0
-    bits = ((lonlat - low) / size * 0xFFFF).astype(np.int64)
-    for shift, mask in ((8, 0x00FF00FF), (4, 0x0F0F0F0F), (2, 0x33333333), (1, 0x55555555)):
-        bits = (bits | bits << shift) & mask
-    return cast(Integers, bits[:, 0] | bits[:, 1] << 1)
-
-
-def _components(source: Integers, target: Integers, vertices: int) -> tuple[int, Integers]:
-    # Imported late, because it would add a third of a second to every `saferoute` command.
-    from scipy.sparse import coo_array
-    from scipy.sparse.csgraph import connected_components
-
-    links = coo_array((np.ones(len(source), bool), (source, target)), (vertices, vertices))
-    count, label = connected_components(links, directed=False)
-    return count, label
-
-
-def _ranked_component(source: Integers, target: Integers, vertices: int) -> Integers:
-    """Return the number of each edge's connected component.
-
-    Components are numbered from 1 by descending number of vertices. Ties keep their original order.
-    """
-    count, label = _components(source, target, vertices)
-    rank = np.empty(count, np.int64)
-    rank[np.argsort(-np.bincount(label), kind="stable")] = np.arange(1, count + 1)
-    return rank[label[source]]
-
-
-def segment_metres(lonlat: Floats) -> Floats:
-    """Return the n - 1 distances in metres between n consecutive positions, on the WGS 84 spheroid.
-
-    This uses the radii of curvature at each segment's middle latitude: Snyder, Map Projections: A
-    Working Manual (USGS Professional Paper 1395, 1987), p. 24-25. For segments of a street the
-    error is below 1e-6 (compared with PostGIS in the tests).
-    """
-    a, e2 = 6378137.0, 0.00669437999014
-    lon, lat = np.radians(lonlat).T
-    middle = (lat[1:] + lat[:-1]) / 2
-    w = 1 - e2 * np.sin(middle) ** 2
-    east = a / np.sqrt(w) * np.cos(middle) * np.diff(lon)
-    north = a * (1 - e2) / w**1.5 * np.diff(lat)
-    return cast(Floats, np.hypot(east, north))

@@ -3,19 +3,21 @@
 import math
 from array import array
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
-from itertools import islice, pairwise
+from itertools import accumulate, chain, islice, pairwise
 from sys import intern
 from typing import Any, NamedTuple
 
 import osmium
 
-from ops.loading.streets import hazards, surroundings, walkable
-from ops.loading.streets.walkable import Tags, TimedTags
+from ops.loading.streets import grounds, hazards, surroundings, walkable
+from ops.loading.streets.walkable import TIMED, Tags, TimedTags
 
-_TIMED = ("opening_hours", *(f"{key}:conditional" for key in walkable.CONDITIONAL))
-_NODE_KEYS = (*surroundings.NODE_KEYS, "barrier", "ford", *_TIMED)
+Defaults = Callable[[float, float], Collection[str]]
+"""Returns the kinds in `walkable.NEEDS_INVITATION` that are walkable at (lon, lat)."""
+
+_PASSAGE_KEYS = ("barrier", "entrance", "door", "exit", "access", "foot", "ford", *TIMED)
 _KINDS = ("highway", "railway", "public_transport")
 _OUTLINES = {"multipolygon", "boundary"}
 _CORNERS = 4
@@ -38,13 +40,28 @@ class Way(NamedTuple):
     has_sidewalk: bool | None = None
     is_sidewalk: bool = False
     speed_kmh: float | None = None
+    is_private: bool = False
+    is_area: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
+class Barriers:
+    """The ids of the nodes that interrupt a way."""
+
+    closed: list[int] = field(default_factory=list)
+    private: list[int] = field(default_factory=list)
+    """Only residents pass these."""
+    doors: list[int] = field(default_factory=list)
+    """Those of the above that lead into a building."""
+    of_grounds: list[int] = field(default_factory=list)
+    """The gates of grounds with hours. A way is cut there, so that its outer part stays open."""
+
+
+@dataclass(slots=True)
 class Area:
     """An area of the map that matters for walking.
 
-    `way` is set for a square that can be walked across, `hours` for a park with opening hours, and
+    `way` is set for a square that can be walked across, `hours` for grounds with hours, and
     `kind` for an area that belongs in `core.road_surroundings`.
     """
 
@@ -56,6 +73,8 @@ class Area:
     """The ids of the ways that form its outline."""
     lines: list[int] = field(default_factory=list)
     """The indexes in `Lines` of the lines that form the area's outline."""
+    is_park: bool = False
+    is_enclosed: bool = False
 
 
 class Lines:
@@ -84,10 +103,10 @@ class Lines:
 class MapReader:
     """Reads a file in several passes, nodes before ways, so the file's order does not matter."""
 
-    def __init__(self, file: osmium.io.File) -> None:
+    def __init__(self, file: osmium.io.File, defaults: Defaults | None = None) -> None:
         self.lines = Lines()
         self.areas: list[Area] = []
-        self.barriers: list[int] = []
+        self.barriers = Barriers()
         self.gates: dict[int, TimedTags] = {}
         """Nodes that are closed at some hours."""
         self.signs = {"building": array("i"), "shop": array("i")}
@@ -104,6 +123,8 @@ class MapReader:
         self.ways_read = 0
         """The number of streets read, walkable or not."""
         self._file = file
+        self._defaults = defaults
+        self._gate_nodes: set[int] = set()
         self._versions: dict[int, int] = {}
         self._line_of: dict[int, int] = {}
         self._reasons: dict[int, str] = {}
@@ -125,7 +146,7 @@ class MapReader:
         """Read the whole file, reporting the number of ways read to `advance`."""
         self._read_nodes_and_relations()
         handlers = [] if self._ways_carry_positions() else [self._positions]
-        wanted = osmium.filter.KeyFilter(*_KINDS, *_TIMED, *surroundings.AREA_KEYS, "route")
+        wanted = osmium.filter.KeyFilter(*_KINDS, *TIMED, *surroundings.AREA_KEYS, "route")
         for count, way in enumerate(self._entities(osmium.osm.WAY, *handlers, wanted)):
             self._add(way)
             if count % 1000 == 0:
@@ -144,9 +165,11 @@ class MapReader:
             yield from osmium.OsmFileIterator(reader, *handlers)
 
     def _read_nodes_and_relations(self) -> None:
-        of_nodes = osmium.filter.KeyFilter(*_NODE_KEYS, "highway", "crossing")
+        of_nodes = osmium.filter.KeyFilter(
+            *surroundings.NODE_KEYS, *_PASSAGE_KEYS, "highway", "crossing"
+        )
         of_nodes.enable_for(osmium.osm.NODE)
-        of_relations = osmium.filter.KeyFilter(*_KINDS, *_TIMED, *surroundings.AREA_KEYS)
+        of_relations = osmium.filter.KeyFilter(*_KINDS, *TIMED, *surroundings.AREA_KEYS)
         of_relations.enable_for(osmium.osm.RELATION)
         kinds = osmium.osm.NODE | osmium.osm.RELATION
         for entity in self._entities(kinds, self._positions, of_nodes, of_relations):
@@ -155,20 +178,26 @@ class MapReader:
                 if tags.get("type") in _OUTLINES:
                     members = tuple(member.ref for member in entity.members if member.type == "w")
                     kind = surroundings.land(tags) or surroundings.sign_of_people(tags)
-                    self._add_area(tags, _way(entity.id, tags), kind, members)
+                    self._add_area(tags, _way(entity.id, tags, is_area=True), kind, members)
                 continue
-            if crossing := surroundings.crossing(tags):
-                self._add_crossing(crossing, entity.location)
-            if any(key in tags for key in _NODE_KEYS):
-                self._add_node(entity)
+            self._add_node(entity, dict(islice(tags, len(tags))))
 
-    def _add_node(self, entity: Any) -> None:
-        tags = entity.tags
+    def _add_node(self, entity: Any, tags: dict[str, str]) -> None:
+        if crossing := surroundings.crossing(tags):
+            self._add_crossing(crossing, entity.location)
         if sign := surroundings.sign_of_people(tags):
             self.signs[sign].extend((entity.location.x, entity.location.y))
-        is_closed = walkable.closes(tags) and not walkable.opens_at_times(tags)
-        if is_closed or hazards.is_deep_ford(tags):
-            self.barriers.append(entity.id)
+        if tags.keys().isdisjoint(_PASSAGE_KEYS):
+            return
+        if tags.get("barrier") in walkable.GATES:
+            self._gate_nodes.add(entity.id)
+        if hazards.is_deep_ford(tags):
+            self.barriers.closed.append(entity.id)
+        elif walkable.closes(tags) and not walkable.opens_at_times(tags):
+            is_private = walkable.is_private_gate(tags)
+            (self.barriers.private if is_private else self.barriers.closed).append(entity.id)
+            if "barrier" not in tags:
+                self.barriers.doors.append(entity.id)
         elif walkable.is_passage(tags) and (hours := walkable.hours(tags)):
             self.gates[entity.id] = hours
 
@@ -198,7 +227,9 @@ class MapReader:
         elif tags.get("footway") == "crossing" and (crossing := surroundings.crossing(tags)):
             for node in way.nodes:
                 self._add_crossing(crossing, node.location)
-        found = _way(number, tags)
+        if self._is_open_by_default(tags, way):
+            tags[walkable.BY_DEFAULT] = "yes"
+        found = _way(number, tags, is_area=walkable.is_area(tags) and way.is_closed())
         hazard = found and hazards.hazard(tags, lambda: _length_m(way.nodes))
         if found is None or hazard:
             self._reasons[number] = hazard or walkable.refusal(tags) or ""
@@ -207,8 +238,18 @@ class MapReader:
             return
         self._reasons.pop(number, None)
         self._line_of[number] = self.lines.add(way.nodes, found)
-        if way.is_closed() and walkable.is_area(tags):
+        if found.is_area:
             self._add_area(tags, found, None, (number,))
+
+    def _is_open_by_default(self, tags: Tags, way: Any) -> bool:
+        highway = tags.get("highway")
+        if highway not in walkable.NEEDS_INVITATION or not self._defaults:
+            return False
+        # Nodes that were drawn in an editor have no position yet. Any node of the map will do then.
+        for node in chain(way.nodes, self._entities(osmium.osm.NODE)):
+            if node.location.valid():
+                return highway in self._defaults(node.location.lon, node.location.lat)
+        return False
 
     def _add_surrounding(self, way: Any) -> None:
         tags, nodes = way.tags, way.nodes
@@ -220,6 +261,8 @@ class MapReader:
                 for corner in range(0, corners, math.ceil(corners / _CORNERS)):
                     location = nodes[corner].location
                     self.signs[sign].extend((location.x, location.y))
+                if sign == "shop" or "opening_hours" in tags:
+                    self._add_area(tags, None, None, (way.id,))
             else:
                 self._add_area(tags, None, land, (way.id,))
 
@@ -236,24 +279,44 @@ class MapReader:
     def _add_area(
         self, tags: Tags, way: Way | None, kind: str | None, members: tuple[int, ...]
     ) -> None:
-        hours = walkable.hours(tags) if way is None and walkable.is_park(tags) else None
+        hours = grounds.hours(tags) if way is None else None
         if way or hours or kind:
-            self.areas.append(Area(way, hours, kind, members))
+            area = Area(way, hours, kind, members)
+            if hours:
+                area.is_park, area.is_enclosed = grounds.is_park(tags), grounds.is_enclosed(tags)
+            self.areas.append(area)
 
     def _read_outlines(self, handlers: list[Any]) -> None:
         """Read the ways that outline areas, and mark the outlines of squares as walkable."""
         wanted = {member for area in self.areas for member in area.members} - self._line_of.keys()
+        fences = set()
         if wanted:
             # osmium's IdFilter would take 175 MB, a bit for every way in the world.
             for way in self._entities(osmium.osm.WAY, *handlers):
                 if way.id in wanted and way.id not in self._line_of:
                     self._line_of[way.id] = self.lines.add(way.nodes, None)
+                    if grounds.is_fence(way.tags):
+                        fences.add(way.id)
         for area in self.areas:
             for member in area.members:
                 if (line := self._line_of.get(member)) is not None:
                     area.lines.append(line)
-                    if area.way and not self.lines.ways[line]:
+                    own = self.lines.ways[line]
+                    if area.way and (not own or own.is_private):
                         self.lines.ways[line] = area.way._replace(osm_way_id=member)
+        self._find_enclosures(fences)
+
+    def _find_enclosures(self, fences: set[int]) -> None:
+        """Mark grounds with a fence or a gate on their outline. Of the others, only parks close."""
+        start = array("q", accumulate(self.lines.sizes, initial=0))
+        for area in self.areas:
+            if area.hours:
+                outline = (self.lines.node[start[line] : start[line + 1]] for line in area.lines)
+                gates = self._gate_nodes.intersection(chain.from_iterable(outline))
+                self.barriers.of_grounds.extend(gates)
+                area.is_enclosed |= bool(gates or fences.intersection(area.members))
+                if not (area.is_enclosed or area.is_park):
+                    area.hours = None
 
     def _find_drawn_nodes(self) -> None:
         """Fill in the coordinates of nodes with negative ids.
@@ -270,21 +333,28 @@ class MapReader:
                 self.lines.x[position], self.lines.y[position] = places[node]
 
 
-def _way(number: int, tags: Tags) -> Way | None:
+def _way(number: int, tags: Tags, *, is_area: bool) -> Way | None:
     """Build a `Way` from its tags, or return None if it is never walkable."""
-    if walkable.refusal(tags) and not walkable.opens_at_times(tags):
+    if walkable.kind(tags) is None:
         return None
+    is_private = bool(walkable.refusal(tags)) and not walkable.opens_at_times(tags)
+    if is_private and walkable.refusal(tags, is_resident=True):
+        return None
+    # Opening hours do not bind residents, but works do.
+    has_hours = not is_private or any(walkable.clauses(tags, key) for key in ("access", "foot"))
     return Way(
         number,
         intern(walkable.kind(tags) or ""),
         (name := walkable.name(tags)) and intern(name),
         walkable.is_lit(tags),
         walkable.direction(tags),
-        walkable.hours(tags),
+        walkable.hours(tags) if has_hours else None,
         walkable.level(tags),
         walkable.has_sidewalk(tags),
         walkable.is_sidewalk(tags),
         min(hazards.speed_kmh(tags), 999) or None,
+        is_private,
+        is_area,
     )
 
 

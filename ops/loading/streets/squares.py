@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-Integers = NDArray[np.int64]
-Floats = NDArray[np.float64]
+from ops.loading.streets.arrays import Flags, Floats, Integers, segment_metres
+from ops.loading.streets.reader import Way
 
 MOST_ENTRANCES = 40
 """At most this many entrances of a square get straight paths across it. The other entrances are
@@ -18,6 +18,41 @@ WORTH_IT = 1.2, 1e-4
 The path is added only if walking along the outline is longer than 1.2 times the path, plus 1e-4
 degrees (about 10 m).
 """
+_SPACING_M, _MOST_POINTS = 30, 80
+"""Short cuts begin about this far apart on an outline, or farther if there would be more points."""
+_DETOUR, _SLACK_M, _ENTRANCE_SLACK_M = 1.2, 60, 25
+"""Two such points get a short cut if their walk exceeds 1.2 times the straight line plus a slack.
+
+Most walks lead to an entrance. The other pairs have more slack, so that they add fewer edges.
+"""
+_LEAST_OUTLINE_M, _LEAST_HOLE_M = 160, 60
+
+
+def is_square(way: Way) -> bool:
+    """Return whether a way outlines an area on which a walk may begin anywhere."""
+    return way.is_area and way.highway not in ("platform", "corridor") and way.level >= 0
+
+
+def subdivided(
+    sizes: Integers, node: Integers, lonlat: Floats, is_outline: Flags
+) -> tuple[Integers, Integers, Floats]:
+    """Add nodes to the long sides of squares. Line i consists of the next `sizes[i]` nodes."""
+    ends = np.cumsum(sizes)
+    at = np.flatnonzero(np.repeat(is_outline, sizes))
+    at = at[at + 1 < ends[np.searchsorted(ends, at, "right")]]
+    metres = segment_metres(lonlat[np.column_stack((at, at + 1)).ravel()])[::2]
+    added = np.clip(np.nan_to_num(metres) / _SPACING_M - 0.5, 0, _MOST_POINTS).astype(np.int64)
+    if not added.any():
+        return sizes, node, lonlat
+    share = np.concatenate([np.arange(1, n + 1) / (n + 1) for n in added[added > 0]])
+    at = np.repeat(at, added)
+    points = lonlat[at] + share[:, None] * (lonlat[at + 1] - lonlat[at])
+    return (
+        sizes + np.bincount(np.searchsorted(ends, at, "right"), minlength=len(sizes)),
+        # These ids lie far above those of OSM, so that none of them is taken for a barrier.
+        np.insert(node, at + 1, 2**62 + np.arange(len(at))),
+        np.insert(lonlat, at + 1, points, axis=0),
+    )
 
 
 def area_within(lines: list[Floats]) -> Any:
@@ -44,7 +79,7 @@ def crossings(outline: list[Floats], entrances: Integers) -> Integers:
     `outline` holds the square's boundary lines, in degrees. Each entrance is an index into the
     points of all those lines, concatenated.
     """
-    used = entrances[:: max(1, -(-len(entrances) // MOST_ENTRANCES))]
+    used = _thinned(entrances)
     one, other = (used[side] for side in np.triu_indices(len(used), 1))
     places = np.concatenate(outline)
     straight = np.hypot(*(places[one] - places[other]).T)
@@ -63,6 +98,80 @@ def crossings(outline: list[Floats], entrances: Integers) -> Integers:
     shapely.prepare(area)
     is_within: NDArray[np.bool_] = shapely.covers(area, shapely.linestrings(places[pairs]))
     return pairs[is_within]
+
+
+def _thinned(points: Integers) -> Integers:
+    return points[:: max(1, -(-len(points) // MOST_ENTRANCES))]
+
+
+def with_short_cuts(outline: list[Floats], entrances: Integers, pairs: Integers) -> Integers:
+    """Add paths to the `pairs` of `crossings`, so that no side of a square needs a long detour.
+
+    They serve walks that begin on the square, or that must pass a corner or an obstacle. Shorter
+    paths come first, and each is added only if it is still needed (a greedy spanner).
+    """
+    import shapely
+
+    places = np.concatenate(outline)
+    xy = (places - places[0]) * (111_200 * np.cos(np.radians(places[0, 1])), 111_200)
+    line = np.repeat(np.arange(len(outline)), list(map(len, outline)))
+    walked = np.append(0, np.cumsum(np.hypot(*np.diff(xy, axis=0).T) * (np.diff(line) == 0)))
+    if not walked[-1] >= _LEAST_OUTLINE_M:  # It is NaN if the file lacks a node.
+        return pairs
+    points = np.union1d(_thinned(entrances), _landmarks(xy, line, walked))
+    if len(points) > 4 * _MOST_POINTS:
+        return pairs
+    straight = np.linalg.norm(xy[points, None] - xy[points], axis=2)
+    along = np.abs(walked[points, None] - walked[points])
+    walk = np.where(line[points, None] == line[points], along, np.inf)
+    walk[straight == 0] = 0
+    one, other = np.searchsorted(points, pairs).T
+    walk[one, other] = walk[other, one] = straight[one, other]
+    for via in range(len(points)):
+        np.minimum(walk, walk[:, via, None] + walk[via], out=walk)
+
+    slack = np.where(np.isin(points, entrances), _ENTRANCE_SLACK_M, _SLACK_M)
+    longest = _DETOUR * straight + np.minimum(slack[:, None], slack)
+    wanted = np.argwhere(np.triu(walk > longest))
+    if not len(wanted):
+        return pairs
+    area = area_within(outline)
+    shapely.prepare(area)
+    wanted = wanted[inside(area, places[points[wanted]].mean(axis=1))]
+    found = [pairs]
+    for a, b in wanted[np.argsort(straight[tuple(wanted.T)], kind="stable")].tolist():
+        if walk[a, b] > longest[a, b] and area.covers(shapely.linestrings(places[points[[a, b]]])):
+            found.append(points[[a, b]][None])
+            through = walk[:, a, None] + straight[a, b] + walk[b]
+            walk = np.minimum(walk, np.minimum(through, through.T))
+    return np.concatenate(found)
+
+
+def _landmarks(xy: Floats, line: Integers, walked: Floats) -> Integers:
+    """Return the ends, the main corners and evenly spaced points of an outline's lines (metres)."""
+    import shapely
+
+    spacing_m = max(_SPACING_M, walked[-1] / _MOST_POINTS)
+    found = [np.zeros(0, np.int64)]
+    for own in np.split(np.arange(len(line)), np.flatnonzero(np.diff(line)) + 1):
+        if (xy[own[0]] == xy[own[-1]]).all() and np.ptp(walked[own]) < _LEAST_HOLE_M:
+            continue
+        # The third coordinate carries each point's index through the simplification.
+        simple = shapely.linestrings(np.column_stack((xy[own], own))).simplify(spacing_m / 6)
+        corners = shapely.get_coordinates(simple, include_z=True)[:, 2].astype(np.int64)
+        spaced = np.unique(walked[own] // spacing_m, return_index=True)[1]
+        found += [_thinned(corners), own[spaced], own[-1:]]
+    return np.concatenate(found)
+
+
+def leads_through(area: Any, lines: list[Floats]) -> list[bool]:
+    """Return for each line (in degrees) whether about 20 m of it lie clearly within the area."""
+    import shapely
+
+    inner = area.buffer(-3e-5, quad_segs=1)
+    shapely.prepare(inner)
+    drawn = map(shapely.LineString, lines)
+    return [inner.intersects(line) and inner.intersection(line).length > 2e-4 for line in drawn]
 
 
 def inside(area: Any, places: Floats) -> Integers:

@@ -8,8 +8,9 @@ import psycopg
 from rich.progress import Progress
 
 from ops.loading.streets import surroundings
+from ops.loading.streets.arrays import Floats, Integers
 from ops.loading.streets.closures import Closure
-from ops.loading.streets.network import Floats, Integers, Streets
+from ops.loading.streets.network import Streets
 
 IDS_PER_CITY = 10**9
 BATCH = 10_000
@@ -115,7 +116,7 @@ def _copy_edges(
     statement = """
         copy new_edges (edge_id, city_id, osm_way_id, source, target, highway, name, is_lit,
             walkable_direction, length_m, is_connected, component, geom, level, has_sidewalk,
-            is_sidewalk, speed_kmh) from stdin
+            is_sidewalk, speed_kmh, privacy, estate, is_threshold) from stdin
     """
     loading = bars.add_task("Loading edges", total=len(streets.first))
     with connection.cursor() as cursor, cursor.copy(statement) as copy:
@@ -144,20 +145,23 @@ def edge_rows(city_id: int, streets: Streets) -> Iterator[tuple[object, ...]]:
     base = city_id * IDS_PER_CITY + 1
     arrays = (
         *(streets.way, streets.first, streets.last, streets.source + base, streets.target + base),
-        *(streets.length_m, streets.component),
+        *(streets.length_m, streets.component, *streets.access),
     )
     columns = chain.from_iterable(
         zip(*(array[begin : begin + BATCH].tolist() for array in arrays), strict=True)
         for begin in range(0, len(streets.first), BATCH)
     )
     for edge_id, column in enumerate(columns, start=base):
-        way_index, first, last, source, target, length_m, component = column
+        way_index, first, last, source, target, length_m, component = column[:7]
+        estate, is_threshold, is_gate = column[7:]
         way = streets.ways[way_index]
         geom = _ewkb(streets.lonlat[first : last + 1])
         yield (
             *(edge_id, city_id, way.osm_way_id, source, target, way.highway, way.name, way.is_lit),
             *(way.direction, length_m, component == 1, component, geom),
             *(way.level, way.has_sidewalk, way.is_sidewalk, way.speed_kmh),
+            "way" if way.is_private else "gate" if is_gate else None,
+            *(estate or None, is_threshold),
         )
 
 

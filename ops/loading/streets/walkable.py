@@ -37,14 +37,19 @@ WALKABLE = {
     *("crossing", "elevator"),
 }
 # Whether people may walk on these kinds of way differs between countries. They are therefore
-# walkable only if tagged as open to walkers or as having a sidewalk.
+# walkable only if tagged as open to walkers or as having a sidewalk, or by core.walking_defaults.
 NEEDS_INVITATION = {"cycleway", "bridleway"}
+BY_DEFAULT = "saferoute:foot_by_default"
+"""A tag that the import adds to such a way if its country allows walkers on it."""
+ASSUMED = "saferoute:assumed_hours"
+"""A tag that the import adds to a way whose hours are `INDOOR_HOURS` for lack of others."""
 
 ALLOWED = {"yes", "designated", "permissive", "destination", "official", "customers"}
 FORBIDDEN = {
     *("no", "private", "use_sidepath", "military", "restricted", "permit", "emergency"),
-    *("agricultural", "forestry", "delivery"),
+    *("agricultural", "forestry", "delivery", "residents"),
 }
+PRIVATE = {"private", "residents", "permit"}
 SIDEWALK = {"yes", "both", "left", "right"}
 NO_SIDEWALK = {"no", "none"}
 SOLID_BARRIERS = {"wall", "city_wall", "retaining_wall", "fence", "hedge"}
@@ -64,16 +69,12 @@ EASY = {
 
 CONDITIONAL = ("access", "foot", "locked")
 """The tag keys that can have a variant for certain hours, such as `access:conditional`."""
+TIMED = ("opening_hours", *(f"{key}:conditional" for key in CONDITIONAL))
 INDOOR_HOURS = "06:00-22:00"
 """The opening hours that are assumed for an indoor passage without tagged hours."""
 # Ignore `opening_hours` on a way with one of these keys. The hours then belong to a business, such
 # as a market on a square, and not to the way.
 BUSINESS = ("amenity", "shop", "office", "craft", "tourism", "healthcare")
-PARKS = {
-    "leisure": {"park", "garden", "nature_reserve", "recreation_ground", "common"},
-    "landuse": {"cemetery", "recreation_ground", "village_green"},
-    "amenity": {"grave_yard"},
-}
 # Ways of these kinds close when the park around them closes. Streets through a park stay open.
 PATHS = {"footway", "path", "pedestrian", "steps", "track", "cycleway", "bridleway", "corridor"}
 
@@ -100,8 +101,8 @@ def name(tags: Tags) -> str | None:
     return (is_road and (tags.get("ref") or "").partition(";")[0].strip()) or None
 
 
-def refusal(tags: Tags) -> str | None:
-    """Return why a way is not walkable, or None if it is."""
+def refusal(tags: Tags, *, is_resident: bool = False) -> str | None:
+    """Return why a way is not walkable, or None if it is. Residents may use private ways."""
     highway = kind(tags)
     if highway not in WALKABLE and highway not in NEEDS_INVITATION:
         return NOT_FOR_WALKERS
@@ -109,14 +110,15 @@ def refusal(tags: Tags) -> str | None:
         return UNUSED
     if tags.get("tidal") == "yes" or (highway in PATHS and _is_hard(tags)):
         return TOO_HARD
-    if forbids(tags):
+    if forbids(tags) and not (is_resident and is_private(tags) and highway != "platform"):
         return CLOSED
     if tags.get("foot") in ALLOWED:
         return None
     if tags.get("motorroad") == "yes":
         return CLOSED
     if highway in NEEDS_INVITATION and tags.get("sidewalk") not in SIDEWALK:
-        return NOT_FOR_WALKERS
+        # `segregated` says how walkers and cyclists share a path, so both may use it.
+        return None if tags.get(BY_DEFAULT) or tags.get("segregated") else NOT_FOR_WALKERS
     return None
 
 
@@ -189,6 +191,12 @@ def forbids(tags: Tags) -> bool:
     return foot in FORBIDDEN or (foot not in ALLOWED and tags.get("access") in FORBIDDEN)
 
 
+def is_private(tags: Tags) -> bool:
+    """Return whether the `foot` or `access` tag admits only residents and their guests."""
+    foot = tags.get("foot")
+    return (foot if foot in ALLOWED or foot in FORBIDDEN else tags.get("access")) in PRIVATE
+
+
 def _is_hard(tags: Tags) -> bool:
     for key, easy in EASY.items():
         value = tags.get(key)
@@ -198,30 +206,35 @@ def _is_hard(tags: Tags) -> bool:
 
 
 def closes(tags: Tags) -> bool:
-    """Return whether a node with a `barrier` tag stops a walker."""
-    barrier = tags.get("barrier")
-    if barrier is None or tags.get("foot") in ALLOWED:
+    """Return whether a node is a barrier or a door that stops the public."""
+    if not is_passage(tags) or tags.get("foot") in ALLOWED:
         return False
-    if forbids(tags) or (barrier in GATES and tags.get("locked") == "yes"):
+    barrier = tags.get("barrier")
+    if forbids(tags) or ((barrier is None or barrier in GATES) and tags.get("locked") == "yes"):
         return True
-    return barrier in SOLID_BARRIERS and tags.get("access") not in ALLOWED
+    return _is_no_way_in(tags) and tags.get("access") not in ALLOWED
+
+
+def is_private_gate(tags: Tags) -> bool:
+    """Return whether residents can pass a node that `closes`. They have the key to a lock."""
+    return is_private(tags) and not _is_no_way_in(tags)
+
+
+def _is_no_way_in(tags: Tags) -> bool:
+    is_for_emergencies = "emergency" in map(tags.get, ("entrance", "exit", "door"))
+    return is_for_emergencies or tags.get("barrier") in SOLID_BARRIERS
 
 
 def is_passage(tags: Tags) -> bool:
     """Return whether a node is a barrier, door or entrance, and not, say, a bus stop or a sign."""
     is_entrance = tags.get("railway") == "subway_entrance" or tags.get("highway") == "elevator"
-    return is_entrance or any(map(tags.get, ("barrier", "entrance", "door")))
+    return is_entrance or any(map(tags.get, ("barrier", "entrance", "door", "exit")))
 
 
 def is_area(tags: Tags) -> bool:
     """Return whether a closed way outlines an area that people can walk across."""
     area = tags.get("area")
     return area == "yes" or (area != "no" and kind(tags) == "platform")
-
-
-def is_park(tags: Tags) -> bool:
-    """Return whether this is a park-like area, whose opening hours apply to its paths."""
-    return any(tags.get(key) in values for key, values in PARKS.items())
 
 
 def clauses(tags: Tags, key: str) -> list[tuple[str, str]]:
@@ -242,19 +255,19 @@ def opens_at_times(tags: Tags) -> bool:
 
 
 def hours(tags: Tags) -> TimedTags | None:
-    """Return the tags that decide when a way, gate or park is open, or None if it has no hours."""
+    """Return the tags that decide when a way or gate is open, or None if it has no hours."""
     is_indoor = tags.get("highway") == "corridor" or tags.get("indoor") not in (None, "no")
     if not is_indoor and not any(map(tags.get, _HOURS)):
         return None
     found = {key: value for key in _DECIDING if (value := tags.get(key))}
-    is_business = any(tags.get(key) for key in BUSINESS) and not is_park(tags)
+    is_business = any(tags.get(key) for key in BUSINESS)
     if is_business or tags.get("barrier") == "toll_booth":
         found.pop("opening_hours", None)
     if "opening_hours" in found:
         # Ignore `locked`: a gate with opening hours is locked only outside those hours.
         found.pop("locked", None)
     if is_indoor and not found.keys() & _HOURS:
-        found["opening_hours"] = INDOOR_HOURS
+        found |= {"opening_hours": INDOOR_HOURS, ASSUMED: "yes"}
     return TimedTags(tuple(found.items())) if found.keys() & _HOURS else None
 
 
@@ -263,8 +276,9 @@ _ONEWAY = {"yes": 1, "true": 1, "1": 1, "-1": -1, "reverse": -1}
 _BELOW, _ABOVE = re.compile(r"-[\d.]+(;-[\d.]+)*"), re.compile(r"[1-9]\d*")
 _CONVEYING = {"forward": 1, "backward": -1}
 _CLAUSE = re.compile(r"([^@;()]+)@\s*(?:\(((?:[^()]|\([^()]*\))*)\)|([^;@]+))")
-_HOURS = {"opening_hours", *(f"{key}:conditional" for key in CONDITIONAL)}
+_HOURS = set(TIMED)
 _DECIDING = (
     *("highway", "railway", "public_transport", "barrier", "motorroad", "sidewalk"),
+    *("entrance", "door", "exit", "segregated", BY_DEFAULT),
     *(*CONDITIONAL, *sorted(_HOURS)),
 )

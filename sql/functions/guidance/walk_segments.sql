@@ -72,7 +72,7 @@ begin
                 v_bearing := core.bearing(v_from, v_to);
                 segments := segments || (
                     v_from, v_to, v_walked_m, v_length_m, v_piece.name, v_piece.kind, v_piece.risk, v_piece.isolation,
-                    v_sides, v_fork_bearings, null, null, v_piece.is_fast, v_fork_edge_ids, v_bearing
+                    v_sides, v_fork_bearings, null, null, v_piece.is_fast, v_fork_edge_ids, v_bearing, v_piece.privacy
                 )::core.walk_segment;
                 points := points || v_from;
                 metres := metres || v_walked_m;

@@ -19,7 +19,7 @@ declare
     v_noted integer[];
 begin
     for v_n in 1..cardinality(p_segments) loop
-        if p_segments[v_n].crossing is not null or p_segments[v_n].kind in ('steps', 'tunnel') then
+        if coalesce(p_segments[v_n].crossing, p_segments[v_n].privacy) is not null or p_segments[v_n].kind in ('steps', 'tunnel') then
             v_noted := v_noted || v_n;
         end if;
     end loop;
@@ -41,6 +41,10 @@ begin
             'road', p_segments[n].crossed_road))
         from unnest(v_noted) as n
         where p_segments[n].crossing is not null
+        union all
+        select n, 'private', jsonb_build_array(jsonb_build_object('phrase', 'private ' || p_segments[n].privacy))
+        from unnest(v_noted) as n
+        where p_segments[n].privacy is not null and p_segments[n - 1].privacy is distinct from p_segments[n].privacy
         order by 1, 2 nulls first
     loop
         while v_found[v_at + 1].segment <= v_note.segment loop
@@ -74,5 +78,5 @@ end
 $$;
 
 comment on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) is
-'Adds every crossing of a main road, flight of steps and underpass to the maneuvers of a leg. Each becomes a note of a nearby maneuver, or else a maneuver of the type notification. p_points are the points of the leg''s line, and p_metres are their distances along it.';
+'Adds every crossing of a main road, flight of steps, underpass, private way and private gate to the maneuvers of a leg. Each becomes a note of a nearby maneuver, or else a maneuver of the type notification. p_points are the points of the leg''s line, and p_metres are their distances along it.';
 grant execute on function core.with_notes(core.maneuver[], core.walk_segment[], point[], float8[]) to saferoute_api;

@@ -40,7 +40,9 @@ begin
             v_ends.city_id, p_from_edge, p_from_fraction, v_from_at, p_to_edge, p_to_fraction, v_to_at, p_at, p_aversion, p_is_dark
         ), v_corners.vertex_ids, v_corners.other_ids, v_corners.places);
     end if;
-    if p_avoided <> '{}' then
+    if p_avoided <> '{}' and v_ends.are_joined then
+        v_walk := core.least_cost_walk(v_arcs, v_from_at, v_to_at, p_aversion);
+        v_arcs := core.without_other_estates(v_arcs, v_walk.arcs || array[p_from_edge, p_to_edge]);
         v_arcs := format('select * from (%s) as v where arc not in (select unnest(%L::bigint[]))', v_arcs, p_avoided);
     end if;
     -- Skip the search if start and destination lie in unconnected parts of the street network. It would read the whole

@@ -7,6 +7,7 @@ as $$
 select p_link.length_m * (1 + p_aversion * (
     p_risk * (1 + 8 * p_link.crossing_penalty::float8) + p_link.crossing_penalty + p_link.base_penalty
     + case when p_is_dark then p_link.night_penalty::float8 + p_link.quiet_penalty else 0 end))
++ core.threshold_cost(p_link.is_threshold, p_aversion)
 $$;
 
 comment on function core.link_cost(core.road_links, float8, float8, boolean) is

@@ -48,6 +48,7 @@ declare
     v_line geometry;
     v_distance_m float8;
     v_level smallint;
+    v_is_private boolean;
     v_score_m float8;
     v_best_m float8 := 'infinity';
     v_nearest geometry;
@@ -65,11 +66,12 @@ begin
         fetch v_nearest_first into v_edge_id, v_component, v_box_distance_m;
         exit when not found or v_tries_left = 0 or v_box_distance_m >= least(v_best_m, v_reach_m);
         continue when v_component <> p_component;
-        select core.line_in_metres(e.geom, p_city.utm_srid), e.level into strict v_line, v_level
+        select core.line_in_metres(e.geom, p_city.utm_srid), e.level, e.privacy = 'way' into strict v_line, v_level, v_is_private
         from core.road_edges as e
         where e.edge_id = v_edge_id;
         v_distance_m := st_distance(v_line, v_at);
-        v_score_m := v_distance_m
+        -- Somebody at the mouth of a private drive is more likely on the sidewalk, and must not pass for a resident.
+        v_score_m := v_distance_m + case when v_is_private then 8 else 0 end
         + case when not p_prefers_ground or v_level = 0 then 0 when v_level > 0 then v_bridge_m else v_tunnel_m end;
         if p_month is not null and v_score_m < v_best_m then
             perform from core.road_closures as c where c.edge_id = v_edge_id and c.month = p_month and c.closed && p_minutes;

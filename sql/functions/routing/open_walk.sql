@@ -19,6 +19,7 @@ declare
     v_when constant record := core.walk_minutes(p_city_id, p_at, greatest(p_least_m, p_from_at <-> p_to_at));
     v_free_m float8 := 0;
     v_is_on_closed_way boolean;
+    v_allowed text;
     v_open text;
 begin
     -- Most walks pass nothing that is closed. Such a walk is the best, because closures only remove other walks.
@@ -31,8 +32,9 @@ begin
     end if;
     v_is_on_closed_way := exists (
         select from core.closures_during(v_when.month, v_when.minutes, p_from_at, p_to_at, 0) as c where c.edge_id = p_from_edge);
+    v_allowed := core.without_other_estates(p_arcs, arcs || array[p_from_edge, p_to_edge]);
     loop
-        v_open := core.open_arcs(p_arcs, p_to_edge, v_when.month, v_when.minutes, p_from_at, p_to_at, v_free_m);
+        v_open := core.open_arcs(v_allowed, p_to_edge, v_when.month, v_when.minutes, p_from_at, p_to_at, v_free_m);
         select w.* into arcs, nodes, cost from core.least_cost_walk(v_open, p_from_at, p_to_at, p_aversion) as w;
         exit when cost is not null or not core.is_locked_in(v_open, p_from_at, p_to_at, v_is_on_closed_way);
         v_free_m := greatest(100, 2 * v_free_m);

@@ -12,13 +12,14 @@ declare
     v_reach_m constant float8 := p_minutes * 60 * core.walking_speed();
     v_at constant point := core.link_point(p_edge_id, p_fraction);
     v_bounds constant box := box(v_at + point(v_reach_m, v_reach_m), v_at - point(v_reach_m, v_reach_m));
+    v_estate constant integer := (select coalesce(l.estate, 0) from core.road_links as l where l.edge_id = p_edge_id);
     -- Vertex -1 is the start. Include the arcs along the start's own link even if that link is risky, because the
     -- walker is already on it.
     v_arcs constant text := format(
         $query$
         select edge_id as id, source, target, case when direction >= 0 then length_m else -1 end as cost,
             case when direction <= 0 then length_m else -1 end as reverse_cost
-        from core.safe_links(%s, %L, %L, %L, %7$L)
+        from core.safe_links(%s, %L, %L, %L, %7$L, %8$L)
         union all
         select -1, -1, target, case when walkable_direction >= 0 then (1 - %5$L::float8) * length_m else -1 end, -1
         from core.road_links where edge_id = %6$s
@@ -26,7 +27,7 @@ declare
         select -2, -1, source, case when walkable_direction <= 0 then %5$L::float8 * length_m else -1 end, -1
         from core.road_links where edge_id = %6$s
         $query$,
-        p_city.city_id, v_bounds, p_at, p_minutes, p_fraction, p_edge_id, p_is_dark);
+        p_city.city_id, v_bounds, p_at, p_minutes, p_fraction, p_edge_id, p_is_dark, v_estate);
 begin
     return query
     with reached as materialized (
@@ -38,7 +39,7 @@ begin
         select l.edge_id, l.length_m, l.chord, l.risk, l.is_known, least(s.metres, t.metres) as starts_m,
             least(1, coalesce((v_reach_m - s.metres) / l.length_m, 0)) as from_source,
             least(1, coalesce((v_reach_m - t.metres) / l.length_m, 0)) as from_target
-        from core.safe_links(p_city.city_id, v_bounds, p_at, p_minutes, p_is_dark) as l
+        from core.safe_links(p_city.city_id, v_bounds, p_at, p_minutes, p_is_dark, v_estate) as l
         left join reached as s on s.node = l.source and l.direction >= 0
         left join reached as t on t.node = l.target and l.direction <= 0
         where l.edge_id <> p_edge_id and (s.node is not null or t.node is not null)

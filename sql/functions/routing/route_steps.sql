@@ -20,7 +20,8 @@ begin
         select array_to_json(array_agg(t))
         from (
             select
-                core.step_instruction(s.heading, s.bend, s.street) as instruction,
+                core.step_instruction(s.heading, s.bend, s.street)
+                || case s.privacy when 'way' then ' (private)' when 'gate' then ', through a private gate' else '' end as instruction,
                 s.street,
                 -- Round the start and the end, not their difference, so that the steps add up to the length of the
                 -- walk.

@@ -37,7 +37,7 @@ begin
             with legs as (
                 select
                     u.leg, l.city_id, core.street_name(coalesce(e.name, e.sidewalk_of), e.highway) as street, e.is_lit,
-                    e.isolation, e.isolation_reason, l.is_fast, e.edge_id, coalesce(e.name, e.sidewalk_of) as name,
+                    e.isolation, e.isolation_reason, l.is_fast, e.edge_id, coalesce(e.name, e.sidewalk_of) as name, e.privacy,
                     case when e.is_sidewalk then 'sidewalk' when e.level < 0 and e.highway <> 'steps' then 'tunnel' else e.highway end as kind,
                     case u.from_fraction when 0 then e.source when 1 then e.target end as vertex_id,
                     e.road_contacts is not null as has_contacts, l.base_penalty + l.crossing_penalty > 0 as has_penalty,
@@ -74,6 +74,7 @@ begin
                     coalesce(sum(d.length_m) filter (where d.is_fast) over walked, 0)
                     - case when d.is_fast then d.length_m else 0 end as fast_before_m,
                     d.street is distinct from lag(d.street) over walked as is_elsewhere,
+                    lag(d.privacy) over walked as privacy_before,
                     lag(case
                         when st_npoints(d.geom) = 2 then d.sets_out
                         else st_endpoint(d.geom)::point - st_pointn(d.geom, -2)::point
@@ -99,8 +100,11 @@ begin
                 array_agg((
                     b.street, b.starts_m, b.exposed_m, b.risk,
                     case when b.length_m > 0 then core.bend(point(0, 1), b.sets_out, v_narrow) end, b.bend, b.isolated_before_m,
-                    b.fast_before_m
-                )::core.turn) filter (where b.is_elsewhere or abs(b.bend) > 60),
+                    b.fast_before_m, b.privacy
+                )::core.turn) filter (
+                    where b.is_elsewhere or abs(b.bend) > 60
+                    -- The step that begins at a private gate goes on behind it.
+                    or b.privacy is distinct from b.privacy_before and (b.privacy is not null or b.privacy_before = 'way')),
                 array_agg((b.leg, b.city_id, b.starts_m, b.length_m, b.risk, b.geom)::core.risky_leg)
                 filter (where b.is_known and b.risk >= 0.5),
                 sum(b.length_m * b.isolation),
@@ -114,7 +118,8 @@ begin
                     w.edge_ids, w.from_fractions, w.to_fractions,
                     array_agg(b.leg) filter (where b.has_contacts), array_agg(b.starts_m) filter (where b.has_contacts)) end,
                 array_agg((
-                    b.edge_id, b.length_m, b.isolation, b.vertex_id, case when b.is_known then b.risk end, b.is_fast, b.name, b.kind, b.geom
+                    b.edge_id, b.length_m, b.isolation, b.vertex_id, case when b.is_known then b.risk end, b.is_fast, b.name, b.kind, b.geom,
+                    b.privacy
                 )::core.walk_piece) filter (where p_is_guided and b.length_m > 0)
             )::core.offered_walk as route
             from turned as b
@@ -133,5 +138,5 @@ end
 $$;
 
 comment on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) is
-'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. With p_is_guided, the routes also have the pieces and crossings that guidance is made from. If p_only is one of p_aversions, only its route and the most cautious one are computed. A step begins where the street changes or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
+'Computes the length, risk and steps of the routes that core.fitting_walks chooses, without duplicates and in ascending order of risk aversion. With p_is_guided, the routes also have the pieces and crossings that guidance is made from. If p_only is one of p_aversions, only its route and the most cautious one are computed. A step begins where the street changes, becomes private or public, or bends by more than 60 degrees. A leg (the part of a route on one road link) is risky if a crime data source covers it and its risk is at least 0.5, which is half of the city''s 95th percentile.';
 grant execute on function core.routes_of(core.cities, core.trip, core.found_walk[], float8[], float8, boolean, float8) to saferoute_api;

@@ -1,4 +1,6 @@
-create or replace function core.safe_links(p_city_id integer, p_bounds box, p_at timestamptz, p_minutes float8, p_is_dark boolean)
+create or replace function core.safe_links(
+    p_city_id integer, p_bounds box, p_at timestamptz, p_minutes float8, p_is_dark boolean, p_estate integer default 0
+)
 returns table (
     edge_id bigint, source bigint, target bigint, direction smallint, length_m float8, risk float8, is_known boolean, chord lseg
 )
@@ -26,7 +28,7 @@ begin
         where l.city_id + 0 = p_city_id and l.bounds && p_bounds
             and least(l.source_at <-> v_middle, l.target_at <-> v_middle) <= 1.01 * width(p_bounds) / 2
             and not (l.all_density is not null and r.risk >= 0.5) and not (p_is_dark and l.night_penalty > 0)
-            and l.base_penalty < 1
+            and l.base_penalty < 1 and (l.estate is null or l.estate = p_estate)
     ),
 
     blocks as (
@@ -52,6 +54,6 @@ begin
 end
 $$;
 
-comment on function core.safe_links(integer, box, timestamptz, float8, boolean) is
-'Returns the links of a city within the circle that fills the square p_bounds (metres of its UTM zone) that are safe to walk. Such a link stays open for p_minutes from p_at, has an unknown risk or one below 0.5, is not isolated if it is dark, and has no full penalty for traffic.';
-grant execute on function core.safe_links(integer, box, timestamptz, float8, boolean) to saferoute_api;
+comment on function core.safe_links(integer, box, timestamptz, float8, boolean, integer) is
+'Returns the links of a city within the circle that fills the square p_bounds (metres of its UTM zone) that are safe to walk. Such a link stays open for p_minutes from p_at, has an unknown risk or one below 0.5, is not isolated if it is dark, and has no full penalty for traffic. It is public, or belongs to p_estate.';
+grant execute on function core.safe_links(integer, box, timestamptz, float8, boolean, integer) to saferoute_api;

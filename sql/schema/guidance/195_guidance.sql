@@ -43,7 +43,8 @@ begin
             crossed_road text,
             is_fast boolean,
             fork_edge_ids bigint[],
-            bearing float8
+            bearing float8,
+            privacy text
         );
     end if;
     if to_regtype('core.walk_bend') is null then
@@ -85,6 +86,7 @@ comment on column core.walk_segment.bearing is 'The core.bearing from its start 
 comment on column core.walk_segment.crossing is 'As in core.road_contact if the walk crosses a main road at the segment''s start; otherwise null.';
 comment on column core.walk_segment.crossed_road is 'The name of that road.';
 comment on column core.walk_segment.is_fast is 'As in core.road_links.';
+comment on column core.walk_segment.privacy is 'As in core.road_edges.';
 comment on type core.walk_bend is 'A place where a walk changes direction, from point first_corner to point last_corner of its line.';
 comment on column core.walk_bend.main_corner is 'The point where most of the turning happens.';
 comment on column core.walk_bend.modifier is 'The core.turn_modifier of the angle between the two bearings.';

@@ -51,7 +51,10 @@ create table if not exists core.road_edges (
     road_contacts core.road_contact[],
     speed_kmh real,
     has_shops boolean not null default false,
-    crossing_share real not null default 0
+    crossing_share real not null default 0,
+    privacy text,
+    estate integer,
+    is_threshold boolean not null default false
 );
 comment on table core.road_edges is 'Walkable streets, with names and attributes. Ids are city_id * 10^9 + n.';
 comment on column core.road_edges.highway is 'The OSM highway tag.';
@@ -70,6 +73,9 @@ comment on column core.road_edges.road_contacts is 'Where the edge meets a trunk
 comment on column core.road_edges.speed_kmh is 'The speed limit that the map gives or implies; null if it does not.';
 comment on column core.road_edges.has_shops is 'Whether shops, bars or restaurants line the edge. It is set for lit edges only.';
 comment on column core.road_edges.crossing_share is 'The number of unmarked crossings of main roads that the edge pays for: usually 0.5 for each side of a road that it meets. See core.find_road_contacts.';
+comment on column core.road_edges.privacy is '"way" for a private way, "gate" for the half metre at a private gate or door, and otherwise null.';
+comment on column core.road_edges.estate is 'A number that connected private ways and gates share with the streets behind them, unique within the city; null for a public way.';
+comment on column core.road_edges.is_threshold is 'Whether this is the half metre at which a walk enters an estate that has several ways in. See core.threshold_cost.';
 create index if not exists road_edges_geom on core.road_edges using gist (geom);
 create index if not exists road_edges_city on core.road_edges (city_id);
 grant select on core.road_edges to saferoute_api;
@@ -107,7 +113,9 @@ create table if not exists core.road_links (
     is_fast boolean,
     base_penalty real not null default 0,
     quiet_penalty real not null default 0,
-    crossing_penalty real not null default 0
+    crossing_penalty real not null default 0,
+    estate integer,
+    is_threshold boolean not null default false
 ) with (fillfactor = 80);
 comment on table core.road_links is 'The graph that the route search reads: one row for each walkable street in core.road_edges, with its crime densities.';
 comment on column core.road_links.neighbourhood is 'The number of the link''s neighbourhood (see core.neighbourhoods). It is the index, from 1, into the arrays of risk factors that core.risk_terms returns.';
@@ -124,6 +132,8 @@ comment on column core.road_links.is_fast is 'Whether the link is a fast road wi
 comment on column core.road_links.base_penalty is 'The amount that a route search adds to this link''s risk at every hour, mostly for traffic. It is computed by core.base_penalty.';
 comment on column core.road_links.quiet_penalty is 'The small amount that a route search adds to this link''s risk after dark for a lack of light and shops. It is computed by core.quiet_penalty.';
 comment on column core.road_links.crossing_penalty is 'The amount that a route search adds to this link''s risk for unmarked crossings of main roads, if the risk is 0. It is computed by core.crossing_penalty.';
+comment on column core.road_links.estate is 'As in core.road_edges.';
+comment on column core.road_links.is_threshold is 'As in core.road_edges.';
 create index if not exists road_links_bounds on core.road_links using gist (bounds);
 create index if not exists road_links_city on core.road_links (city_id);
 grant select on core.road_links to saferoute_api;
@@ -156,7 +166,7 @@ create table if not exists core.road_closures (
 comment on table core.road_closures is 'The times when ways and gates are closed to walkers, such as parks at night. A way or gate has one row for each calendar month in which it is closed at some time.';
 comment on column core.road_closures.edge_id is 'The way that is closed; null for a gate.';
 comment on column core.road_closures.vertex_id is 'The gate that is closed, which no walk may pass; null for a way.';
-comment on column core.road_closures.closed is 'The closed times, as ranges of minutes since Monday 00:00 in the city''s time zone, 0 to 10,080.';
+comment on column core.road_closures.closed is 'The closed times, as ranges of minutes since Monday 00:00 in the city''s time zone, 0 to 10,080. Higher values are for certain dates, such as those of works: they count the minutes since 1970-01-01 00:00 on the city''s clocks.';
 create index if not exists road_closures_city on core.road_closures (city_id, month);
 create index if not exists road_closures_edge on core.road_closures (edge_id, month) where edge_id is not null;
 create index if not exists road_closures_vertex on core.road_closures (vertex_id, month) where vertex_id is not null;

@@ -10,7 +10,8 @@ begin
             heading float8,
             bend float8,
             isolated_before_m float8,
-            fast_before_m float8
+            fast_before_m float8,
+            privacy text
         );
     end if;
     if to_regtype('core.isolated_leg') is null then
@@ -50,7 +51,8 @@ begin
             is_fast boolean,
             name text,
             kind text,
-            geom geometry
+            geom geometry,
+            privacy text
         );
     end if;
     if to_regtype('core.offered_walk') is null then
@@ -85,6 +87,7 @@ comment on column core.turn.heading is 'Direction in degrees from north, negativ
 comment on column core.turn.bend is 'Turn angle in degrees, positive to the right; null at the start.';
 comment on column core.turn.isolated_before_m is 'How many metres of the walk before this point are on isolated streets.';
 comment on column core.turn.fast_before_m is 'How many metres of the walk before this point are on fast roads.';
+comment on column core.turn.privacy is 'As in core.road_edges, for the step''s first edge.';
 comment on type core.isolated_leg is 'A piece of a walk that is wholly or partly isolated.';
 comment on column core.isolated_leg.starts_m is 'Metres from the start of the walk.';
 comment on column core.isolated_leg.street is 'The street name, as in the walk''s steps; null if the map has no way there.';
