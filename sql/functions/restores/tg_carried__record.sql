@@ -3,14 +3,27 @@ language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_old constant jsonb := to_jsonb(old);
-    v_new jsonb := to_jsonb(new);
-    v_row constant jsonb := coalesce(v_old, v_new);
-    v_key constant jsonb := (select jsonb_object_agg(k, v_row -> k) from unnest(tg_argv[0]::text[]) as k);
-    v_user_id constant uuid := v_row ->> 'user_id';
+    v_old jsonb;
+    v_new jsonb;
+    v_row jsonb;
+    v_key jsonb;
+    v_user_id uuid;
+    v_columns text;
     v_now constant timestamptz := clock_timestamp();
     v_fields jsonb;
 begin
+    if tg_argv[1] = '{}' then
+        v_old := to_jsonb(old);
+        v_new := to_jsonb(new);
+    else
+        -- Convert only the columns that are needed, because PostGIS runs a query for each geometry that becomes JSON.
+        select string_agg(format('$1.%I', c), ', ') into v_columns from unnest(tg_argv[0]::text[] || tg_argv[1]::text[] || '{user_id}') as c;
+        execute format('select to_jsonb(o), to_jsonb(n) from (select %s) as o, (select %s) as n', v_columns, replace(v_columns, '$1', '$2'))
+        into v_old, v_new using old, new;
+    end if;
+    v_row := coalesce(v_old, v_new);
+    v_key := (select jsonb_object_agg(k, v_row -> k) from unnest(tg_argv[0]::text[]) as k);
+    v_user_id := v_row ->> 'user_id';
     -- An alarm must not fail because the record has been dropped.
     if current_setting('saferoute.records', true) = 'off' or v_user_id = core.self_test_user() or to_regclass('core.decisions') is null then
         return null;

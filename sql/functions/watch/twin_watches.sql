@@ -1,6 +1,10 @@
 create or replace function core.twin_watches(p_watch core.watches) returns setof core.watches
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
+-- PostgreSQL would plan the query on every call, which costs many times as much as running it. The plan is kept, so it
+-- must use the index even if it is made while the table is still small.
+set plan_cache_mode = 'force_generic_plan'
+set enable_seqscan = 'off'
 as $$
 begin
     return query
