@@ -72,6 +72,11 @@ HEADLINES = {
         "SOS during a flood of searches, median": "SOS during a flood of searches, median",
         "calls of four stateless hosts": "calls of four hosts with an eighth of a core each",
     },
+    "primary": {
+        "users whose writes": "users whose writes were sent to the primary alone, in a failed run",
+        "SOS, p99": "SOS in that run, p99",
+        "CPU: PostgreSQL": "CPU of the primary in that run",
+    },
     "rpc": {"throughput of one process, my_journeys": "calls of one API process"},
     "live": {
         "p99 until it is there, 1 x 1,000": "position until 1,000 watchers have it, p99",
