@@ -20,7 +20,7 @@ import psycopg
 
 from bench.cluster import BenchServer, bench_server
 from bench.harness.servers import api, bench_redis, pair, settings_for
-from bench.places import alerts, large_city
+from bench.places import alerts, doors, large_city
 from bench.places.queries import Case, cases
 from bench.report import REPOSITORY, Result, update_result
 from ops.loading.streets import command as osm
@@ -181,10 +181,20 @@ def imports() -> Iterator[Result]:
                 yield Result(measure, own, unit, against, own / peer, goal, ROUNDS)
 
 
+def ends() -> Iterator[Result]:
+    """Walk to every address of two cities at night."""
+    with bench_server() as server:
+        for city in ("Baltimore", "Helsinki"):
+            load(server, city)
+            with psycopg.connect(server.conninfo(), autocommit=True) as connection:
+                yield from doors.results(connection, city, map_of(city))
+
+
 PARTS: dict[str, Callable[[], Any]] = {
     "search": search,
     "million": million,
     "imports": imports,
+    "doors": ends,
     "alerts": lambda: alerts.results(map_of("washington-dc-nw")),
 }
 

@@ -5,7 +5,7 @@ select plan(12);
 create temporary sequence walks;
 select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
 insert into core.ways_in (city_id, main_doors, doors, geom)
-select 1, d, d, st_envelope(st_collect(tests.town_point(700, -70), tests.town_point(1300, 70)))
+select 1, d as main_doors, d as doors, st_envelope(st_collect(tests.town_point(700, -70), tests.town_point(1300, 70)))
 from tests.town_point(1000, 70) as d;
 insert into core.map_features (city_id, layer, kind, min_zoom, geom)
 select 1, 'buildings', 'building', 15, st_transform(w.geom, 3857) from core.ways_in as w;
