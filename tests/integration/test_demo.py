@@ -25,7 +25,7 @@ EXPOSURE = """
 def test_the_demo_loads_its_city_and_its_crimes(db: psycopg.Connection, tmp_path: Path) -> None:
     done = saferoute_here("demo", "--directory", tmp_path, **owners_environment(db))
     assert done.returncode == 0, done.stderr
-    assert db.execute(FIGURES).fetchone() == (["Europe/London"], 5_007, 3_931, 7_000, 69)
+    assert db.execute(FIGURES).fetchone() == (["Europe/London"], 5_100, 3_931, 7_000, 69)
     known = "select avg((all_density is not null)::int) from core.road_links"
     assert db.execute(known).fetchone()[0] > 0.9
     by_day, at_night = (

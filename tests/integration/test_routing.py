@@ -109,6 +109,15 @@ def test_each_leg_begins_where_the_last_one_ended(city: psycopg.Connection) -> N
                 assert arrived == (following["target"] if following["f"] else following["source"])
 
 
+@pytest.fixture
+def without_penalties(city: psycopg.Connection) -> Iterator[None]:
+    """Remove the penalties for traffic and alleys, for which a walk may accept more exposure."""
+    with city.transaction(force_rollback=True):
+        city.execute("update core.road_links set base_penalty = 0, crossing_penalty = 0")
+        yield
+
+
+@pytest.mark.usefixtures("without_penalties")
 def test_reported_lengths_and_exposure_agree_with_the_route_geometry(
     city: psycopg.Connection,
 ) -> None:
@@ -116,14 +125,16 @@ def test_reported_lengths_and_exposure_agree_with_the_route_geometry(
         select st_x(geom), st_y(geom) from core.road_vertices
         where vertex_id in (
             select source from core.road_edges where component = 1 and level = 0 and estate is null)
+            and core.way_in(city_id, geom) is null -- A walk into a building ends at its door.
         order by md5(vertex_id::text) limit 20
     """).fetchall()
     walked = "select st_length(st_setsrid(st_geomfromgeojson(%s), 4326)::geography)"
     for start, end in pairwise(corners):
         try:
-            answer = scalar(
-                city, "select api.safe_routes(%s, %s, %s, %s, %s)", *start, *end, BY_DAY
-            )
+            with city.transaction():
+                answer = scalar(
+                    city, "select api.safe_routes(%s, %s, %s, %s, %s)", *start, *end, BY_DAY
+                )
         except psycopg.errors.Error as error:
             assert error.sqlstate == "SR012"  # noqa: PT017
             continue
@@ -140,9 +151,7 @@ def test_reported_lengths_and_exposure_agree_with_the_route_geometry(
             assert told["exposure"] == pytest.approx(
                 told["risk"] * told["length_m"], rel=1e-2, abs=0.2
             )
-            # A more cautious walk may accept some exposure to avoid traffic or an alley.
-            if not (told["fast_road_m"] or told["unmarked_crossings"] or told["isolated_m"]):
-                exposures.append(told["exposure"])
+            exposures.append(told["exposure"])
         assert exposures == sorted(exposures, reverse=True)
 
 
