@@ -158,6 +158,8 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         detour = {"label": "safest", "exposure": 100, "isolated_m": 200, "risky_stretches": []}
         detour.update(length_m=1000, covered_share=covered, risk=0.1 if covered else None)
         safest = {**shortest, "properties": {**shortest["properties"], **detour}}
+        if not covered:
+            answer.update(start_distance_m=60, end_distance_m=200)
         await route.fulfill(json={**answer, "features": [shortest, safest]})
 
     await page.add_init_script(WITHOUT_WEBGL)
@@ -175,6 +177,7 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     covered = 0
     await page.reload()
     unknown = "Isolated for 200 m. No crime data here, so the risk is unknown."
+    unknown += " Begins 60 m from your start. Ends 200 m from your destination."
     await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", unknown])
 
 
