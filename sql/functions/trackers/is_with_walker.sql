@@ -10,6 +10,7 @@ declare
     v_walk core.journeys;
     v_known record;
     v_left_at geometry;
+    v_building geometry;
     v_has_followed boolean;
     v_point record;
     v_is_near boolean;
@@ -44,6 +45,9 @@ begin
         where j.user_id = p_tracker.user_id and j.started_at > now() - interval '1 day'
         order by j.started_at desc limit 1;
     end if;
+    if not v_has_followed then
+        select st_transform(st_collect(w.door_m, w.building_m), 4326) into v_building from core.watches as w where w.journey_id = v_walk.journey_id;
+    end if;
     for v_point in
         select st_point(p.lon, p.lat, 4326) as geom, p.recorded_at, 100 + coalesce(p.accuracy_m, 0) as reach_m
         from core.read_points(p_points) as p
@@ -54,7 +58,9 @@ begin
         -- Devices are left where a walk begins or ends, and at saved places. One that has come along may reach those.
         v_is_usual_place := (
             not v_has_followed and (p_journey_id is not null or not v_is_near)
-            and core.metres_apart(v_point.geom, v_walk.destination) <= 100 and core.metres_apart(v_point.geom, v_walk.origin) > 100
+            and (core.metres_apart(v_point.geom, v_walk.destination) <= 100
+                or core.metres_apart(v_point.geom, st_closestpoint(v_building, v_point.geom)) <= 80)
+            and core.metres_apart(v_point.geom, v_walk.origin) > 100
             or not v_is_near and (core.metres_apart(v_point.geom, v_walk.origin) <= 100 or not v_has_followed and exists (
                 select from core.saved_places as s where s.user_id = p_tracker.user_id and core.metres_apart(v_point.geom, s.geom) <= 100
             ))

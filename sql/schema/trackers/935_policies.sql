@@ -10,4 +10,4 @@ create policy by_key on core.trackers to saferoute_ingest, saferoute_tasks using
 -- Let the ingest role read watches, because a tracker stops adding positions to a walk once its watch has ended.
 drop policy if exists tracked on core.watches;
 create policy tracked on core.watches for select to saferoute_ingest using (true);
-grant select (journey_id, ended_at) on core.watches to saferoute_ingest;
+grant select (journey_id, ended_at, door_m, building_m) on core.watches to saferoute_ingest;
