@@ -296,5 +296,5 @@ def _diagnosis(cluster: Cluster) -> str:
     silent = ", ".join(name for name in wanted if name not in [each.name for each in found])
     return (
         f"Not all PostgreSQL servers are ready: {told}{f'; missing: {silent}' if silent else ''}. "
-        "See Patroni's log on those hosts."
+        "On a busy machine, run the command again. Otherwise see Patroni's log on those hosts."
     )
