@@ -41,12 +41,12 @@ _CONFLICT = (
     asyncpg.SnapshotTooOldError,
 )
 _SYNC_WAIT = "SyncRepWaitForLSN"
-"""The PostgreSQL C function that warns if a commit stopped waiting for the standbys. We recognize
-the warning by this name.
-"""
+"""The PostgreSQL C function that warns if a commit stopped waiting for the standbys."""
 _SETTLE_TIMEOUT = 1.0  # seconds for a cancelled statement to end
 # A connection older than this many seconds is replaced, but only while it is idle.
 _LIFETIME = 1800.0
+# Seconds between refused logins. Ten a second from each process starved a cluster's first start.
+_AFTER_REFUSAL = 2.0
 
 logger = logging.getLogger("saferoute.api")
 
@@ -167,6 +167,8 @@ class Server:
 
     async def idle(self, seconds: float) -> None:
         """Sleep for `seconds`, or until `nudge` requests an earlier poll."""
+        if self._refusal is not None and self.state == "gone":
+            seconds = _AFTER_REFUSAL
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(seconds):
                 await self._nudged.wait()
@@ -233,9 +235,7 @@ class Server:
     async def _connect(self, is_priority: bool) -> asyncpg.Connection:
         try:
             connection = await asyncpg.connect(**self._where[is_priority])
-            # Check that the connection leads to the monitored server. Skip the check behind a
-            # pooler: a pooler connects to only one server, and the check could wait in its queue
-            # for a long time.
+            # A pooler leads to only one server, and this check could wait long in its queue.
             if not self._is_pooled:
                 await self._monitor.confirm(connection)
                 if self._is_lane:
