@@ -25,7 +25,7 @@ from ops.servers.ports import listens
 from ops.servers.postgres import make_parent
 from ops.servers.processes import answers
 from ops.servers.programs import run
-from ops.servers.roll import roll
+from ops.servers.roll import READY_S, roll
 from ops.servers.waiting import wait
 from ops.shared import logins
 from ops.shared.errors import OperatorError
@@ -101,7 +101,7 @@ def finish(cluster: Cluster) -> None:
             if process.port and (url := process.ready_url):
                 wait(
                     partial(answers, url),
-                    60,
+                    READY_S,
                     f"The process at {url} did not become ready. See its log on that host.",
                 )
     with step(f"Waiting for a gateway at {cluster.inventory.public}"):
