@@ -93,7 +93,7 @@ class Scene:
             db.execute("checkpoint")
 
     @contextmanager
-    def load(self, name: str) -> Iterator["Load"]:
+    def load(self, name: str, pause_s: float = Plan.pause_s) -> Iterator["Load"]:
         """Run clients against the platform for the duration of the block.
 
         The block starts once each kind of call has succeeded. Afterwards this waits for the cluster
@@ -109,6 +109,7 @@ class Scene:
             self.walkers.accounts,
             {host.name: self.conninfo(host) for host in self.cluster.inventory.hosts},
             str(self.cluster.identity.authority) if self.cluster.identity else None,
+            pause_s=pause_s,
         )
         with self.primary() as db:
             earlier = {key for (key,) in db.execute("select alert_id::text from core.alerts")}

@@ -9,9 +9,12 @@ from ops.deployment.ha import namespaces, startup
 from ops.deployment.ha.inventory import Stateless
 from tests.ha.conftest import own_settings
 from tests.ha.faults import Faults
+from tests.ha.workload import Plan
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.servers, pytest.mark.chaos]
+PAUSE_S = 5 * Plan.pause_s
+"""Seven hosts share this machine. At the usual pace they would be overloaded, and shed calls."""
 
 
 def resize(cluster, count):
@@ -32,15 +35,15 @@ def has_raised_an_sos(cluster, host):
 
 def test_two_hosts_are_added_then_one_loses_power_and_both_are_drained(scene):
     try:
-        with scene.load("stateless hosts added") as load:
+        with scene.load("stateless hosts added", PAUSE_S) as load:
             grown = resize(scene.cluster, 2)
             first, second = grown.inventory.stateless.hosts
             wait_for(lambda: has_raised_an_sos(grown, second), "an SOS on the new host")
             failed = load.unanswered()
-        with scene.load("stateless host dead") as load, Faults(grown).dead(first):
+        with scene.load("stateless host dead", PAUSE_S) as load, Faults(grown).dead(first):
             load.for_s(10)
             load.goes_on()
-        with scene.load("stateless hosts drained") as load:
+        with scene.load("stateless hosts drained", PAUSE_S) as load:
             resize(scene.cluster, 0)
             load.goes_on()
             failed += load.unanswered()
