@@ -1,5 +1,7 @@
 """Walks end at the front door, begin where the walker stands, and find houses by their postcode."""
 
+from datetime import date
+
 import psycopg
 import pytest
 
@@ -60,7 +62,39 @@ def draw() -> Sketch:
         t.node(f"{address}|addr:postcode={postcode}", (x, 400))
     t.node("addr:street=Chapel Road|addr:housenumber=20", (10, 500))
     t.node("addr:street=Chapel Road|addr:housenumber=20|addr:postcode=21231-1234", (2990, 500))
+    for street, y in [("Mill Lane", 520), ("Kiln Lane", 560)]:
+        t.node(f"addr:street={street}|addr:housenumber=7|addr:postcode=ZZ2 5CD", (30, y))
+    t.box(f"{HOUSE}800", 795, 20, 805, 34)
+    t.node("entrance=yes", (800, 34))
+    t.box(f"{HOUSE}850", 845, 20, 855, 34)
+    t.node("entrance=home", (850, 34))
+    draw_grounds(t)
     return t
+
+
+def draw_grounds(t: Sketch) -> None:
+    """Draw grounds between Long Road along y = 600 and Back Lane along y = 800."""
+    t.way("highway=residential|name=Long Road", *[(x, 600) for x in range(0, 2900, 100)])
+    t.way("highway=residential|name=Back Lane", (0, 600), (0, 800), (2800, 800))
+    t.way("highway=footway", (200, 600), (200, 610), (200, 740))
+    campus = "amenity=university|barrier=fence|opening_hours=08:00-18:00"
+    t.way(campus, (200, 610), (300, 610), (300, 790), (100, 790), (100, 610), (200, 610))
+    t.node("barrier=gate", (200, 610))
+    t.box("building=dormitory|name=Pine House", 180, 740, 230, 770)
+    t.box("building=yes|name=Ivy Hall", 480, 650, 620, 700)
+    for x, door in [(500, "entrance=main|opening_hours=06:00-21:00"), (600, "entrance=yes")]:
+        t.way("highway=footway", (x, 600), (x, 650))
+        t.node(door, (x, 650))
+    for x in (900, 1200, 1500):
+        t.way("highway=service|access=private", (x, 600), (x, 750))
+    t.box("building=house|addr:street=Long Road|addr:housenumber=9", 890, 753, 910, 770)
+    t.box(
+        "building=yes|amenity=police|name=Sage Police|addr:street=Back Lane", 1180, 750, 1220, 792
+    )
+    t.node("entrance=yes|access=private", (1200, 750))
+    t.node("shop=convenience|name=Manor Shop|opening_hours=24/7", (1505, 700))
+    t.way("highway=residential|name=Night Close", (1800, 600), (1800, 610), (1800, 750))
+    t.node("barrier=gate|access:conditional=private @ (22:00-06:00)", (1800, 610))
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -108,6 +142,10 @@ ENDS = {
     "grounds": ("Hill School", (360, 0)),
     "an underground station": ("Deep Cross", (640, 0)),
     "the hall of a station": ("Central", (870, 0)),
+    "no back door in an alley": ("800 Maple Street", (800, 0)),
+    "the door of a home in an alley": ("850 Maple Street", (850, 36)),
+    "a long driveway": ("9 Long Road", (900, 750)),
+    "no door for staff": ("Sage Police", (1200, 800)),
     "the alley": ((100, 35), (100, 36)),
     "a wall": ((1000, -110), (1000, 0)),
     "a railway": ((1200, -110), (1200, 0)),
@@ -161,6 +199,9 @@ def test_the_reachable_area_does_not_begin_on_a_loose_piece_of_path(shared_db):
         ("zz2 4ab chapel rd 12", "address", (10, 400)),
         ("12 Chapel Road ZZ8", "address", (2990, 400)),
         ("12 ZZ8 7XY", "address", (2990, 400)),
+        ("flat 2, 12 ZZ8 7XY", "address", (2990, 400)),
+        ("ZZ8 7XY, UK", "postcode", (2990, 400)),
+        ("ZZ8 7X", "postcode", (2990, 400)),
         ("ZZ8 7XY", "postcode", (2990, 400)),
         ("zz87xy doorton", "postcode", (2990, 400)),
         ("Chapel Road ZZ8 7XY", "street", (3000, 300)),
@@ -178,3 +219,57 @@ def test_a_postcode_is_found_and_chooses_among_houses(shared_db, query, kind, pl
 def test_a_postcode_without_that_house_says_so(shared_db):
     found = search(shared_db, "99 ZZ8 7XY")
     assert (found["kind"], found["missing_house_number"]) == ("postcode", "99")
+
+
+def test_a_number_that_a_postcode_has_twice_says_so(shared_db):
+    assert "more than one street" in search(shared_db, "7 ZZ2 5CD")["notice"]
+
+
+@pytest.mark.parametrize(
+    ("place", "by_day", "at_night"),
+    [
+        ("Pine House", (200, 740), (200, 610)),
+        ("Ivy Hall", (500, 650), (600, 650)),
+        ((1805, 700), (1800, 700), (1800, 700)),
+    ],
+)
+def test_a_walk_ends_where_she_can_get_in_at_that_hour(shared_db, place, by_day, at_night):
+    ends = *degrees((0, 600)), *position(shared_db, place)
+    call = "safe_routes(%s, %s, %s, %s, depart_at => %s)"
+    for hour, end in [(12, by_day), (23, at_night)]:
+        assert end == point_of(ask(shared_db, call, *ends, f"{date.today()}T{hour}:00Z"), -1)
+
+
+@pytest.mark.parametrize(("start", "is_listed"), [((1450, 600), False), ((1500, 660), True)])
+def test_a_shop_in_an_estate_is_help_only_for_those_inside(shared_db, start, is_listed):
+    places = ask(shared_db, "help_nearby(%s, %s)", *degrees(start))["places"]
+    assert ("Manor Shop" in [place["name"] for place in places]) is is_listed
+
+
+def test_a_courtyard_without_a_way_is_left_through_the_door(shared_db):
+    block = """
+    insert into core.ways_in (city_id, main_doors, doors, geom)
+    select city_id, d, d, st_difference(st_expand(p, 0.0007), st_expand(p, 0.0005))
+    from core.cities, st_point(%s, %s, 4326) as p, st_translate(p, 0, -0.0007) as d
+    """
+    with shared_db.transaction(force_rollback=True):
+        shared_db.execute(block, degrees((2200, 700)))
+        assert point_of(walk(shared_db, (2210, 740), FAR), 0) == (2200, 600)
+
+
+def test_a_public_passage_is_no_part_of_the_destination(shared_db):
+    block = """
+    insert into core.map_features (city_id, layer, kind, min_zoom, geom)
+    select 1, 'buildings', 'building', 15,
+        st_expand(st_transform(st_point(%s, %s, 4326), 3857), 200)
+    """
+    inside = """
+    select st_intersects(w.building_m, st_transform(st_point(%s, %s, 4326), 32630))
+    from core.with_door(json_populate_record(null::core.watches, json_build_object(
+        'destination_m', st_transform(st_point(%s, %s, 4326), 32630)::text))) as w
+    """
+    home = degrees((2500, 680))
+    with shared_db.transaction(force_rollback=True):
+        shared_db.execute(block, home)
+        for y, is_inside in [(603, False), (580, True)]:
+            assert shared_db.execute(inside, degrees((2500, y)) + home).fetchone() == (is_inside,)

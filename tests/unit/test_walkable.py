@@ -91,6 +91,7 @@ def test_the_walking_direction_is_read_from_tags(tags: str, expected: int) -> No
         ("barrier=gate locked=yes", True),
         ("barrier=gate locked=no", False),
         ("barrier=gate locked=yes foot=yes", False),
+        ("door=hinged locked=yes foot=yes", True),
         ("barrier=bollard locked=yes", False),
     ],
 )

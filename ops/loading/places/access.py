@@ -11,7 +11,7 @@ _HOURS = ("opening_hours", "access:conditional", "foot:conditional", "locked:con
 
 
 def entrance(tags: Tags) -> str | None:
-    """Return the rank of a node's entrance (main, station, other or private), if it is usable."""
+    """Return the rank of a node's usable entrance: main, station, home, other or private."""
     kind, access = tags.get("entrance"), tags.get("foot") or tags.get("access")
     if access in _NOBODY or tags.get("amenity") == "parking_entrance":
         return None
@@ -26,7 +26,9 @@ def entrance(tags: Tags) -> str | None:
     # Residents have the key to a front door, but a locked side door may be nobody's way in.
     if kind == "main":
         return "main"
-    if tags.get("locked") == "yes" and kind not in ("home", "staircase"):
+    if kind in ("home", "staircase"):
+        return "home"
+    if tags.get("locked") == "yes":
         return None
     return "other" if access in _PUBLIC and kind != "secondary" else "private"
 

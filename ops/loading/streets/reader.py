@@ -240,6 +240,15 @@ class MapReader:
         self._line_of[number] = self.lines.add(way.nodes, found)
         if found.is_area:
             self._add_area(tags, found, None, (number,))
+        elif self.gates and found.highway in ("residential", "living_street"):
+            self._admit_residents(self.lines.node[len(self.lines.node) - len(way.nodes) :])
+
+    def _admit_residents(self, nodes: Iterable[int]) -> None:
+        """Make gates that are private at night private all day: closures bind residents too."""
+        for node in nodes:
+            if node in self.gates and walkable.is_private_at_times(self.gates[node]):
+                del self.gates[node]
+                self.barriers.private.append(node)
 
     def _is_open_by_default(self, tags: Tags, way: Any) -> bool:
         highway = tags.get("highway")

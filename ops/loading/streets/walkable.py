@@ -207,9 +207,12 @@ def _is_hard(tags: Tags) -> bool:
 
 def closes(tags: Tags) -> bool:
     """Return whether a node is a barrier or a door that stops the public."""
-    if not is_passage(tags) or tags.get("foot") in ALLOWED:
+    if not is_passage(tags):
         return False
     barrier = tags.get("barrier")
+    if tags.get("foot") in ALLOWED:
+        # Such a gate is locked against cars, but a door has no gap beside it.
+        return barrier in (None, "door") and tags.get("locked") == "yes"
     if forbids(tags) or ((barrier is None or barrier in GATES) and tags.get("locked") == "yes"):
         return True
     return _is_no_way_in(tags) and tags.get("access") not in ALLOWED
@@ -218,6 +221,13 @@ def closes(tags: Tags) -> bool:
 def is_private_gate(tags: Tags) -> bool:
     """Return whether residents can pass a node that `closes`. They have the key to a lock."""
     return is_private(tags) and not _is_no_way_in(tags)
+
+
+def is_private_at_times(tags: Tags) -> bool:
+    """Return whether a gate admits everybody at some hours, and residents at all others."""
+    key = "foot" if tags.get("foot") or tags.get("foot:conditional") else "access"
+    values = {tags.get(key) or tags.get("access"), *(value for value, _ in clauses(tags, key))}
+    return bool(values & PRIVATE) and not values & (FORBIDDEN - PRIVATE)
 
 
 def _is_no_way_in(tags: Tags) -> bool:

@@ -36,8 +36,10 @@ begin
             when sqlstate 'SR011' or sqlstate 'SR012' or sqlstate 'SR014' then
                 continue; -- Skip this place, because no route leads there.
         end;
-        select * into v_figures from json_to_record(v_walk -> 'properties') as f (length_m numeric, duration_s numeric);
+        select * into v_figures from json_to_record(v_walk -> 'properties') as f (length_m numeric, duration_s numeric, steps text);
         continue when v_place.open_min * 60 <= v_figures.duration_s;
+        continue when v_place.kind not in ('police', 'hospital') and v_figures.steps like '%private%'
+            and core.is_for_residents(v_city, st_point(v_place.lon, v_place.lat, 4326), p_position);
         v_places := v_places || json_build_object(
             'name', v_place.name,
             'kind', v_place.kind,

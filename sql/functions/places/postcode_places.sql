@@ -27,6 +27,19 @@ begin
         return;
     end if;
     v_rest := btrim(regexp_replace(lower(normalize(p_query, nfkc)), '^(.*)\m' || v_pattern || '(?:-[0-9]{4})?\M', '\1'), ', ');
+    v_rest := regexp_replace(v_rest, '^(flat|apartment|apt|unit|room|suite)[\s.]+\w+[\s,]+(?=[0-9])|[\s,]*\m(uk|gb|usa?|united (kingdom|states))$', '', 'g');
+    -- "ZZ8 7X" is a postcode that is still being typed, and not house 7x.
+    if v_code ~ '^[a-z]' and v_words = array[v_code, v_rest] and v_rest ~ '^[0-9][a-z]?$' then
+        return query
+        select p.city_id, p.name, 'postcode', st_x(p.geom), st_y(p.geom), null, null, null, 1.1::float8
+        from core.postcodes as p
+        where p.code between v_code || v_rest and v_code || v_rest || 'zz' and starts_with(p.code, v_code || v_rest)
+        order by p.code
+        limit 10;
+        if found then
+            return;
+        end if;
+    end if;
     v_rest_words := core.plain_words(v_rest);
     v_number := substring(v_rest from '^([0-9]{1,6}) ?[a-z]?$');
     if v_number is not null then
@@ -34,7 +47,9 @@ begin
         select
             a.city_id, core.address_text(a.street collate "default", a.house_number, (core.city_facts(c)).country), 'address',
             st_x(a.geom), st_y(a.geom), null, m.missing,
-            'House number ' || m.missing || ' is not on the map. This is number ' || a.house_number || '.',
+            coalesce(
+                'House number ' || m.missing || ' is not on the map. This is number ' || a.house_number || '.',
+                case when min(a.street) over () <> max(a.street) over () then 'This postcode has that number in more than one street.' end),
             case when m.missing is null then 1.5 else 1.1 end::float8
         from core.addresses as a
         inner join core.cities as c on c.city_id = a.city_id

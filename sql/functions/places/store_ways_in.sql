@@ -12,13 +12,20 @@ declare
     v_grounds constant text[] := '{park,garden,cemetery,zoo,theme_park,stadium,sports_centre,marketplace,museum,attraction,camp_site}';
 begin
     perform 'PRAGMA:TABLE: map_objects (like core.map_object)';
-    perform 'PRAGMA:TABLE: new_doors (rank integer, is_of_station boolean, geom geometry)';
+    perform 'PRAGMA:TABLE: new_doors (rank integer, is_of_station boolean, geom geometry, is_in_alley boolean)';
     perform 'PRAGMA:TABLE: new_points (street text, number text, is_station boolean, geom geometry)';
     create temporary table new_doors on commit drop as
     select
-        array_position('{main,station,other,private}', o.drawn_as) as rank, o.drawn_as = 'station' as is_of_station,
-        st_setsrid(o.geom, 4326) as geom
-    from map_objects as o
+        array_position('{main,station,other,private}', replace(o.drawn_as, 'home', 'other')) as rank, o.drawn_as = 'station' as is_of_station,
+        g.geom,
+        o.drawn_as in ('other', 'private') and (
+            select r.highway = 'service' and r.is_lit is not true and not st_dwithin(r.geom, g.geom, v_touch / 10)
+            from core.road_edges as r
+            where r.geom && core.expand_metres(g.geom, 10) and r.city_id + 0 = p_city_id
+            order by st_distance(r.geom, g.geom)
+            limit 1
+        ) is true as is_in_alley
+    from map_objects as o cross join lateral st_setsrid(o.geom, 4326) as g (geom)
     where o.layer = 'entrances' and o.drawn_as <> 'hall';
     create index on new_doors using gist (geom);
     -- A station is mapped on its tracks, outside its hall.
@@ -49,12 +56,13 @@ begin
 
     entered as (
         select
-            s.is_building, s.shape, d.doors, d.main_doors, coalesce(s.street, a.street) as street,
+            s.is_building, s.shape, d.doors, d.main_doors, d.are_back_doors, coalesce(s.street, a.street) as street,
             a.is_shared is true as is_shared, s.kind is not null or s.house_number is not null as is_searched
         from shapes as s
         cross join lateral (
             select st_collect(e.geom), coalesce(
-                st_collect(e.geom) filter (where e.rank = 1), st_collect(e.geom) filter (where e.rank < 4), st_collect(e.geom))
+                st_collect(e.geom) filter (where e.rank = 1), st_collect(e.geom) filter (where e.rank < 4), st_collect(e.geom)),
+                bool_and((e.is_in_alley or e.rank = 4 and s.kind = any(v_institutions)) is true)
             from (
                 select n.* from new_doors as n
                 where (s.is_building or s.kind = any(v_institutions || v_grounds)) and st_dwithin(n.geom, s.shape, v_touch)
@@ -68,7 +76,7 @@ begin
                         where p.is_station and p.geom && core.expand_metres(n.geom, 200)
                             and st_distance(p.geom::geography, n.geom::geography) < st_distance(s.shape::geography, n.geom::geography) - 20)
             ) as e
-        ) as d (doors, main_doors)
+        ) as d (doors, main_doors, are_back_doors)
         cross join lateral (
             select min(p.street), least(min(p.street || p.number), s.street || s.house_number)
                 <> greatest(max(p.street || p.number), s.street || s.house_number)
@@ -78,7 +86,14 @@ begin
     )
 
     insert into core.ways_in (city_id, is_shared, street, main_doors, doors, geom)
-    select p_city_id, e.is_shared and g.is_outline, coalesce(s.street, e.street), e.main_doors, e.doors, g.geom
+    select p_city_id, e.is_shared and g.is_outline, coalesce(s.street, e.street),
+        -- A house on its street has a front door, even if the map has only the back door or that for staff.
+        case when e.are_back_doors is not true then e.main_doors when not exists (
+            select from core.road_edges as r
+            where r.geom && core.expand_metres(e.shape, 30) and coalesce(s.street, e.street) in (r.name, r.sidewalk_of)
+                and st_dwithin(r.geom::geography, e.shape::geography, 30)
+        ) then e.main_doors end,
+        e.doors, g.geom
     from entered as e
     left join spellings as s on s.written = e.street
     cross join lateral (

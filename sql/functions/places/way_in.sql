@@ -1,5 +1,6 @@
 create or replace function core.way_in(
-    p_city_id integer, p_position geometry, out street text, out doors geometry, out building geometry, out is_place boolean
+    p_city_id integer, p_position geometry, out street text, out doors geometry, out building geometry, out is_place boolean,
+    out is_shared boolean, out all_doors geometry, out surrounding geometry
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -16,11 +17,15 @@ declare
     v_door geometry;
 begin
     for v_row in select w.* from core.ways_in as w where w.geom && v_box and (w.city_id <> p_city_id) is not true loop
-        continue when st_distance(v_row.geom, p_position) > v_rounding;
-        if st_dimension(v_row.geom) = 0 then
+        if st_distance(v_row.geom, p_position) > v_rounding then
+            if st_numinteriorrings(v_row.geom) > 0 and st_intersects(st_makepolygon(st_exteriorring(v_row.geom)), p_position) then
+                surrounding := v_row.geom;
+            end if;
+        elsif st_dimension(v_row.geom) = 0 then
             is_place := true;
             street := coalesce(street, v_row.street);
             doors := coalesce(doors, v_row.main_doors);
+            all_doors := coalesce(all_doors, v_row.doors);
         elsif building is null or st_area(v_row.geom) < st_area(building) then
             v_house := v_row;
             building := v_row.geom;
@@ -29,6 +34,8 @@ begin
     if building is null then
         return;
     end if;
+    is_shared := v_house.is_shared;
+    all_doors := coalesce(all_doors, case when not is_shared then v_house.doors end);
     if street is null and doors is null and v_house.is_shared then
         select w.street into street from core.ways_in as w
         where st_dwithin(w.geom, building, v_rounding) and (w.city_id <> p_city_id) is not true and st_dimension(w.geom) = 0 and w.street is not null
@@ -49,5 +56,5 @@ end
 $$;
 
 comment on function core.way_in(integer, geometry) is
-'Returns the street, the entrances and the building of the address, place or building at a position (all EPSG:4326), or nulls. is_place is true if the position is exactly that of an address or a place. In a building with several addresses, only an entrance within 20 m counts, and the street is that of the nearest address. Without p_city_id, every map counts.';
+'Returns the street, the entrances and the building of the address, place or building at a position (all EPSG:4326), or nulls. is_place is true if the position is exactly that of an address or a place. In a building with several addresses, only an entrance within 20 m counts, and the street is that of the nearest address. all_doors includes the side doors, and surrounding is the building in whose courtyard the position lies. Without p_city_id, every map counts.';
 grant execute on function core.way_in(integer, geometry) to saferoute_api;

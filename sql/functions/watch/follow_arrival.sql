@@ -22,9 +22,10 @@ declare
 begin
     watch := p_watch;
     has_arrived := false;
-    -- A position on the sidewalk often drifts just across the wall. So she must be seen clearly inside, and only after
-    -- that may positions drift out.
-    if v_outside_m = 0 and st_distance(st_boundary(watch.building_m), p_at_m) >= v_accuracy_m / 2 then
+    -- A position on the sidewalk often drifts just across the wall. So she must be seen clearly inside, or have come
+    -- by the door. Only after that may positions drift out.
+    if v_outside_m = 0 and st_distance(st_boundary(watch.building_m), p_at_m)
+        >= least(v_accuracy_m / 2, case when watch.arriving_since is not null then 5 end) then
         v_away_m := 0;
     elsif st_distance(watch.building_m, watch.stop_m) = 0 and v_moved_m - v_accuracy_m <= c_gone then
         v_away_m := least(v_away_m, c_door + greatest(v_outside_m, 1));
@@ -63,6 +64,7 @@ begin
         end if;
     elsif v_away_m <= c_door and core.position_quality(p_point.accuracy_m) = 'good'
         and watch.start_m is null and watch.checkpoints_m is null
+        and (watch.arriving_since is not null or coalesce(v_outside_m, 0) = 0 or not core.is_cut_off(watch, p_at_m, v_accuracy_m))
     then
         -- She must have come at a pace like her own. A position that has jumped here counts only once she walks on or stays.
         v_is_approach := coalesce(v_moved_m > 15, not core.is_leap(

@@ -46,6 +46,9 @@ begin
             ] loop
                 v_away_m := least(v_away_m, case when st_length(v_gap) <= 300 then st_distance(v_gap, v_at_m) end);
             end loop;
+            if st_distance(watch.building_m, v_at_m) = 0 then
+                v_away_m := 0;
+            end if;
         end if;
         if v_away_m - coalesce(v_point.accuracy_m, 0) > watch.deviation_m then
             watch.off_route_points := watch.off_route_points + 1;

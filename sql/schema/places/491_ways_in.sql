@@ -27,4 +27,4 @@ comment on column core.barriers.kind is 'fence (also a wall or a hedge), cliff, 
 comment on column core.barriers.line_m is 'The line in the UTM zone of the city.';
 create index if not exists barriers_city on core.barriers (city_id);
 create index if not exists barriers_line on core.barriers using gist (line_m);
-grant select on core.barriers to saferoute_api;
+grant select on core.barriers to saferoute_api, saferoute_tasks;

@@ -1,6 +1,6 @@
 -- Tests arrival at a building whose middle is far from its door. The street runs along y = 80.
 -- noqa: disable=LT09,LT14
-select plan(12);
+select plan(18);
 
 create temporary sequence walks;
 select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
@@ -39,6 +39,20 @@ select is(tests.sweep(24, 29, 34), 'alarm silence', 'so is one who passes the do
 select pg_temp.approach(), tests.send(10, 800, 65, 20);
 select is(tests.sweep(20, 25, 30), 'alarm silence', 'a vague position just inside the wall is no arrival');
 
+select pg_temp.approach(), tests.send(12, 1000, 78), tests.send(14, 850, 58, 35), tests.send(15, 850, 58, 35);
+select is(tests.sweep(15), 'ended arrived', 'vague positions inside count once she has come through the door');
+
+select pg_temp.approach(), tests.send(12, 800, -58, 35), tests.send(12.5, 800, -58, 35), tests.send(13, 800, -58, 35);
+select is(tests.sweep(13), 'active started', 'without that they are no arrival, but no deviation either');
+
+update core.ways_in set is_shared = true;
+select tests.set_off(1250, tests.route(0, 0, 0, 80, 1250, 80)), tests.send(6, 500, 80), tests.send(12, 800, 50), tests.send(13, 800, 50);
+select is(tests.sweep(13), 'active started', 'another house of her terrace is not her home');
+
+update core.ways_in set is_shared = false, main_doors = st_closestpoint(geom, doors), geom = tests.town_point(1400, 0);
+select tests.set_off(1400, tests.route(0, 0, 0, 80, 1000, 80)), tests.send(6, 500, 80), tests.send(12, 800, 50), tests.send(13, 800, 50);
+select is(tests.sweep(13), 'ended arrived', 'grounds are reached in the building that has their entrance');
+
 delete from core.ways_in;
 select pg_temp.approach(), tests.send(12, 1000, 78), tests.send(13, 1000, 76);
 select is(tests.sweep(13), 'ended arrived', 'without a mapped entrance, the door is where the route comes to the building');
@@ -50,3 +64,12 @@ select is(tests.sweep(10), 'late deviation', 'going elsewhere from there is one'
 
 select tests.set_off(1000, tests.route(0, 250, 1000, 250)), tests.send(0.5, 0, 10), tests.send(1, 0, 50), tests.send(1.5, 0, 90);
 select is(tests.sweep(1.5), 'active started', 'walking to a route that begins far from her is no deviation');
+
+update core.map_features set geom = st_transform(st_envelope(st_collect(tests.town_point(995, -8), tests.town_point(1005, 8))), 3857);
+insert into core.barriers (city_id, kind, line_m)
+select 1, 'fence', st_transform(st_boundary(st_envelope(st_collect(p, tests.town_point(1100, 15)))), core.metric_srid(p))
+from tests.town_point(900, -15) as p;
+select tests.set_off(1000, tests.route(0, 0, 0, 35, 1000, 35)), tests.send(6, 500, 35), tests.send(12, 1000, -35), tests.send(13, 1000, -35);
+select is(tests.sweep(13), 'active started', 'behind a barrier at the back of her house she has not arrived');
+select tests.set_off(1000, tests.route(0, 0, 0, 35, 1000, 35)), tests.send(6, 500, 35), tests.send(12, 1000, 35), tests.send(13, 1000, 35);
+select is(tests.sweep(13), 'ended arrived', 'at the fence of her front garden she has');
