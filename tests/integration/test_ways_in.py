@@ -68,6 +68,11 @@ def draw() -> Sketch:
     t.node("entrance=yes", (800, 34))
     t.box(f"{HOUSE}850", 845, 20, 855, 34)
     t.node("entrance=home", (850, 34))
+    t.box("building=house", 895, 20, 905, 34)
+    t.node("addr:street=Maple Street|addr:housenumber=900", (900, 18))
+    t.box(f"{HOUSE}950", 945, 10, 955, 22)
+    for x, postcode in [(1000, "13480-100"), (1100, "6721 AB")]:
+        t.node(f"addr:postcode={postcode}|addr:housenumber=1", (x, 400))
     draw_grounds(t)
     return t
 
@@ -93,6 +98,8 @@ def draw_grounds(t: Sketch) -> None:
     )
     t.node("entrance=yes|access=private", (1200, 750))
     t.node("shop=convenience|name=Manor Shop|opening_hours=24/7", (1505, 700))
+    t.way("highway=residential|access:conditional=no @ (20:00-06:00)", (2700, 600), (2700, 720))
+    t.box("building=house", 2705, 700, 2715, 720)
     t.way("highway=residential|name=Night Close", (1800, 600), (1800, 610), (1800, 750))
     t.node("barrier=gate|access:conditional=private @ (22:00-06:00)", (1800, 610))
 
@@ -144,6 +151,7 @@ ENDS = {
     "the hall of a station": ("Central", (870, 0)),
     "no back door in an alley": ("800 Maple Street", (800, 0)),
     "the door of a home in an alley": ("850 Maple Street", (850, 36)),
+    "an address just before the house": ((900, 28), (900, 0)),
     "a long driveway": ("9 Long Road", (900, 750)),
     "no door for staff": ("Sage Police", (1200, 800)),
     "the alley": ((100, 35), (100, 36)),
@@ -166,6 +174,11 @@ def test_a_place_is_entered_and_left_by_its_way_in(shared_db, place, end):
 
 def test_a_walker_whose_position_drifts_into_the_back_wall_stays_in_the_alley(shared_db):
     assert point_of(walk(shared_db, (100, 33), FAR), 0) == (100, 36)
+
+
+def test_a_pin_just_behind_a_house_means_the_house_only_as_a_destination(shared_db):
+    assert point_of(walk(shared_db, FAR, (950, 24)), -1) == (950, 0)
+    assert point_of(walk(shared_db, (950, 24), FAR), 0) == (950, 36)
 
 
 def test_a_walker_is_not_moved_into_unconnected_grounds(shared_db):
@@ -201,6 +214,9 @@ def test_the_reachable_area_does_not_begin_on_a_loose_piece_of_path(shared_db):
         ("12 ZZ8 7XY", "address", (2990, 400)),
         ("flat 2, 12 ZZ8 7XY", "address", (2990, 400)),
         ("ZZ8 7XY, UK", "postcode", (2990, 400)),
+        ("CEP 13.480-100", "postcode", (1000, 400)),
+        ("D-21231", "postcode", (2990, 500)),
+        ("6721", "postcode", (1100, 400)),
         ("ZZ8 7X", "postcode", (2990, 400)),
         ("ZZ8 7XY", "postcode", (2990, 400)),
         ("zz87xy doorton", "postcode", (2990, 400)),
@@ -230,6 +246,7 @@ def test_a_number_that_a_postcode_has_twice_says_so(shared_db):
     [
         ("Pine House", (200, 740), (200, 610)),
         ("Ivy Hall", (500, 650), (600, 650)),
+        ((2710, 710), (2700, 710), (2700, 600)),
         ((1805, 700), (1800, 700), (1800, 700)),
     ],
 )

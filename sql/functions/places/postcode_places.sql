@@ -3,7 +3,11 @@ language plpgsql stable parallel safe security invoker rows 10
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_words constant text[] := (core.plain_words(p_query))[:12];
+    -- Drop what people write before a postcode, and the dot in a Brazilian one.
+    v_query constant text := regexp_replace(
+        regexp_replace(p_query, '\m([0-9]{2})\.(?=[0-9]{3}-[0-9]{3})', '\1'),
+        '\m((cep|plz|cp|zip|pin|post|postal) ?(code)?[:\s]+|(d|de|f|ch|nl|fi)-)(?=[0-9]{4})', '', 'i');
+    v_words constant text[] := (core.plain_words(v_query))[:12];
     v_code text;
     v_pattern text;
     v_rest text;
@@ -26,7 +30,7 @@ begin
     if v_pattern is null then
         return;
     end if;
-    v_rest := btrim(regexp_replace(lower(normalize(p_query, nfkc)), '^(.*)\m' || v_pattern || '(?:-[0-9]{4})?\M', '\1'), ', ');
+    v_rest := btrim(regexp_replace(lower(normalize(v_query, nfkc)), '^(.*)\m' || v_pattern || '(?:-[0-9]{4})?\M', '\1'), ', ');
     v_rest := regexp_replace(v_rest, '^(flat|apartment|apt|unit|room|suite)[\s.]+\w+[\s,]+(?=[0-9])|[\s,]*\m(uk|gb|usa?|united (kingdom|states))$', '', 'g');
     -- "ZZ8 7X" is a postcode that is still being typed, and not house 7x.
     if v_code ~ '^[a-z]' and v_words = array[v_code, v_rest] and v_rest ~ '^[0-9][a-z]?$' then

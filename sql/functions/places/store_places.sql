@@ -46,7 +46,7 @@ begin
             st_point(percentile_disc(0.5) within group (order by st_x(l.geom)), percentile_disc(0.5) within group (order by st_y(l.geom)), 4326),
             st_setsrid(st_extent(l.geom), 4326)
         from located as l
-        cross join lateral (values (l.postcode), (case when l.postcode ~ '^[A-Z].* ' then split_part(l.postcode, ' ', 1) end)) as c (name)
+        cross join lateral (values (l.postcode), (case when l.postcode ~ '^[A-Z].* |^[0-9]{4} [A-Z]{2}$' then split_part(l.postcode, ' ', 1) end)) as c (name)
         where l.postcode is not null and l.geom && v_bounds and c.name ~ '[0-9]'
         group by 2
     ),

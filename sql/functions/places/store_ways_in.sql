@@ -56,7 +56,13 @@ begin
 
     entered as (
         select
-            s.is_building, s.shape, d.doors, d.main_doors, d.are_back_doors, coalesce(s.street, a.street) as street,
+            s.is_building, s.shape, d.doors, d.main_doors, d.are_back_doors, coalesce(s.street, a.street, (
+                -- An address is often drawn just before its house.
+                select p.street from new_points as p
+                where s.is_building and d.doors is null and p.street is not null and st_dwithin(p.geom, s.shape, 3 * v_touch)
+                order by st_distance(p.geom, s.shape)
+                limit 1
+            )) as street,
             a.is_shared is true as is_shared, s.kind is not null or s.house_number is not null as is_searched
         from shapes as s
         cross join lateral (
@@ -83,6 +89,7 @@ begin
             from new_points as p
             where s.is_building and st_dwithin(p.geom, s.shape, v_touch / 10)
         ) as a (street, is_shared)
+        offset 0
     )
 
     insert into core.ways_in (city_id, is_shared, street, main_doors, doors, geom)

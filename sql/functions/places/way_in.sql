@@ -1,6 +1,6 @@
 create or replace function core.way_in(
     p_city_id integer, p_position geometry, out street text, out doors geometry, out building geometry, out is_place boolean,
-    out is_shared boolean, out all_doors geometry, out surrounding geometry
+    out is_shared boolean, out all_doors geometry, out surrounding geometry, out near_wall geometry
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -11,7 +11,8 @@ as $$
 declare
     -- The search rounds positions to six decimals.
     v_rounding constant float8 := 0.000001;
-    v_box constant geometry := st_expand(p_position, v_rounding);
+    v_box constant geometry := st_expand(p_position, 0.00005, 0.00003);
+    v_wall_m float8 := 3;
     v_row core.ways_in;
     v_house core.ways_in;
     v_door geometry;
@@ -20,6 +21,9 @@ begin
         if st_distance(v_row.geom, p_position) > v_rounding then
             if st_numinteriorrings(v_row.geom) > 0 and st_intersects(st_makepolygon(st_exteriorring(v_row.geom)), p_position) then
                 surrounding := v_row.geom;
+            elsif st_dimension(v_row.geom) = 2 and core.metres_apart(p_position, st_closestpoint(v_row.geom, p_position)) < v_wall_m then
+                near_wall := st_closestpoint(v_row.geom, p_position);
+                v_wall_m := core.metres_apart(p_position, near_wall);
             end if;
         elsif st_dimension(v_row.geom) = 0 then
             is_place := true;
@@ -56,5 +60,5 @@ end
 $$;
 
 comment on function core.way_in(integer, geometry) is
-'Returns the street, the entrances and the building of the address, place or building at a position (all EPSG:4326), or nulls. is_place is true if the position is exactly that of an address or a place. In a building with several addresses, only an entrance within 20 m counts, and the street is that of the nearest address. all_doors includes the side doors, and surrounding is the building in whose courtyard the position lies. Without p_city_id, every map counts.';
+'Returns the street, the entrances and the building of the address, place or building at a position (all EPSG:4326), or nulls. is_place is true if the position is exactly that of an address or a place. In a building with several addresses, only an entrance within 20 m counts, and the street is that of the nearest address. all_doors includes the side doors, and surrounding is the building in whose courtyard the position lies. near_wall is the nearest point of another building within 3 m. Without p_city_id, every map counts.';
 grant execute on function core.way_in(integer, geometry) to saferoute_api;

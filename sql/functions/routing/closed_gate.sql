@@ -1,5 +1,5 @@
 create or replace function core.closed_gate(
-    p_city core.cities, p_position geometry, p_edge_id bigint, p_month integer, p_minutes int4multirange,
+    p_city core.cities, p_position geometry, p_edge_id bigint, p_month integer, p_minutes int4multirange, p_needs_fence boolean,
     out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry
 )
 language plpgsql stable parallel safe security invoker
@@ -30,14 +30,14 @@ begin
     into edge_id, fraction, distance_m, component, at_m
     from (select * from reached limit 200) as r
     inner join core.road_edges as e on e.edge_id = r.id
-    where not r.is_closed and e.level = 0 and exists (
+    where not r.is_closed and e.level = 0 and (not p_needs_fence or exists (
         select from core.barriers as b
-        where b.city_id = p_city.city_id and b.kind = 'fence' and b.line_m && st_expand(st_transform(r.joint, p_city.utm_srid), 30))
+        where b.city_id = p_city.city_id and b.kind = 'fence' and b.line_m && st_expand(st_transform(r.joint, p_city.utm_srid), 30)))
     order by 3, 1
     limit 1;
 end
 $$;
 
-comment on function core.closed_gate(core.cities, geometry, bigint, integer, int4multirange) is
-'Like core.nearest_street, but for a building in fenced grounds whose way p_edge_id is closed. Follows the closed ways for up to 300 m, and returns the nearest point at which an open way meets them. Returns nulls if there is none, or no building or fence.';
-grant execute on function core.closed_gate(core.cities, geometry, bigint, integer, int4multirange) to saferoute_api;
+comment on function core.closed_gate(core.cities, geometry, bigint, integer, int4multirange, boolean) is
+'Like core.nearest_street, but for a building whose way p_edge_id is closed. Follows the closed ways for up to 300 m, and returns the nearest point at which an open way meets them. Returns nulls if there is none, or no building. With p_needs_fence, the point must be at a fence.';
+grant execute on function core.closed_gate(core.cities, geometry, bigint, integer, int4multirange, boolean) to saferoute_api;

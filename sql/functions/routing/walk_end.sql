@@ -16,6 +16,7 @@ declare
     v_doors geometry;
     v_door geometry;
     v_drive geometry;
+    v_wall geometry;
     v_vertex_id bigint;
     v_to_vertex_m float8;
     v_score_m float8;
@@ -74,16 +75,24 @@ begin
         -- No walk may end on a closed way. A building in closed grounds is reached at their gate, and any other
         -- destination just inside them at their fence.
         if not p_is_start and p_month is not null and core.is_closed_edge(v_way.edge_id, p_month, p_minutes) then
-            v_way := core.closed_gate(p_city, p_position, v_way.edge_id, p_month, p_minutes);
+            v_other := core.nearest_street(p_city, p_position, p_component, p_month, p_minutes);
+            v_way := core.closed_gate(
+                p_city, p_position, v_way.edge_id, p_month, p_minutes, not core.is_closed_edge(v_other.edge_id, p_month, p_minutes));
             distance_m := v_way.distance_m;
             if v_way.edge_id is null then
-                v_way := core.nearest_street(p_city, p_position, p_component, p_month, p_minutes);
+                v_way := v_other;
                 gap_m := v_way.distance_m;
             end if;
         -- A courtyard without a way is left through the house around it.
         elsif v_in.surrounding is not null and v_in.building is null
             and not st_intersects(st_makepolygon(st_exteriorring(v_in.surrounding)), st_transform(v_way.at_m, 4326)) then
-            v_house := core.walk_end(p_city, st_closestpoint(v_in.surrounding, p_position), false, p_component, p_month, p_minutes);
+            v_wall := st_closestpoint(v_in.surrounding, p_position);
+        -- A pin that just misses a house means that house.
+        elsif not p_is_start and gap_m > 5 and v_in.building is null and v_in.is_place is null then
+            v_wall := v_in.near_wall;
+        end if;
+        if v_wall is not null then
+            v_house := core.walk_end(p_city, v_wall, false, p_component, p_month, p_minutes);
             if v_house.edge_id is not null then
                 edge_id := v_house.edge_id;
                 fraction := v_house.fraction;
