@@ -21,10 +21,10 @@ def test_geoparquet_has_every_row_with_its_geometry(
     table = pyarrow.parquet.read_table(tmp_path / "streets.parquet")
     geo = json.loads(table.schema.metadata[b"geo"])
     assert geo["columns"][geo["primary_column"]]["encoding"] == "WKB"
-    query = "select id, st_astext(geom) from analytics.risk_by_street"
+    query = "select id, st_asbinary(geom) from analytics.risk_by_street"
     found = zip(table["id"].to_pylist(), shapely.from_wkb(table["geom"].to_pylist()), strict=True)
     assert {number: place.wkt for number, place in found} == {
-        number: shapely.from_wkt(text).wkt for number, text in analyst.execute(query)
+        number: shapely.from_wkb(line).wkt for number, line in analyst.execute(query)
     }
 
 
