@@ -13,6 +13,7 @@ _PREFIX = "SAFEROUTE_"
 _READ_ELSEWHERE = (
     *("ENV_FILE", "ADMIN_URL", "SERVERS", "SERVER_NAMES", "GATEWAY_HOST", "BACKUP_TO"),
     *("HTTPS", "CERTIFICATE_FOLDER", "FRONT_PROXIES", "ACME_URL", "ACME_EMAIL", "ACME_CA"),
+    *("APPLIED_PROCESSES", "SUGGESTED_CONNECTIONS"),
 )
 """The settings that commands read by themselves, and that are not fields of `Settings`."""
 _OF_TESTS = ("TEST", "SHARED")
