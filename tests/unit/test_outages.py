@@ -86,7 +86,7 @@ def test_an_unreplicated_commit_on_a_failed_server_is_not_acknowledged() -> None
         server = Server(("127.0.0.1", 1), settings, lambda: None, lambda: None)
         server.state = "primary"
         connection: Any = _CutShort(server)
-        server._idle.put(connection, False)
+        server._idle[False].append(connection)
         with pytest.raises(NotOnStandbysError):
             await server.run("select 1", (), 1, False)
         assert not server._not_on_standbys
