@@ -155,10 +155,8 @@ async def test_a_silent_walker_is_warned_and_then_her_contacts_are_alerted(
     await expect(page.locator("#watch-state")).to_have_text("Your contacts have been alerted.")
     await phone.check("missing-2-alert")
     await phone.tap("I’ve arrived")
-    await expect(page.get_by_role("dialog")).to_contain_text("We are alerting your contacts")
-    await phone.check("missing-3-arrived")
-    await phone.tap("I am safe")
     await expect(page.get_by_role("dialog")).to_contain_text("The alert is over")
+    await phone.check("missing-3-arrived")
     assert alerts(town, phone) == ["resolved"]
 
 
