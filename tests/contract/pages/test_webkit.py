@@ -177,10 +177,8 @@ def test_a_silent_walker_is_warned_and_then_her_contacts_are_alerted(
     phone.sees(STATE, "Your contacts have been alerted.")
     phone.check("missing-2-alert")
     phone.tap("I’ve arrived")
-    phone.sees(DIALOG, "We are alerting your contacts")
-    phone.check("missing-3-arrived")
-    phone.tap("I am safe")
     phone.sees(DIALOG, "The alert is over")
+    phone.check("missing-3-arrived")
     assert alerts(town, phone) == ["resolved"]
 
 
