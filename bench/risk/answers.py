@@ -1,26 +1,14 @@
-"""Import a city and collect the answers of api.safe_routes, here or at an earlier commit.
+"""Import a city and collect the answers of api.safe_routes."""
 
-As a program, it reads a list of cities with their pairs as JSON, and prints their answers. It uses
-whichever checkout is on PYTHONPATH, so it must also work with the code of commit 9f1e343.
-"""
-
-import json
-import sys
 from collections.abc import Sequence
-from contextlib import redirect_stdout
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import psycopg
 from rich.progress import track
 
-from bench.cluster import bench_server
 from bench.risk.washington import SHARED, import_crimes, know_until, midnight
-
-try:
-    from ops.streets import command as osm  # before 1.0
-except ImportError:
-    from ops.loading.streets import command as osm
+from ops.loading.streets import command as osm
 
 Pair = tuple[float, float, float, float]
 Answer = dict[str, Any]
@@ -67,22 +55,3 @@ def ask(
         ]
         for time in (NIGHT, DAY)
     }
-
-
-def main() -> None:
-    answers = {}
-    with (
-        redirect_stdout(sys.stderr),
-        bench_server() as server,
-        psycopg.connect(server.conninfo(), autocommit=True) as connection,
-    ):
-        connection.execute("set timezone = 'UTC'")
-        for fields, pairs in json.load(sys.stdin):
-            city = City(*fields)
-            load(connection, server.conninfo("saferoute_owner"), city)
-            answers[city.name] = ask(connection, city, pairs)
-    json.dump(answers, sys.stdout)
-
-
-if __name__ == "__main__":
-    main()

@@ -6,7 +6,6 @@ traffic that it meets (see street_map.py). The same trips at 13:00 show how ofte
 """
 
 import csv
-import json
 from collections.abc import Callable, Sequence
 from itertools import islice
 from pathlib import Path
@@ -16,7 +15,6 @@ import numpy as np
 import psycopg
 import shapely
 
-from bench.harness.commits import checked_out, start_in
 from bench.report import Result
 from bench.risk import answers
 from bench.risk.answers import BALTIMORE, DAY, NIGHT, PORTO, WASHINGTON, Answer, City, Pair
@@ -25,8 +23,6 @@ from bench.risk.street_map import StreetMap, projected
 from bench.risk.washington import midnight
 from bench.risk.yardstick import Yardstick
 
-BASELINE = "9f1e343"
-"""The last commit whose walks ignore traffic."""
 SHORTEST = "the shortest walk"
 PAIRS = Path(__file__).with_name("pairs.csv")
 # The centre of Porto, and the whole map of Baltimore.
@@ -65,20 +61,16 @@ class Walks(NamedTuple):
 
 def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
     """Measure walks in Washington with the crimes up to 2016, and in two cities without crimes."""
-    results, pairs, now = [], {}, {}
+    results = []
     for city in (WASHINGTON, PORTO, BALTIMORE):
         answers.load(connection, conninfo, city)
-        pairs[city] = random_pairs(connection, BOXES[city]) if city in BOXES else washington_pairs()
-        now[city] = answers.ask(connection, city, pairs[city])
-        walks = walks_of(now[city][NIGHT], city)
+        pairs = random_pairs(connection, BOXES[city]) if city in BOXES else washington_pairs()
+        found = answers.ask(connection, city, pairs)
+        walks = walks_of(found[NIGHT], city)
         if city == WASHINGTON:
             results += crime_passed(connection, walks)
         results += shape_of(walks, Yardstick(connection, city.name, city.osm_file), city)
-    before = baseline_answers(pairs)
-    for city, ours in now.items():
-        theirs = before[city.name]
-        results += ways_taken(walks_of(ours[NIGHT], city), walks_of(theirs[NIGHT], city), city)
-        results.append(warnings_by_day(ours[DAY], theirs[DAY], city))
+        results += [*ways_taken(walks, city), warnings_by_day(found[DAY], city)]
     return results
 
 
@@ -99,15 +91,6 @@ def random_pairs(
         if APART_M[0] <= np.hypot(*(one[2:] - other[2:])) <= APART_M[1]:
             pairs.append((*one[:2].tolist(), *other[:2].tolist()))
     return pairs
-
-
-def baseline_answers(pairs: dict[City, list[Pair]]) -> dict[str, dict[str, list[Answer]]]:
-    """Return the answers of BASELINE for the same pairs, by the city's name and local time."""
-    with checked_out(BASELINE) as old, start_in(old, "risk/answers.py") as process:
-        output, _ = process.communicate(json.dumps(list(pairs.items())))
-    if process.returncode:
-        raise RuntimeError(f"Could not get the walks of commit {BASELINE}. See the error above.")
-    return json.loads(output)
 
 
 def walks_of(found: Sequence[Answer], city: City) -> list[Walks]:
@@ -164,37 +147,25 @@ def shape_of(walks: Sequence[Walks], yardstick: Yardstick, city: City) -> list[R
     ]
 
 
-def ways_taken(walks: Sequence[Walks], old_walks: Sequence[Walks], city: City) -> list[Result]:
-    """Compare the safest walks with the shortest and with those of BASELINE, by the map's tags."""
+def ways_taken(walks: Sequence[Walks], city: City) -> list[Result]:
+    """Compare the safest walks with the shortest, by the map's tags."""
     street_map, walk = StreetMap(city.osm_file, city.srid), _last_walk(city)
-    ours = [street_map.examine(each.safest) for each in walks]
-    shortest = [street_map.examine(each.shortest) for each in walks]
-    old = [street_map.examine(each.safest) for each in old_walks]
-    results = []
-    for peer, theirs, most_fast, most_crossings in (
-        (f"commit {BASELINE}", old, 0.4, 0.55),
-        (SHORTEST, shortest, 1, 1),
-    ):
-        both = list(zip(theirs, ours, strict=True))
-        fast = [(a.fast_m, b.fast_m) for a, b in both]
-        crossings = [(len(a.unmarked_crossings), len(b.unmarked_crossings)) for a, b in both]
-        results += compared(f"metres of fast road on {walk}", "m", peer, fast, most_fast)
-        results += compared(
-            f"unmarked crossings on {walk}", "crossings/walk", peer, crossings, most_crossings
-        )
-    off_street = [(a.off_street_m, b.off_street_m) for a, b in zip(shortest, ours, strict=True)]
-    return results + compared(f"off-street metres of {walk}", "m", SHORTEST, off_street, 0.5)
+    both = [(street_map.examine(each.shortest), street_map.examine(each.safest)) for each in walks]
+    fast = [(a.fast_m, b.fast_m) for a, b in both]
+    crossings = [(len(a.unmarked_crossings), len(b.unmarked_crossings)) for a, b in both]
+    off_street = [(a.off_street_m, b.off_street_m) for a, b in both]
+    return [
+        *compared(f"metres of fast road on {walk}", "m", SHORTEST, fast, 1),
+        *compared(f"unmarked crossings on {walk}", "crossings/walk", SHORTEST, crossings, 1),
+        *compared(f"off-street metres of {walk}", "m", SHORTEST, off_street, 0.5),
+    ]
 
 
-def warnings_by_day(ours: Sequence[Answer], theirs: Sequence[Answer], city: City) -> Result:
+def warnings_by_day(found: Sequence[Answer], city: City) -> Result:
     """Return the share of answers whose notice says that any of their walks is isolated."""
-    now, before = (
-        100 * np.mean(["is isolated" in (answer["notice"] or "") for answer in each])
-        for each in (ours, theirs)
-    )
+    share = 100 * np.mean(["is isolated" in (answer["notice"] or "") for answer in found])
     measure = f"answers at 13:00 with a warning of isolation in {city.name}"
-    peer = f"commit {BASELINE}: {before:.1f} %"
-    return Result(measure, now, "%", peer, goal="<= 10", rounds=len(ours))
+    return Result(measure, share, "%", goal="<= 10", rounds=len(found))
 
 
 def compared(

@@ -9,8 +9,10 @@ from statistics import median, median_low
 from bench.harness.commits import checked_out, start_in
 from bench.report import REPOSITORY, Result
 from bench.risk.answers import NIGHT, PORTO, WASHINGTON
-from bench.risk.night_walks import BASELINE, washington_pairs
+from bench.risk.night_walks import washington_pairs
 
+BASELINE = "9f1e343"
+"""The last commit whose walks ignore traffic."""
 WITHOUT_ISOLATION = "6ff6b81"
 """The last commit whose import reads streets only. Imports are compared with it."""
 ROUNDS = 3
