@@ -58,6 +58,12 @@ def _locked_members() -> Iterator[tuple[list[Member], list[Member]]]:
                 raise OperatorError(
                     "The simulated cluster is not running. Start it with `make ha-up`."
                 )
+            for host in simulated.inventory.serving:
+                if not simulated.supervisor(host).runs:
+                    raise OperatorError(
+                        f"The host {host.name} is down, so nothing was restarted. Start it with "
+                        "`make ha-up`, or remove it from the inventory."
+                    )
             with held(simulated):
                 yield members.of_cluster(simulated), []
         case target.Kind.LOCAL | target.Kind.SERVER:

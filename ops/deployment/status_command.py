@@ -3,11 +3,8 @@
 import typer
 
 from common.settings import environment_file, settings
+from ops.deployment import cluster_state, stalls, target
 from ops.deployment import stack_command as stack
-from ops.deployment import stalls, target
-from ops.deployment.ha import cluster as clusters
-from ops.deployment.ha import inventory, members
-from ops.servers.roll import Member
 from ops.servers.supervision import Supervisor
 from ops.servers.systemd import Systemd
 from ops.shared import console, logins
@@ -23,12 +20,8 @@ def status() -> None:
         case target.Kind.LOCAL | target.Kind.SERVER:
             stack.status()
             return
-        case target.Kind.HOST:
-            mine, others = members.of_this_host(inventory.read(target.INVENTORY))
-            states = {member.name: member.is_ready() for member in (*mine, *others)}
-        case target.Kind.CLUSTER:
-            found = members.of_cluster(clusters.simulated())
-            states = {member.name: _is_ready(member) for member in found}
+        case target.Kind.HOST | target.Kind.CLUSTER:
+            states = {member.name: is_up for member, is_up in cluster_state.readiness()}
         case None:
             states = _programs_here()
     has_primary = logins.answers(settings().owner_conninfo)
@@ -39,13 +32,6 @@ def status() -> None:
         typer.echo("No program of this platform is installed here: run this command on its hosts.")
     if (has_primary and stalls.show()) or not all(states.values()):
         raise typer.Exit(1)
-
-
-def _is_ready(member: Member) -> bool:
-    try:
-        return member.is_ready()
-    except OSError:  # The simulated host is off, so its supervisord does not answer.
-        return False
 
 
 def _programs_here() -> dict[str, bool]:

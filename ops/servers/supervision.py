@@ -244,6 +244,8 @@ class Supervisor:
 
     def is_working(self, name: str) -> bool:
         """Return whether a program is running. A worker must also have logged that it is ready."""
+        if not self.runs:
+            return False
         process = self.process(name)
         if process.state != "RUNNING" or not name.startswith("worker-"):
             return process.state == "RUNNING"

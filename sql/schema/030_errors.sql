@@ -43,7 +43,7 @@ insert into core.error_codes (code, http_status, message, hint) values
 ('SR044', 400, 'The password cannot be used.', 'Use 10 to 256 characters, and not a common password.'),
 ('SR045', 400, 'Messages cannot be sent to this address.', 'Write a phone number as +4420..., or an e-mail address.'),
 ('SR046', 429, 'A limit on sending SMS or e-mail has been reached.', 'Try again later.'),
-('SR047', 503, 'Signing in and sending codes do not work at the moment.', 'Try again in a few seconds.'),
+('SR047', 503, 'Signing in, sending codes and changing settings do not work at the moment.', 'Try again in a few seconds.'),
 ('SR048', 404, 'You have no account here.', 'The service you signed in with manages your addresses: change them there.'),
 ('SR049', 404, 'You have no such session.', 'It may have ended. List your sessions again.'),
 ('SR050', 404, 'You have no such contact.', 'Check the contact id. my_contacts lists yours.'),

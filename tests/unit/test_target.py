@@ -6,6 +6,7 @@ Each installation has its own signing key, so the output of `keys list` shows wh
 import json
 import os
 import pty
+import re
 import shutil
 import subprocess
 from collections.abc import Iterator
@@ -20,8 +21,10 @@ from common.places import REPOSITORY
 from common.settings import settings
 from ops.command import OWN, READS, app, main
 from ops.deployment import target
+from ops.deployment.checklist import operation
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import inventory
+from ops.servers import supervision
 from tests.support.command import saferoute_here
 from tests.support.forked import Forked
 
@@ -285,3 +288,28 @@ def test_every_command_with_special_platform_selection_exists() -> None:
         found = get_command(app)
         for word in path.split():
             found = found.commands[word]
+
+
+def test_check_and_status_name_a_host_that_has_lost_power(machine: Machine) -> None:
+    machine.has("cluster")
+    simulated = clusters.simulated()
+    host = simulated.inventory.hosts[1]
+    folder = simulated.supervisor(host).folder
+    folder.mkdir(parents=True)
+    (folder / "supervisord.conf").write_text(
+        supervision.configuration(folder, simulated.programs(host))
+    )
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("SAFEROUTE_ENV_FILE", str(simulated.settings_file))
+        settings.cache_clear()
+        [(level, text)] = operation.hosts(settings())
+    assert level == "problem"
+    assert re.match(r"these programs on b are down: .*sos.*worker-alarm", text)
+    assert machine.run("ha", "status").returncode == 1
+
+
+def test_ha_up_keeps_to_the_inventory_that_it_was_started_with(machine: Machine) -> None:
+    machine.has("cluster")
+    (clusters.simulated().state / clusters.SOURCE).write_text(str(machine.folder / "moved.toml"))
+    done = machine.run("ha", "up")
+    assert (done.returncode, "moved.toml" in done.stderr) == (2, True)

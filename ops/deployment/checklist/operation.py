@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from common.settings import Settings
 from ops.database.schema import drift, installed, sources
+from ops.deployment import cluster_state
 from ops.deployment.checklist.context import Verdicts, connect, own_profile
 from ops.deployment.install.findings import Finding, Level
 from ops.deployment.local import service
@@ -131,6 +132,20 @@ def messages(_: Settings) -> Verdicts:
             yield "warning", text
     if not any(row[2] for row in rows):
         yield "ok", f"{sum(row[1] for row in rows):,} sent in the last hour, and none failed"
+
+
+def hosts(_: Settings) -> Verdicts:
+    """Check that the processes on all hosts of a cluster are ready."""
+    found = cluster_state.readiness()
+    down: dict[str | None, list[str]] = {}
+    for member, is_ready in found:
+        if not is_ready:
+            down.setdefault(member.host, []).append(member.program)
+    remedy = "Start them, or remove a lost host (docs/how-to/scale-out.md)"
+    for host, programs in down.items():
+        yield "problem", f"these programs on {host} are down: {', '.join(programs)}. {remedy}"
+    if found and not down:
+        yield "ok", f"all {len(found)} processes are ready"
 
 
 def availability(_: Settings) -> Verdicts:

@@ -20,7 +20,8 @@ def findings() -> list[Finding]:
     """Run every check. A check that fails to run counts as a problem, and the rest continue."""
     values = settings()
     # A call to supervisord changes the working directory, so no other check may run beside it.
-    last = run(_of_subjects({"availability": operation.availability}), values)
+    last = run(_of_subjects({"hosts": operation.hosts}), values)
+    last += run(_of_subjects({"availability": operation.availability}), values)
     every: dict[str, Check] = {
         **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
         **_of_subjects({"server files": configuration.server_settings}),

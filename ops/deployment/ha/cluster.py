@@ -28,6 +28,8 @@ from ops.shared import settings_file
 
 CLONE = "clone"
 """The name of the file that records which Git clone created a simulated cluster."""
+SOURCE = "inventory-path"
+"""The name of the file that records which inventory file `saferoute ha up` last read."""
 STARTED, ALARM_CALLS = "inventory.json", "alarm-calls.json"
 
 
@@ -183,6 +185,12 @@ def of(path: Path) -> Cluster:
 def simulated() -> Cluster:
     """Return the simulated cluster that commands without --inventory act on."""
     return of(inventory.DEFAULT).as_started()
+
+
+def last_inventory() -> Path:
+    """Return the inventory file of the simulated cluster's last start, or else the default."""
+    record = of(inventory.DEFAULT).state / SOURCE
+    return Path(record.read_text()) if os.access(record, os.R_OK) else inventory.DEFAULT
 
 
 def is_anothers(state: Path) -> bool | None:

@@ -30,14 +30,29 @@ InventoryOfClone = Annotated[
 
 
 @app.command()
-def up(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
+def up(
+    inventory_file: Annotated[
+        Path | None,
+        typer.Option(
+            "--inventory",
+            help=_INVENTORY_HELP,
+            show_default="the last one, or else deploy/ha/inventory.toml",
+        ),
+    ] = None,
+) -> None:
     """Start the simulated cluster.
 
     Run it again after a change of the inventory. It adds new hosts and processes, and drains and
     removes the stateless hosts that are no longer listed, while the cluster serves.
     """
+    inventory_file = inventory_file or cluster.last_inventory()
     found = cluster.of(inventory_file)
-    startup.up(found)
+    try:
+        startup.up(found)
+    finally:
+        # A start that has failed halfway must be resumed with the same hosts.
+        if (found.state / cluster.STARTED).exists():
+            (found.state / cluster.SOURCE).write_text(str(inventory_file.absolute()))
     _show(found)
 
 
@@ -49,8 +64,9 @@ def down(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
 
 @app.command()
 def status(inventory_file: InventoryOfClone = inventory.DEFAULT) -> None:
-    """Show which programs run on each host."""
-    _show(cluster.of(inventory_file).as_started())
+    """Show which programs run on each host, and exit with 1 if one is down."""
+    if not _show(cluster.of(inventory_file).as_started()):
+        raise typer.Exit(1)
 
 
 @app.command()
@@ -118,14 +134,16 @@ def _show_budget(known: inventory.Inventory) -> None:
     )
 
 
-def _show(found: Cluster) -> None:
-    table = Table("host", "address", "programs", "down", box=None)
+def _show(found: Cluster) -> bool:
+    """Print the state of the cluster, and return whether all its programs run."""
+    table, is_whole = Table("host", "address", "programs", "down", box=None), True
     for host in found.inventory.everyone:
         supervisor = found.supervisor(host)
         there = supervisor.processes() if supervisor.runs else []
         running = [process.name for process in there if process.runs]
         missing = [each.name for each in found.programs(host) if each.name not in running]
         table.add_row(host.name, str(host.address), " ".join(running), " ".join(missing))
+        is_whole &= not missing
     print_table(table)
     _show_budget(found.inventory)
     typer.echo(
@@ -143,3 +161,4 @@ def _show(found: Cluster) -> None:
             f"The certificates are valid for {days} days. `saferoute ha up` renews them in their "
             "last 30 days."
         )
+    return is_whole

@@ -120,6 +120,15 @@ def test_only_the_first_call_waits_for_a_frozen_lane(lane, started):
     assert ["504" in each for each in tried] == [True, False]
 
 
+def test_a_call_waits_for_only_one_of_several_frozen_lanes(lane, started):
+    lanes = 2 * (lane.url.removeprefix("http://"),)
+    with running_gateway(started.ports, lanes=lanes) as front, client(front, "127.0.6.9") as phone:
+        with frozen(lane.process):
+            answer = sos(phone)
+        tried = front.logged(answer.headers["x-request-id"])["process_status"]
+    assert (answer.status_code, tried.count("504")) == (200, 1)
+
+
 def test_an_operators_own_endpoint_joins_the_lane_by_its_class(lane, db):
     with db.transaction(force_rollback=True):
         db.execute(
