@@ -22,10 +22,9 @@ declare
 begin
     watch := p_watch;
     has_arrived := false;
-    -- A position on the sidewalk often drifts just across the wall. So she must be seen clearly inside, or have come
-    -- by the door. Only after that may positions drift out.
-    if v_outside_m = 0 and st_distance(st_boundary(watch.building_m), p_at_m)
-        >= least(v_accuracy_m / 2, case when watch.arriving_since is not null then 5 end) then
+    -- A position on the sidewalk often drifts just across the wall. So she must be seen clearly inside. Only after
+    -- that may positions drift out.
+    if (v_outside_m = 0) is true and core.is_indoors(watch, p_at_m, p_point.accuracy_m) then
         v_away_m := 0;
     elsif st_distance(watch.building_m, watch.stop_m) = 0 and v_moved_m - v_accuracy_m <= c_gone then
         v_away_m := least(v_away_m, c_door + greatest(v_outside_m, 1));
@@ -64,7 +63,7 @@ begin
         end if;
     elsif v_away_m <= c_door and core.position_quality(p_point.accuracy_m) = 'good'
         and watch.start_m is null and watch.checkpoints_m is null
-        and (watch.arriving_since is not null or coalesce(v_outside_m, 0) = 0 or not core.is_cut_off(watch, p_at_m, v_accuracy_m))
+        and (watch.arriving_since is not null or coalesce(v_outside_m = 0, watch.door_m is null) or not core.is_cut_off(watch, p_at_m, v_accuracy_m))
     then
         -- She must have come at a pace like her own. A position that has jumped here counts only once she walks on or stays.
         v_is_approach := coalesce(v_moved_m > 15, not core.is_leap(
@@ -88,6 +87,6 @@ end
 $$;
 
 comment on function core.follow_arrival(core.watches, geometry, core.journey_points) is
-'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it, within 30 m of its door or inside its building, after a plausible approach on the last leg of the route. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. They have arrived once they have stopped there. Returns the updated watch without storing it.';
+'Works out from one valid position whether the walker has arrived. p_at_m is that position in projected coordinates (metres). The walker is at the destination once a position rated "good" (core.position_quality) lies within 50 m of it, within 30 m of one of its doors or inside its building, after a plausible approach on the last leg of the route. They must first have left the start and, on a round trip, have passed 16 of the 24 checkpoints along the route. They have arrived once they have stopped there. Returns the updated watch without storing it.';
 grant execute on function core.follow_arrival(core.watches, geometry, core.journey_points)
 to saferoute_api, saferoute_tasks;

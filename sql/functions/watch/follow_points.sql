@@ -28,9 +28,9 @@ begin
         if watch.destination_m is not null then
             v_at_m := st_transform(v_point.geom, st_srid(watch.destination_m));
             -- Skip core.follow_arrival while the walker has left the start but is not yet near the destination. It
-            -- would change nothing there, and each call copies the whole watch row.
+            -- would change nothing there, and each call copies the whole watch row. Distances to boxes are cheap.
             if coalesce(watch.start_m, watch.checkpoints_m, watch.stop_m) is not null or watch.arriving_since is not null or watch.last_leg is not null
-                or least(st_distance(watch.destination_m, v_at_m), st_distance(watch.door_m, v_at_m), st_distance(watch.building_m, v_at_m)) <= 100
+                or least(st_distance(watch.destination_m, v_at_m), watch.door_m <#> v_at_m, watch.building_m <#> v_at_m) <= 100
             then
                 v_arrival := core.follow_arrival(watch, v_at_m, v_point);
                 watch := v_arrival.watch;
@@ -47,7 +47,8 @@ begin
                 v_away_m := least(v_away_m, case when st_length(v_gap) <= 300 then st_distance(v_gap, v_at_m) end);
             end loop;
             if st_distance(watch.building_m, v_at_m) = 0 then
-                v_away_m := 0;
+                -- A position that may have drifted in from outside neither begins nor ends a deviation.
+                v_away_m := case when core.is_indoors(watch, v_at_m, v_point.accuracy_m) then 0 end;
             end if;
         end if;
         if v_away_m - coalesce(v_point.accuracy_m, 0) > watch.deviation_m then

@@ -9,6 +9,8 @@ declare
     -- The projection of the base map does not reach the poles.
     v_on_map constant geometry := case when abs(st_y(v_destination)) < 85 then st_transform(v_destination, 3857) end;
     v_in constant record := core.way_in(null, v_destination);
+    v_is_station constant boolean := exists (
+        select from core.places as p where p.help_kind = 'station' and st_dwithin(p.geom, v_destination, 0.000002));
     v_passages_m geometry;
 begin
     -- An address is often a node of the outline, which rounding may put just outside.
@@ -18,9 +20,7 @@ begin
     order by st_area(f.geom)
     limit 1;
     -- The middle of a hospital's grounds often lies outdoors. A station's entrances may be in anybody's house.
-    if p_watch.building_m is null and v_in.doors is not null and not exists (
-        select from core.places as p where p.help_kind = 'station' and st_dwithin(p.geom, v_destination, 0.000002)
-    ) then
+    if p_watch.building_m is null and v_in.doors is not null and not v_is_station then
         select st_union(st_collectionextract(st_makevalid(st_transform(f.geom, v_srid)), 3)) into p_watch.building_m
         from core.map_features as f
         where f.min_zoom >= 14 and f.layer = 'buildings' and st_dwithin(f.geom, st_transform(v_in.doors, 3857), 1) and st_dimension(f.geom) = 2;
@@ -44,12 +44,16 @@ begin
         p_watch.building_m := null;
     end if;
     p_watch.door_m := coalesce(
-        st_closestpoint(st_transform(v_in.doors, v_srid), coalesce(v_end_m, p_watch.destination_m)),
-        st_closestpoint(p_watch.building_m, v_end_m));
+        st_transform(v_in.doors, v_srid),
+        st_closestpoint(p_watch.building_m, v_end_m),
+        case when p_watch.building_m is null and v_in.street is not null and not v_is_station then p_watch.destination_m end);
+    if v_in.all_doors is not null then
+        p_watch.door_m := st_removerepeatedpoints(st_points(st_collect(p_watch.door_m, st_transform(v_in.all_doors, v_srid))));
+    end if;
     return p_watch;
 end
 $$;
 
 comment on function core.with_door(core.watches) is
-'Returns the watch with the building and the door of its destination. The door is the entrance of core.way_in that is nearest to the end of the route, or else the nearest point of the building. Public passages are cut out of the building. Of one with several addresses, only the 50 m around her own are kept.';
+'Returns the watch with the building and the doors of its destination, which are all usable entrances of core.way_in. If it has no front door, the point of the building nearest to the end of the route is one, or else the address itself. Public passages are cut out of the building. Of one with several addresses, only the 50 m around her own are kept.';
 grant execute on function core.with_door(core.watches) to saferoute_api;

@@ -1,6 +1,6 @@
 -- Tests arrival at a building whose middle is far from its door. The street runs along y = 80.
 -- noqa: disable=LT09,LT14
-select plan(18);
+select plan(28);
 
 create temporary sequence walks;
 select set_config('request.jwt.claims', json_build_object('role', 'authenticated', 'sub', tests.walker())::text, true);
@@ -45,7 +45,20 @@ select is(tests.sweep(15), 'ended arrived', 'vague positions inside count once s
 select pg_temp.approach(), tests.send(12, 800, -58, 35), tests.send(12.5, 800, -58, 35), tests.send(13, 800, -58, 35);
 select is(tests.sweep(13), 'active started', 'without that they are no arrival, but no deviation either');
 
-update core.ways_in set is_shared = true;
+select pg_temp.approach(), tests.send(12, 730, -65, 8);
+select is(tests.sweep(22, 27, 32), 'alarm silence', 'a position within its accuracy of the back alley is no arrival');
+
+select pg_temp.approach(), tests.send(11, 730, -73), tests.send(11.5, 760, -73), tests.send(12, 790, -73), tests.send(12.5, 820, -65, 8);
+select is(tests.sweep(12.5), 'late deviation', 'nor does it end her deviation');
+
+update core.ways_in set doors = st_collect(main_doors, tests.town_point(1200, -70));
+select pg_temp.approach(), tests.send(14, 1200, -68), tests.send(15.5, 1200, -68);
+select is(tests.sweep(15.5), 'ended arrived', 'every usable entrance is a door');
+
+select tests.set_off(1000), tests.send(6, 500, 80), tests.send(16, 1200, -71);
+select is(tests.sweep(26, 31, 36), 'ended last_seen_at_destination', 'that holds without a route too');
+
+update core.ways_in set is_shared = true, doors = main_doors;
 select tests.set_off(1250, tests.route(0, 0, 0, 80, 1250, 80)), tests.send(6, 500, 80), tests.send(12, 800, 50), tests.send(13, 800, 50);
 select is(tests.sweep(13), 'active started', 'another house of her terrace is not her home');
 
@@ -73,3 +86,18 @@ select tests.set_off(1000, tests.route(0, 0, 0, 35, 1000, 35)), tests.send(6, 50
 select is(tests.sweep(13), 'active started', 'behind a barrier at the back of her house she has not arrived');
 select tests.set_off(1000, tests.route(0, 0, 0, 35, 1000, 35)), tests.send(6, 500, 35), tests.send(12, 1000, 35), tests.send(13, 1000, 35);
 select is(tests.sweep(13), 'ended arrived', 'at the fence of her front garden she has');
+
+create function pg_temp.stop_across(p_kind text, p_route text) returns text language sql as $$
+update core.barriers set kind = p_kind;
+select tests.set_off(1000, p_route), tests.send(6, 500, 35), tests.send(12, 1000, 35);
+select tests.sweep(22, 27, 32);
+$$;
+
+select is(pg_temp.stop_across(k, tests.route(0, 0, 0, 35, 1000, 35)), 'alarm silence', k || ' between the end of her route and her house is no arrival')
+from unnest(array['water', 'railway', 'cliff']) as k;
+select is(pg_temp.stop_across('water', null), 'alarm silence', 'water separates her without a route too');
+select is(pg_temp.stop_across('fence', null), 'ended last_seen_at_destination', 'a fence does not, because it may be that of the front garden');
+
+delete from core.map_features where layer = 'buildings';
+insert into core.ways_in (city_id, street, geom) values (1, 'High Street', tests.town_point(1000, 0));
+select is(pg_temp.stop_across('water', tests.route(0, 0, 0, 35, 1000, 35)), 'alarm silence', 'water also separates her from an address without a building');
