@@ -52,6 +52,7 @@ COMPONENTS: dict[str, Schema] = {
                 duration_s=SECONDS,
                 start_distance_m=METRES,
                 end_distance_m=METRES,
+                **nullables(TEXT, "start_obstacle", "end_obstacle"),
                 walk=ref("Route"),
             )
         ),

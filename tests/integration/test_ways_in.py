@@ -150,7 +150,7 @@ ENDS = {
     "an underground station": ("Deep Cross", (640, 0)),
     "the hall of a station": ("Central", (870, 0)),
     "no back door in an alley": ("800 Maple Street", (800, 0)),
-    "the door of a home in an alley": ("850 Maple Street", (850, 36)),
+    "no back door of a home either": ("850 Maple Street", (850, 0)),
     "an address just before the house": ((900, 28), (900, 0)),
     "a long driveway": ("9 Long Road", (900, 750)),
     "no door for staff": ("Sage Police", (1200, 800)),

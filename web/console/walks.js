@@ -16,6 +16,8 @@ const ISOLATED_M = 100;
 const FAST_M = 50;
 /** A route's summary says so if it begins or ends this many metres from what was asked, as the notice of `safe_routes` does. */
 const AWAY_M = 50;
+/** The `steps` of a route are always in English, and end like this on a private way. */
+const PRIVATE_STEP = /(\(private\)|private gate)$/;
 
 /**
  * @param {{lon: number, lat: number}} from
@@ -91,11 +93,13 @@ function gains(walk, shortest) {
   return found;
 }
 
-/** Return a sentence for each end of the routes that is far from what was asked. @param {any} answer @returns {string[]} */
-function distantEnds({ start_distance_m, end_distance_m }) {
+/** Return a sentence for each end of the routes that is far from what was asked, or behind an obstacle. @param {any} answer @returns {string[]} */
+function distantEnds({ start_distance_m, end_distance_m, start_obstacle, end_obstacle }) {
   return [
     start_distance_m >= AWAY_M && t("begins_away", { distance: distance(start_distance_m) }),
+    Boolean(start_obstacle) && t("begins_behind"),
     end_distance_m >= AWAY_M && t("ends_away", { distance: distance(end_distance_m) }),
+    Boolean(end_obstacle) && t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
   ].filter((sentence) => sentence !== false);
 }
 
@@ -108,6 +112,7 @@ function warnings(walk) {
     walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
     walk.isolated_m >= ISOLATED_M && t("has_isolated", { distance: distance(walk.isolated_m) }),
+    walk.steps.some(({ instruction }) => PRIVATE_STEP.test(instruction)) && t("has_private"),
     walk.risk === null ? t("nothing_known") : unknownMetres >= 10 && t("partly_known", { distance: distance(unknownMetres) }),
   ].filter((sentence) => sentence !== false);
 }

@@ -11,7 +11,10 @@ _HOURS = ("opening_hours", "access:conditional", "foot:conditional", "locked:con
 
 
 def entrance(tags: Tags) -> str | None:
-    """Return the rank of a node's usable entrance: main, station, home, other or private."""
+    """Return the rank of a node's usable entrance.
+
+    It is main, doubtful (a main one that may be at the back), station, other or private.
+    """
     kind, access = tags.get("entrance"), tags.get("foot") or tags.get("access")
     if access in _NOBODY or tags.get("amenity") == "parking_entrance":
         return None
@@ -25,9 +28,10 @@ def entrance(tags: Tags) -> str | None:
         return None
     # Residents have the key to a front door, but a locked side door may be nobody's way in.
     if kind == "main":
-        return "main"
+        is_doubtful = tags.get("locked") == "yes" or tags.get("level", "").startswith("-")
+        return "doubtful" if is_doubtful else "main"
     if kind in ("home", "staircase"):
-        return "home"
+        return "other"
     if tags.get("locked") == "yes":
         return None
     return "other" if access in _PUBLIC and kind != "secondary" else "private"

@@ -20,7 +20,7 @@ from ops.loading.places.reader import MapObject, ObjectReader
 from ops.loading.places.sea import sea
 from ops.loading.schedule import Clock
 
-READER = 4
+READER = 5
 """The version of the code that reads places. Increase it if a change yields different places from
 the same file, so that the next import reads the file again.
 """

@@ -52,6 +52,8 @@ _HELP_WITH_HOURS = {
 }
 """These kinds are so many that they count only if the map gives their hours."""
 _UNATTENDED_SHOPS = {"laundry", "storage_rental", "vending_machine"}
+_GONE = re.compile(r"\((historic(al)?|former(ly)?|closed|demolished|abandoned)\)", re.IGNORECASE)
+_ROOFS = {"roof", "canopy", "carport", "bridge"}
 _AREAS = {
     ("natural", "water"): ("water", "water"),
     ("waterway", "riverbank"): ("water", "water"),
@@ -143,6 +145,7 @@ def help_kind(tags: Tags, kind: str) -> str | None:
         or tags.get("self_service") == "only"
         or tags.get("shop") in _UNATTENDED_SHOPS
         or tags.get("vending")
+        or _GONE.search(tags.get("name", ""))
         or (kind == "hospital" and tags.get("emergency") == "no")
     ):
         return None
@@ -160,11 +163,26 @@ def admin_level(tags: Tags) -> str | None:
 def area_drawing(tags: Tags) -> Drawing | None:
     """Return how the base map draws an area with these tags, if it does."""
     if tags.get("building", "no") != "no":
-        return None if tags.get("location") == "underground" else Drawing("buildings", "building")
+        if tags.get("location") == "underground":
+            return None
+        return Drawing("buildings", "building" if _stands_on_ground(tags) else "cover")
     for key in _AREA_KEYS:
         if found := _AREAS.get((key, tags.get(key, ""))):
             return Drawing(*found)
     return None
+
+
+def _stands_on_ground(tags: Tags) -> bool:
+    """Return whether somebody within a building's outline is inside it, not above or below it."""
+    levels = tags.get("level", "").split(";")
+    return not (
+        tags["building"] in _ROOFS
+        or tags.get("layer", "").startswith("-")
+        or all(level.startswith("-") for level in levels)
+        or tags.get("parking") == "underground"
+        or tags.get("building:levels") == "0"
+        or tags.get("building:min_level", "0").startswith(tuple("123456789"))
+    )
 
 
 def line_drawing(tags: Tags) -> Drawing | None:

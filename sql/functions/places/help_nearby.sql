@@ -30,7 +30,7 @@ begin
             -- may be two, and the last one avoids isolated ways.
             select * into v_answer
             from json_to_record(coalesce(p_routes[v_n], core.safe_routes(core.help_wish(p_position, v_place, p_at))))
-                as a (features json, start_distance_m numeric, end_distance_m numeric);
+                as a (features json, start_distance_m numeric, end_distance_m numeric, start_obstacle text, end_obstacle text);
             v_walk := v_answer.features -> -1;
         exception
             when sqlstate 'SR011' or sqlstate 'SR012' or sqlstate 'SR014' then
@@ -55,6 +55,8 @@ begin
             'duration_s', v_figures.duration_s,
             'start_distance_m', v_answer.start_distance_m,
             'end_distance_m', v_answer.end_distance_m,
+            'start_obstacle', v_answer.start_obstacle,
+            'end_obstacle', v_answer.end_obstacle,
             'walk', v_walk
         );
     end loop;

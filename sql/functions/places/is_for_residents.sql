@@ -3,8 +3,8 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_from constant bigint := (core.walk_end(p_city, p_walker, true)).edge_id;
-    v_to constant bigint := (core.walk_end(p_city, p_place, false)).edge_id;
+    v_from constant bigint := (core.walk_end(p_city, p_walker, true, p_other_end => p_place)).edge_id;
+    v_to constant bigint := (core.walk_end(p_city, p_place, false, p_other_end => p_walker)).edge_id;
 begin
     return exists (
         select from core.road_links as t inner join core.road_links as f on f.edge_id = v_from

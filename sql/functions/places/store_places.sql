@@ -65,7 +65,7 @@ begin
     )
 
     insert into core.map_features (city_id, layer, kind, name, min_zoom, geom)
-    select p_city_id, s.layer, s.drawn_as, null, 15, st_transform(s.shape, 3857)
+    select p_city_id, s.layer, 'building', null, 15, st_transform(s.shape, 3857)
     from shapes as s
     where s.layer = 'buildings'
     union all

@@ -16,10 +16,10 @@ begin
     perform 'PRAGMA:TABLE: new_points (street text, number text, is_station boolean, geom geometry)';
     create temporary table new_doors on commit drop as
     select
-        array_position('{main,station,other,private}', replace(o.drawn_as, 'home', 'other')) as rank, o.drawn_as = 'station' as is_of_station,
+        array_position('{main,station,other,private}', replace(o.drawn_as, 'doubtful', 'main')) as rank, o.drawn_as = 'station' as is_of_station,
         g.geom,
-        o.drawn_as in ('other', 'private') and (
-            select r.highway = 'service' and r.is_lit is not true and not st_dwithin(r.geom, g.geom, v_touch / 10)
+        o.drawn_as in ('doubtful', 'other', 'private') and (
+            select core.is_back_way(r.highway, r.is_lit) and not st_dwithin(r.geom, g.geom, v_touch / 10)
             from core.road_edges as r
             where r.geom && core.expand_metres(g.geom, 10) and r.city_id + 0 = p_city_id
             order by st_distance(r.geom, g.geom)
@@ -46,7 +46,7 @@ begin
     ),
 
     shapes as (
-        select o.kind, left(o.street, 200) as street, o.house_number, s.shape,
+        select o.kind, left(o.street, 200) as street, o.house_number, s.shape, o.drawn_as is distinct from 'cover' as is_on_ground,
             o.layer is not distinct from 'buildings' and st_dimension(s.shape) = 2 as is_building
         from map_objects as o
         cross join lateral (select core.object_shape(o.geom, o.is_area) offset 0) as s (shape)
@@ -56,7 +56,7 @@ begin
 
     entered as (
         select
-            s.is_building, s.shape, d.doors, d.main_doors, d.are_back_doors, coalesce(s.street, a.street, (
+            s.is_building, s.is_building and s.is_on_ground as has_outline, s.shape, d.doors, d.main_doors, d.are_back_doors, coalesce(s.street, a.street, (
                 -- An address is often drawn just before its house.
                 select p.street from new_points as p
                 where s.is_building and d.doors is null and p.street is not null and st_dwithin(p.geom, s.shape, 3 * v_touch)
@@ -67,7 +67,8 @@ begin
         from shapes as s
         cross join lateral (
             select st_collect(e.geom), coalesce(
-                st_collect(e.geom) filter (where e.rank = 1), st_collect(e.geom) filter (where e.rank < 4), st_collect(e.geom)),
+                st_collect(e.geom) filter (where e.rank <= 2 and not e.is_in_alley),
+                st_collect(e.geom) filter (where e.rank < 4), st_collect(e.geom)),
                 bool_and((e.is_in_alley or e.rank = 4 and s.kind = any(v_institutions)) is true)
             from (
                 select n.* from new_doors as n
@@ -94,20 +95,23 @@ begin
 
     insert into core.ways_in (city_id, is_shared, street, main_doors, doors, geom)
     select p_city_id, e.is_shared and g.is_outline, coalesce(s.street, e.street),
-        -- A house on its street has a front door, even if the map has only the back door or that for staff.
-        case when e.are_back_doors is not true then e.main_doors when not exists (
-            select from core.road_edges as r
-            where r.geom && core.expand_metres(e.shape, 30) and coalesce(s.street, e.street) in (r.name, r.sidewalk_of)
-                and st_dwithin(r.geom::geography, e.shape::geography, 30)
-        ) then e.main_doors end,
-        e.doors, g.geom
+        case when not f.lacks_front_door then e.main_doors end, case when not (f.lacks_front_door and e.is_shared) then e.doors end, g.geom
     from entered as e
     left join spellings as s on s.written = e.street
+    -- A house on its street has a front door, even if the map has only the back door or that for staff.
     cross join lateral (
-        select true, e.shape where e.is_building
+        select e.are_back_doors is true and exists (
+            select from core.road_edges as r
+            where r.geom && core.expand_metres(e.shape, 30) and coalesce(s.street, e.street) in (r.name, r.sidewalk_of)
+                and st_dwithin(r.geom::geography, e.shape::geography, 30))
+        offset 0
+    ) as f (lacks_front_door)
+    cross join lateral (
+        select true, e.shape where e.has_outline
         union all
         -- The outline is enough for a plain house, which halves the rows of most maps.
-        select false, st_pointonsurface(e.shape) where not e.is_building or e.is_searched and (e.is_shared or e.doors is not null)
+        select false, st_pointonsurface(e.shape)
+        where not e.is_building or e.is_searched and (e.is_shared or e.doors is not null or not e.has_outline)
     ) as g (is_outline, geom)
     where e.street is not null or e.doors is not null;
     drop table new_doors, new_points;

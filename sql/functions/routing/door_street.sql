@@ -1,6 +1,6 @@
 create or replace function core.door_street(
     p_city core.cities, p_door geometry, p_street text, p_building geometry, p_component integer, p_month integer, p_minutes int4multirange,
-    out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry
+    out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -17,7 +17,7 @@ begin
     if v_way.distance_m > 3 and p_street is not null then
         v_front := core.front_street(p_city, p_door, p_street, p_component, p_month, p_minutes);
         v_door_m := st_transform(p_door, p_city.utm_srid);
-        if v_front.distance_m <= v_way.distance_m + 30 and (
+        if v_front.distance_m <= v_way.distance_m + 30 and (coalesce(v_front.obstacle, 'fence') = 'fence' or v_way.obstacle <> 'fence') and (
             not core.leads_through(st_makeline(v_door_m, v_front.at_m), v_building_m)
             or core.leads_through(st_makeline(v_door_m, v_way.at_m), v_building_m)) then
             v_way := v_front;
@@ -28,6 +28,7 @@ begin
     distance_m := v_way.distance_m;
     component := v_way.component;
     at_m := v_way.at_m;
+    obstacle := v_way.obstacle;
 end
 $$;
 

@@ -80,7 +80,9 @@ begin
         'walking_speed_mps', core.walking_speed(),
         'start_distance_m', round(p_trip.from_distance_m::numeric, 1),
         'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
-        'notice', nullif(concat_ws(' ', v_notice, core.ends_notice(p_trip.from_distance_m, p_trip.to_distance_m), v_told.warnings), ''),
+        'start_obstacle', p_trip.from_obstacle,
+        'end_obstacle', p_trip.to_obstacle,
+        'notice', nullif(concat_ws(' ', v_notice, core.ends_notice(p_trip), v_told.warnings), ''),
         'much_safer_walk', v_safer,
         'max_detour', v_max_detour
     )), ',"features":[', v_told.features, ']', ',"waypoints":' || v_told.waypoints, '}');

@@ -1,6 +1,6 @@
 create or replace function core.front_street(
     p_city core.cities, p_position geometry, p_street text, p_component integer, p_month integer, p_minutes int4multirange,
-    out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry
+    out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -34,9 +34,12 @@ begin
         end loop;
         exit when edge_id is not null;
     end loop;
+    if distance_m > 5 then
+        obstacle := core.barrier_between(p_city.city_id, v_at, at_m);
+    end if;
 end
 $$;
 
 comment on function core.front_street(core.cities, geometry, text, integer, integer, int4multirange) is
-'Like core.nearest_street, but finds the nearest open piece of the street of this name, or of its sidewalks, within 200 m. It ignores fences, because maps rarely have the gate of a front garden.';
+'Like core.nearest_street, but finds the nearest open piece of the street of this name, or of its sidewalks, within 200 m. Barriers do not affect the choice.';
 grant execute on function core.front_street(core.cities, geometry, text, integer, integer, int4multirange) to saferoute_api;

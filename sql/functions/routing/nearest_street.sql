@@ -11,7 +11,8 @@ create or replace function core.nearest_street(
     out fraction float8,
     out distance_m float8,
     out component integer,
-    out at_m geometry
+    out at_m geometry,
+    out obstacle text
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -37,6 +38,7 @@ declare
     v_obstacles geometry[];
     v_step geometry;
     v_barriers_m float8;
+    v_is_cut_off boolean;
     v_at constant geometry := st_transform(p_position, p_city.utm_srid);
     v_point constant point := v_at::point;
     -- Limit the index scan to this box, so that it need not compute the distance to most entries.
@@ -70,6 +72,7 @@ begin
         from core.road_edges as e
         where e.edge_id = v_edge_id;
         v_distance_m := st_distance(v_line, v_at);
+        v_barriers_m := 0;
         -- Somebody at the mouth of a private drive is more likely on the sidewalk, and must not pass for a resident.
         v_score_m := v_distance_m + case when v_is_private then 8 else 0 end
         + case when not p_prefers_ground or v_level = 0 then 0 when v_level > 0 then v_bridge_m else v_tunnel_m end;
@@ -97,7 +100,12 @@ begin
                 v_step := st_linesubstring(st_shortestline(v_at, v_line), 0.5 / v_distance_m, 1 - 0.5 / v_distance_m);
                 v_barriers_m := case
                     when st_distance(st_collect(v_obstacles), v_step) < 0.01 then v_reach_m
-                    when st_distance(st_collect(v_fences), v_step) < 0.01 then v_fence_m
+                    when st_distance(st_collect(v_fences), v_step) < 0.01 then case
+                        -- The way round a long fence is longer still, unless the position only drifted across it.
+                        when p_building_m is null and v_distance_m > 10
+                            then least(v_reach_m, greatest(v_fence_m, st_length(st_collect(v_fences)) / 2))
+                        else v_fence_m
+                    end
                     else 0
                 end + case when core.leads_through(v_step, p_building_m) then v_fence_m else 0 end;
                 v_score_m := v_score_m + v_barriers_m;
@@ -110,15 +118,19 @@ begin
             distance_m := v_distance_m;
             component := v_component;
             v_nearest := v_line;
+            v_is_cut_off := v_barriers_m > 0;
         end if;
     end loop;
     close v_nearest_first;
     fraction := st_linelocatepoint(v_nearest, v_at);
     at_m := st_closestpoint(v_nearest, v_at);
+    if v_is_cut_off then
+        obstacle := core.barrier_between(p_city.city_id, v_at, at_m);
+    end if;
 end
 $$;
 
 comment on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean, boolean, geometry) is
-'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges that are closed during p_minutes of p_month (see core.walk_minutes) count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away. With p_heeds_barriers, a way behind a fence or behind p_building_m counts as 150 m farther away, and one behind another barrier as 300 m. p_building_m and the nearest point at_m are in the city''s UTM zone.';
+'Find the street nearest to p_position (EPSG:4326), and the nearest point on it as a fraction of the edge''s length from its source vertex. Returns nulls if no street is within 300 m. p_component restricts the search to one connected component of the street network. Edges that are closed during p_minutes of p_month (see core.walk_minutes) count as 30 m farther away. With p_prefers_ground, bridges count as 40 m and tunnels as 150 m farther away. With p_heeds_barriers, a way behind a fence or behind p_building_m counts as 150 m farther away, and one behind a long fence or another barrier as up to 300 m. If such a way is taken all the same, obstacle is the kind of the barrier. p_building_m and the nearest point at_m are in the city''s UTM zone.';
 grant execute on function core.nearest_street(core.cities, geometry, integer, integer, int4multirange, boolean, boolean, geometry)
 to saferoute_api, saferoute_live, saferoute_tasks;

@@ -27,6 +27,8 @@ begin
     v_trip.is_dark := core.is_dark_trip(p_stops, p_depart_at);
     v_trip.from_distance_m := v_ends.from_distance_m;
     v_trip.to_distance_m := v_ends.to_distance_m;
+    v_trip.from_obstacle := v_ends.from_obstacle;
+    v_trip.to_obstacle := v_ends.to_obstacle;
     v_trip.edge_ids := array[v_ends.from_edge];
     v_trip.fractions := array[v_ends.from_fraction];
     for v_n in 2..v_last - 1 loop

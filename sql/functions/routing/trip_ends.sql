@@ -10,7 +10,9 @@ create or replace function core.trip_ends(
     out from_distance_m float8,
     out to_edge bigint,
     out to_fraction float8,
-    out to_distance_m float8
+    out to_distance_m float8,
+    out from_obstacle text,
+    out to_obstacle text
 )
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -20,8 +22,8 @@ declare
     -- is a kerb, a gate or a passage through a house, whereas a wider one is water, rails or a building site. In Porto,
     -- Washington and Monaco, 87 % of the components come this close to the largest one.
     v_gap_m constant float8 := 30;
-    v_nearest_from constant record := core.walk_end(p_city, p_from, true, null, p_month, p_minutes);
-    v_nearest_to constant record := core.walk_end(p_to_city, p_to, false, null, p_month, p_minutes);
+    v_nearest_from constant record := core.walk_end(p_city, p_from, true, null, p_month, p_minutes, p_to);
+    v_nearest_to constant record := core.walk_end(p_to_city, p_to, false, null, p_month, p_minutes, p_from);
     v_from record := v_nearest_from;
     v_to record := v_nearest_to;
     v_start record;
@@ -36,10 +38,10 @@ begin
     if v_from.component <> 1 or v_to.component <> 1 then
         foreach v_component in array
             case when p_to_city.city_id = p_city.city_id then array[1, v_from.component, v_to.component] else '{1}' end loop
-            v_start := core.walk_end(p_city, p_from, true, v_component, p_month, p_minutes);
+            v_start := core.walk_end(p_city, p_from, true, v_component, p_month, p_minutes, p_to);
             -- A walker is not moved into the unconnected grounds of her destination. Her walk ends outside them.
             continue when v_component <> 1 and v_start.gap_m > v_nearest_from.gap_m + v_gap_m;
-            v_finish := core.walk_end(p_to_city, p_to, false, v_component, p_month, p_minutes);
+            v_finish := core.walk_end(p_to_city, p_to, false, v_component, p_month, p_minutes, p_from);
             v_off_street_m := v_start.gap_m + v_finish.gap_m + case when v_component = 1 then 0 else v_gap_m end;
             if v_off_street_m < v_least_m then
                 v_least_m := v_off_street_m;
@@ -65,6 +67,8 @@ begin
     to_edge := v_to.edge_id;
     to_fraction := v_to.fraction;
     to_distance_m := v_to.distance_m;
+    from_obstacle := nullif(v_from.obstacle, 'closed'); -- People who are inside still get out.
+    to_obstacle := v_to.obstacle;
 end
 $$;
 

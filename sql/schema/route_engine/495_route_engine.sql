@@ -39,7 +39,9 @@ begin
             to_distance_m float8,
             straight_m float8,
             avoided bigint[],
-            is_dark boolean
+            is_dark boolean,
+            from_obstacle text,
+            to_obstacle text
         );
     end if;
     if to_regtype('core.walk_wish') is null then
@@ -72,6 +74,8 @@ comment on column core.trip.edge_ids is 'The street segment (a link in core.road
 comment on column core.trip.fractions is 'Each stop''s position along its link, as a fraction of the link''s length, measured from its source vertex.';
 comment on column core.trip.from_distance_m is 'Metres from the requested start to its point on the street.';
 comment on column core.trip.to_distance_m is 'Metres from the requested destination to its point on the street.';
+comment on column core.trip.from_obstacle is 'What lies between the requested start and the street, as in core.walk_end.';
+comment on column core.trip.to_obstacle is 'What lies between the street and the requested destination, as in core.walk_end.';
 comment on column core.trip.straight_m is 'The sum of the straight-line distances between consecutive stops, in metres.';
 comment on column core.trip.avoided is 'The links to avoid. A walk may only use one if a stop lies on it.';
 comment on column core.trip.is_dark is 'Whether the sun is down at any time during the walk. If so, the route search penalises isolated streets and paths.';

@@ -159,7 +159,7 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         detour.update(length_m=1000, covered_share=covered, risk=0.1 if covered else None)
         safest = {**shortest, "properties": {**shortest["properties"], **detour}}
         if not covered:
-            answer.update(start_distance_m=60, end_distance_m=200)
+            answer.update(start_distance_m=60, end_distance_m=200, end_obstacle="closed")
         await route.fulfill(json={**answer, "features": [shortest, safest]})
 
     await page.add_init_script(WITHOUT_WEBGL)
@@ -178,6 +178,7 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await page.reload()
     unknown = "Isolated for 200 m. No crime data here, so the risk is unknown."
     unknown += " Begins 60 m from your start. Ends 200 m from your destination."
+    unknown += " The entrance may be closed when you arrive."
     await expect(facts).to_have_text(["Avoids 300 m of isolated ways.", unknown])
 
 

@@ -1,0 +1,75 @@
+create or replace function core.best_door(
+    p_city core.cities, p_position geometry, p_other_end geometry, p_doors geometry, p_all_doors geometry, p_street text,
+    p_building geometry, p_is_place boolean, p_component integer, p_month integer, p_minutes int4multirange,
+    out edge_id bigint, out fraction float8, out distance_m float8, out component integer, out at_m geometry, out obstacle text
+)
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_closed_m constant float8 := 1e8; -- A closed door is taken only if no other is open.
+    v_has_choice constant boolean := st_numgeometries(coalesce(p_all_doors, p_doors)) > 1;
+    v_other_end constant geometry := coalesce(p_other_end, p_position);
+    -- What a metre counts from the position to the door, compared with one from the door to the other end.
+    v_indoors float8 := 4;
+    v_doors geometry;
+    v_door record;
+    v_way record;
+    v_edge record;
+    v_is_closed boolean;
+    v_score_m float8;
+    v_best_m float8 := 'infinity';
+begin
+    -- Any door leads into a whole building, a hospital or a station. A shop or a pin needs a door near it.
+    if v_has_choice and p_is_place then
+        if p_building is null or core.metres_apart(p_position, st_pointonsurface(p_building)) <= 0.2 or exists (
+            select from core.places as p
+            where p.help_kind in ('police', 'hospital', 'station') and st_dwithin(p.geom, p_position, 0.000002)
+        ) then
+            v_indoors := 0;
+        end if;
+    end if;
+    foreach v_doors in array array[p_doors, p_all_doors] loop
+        for v_door in
+            select d.geom, core.metres_apart(v_other_end, d.geom) + v_indoors * core.metres_apart(p_position, d.geom) as metres
+            from st_dump(v_doors) as d
+            order by 2
+            limit 4
+        loop
+            v_way := core.door_street(p_city, v_door.geom, p_street, p_building, p_component, p_month, p_minutes);
+            v_score_m := v_way.distance_m + v_door.metres / greatest(v_indoors, 1);
+            v_is_closed := false;
+            if v_has_choice or p_month is not null and v_way.distance_m < 1 then
+                select
+                    -- Prefer a door on the street of the address, and avoid one in an alley or a yard.
+                    50 * e.isolation + case
+                        when p_street in (e.name, e.sidewalk_of) then 0 when e.highway = 'service' then 100 else 50
+                    end as penalty_m,
+                    case when v_way.fraction < 0.5 then e.source else e.target end as vertex_id,
+                    v_way.distance_m + e.length_m * least(v_way.fraction, 1 - v_way.fraction) as to_vertex_m
+                into v_edge from core.road_edges as e where e.edge_id = v_way.edge_id;
+                if p_month is not null and v_edge.to_vertex_m < 1 then
+                    perform from core.road_closures as c where c.vertex_id = v_edge.vertex_id and c.month = p_month and c.closed && p_minutes;
+                    v_is_closed := found;
+                end if;
+                v_score_m := v_score_m + v_edge.penalty_m + case when v_is_closed then v_closed_m when v_way.obstacle <> 'fence' then 300 else 0 end;
+            end if;
+            if v_score_m < v_best_m then
+                v_best_m := v_score_m;
+                edge_id := v_way.edge_id;
+                fraction := v_way.fraction;
+                distance_m := v_way.distance_m;
+                component := v_way.component;
+                at_m := v_way.at_m;
+                obstacle := case when v_is_closed then 'closed' else v_way.obstacle end;
+            end if;
+        end loop;
+        exit when obstacle is distinct from 'closed';
+    end loop;
+end
+$$;
+
+comment on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange) is
+'Returns the core.door_street of the entrance that suits a walk between p_position and p_other_end best. p_doors to p_is_place are those of core.way_in. A side door counts only if the main ones are closed. If all are, obstacle is ''closed''.';
+grant execute on function core.best_door(core.cities, geometry, geometry, geometry, geometry, text, geometry, boolean, integer, integer, int4multirange)
+to saferoute_api;
