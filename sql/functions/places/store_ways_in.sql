@@ -67,7 +67,7 @@ begin
         from shapes as s
         cross join lateral (
             select st_collect(e.geom), coalesce(
-                st_collect(e.geom) filter (where e.rank <= 2 and not e.is_in_alley),
+                st_collect(e.geom) filter (where e.rank <= 2 and e.is_in_alley is not true),
                 st_collect(e.geom) filter (where e.rank < 4), st_collect(e.geom)),
                 bool_and((e.is_in_alley or e.rank = 4 and s.kind = any(v_institutions)) is true)
             from (
