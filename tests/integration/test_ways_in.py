@@ -71,8 +71,9 @@ def draw() -> Sketch:
     t.box("building=house", 895, 20, 905, 34)
     t.node("addr:street=Maple Street|addr:housenumber=900", (900, 18))
     t.box(f"{HOUSE}950", 945, 10, 955, 22)
-    for x, postcode in [(1000, "13480-100"), (1100, "6721 AB")]:
+    for x, postcode in [(1000, "13480-100"), (1100, "6721 AB"), (1200, "ZZ3 3AA; ZZ3 3AB")]:
         t.node(f"addr:postcode={postcode}|addr:housenumber=1", (x, 400))
+    t.node("addr:street=Maple Street|addr:housenumber=3|addr:postcode=ZZ5 5AA", (2800, 8))
     draw_grounds(t)
     return t
 
@@ -224,6 +225,11 @@ def test_the_reachable_area_does_not_begin_on_a_loose_piece_of_path(shared_db):
         ("21231", "postcode", (2990, 500)),
         ("20 Chapel Road, Doorton 21231-9999", "address", (2990, 500)),
         ("400 Maple Street", "address", (400, 27)),
+        ("Maple Street, ZZ5 5AA", "street", (2800, 0)),
+        ("MD 21231", "postcode", (2990, 500)),
+        ("Doorton MD 21231", "postcode", (2990, 500)),
+        ("21231-6721", "postcode", (2990, 500)),
+        ("ZZ3 3AB", "postcode", (1200, 400)),
     ],
 )
 def test_a_postcode_is_found_and_chooses_among_houses(shared_db, query, kind, place):
@@ -232,9 +238,24 @@ def test_a_postcode_is_found_and_chooses_among_houses(shared_db, query, kind, pl
     assert metres((found["lon"], found["lat"])) == pytest.approx(place, abs=2)
 
 
-def test_a_postcode_without_that_house_says_so(shared_db):
-    found = search(shared_db, "99 ZZ8 7XY")
-    assert (found["kind"], found["missing_house_number"]) == ("postcode", "99")
+@pytest.mark.parametrize(
+    ("query", "kind", "notice"),
+    [
+        ("Maple Street ZZ5 3QQ", "street", "does not have the postcode ZZ5 3QQ"),
+        ("Maple Street ZZ2 5CD", "street", "ZZ2 5CD is elsewhere"),
+        ("3 Maple Street ZZ8 7XY", "address", "the postcode ZZ5 5AA, not ZZ8 7XY"),
+    ],
+)
+def test_a_postcode_that_does_not_match_says_so(shared_db, query, kind, notice):
+    found = search(shared_db, query)
+    assert (found["kind"], found["missing_house_number"]) == (kind, None)
+    assert notice in found["notice"]
+
+
+@pytest.mark.parametrize(("query", "number"), [("99 ZZ8 7XY", "99"), ("ZZ8 7XY 400", "400")])
+def test_a_postcode_without_that_house_says_so(shared_db, query, number):
+    found = search(shared_db, query)
+    assert (found["kind"], found["missing_house_number"]) == ("postcode", number)
 
 
 def test_a_number_that_a_postcode_has_twice_says_so(shared_db):

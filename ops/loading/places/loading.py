@@ -129,7 +129,7 @@ def _object_rows(found: MapObject, hours: Callable[[str], Schedule]) -> Iterator
         yield _shape_row(found.wkb, False, "barriers", barrier)
     kind = osm_tags.place_kind(tags, is_node=found.is_node)
     house_number = tags.get("addr:housenumber")
-    postcode = tags.get("addr:postcode", "").partition(";")[0].strip()[:12] or None
+    postcode = tags.get("addr:postcode", "").strip()[:100] or None
     if not (drawing or kind or house_number or postcode):
         return
     help_kind = osm_tags.help_kind(tags, kind) if kind else None

@@ -3,35 +3,17 @@ language plpgsql stable parallel safe security invoker rows 10
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- Drop what people write before a postcode, and the dot in a Brazilian one.
-    v_query constant text := regexp_replace(
-        regexp_replace(p_query, '\m([0-9]{2})\.(?=[0-9]{3}-[0-9]{3})', '\1'),
-        '\m((cep|plz|cp|zip|pin|post|postal) ?(code)?[:\s]+|(d|de|f|ch|nl|fi)-)(?=[0-9]{4})', '', 'i');
-    v_words constant text[] := (core.plain_words(v_query))[:12];
-    v_code text;
-    v_pattern text;
-    v_rest text;
+    v_postcode constant record := core.typed_postcode(p_query);
+    v_code constant text := v_postcode.code;
+    v_rest constant text := v_postcode.rest;
+    v_words constant text[] := (core.plain_words(p_query))[:12];
     v_rest_words text[];
     v_number integer;
     v_numbers integer[];
 begin
-    -- Take the last postcode, because a house number may look like one, and usually comes first.
-    <<words>>
-    for v_last in reverse cardinality(v_words)..1 loop
-        for v_first in greatest(v_last - 1, 1)..v_last loop
-            v_code := array_to_string(v_words[v_first:v_last], '');
-            continue when v_code !~ '^[a-z0-9]{3,10}$' or v_code !~ '[0-9]';
-            perform from core.postcodes as p where p.code = v_code;
-            continue when not found;
-            v_pattern := array_to_string(v_words[v_first:v_last], '[\s-]*');
-            exit words;
-        end loop;
-    end loop;
-    if v_pattern is null then
+    if v_code is null then
         return;
     end if;
-    v_rest := btrim(regexp_replace(lower(normalize(v_query, nfkc)), '^(.*)\m' || v_pattern || '(?:-[0-9]{4})?\M', '\1'), ', ');
-    v_rest := regexp_replace(v_rest, '^(flat|apartment|apt|unit|room|suite)[\s.]+\w+[\s,]+(?=[0-9])|[\s,]*\m(uk|gb|usa?|united (kingdom|states))$', '', 'g');
     -- "ZZ8 7X" is a postcode that is still being typed, and not house 7x.
     if v_code ~ '^[a-z]' and v_words = array[v_code, v_rest] and v_rest ~ '^[0-9][a-z]?$' then
         return query
@@ -44,7 +26,8 @@ begin
             return;
         end if;
     end if;
-    v_rest_words := core.plain_words(v_rest);
+    -- The city may be followed by its state.
+    v_rest_words := core.plain_words(regexp_replace(v_rest, ' [a-z]{2}$', ''));
     v_number := substring(v_rest from '^([0-9]{1,6}) ?[a-z]?$');
     if v_number is not null then
         return query
@@ -80,7 +63,7 @@ begin
     end if;
     v_numbers := array(select m[1]::integer from regexp_matches(v_rest, '[0-9]{1,6}', 'g') as m);
     return query
-    select f.city_id, f.name, f.kind, f.lon, f.lat, f.address, f.missing_house_number, f.notice,
+    select f.city_id, f.name, f.kind, st_x(g.geom), st_y(g.geom), f.address, f.missing_house_number, f.notice,
         -- The areas of postcodes overlap, so a house that has this one outranks a house that only lies in its area.
         f.score + case when f.kind = 'address' and exists (
             select from core.addresses as a
@@ -88,7 +71,21 @@ begin
         ) then 0.3 else 0.15 end
     from core.postcodes as p
     cross join lateral core.typed_places(v_rest, st_x(p.geom), st_y(p.geom)) as f
-    where p.code = v_code and f.city_id = p.city_id and core.expand_metres(p.bounds, 300) && st_point(f.lon, f.lat, 4326);
+    cross join lateral core.expand_metres(p.bounds, 300) as n (near)
+    cross join lateral (
+        select case
+            when n.near && st_point(f.lon, f.lat, 4326) then st_point(f.lon, f.lat, 4326)
+            -- A long street passes through many postcodes.
+            when f.kind = 'street' and f.missing_house_number is null then (
+                select st_closestpoint(e.geom, p.geom) from core.road_edges as e
+                where e.geom && n.near and e.name = f.name collate "default"
+                order by st_distance(e.geom, p.geom)
+                limit 1
+            )
+        end
+        offset 0
+    ) as g (geom)
+    where p.code = v_code and f.city_id = p.city_id and n.near && g.geom;
 end
 $$;
 

@@ -9,6 +9,8 @@ declare
     v_lon constant float8 := st_x(p_near);
     v_lat constant float8 := st_y(p_near);
     v_is_link constant boolean := p_query ~* '\m(https?://|geo:)';
+    v_typed_postcode text;
+    v_text text := p_query;
     v_found core.found_place[];
     v_place core.found_place;
     v_earlier core.found_place;
@@ -20,14 +22,19 @@ begin
     perform core.refuse_swapped(p_near);
     v_found := array(select p from core.typed_position(case when v_is_link then core.linked_position(p_query) else p_query end) as p);
     if v_found = '{}' and not v_is_link then
+        -- Take the postcode out first, or a part of it would be read as the house number.
+        if p_query ~ '[0-9]' then
+            select p.typed, p.rest into v_typed_postcode, v_text from core.typed_postcode(p_query) as p where p.is_certain;
+            v_text := coalesce(v_text, p_query);
+        end if;
         v_found := array(
             select p
             from (
-                select * from core.typed_places(p_query, v_lon, v_lat)
+                select * from core.typed_places(v_text, v_lon, v_lat) where v_typed_postcode is null or v_text !~ '^[0-9 ]*[a-z]?$'
                 union all
                 select * from core.postcode_places(p_query, v_lon, v_lat) where p_query ~ '[0-9]'
                 union all
-                select * from core.crossings(p_query, v_lon, v_lat)
+                select * from core.crossings(v_text, v_lon, v_lat)
             ) as f
             cross join lateral (select row(f.*)::core.found_place) as r (p)
             order by f.score - core.distance_penalty(core.flat_distance(v_lon, v_lat, f.lon, f.lat)) desc, f.name, f.lon
@@ -60,6 +67,12 @@ begin
             v_shown[v_n] := v_place;
             exit;
         end loop;
+    end loop;
+    for v_n in 1..cardinality(v_shown) loop
+        exit when v_typed_postcode is null;
+        v_place := v_shown[v_n];
+        v_place.notice := nullif(concat_ws(' ', v_place.notice, core.postcode_notice(v_place, v_typed_postcode)), '');
+        v_shown[v_n] := v_place;
     end loop;
     return (
         with cities as materialized (

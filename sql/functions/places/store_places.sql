@@ -46,7 +46,8 @@ begin
             st_point(percentile_disc(0.5) within group (order by st_x(l.geom)), percentile_disc(0.5) within group (order by st_y(l.geom)), 4326),
             st_setsrid(st_extent(l.geom), 4326)
         from located as l
-        cross join lateral (values (l.postcode), (case when l.postcode ~ '^[A-Z].* |^[0-9]{4} [A-Z]{2}$' then split_part(l.postcode, ' ', 1) end)) as c (name)
+        cross join lateral (select left(btrim(v), 12) from string_to_table(l.postcode, ';') as v) as w (whole)
+        cross join lateral (values (w.whole), (case when w.whole ~ '^[A-Z].* |^[0-9]{4} [A-Z]{2}$' then split_part(w.whole, ' ', 1) end)) as c (name)
         where l.postcode is not null and l.geom && v_bounds and c.name ~ '[0-9]'
         group by 2
     ),
@@ -56,7 +57,7 @@ begin
         -- Keep one row for each address, preferably the building's own, because every shop in a building repeats its
         -- address.
         select distinct on (l.street collate "C", h.number, h.house_number, floor(st_x(l.geom) * 500), floor(st_y(l.geom) * 500))
-            p_city_id, l.street, h.number, h.house_number, l.geom, core.plain_postcode(l.postcode)
+            p_city_id, l.street, h.number, h.house_number, l.geom, core.plain_postcode(left(btrim(split_part(l.postcode, ';', 1)), 12))
         from located as l
         cross join lateral core.house_numbers(l.house_number) as h
         where l.street <> '' and l.geom && v_bounds

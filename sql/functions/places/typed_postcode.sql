@@ -1,0 +1,55 @@
+create or replace function core.typed_postcode(p_query text, out typed text, out code text, out rest text, out is_certain boolean)
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- Drop what people write before a postcode, and the dot in a Brazilian one.
+    v_query constant text := regexp_replace(
+        regexp_replace(lower(normalize(p_query, nfkc)), '\m([0-9]{2})\.(?=[0-9]{3}-[0-9]{3})', '\1'),
+        '\m((cep|plz|cp|zip|pin|post|postal) ?(code)?[:\s]+|(d|de|f|ch|nl|fi)-)(?=[0-9]{4})', '');
+    v_words constant text[] := (core.plain_words(v_query))[:12];
+    v_pattern text;
+begin
+    -- No house number looks like a British, Canadian, Brazilian or long American code, or like a ZIP code after its state.
+    typed := coalesce(
+        substring(v_query from '\m([a-z]{1,2}[0-9][a-z0-9]? *(?!(?:1st|2nd|3rd|[0-9]th) +[a-z])[0-9][a-z]{2}|[a-z][0-9][a-z] ?[0-9][a-z][0-9]|[0-9]{5}-[0-9]{3,4})\M'),
+        substring(v_query from '(?:^|,) *[a-z]{2} +([0-9]{5}) *$'));
+    is_certain := typed is not null;
+    if is_certain then
+        v_pattern := typed;
+        select p.code into code from core.postcodes as p
+        where p.code = any(array[core.plain_postcode(typed), substring(typed from '^([a-z][a-z0-9]+?) *[0-9][a-z][a-z0-9]$')])
+        order by length(p.code) desc
+        limit 1;
+    else
+        -- Take the last postcode of the map, because a house number may look like one, and usually comes first.
+        <<words>>
+        for v_last in reverse cardinality(v_words)..1 loop
+            for v_first in greatest(v_last - 1, 1)..v_last loop
+                code := array_to_string(v_words[v_first:v_last], '');
+                continue when code !~ '^[a-z0-9]{3,10}$' or code !~ '[0-9]';
+                perform from core.postcodes as p where p.code = typed_postcode.code;
+                continue when not found;
+                typed := array_to_string(v_words[v_first:v_last], ' ');
+                v_pattern := replace(typed, ' ', '[\s-]*');
+                is_certain := length(code) >= 5 and (v_first > 1 or code ~ '[a-z]');
+                exit words;
+            end loop;
+        end loop;
+        if typed is null then
+            code := null;
+            return;
+        end if;
+    end if;
+    rest := btrim(regexp_replace(v_query, '^(.*)\m' || v_pattern || '\M', '\1'), ', ');
+    rest := regexp_replace(rest, '^(flat|apartment|apt|unit|room|suite)[\s.]+\w+[\s,]+(?=[0-9])|[\s,]*\m(uk|gb|usa?|united (kingdom|states))$', '', 'g');
+    if typed ~ '^[0-9]{5}(-[0-9]{4})?$' then
+        rest := regexp_replace(rest, '(^|, *)[a-z]{2}$', '');
+    end if;
+    is_certain := is_certain and rest <> v_query;
+end
+$$;
+
+comment on function core.typed_postcode(text) is
+'Finds the postcode in a query, by its form or because the map has it; typed is null if there is none. code is that postcode in core.postcodes, or else its first part, or null. rest is the query without it. is_certain means that it cannot be a house number or part of a name.';
+grant execute on function core.typed_postcode(text) to saferoute_api;
