@@ -75,6 +75,36 @@ def test_a_route_does_not_pass_through_a_fountain(tmp_path: Path) -> None:
     assert walk_m(town(tmp_path, *outlines, square)) >= PAST_THE_FOUNTAIN - 1
 
 
+@pytest.mark.parametrize(
+    "obstacle",
+    [
+        [way(4, [7, 8, 9, 10, 7], {"natural": "water"})],
+        [way(4, [7, 8, 9, 10, 7], {"building": "church"})],
+        [way(4, [7, 8, 9, 10, 7], {"barrier": "wall"})],
+        [way(4, [8, 10], {"barrier": "fence"})],
+        [way(4, [7, 8, 9, 10, 7], {}), multipolygon(1, [4], [], {"building": "yes"})],
+    ],
+    ids=["pond", "church", "wall", "fence", "relation"],
+)
+def test_a_route_goes_round_what_stands_on_a_square(tmp_path: Path, obstacle: list[str]) -> None:
+    square = way(3, [1, 2, 3, 4, 1], {**PEDESTRIAN, "area": "yes"})
+    assert PAST_THE_FOUNTAIN - 1 <= walk_m(town(tmp_path, square, *obstacle)) < ROUND - 40
+
+
+@pytest.mark.parametrize(
+    "tags", [{"building": "roof"}, {"building": "yes", "layer": "-1"}], ids=str
+)
+def test_what_is_above_or_below_a_square_is_no_obstacle(tmp_path: Path, tags: Tags) -> None:
+    square = way(3, [1, 2, 3, 4, 1], {**PEDESTRIAN, "area": "yes"})
+    streets = town(tmp_path, square, way(4, [7, 8, 9, 10, 7], tags))
+    assert walk_m(streets) == pytest.approx(STRAIGHT, abs=1)
+
+
+def test_a_walk_can_turn_in_the_middle_of_a_wide_square(tmp_path: Path) -> None:
+    streets = town(tmp_path, way(3, [1, 2, 3, 4, 1], {**PEDESTRIAN, "area": "yes"}))
+    assert np.hypot(*(streets.vertices - 2 * STEP).T).min() < STEP
+
+
 def test_a_street_round_a_block_is_not_a_square(tmp_path: Path) -> None:
     block = way(3, [1, 2, 3, 4, 1], PEDESTRIAN)
     assert walk_m(town(tmp_path, block)) == pytest.approx(ROUND, abs=1)

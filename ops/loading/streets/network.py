@@ -133,8 +133,9 @@ def _ways(reader: MapReader) -> Ways:
         ):
             is_walked[number] = False
 
-    ways, crossings = list(lines.ways), []
-    for area in reader.areas:
+    ways, crossed_nodes, crossed_places = list(lines.ways), [], []
+    free_id = squares.FIRST_ADDED_ID + len(node)
+    for key, area in enumerate(reader.areas):
         if area.way and all(is_walked[number] for number in area.lines):
             outline = [np.arange(start[number], start[number + 1]) for number in area.lines]
             positions = np.concatenate([*outline, np.zeros(0, np.int64)])
@@ -142,21 +143,26 @@ def _ways(reader: MapReader) -> Ways:
             entrances = entrances[np.unique(node[positions[entrances]], return_index=True)[1]]
             if len(entrances):
                 border = [lonlat[part] for part in outline]
-                pairs = squares.crossings(border, entrances)
-                if squares.is_square(area.way):
-                    pairs = squares.with_short_cuts(border, entrances, pairs)
-                crossings.append(positions[pairs].ravel())
+                pairs, added = squares.paths(
+                    border,
+                    entrances,
+                    reader.obstacles.get(key, []),
+                    is_open=squares.is_square(area.way),
+                )
+                ids = np.append(node[positions], free_id + np.arange(len(added)))
+                free_id += len(added)
+                crossed_nodes.append(ids[pairs.ravel()])
+                crossed_places.append(np.vstack((*border, added))[pairs.ravel()])
                 osm_way_id = cast(Way, lines.ways[area.lines[0]]).osm_way_id
                 ways.extend([area.way._replace(osm_way_id=osm_way_id)] * len(pairs))
     keep = is_walked[line]
-    drawn = np.concatenate([np.flatnonzero(keep), *crossings]).astype(np.int64)
     ways_drawn = np.concatenate((line[keep], np.repeat(np.arange(len(sizes), len(ways)), 2)))
     is_used = np.bincount(ways_drawn, minlength=len(ways)) > 0
     return Ways(
         ways=[cast(Way, ways[number]) for number in np.flatnonzero(is_used).tolist()],
         way=(np.cumsum(is_used) - 1)[ways_drawn],
-        node=node[drawn],
-        lonlat=lonlat[drawn],
+        node=np.concatenate([node[keep], *crossed_nodes]),
+        lonlat=np.concatenate([lonlat[keep], *crossed_places]),
         barriers=reader.barriers,
         gates=reader.gates,
         parks=[

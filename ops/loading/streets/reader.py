@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 import osmium
 
-from ops.loading.streets import grounds, hazards, surroundings, walkable
+from ops.loading.streets import grounds, hazards, obstacles, surroundings, walkable
 from ops.loading.streets.walkable import TIMED, Tags, TimedTags
 
 Defaults = Callable[[float, float], Collection[str]]
@@ -75,6 +75,7 @@ class Area:
     """The indexes in `Lines` of the lines that form the area's outline."""
     is_park: bool = False
     is_enclosed: bool = False
+    is_solid: bool = False
 
 
 class Lines:
@@ -120,6 +121,8 @@ class MapReader:
         """Ferry routes, main roads, and roads that are not walkable. Each item is the line's index
         in `lines`, and a `Surrounding` whose shape is filled in later.
         """
+        self.obstacles: dict[int, list[Any]] = {}
+        """What stands on each square, by its index in `areas`."""
         self.ways_read = 0
         """The number of streets read, walkable or not."""
         self._file = file
@@ -154,6 +157,8 @@ class MapReader:
         self.ways_read = len(self._versions)
         self._versions.clear()
         self._read_outlines(handlers)
+        solid = self._entities(osmium.osm.WAY, osmium.filter.KeyFilter(*obstacles.KEYS), *handlers)
+        self.obstacles = obstacles.on_squares(self.areas, self.lines, solid)
         # Free the indexes now, because building the network is the peak of the import's memory.
         self._line_of.clear()
         self._table.clear()
@@ -179,6 +184,8 @@ class MapReader:
                     members = tuple(member.ref for member in entity.members if member.type == "w")
                     kind = surroundings.land(tags) or surroundings.sign_of_people(tags)
                     self._add_area(tags, _way(entity.id, tags, is_area=True), kind, members)
+                    if obstacles.is_solid(tags):
+                        self.areas.append(Area(None, None, None, members, is_solid=True))
                 continue
             self._add_node(entity, dict(islice(tags, len(tags))))
 

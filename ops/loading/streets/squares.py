@@ -1,13 +1,18 @@
 """Geometry of areas: paths across squares, and points inside parks."""
 
-from typing import Any
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ops.loading.streets.arrays import Flags, Floats, Integers, segment_metres
-from ops.loading.streets.reader import Way
 
+if TYPE_CHECKING:
+    from ops.loading.streets.reader import Way
+
+FIRST_ADDED_ID = 2**62
+"""Added nodes get ids far above those of OSM, so that none of them is taken for a barrier."""
 MOST_ENTRANCES = 40
 """At most this many entrances of a square get straight paths across it. The other entrances are
 still connected by the walkable outline.
@@ -25,10 +30,13 @@ _DETOUR, _SLACK_M, _ENTRANCE_SLACK_M = 1.2, 60, 25
 
 Most walks lead to an entrance. The other pairs have more slack, so that they add fewer edges.
 """
+_DETOUR_OF_LEG = 1.05
 _LEAST_OUTLINE_M, _LEAST_HOLE_M = 160, 60
+_CLEARANCE_M, _GRID_M = 2, 60
+"""Paths turn this far from the corners of obstacles, and on a grid within a wide square."""
 
 
-def is_square(way: Way) -> bool:
+def is_square(way: "Way") -> bool:
     """Return whether a way outlines an area on which a walk may begin anywhere."""
     return way.is_area and way.highway not in ("platform", "corridor") and way.level >= 0
 
@@ -49,8 +57,7 @@ def subdivided(
     points = lonlat[at] + share[:, None] * (lonlat[at + 1] - lonlat[at])
     return (
         sizes + np.bincount(np.searchsorted(ends, at, "right"), minlength=len(sizes)),
-        # These ids lie far above those of OSM, so that none of them is taken for a barrier.
-        np.insert(node, at + 1, 2**62 + np.arange(len(at))),
+        np.insert(node, at + 1, FIRST_ADDED_ID + np.arange(len(at))),
         np.insert(lonlat, at + 1, points, axis=0),
     )
 
@@ -73,12 +80,26 @@ def area_within(lines: list[Floats]) -> Any:
     return shapely.build_area(shapely.union_all(drawn))
 
 
-def crossings(outline: list[Floats], entrances: Integers) -> Integers:
-    """Return the pairs of entrances that get a straight path across a square.
+def paths(
+    outline: list[Floats], entrances: Integers, obstacles: Sequence[Any], *, is_open: bool
+) -> tuple[Integers, Floats]:
+    """Return the straight paths across an area as pairs of points, and the points that they add.
 
-    `outline` holds the square's boundary lines, in degrees. Each entrance is an index into the
-    points of all those lines, concatenated.
+    `outline` holds the boundary lines, in degrees. Entrances and pairs are indexes into the points
+    of all those lines, followed by the added ones. `is_open` means that it is a square.
     """
+    import shapely
+
+    pairs, places = _crossings(outline, entrances), np.concatenate(outline)
+    if not is_open:
+        return pairs, places[:0]
+    blocked = shapely.STRtree(obstacles)
+    direct, hit = blocked.query(shapely.linestrings(places[pairs]), "intersects")
+    return _with_short_cuts(outline, entrances, np.delete(pairs, direct, axis=0), blocked, hit)
+
+
+def _crossings(outline: list[Floats], entrances: Integers) -> Integers:
+    """Return the pairs of entrances that get a straight path, if no obstacle is in the way."""
     used = _thinned(entrances)
     one, other = (used[side] for side in np.triu_indices(len(used), 1))
     places = np.concatenate(outline)
@@ -104,23 +125,34 @@ def _thinned(points: Integers) -> Integers:
     return points[:: max(1, -(-len(points) // MOST_ENTRANCES))]
 
 
-def with_short_cuts(outline: list[Floats], entrances: Integers, pairs: Integers) -> Integers:
-    """Add paths to the `pairs` of `crossings`, so that no side of a square needs a long detour.
+def _with_short_cuts(
+    outline: list[Floats], entrances: Integers, pairs: Integers, obstacles: Any, hit: Integers
+) -> tuple[Integers, Floats]:
+    """Add paths to the `pairs` of `_crossings`, so that no side of a square needs a long detour.
 
     They serve walks that begin on the square, or that must pass a corner or an obstacle. Shorter
-    paths come first, and each is added only if it is still needed (a greedy spanner).
+    paths come first, and each is added only if it is still needed (a greedy spanner). `hit` lists
+    the obstacles that lie between two entrances.
     """
     import shapely
 
     places = np.concatenate(outline)
-    xy = (places - places[0]) * (111_200 * np.cos(np.radians(places[0, 1])), 111_200)
+    scale = np.array((111_200 * np.cos(np.radians(places[0, 1])), 111_200))
+    xy = (places - places[0]) * scale
     line = np.repeat(np.arange(len(outline)), list(map(len, outline)))
     walked = np.append(0, np.cumsum(np.hypot(*np.diff(xy, axis=0).T) * (np.diff(line) == 0)))
     if not walked[-1] >= _LEAST_OUTLINE_M:  # It is NaN if the file lacks a node.
-        return pairs
+        return pairs, places[:0]
     points = np.union1d(_thinned(entrances), _landmarks(xy, line, walked))
     if len(points) > 4 * _MOST_POINTS:
-        return pairs
+        return pairs, places[:0]
+    area = area_within(outline)
+    shapely.prepare(area)
+    inner = _inner_points(area, obstacles, hit, places[0], scale)
+    first_inner = len(places)
+    points = np.append(points, first_inner + np.arange(len(inner)))
+    places, xy = np.vstack((places, inner)), np.vstack((xy, (inner - places[0]) * scale))
+    line, walked = np.append(line, -1 - np.arange(len(inner))), np.pad(walked, (0, len(inner)))
     straight = np.linalg.norm(xy[points, None] - xy[points], axis=2)
     along = np.abs(walked[points, None] - walked[points])
     walk = np.where(line[points, None] == line[points], along, np.inf)
@@ -132,19 +164,54 @@ def with_short_cuts(outline: list[Floats], entrances: Integers, pairs: Integers)
 
     slack = np.where(np.isin(points, entrances), _ENTRANCE_SLACK_M, _SLACK_M)
     longest = _DETOUR * straight + np.minimum(slack[:, None], slack)
+    if len(hit):
+        # A walk round an obstacle has several legs, whose detours add up.
+        legs = np.ix_(np.isin(points, entrances), points >= first_inner)
+        longest[legs] = _DETOUR_OF_LEG * straight[legs] + _ENTRANCE_SLACK_M / 2
     wanted = np.argwhere(np.triu(walk > longest))
-    if not len(wanted):
-        return pairs
-    area = area_within(outline)
-    shapely.prepare(area)
     wanted = wanted[inside(area, places[points[wanted]].mean(axis=1))]
     found = [pairs]
     for a, b in wanted[np.argsort(straight[tuple(wanted.T)], kind="stable")].tolist():
-        if walk[a, b] > longest[a, b] and area.covers(shapely.linestrings(places[points[[a, b]]])):
+        if walk[a, b] <= longest[a, b]:
+            continue
+        path = shapely.linestrings(places[points[[a, b]]])
+        if area.covers(path) and not len(obstacles.query(path, "intersects")):
             found.append(points[[a, b]][None])
             through = walk[:, a, None] + straight[a, b] + walk[b]
             walk = np.minimum(walk, np.minimum(through, through.T))
-    return np.concatenate(found)
+    # Points within a closed fence are joined only to each other.
+    is_reached = np.isfinite(walk[:, points < first_inner]).any(axis=1)
+    pairs = np.concatenate(found)
+    return pairs[np.isin(pairs[:, 0], points[is_reached])], inner
+
+
+def _inner_points(
+    area: Any, obstacles: Any, hit: Integers, origin: Floats, scale: Floats
+) -> Floats:
+    """Return the points within a square (in degrees) at which paths may turn.
+
+    They lie off the corners of obstacles that are large or in `hit`, and in wide open spaces.
+    """
+    import shapely
+
+    free, *shapes = shapely.transform([area, *obstacles.geometries], lambda p: (p - origin) * scale)
+    corners = [np.zeros((0, 2))]
+    for number in np.argsort(-shapely.length(shapes), kind="stable").tolist():
+        if number in hit or shapes[number].length >= _LEAST_HOLE_M:
+            around = shapes[number].buffer(_CLEARANCE_M, cap_style="square", join_style="mitre")
+            ring = around.simplify(_CLEARANCE_M * 0.75).segmentize(_GRID_M)
+            corners.append(np.unique(shapely.get_coordinates(ring), axis=0))
+    if shapes:
+        free = free.difference(shapely.union_all(shapely.buffer(shapes, 0.5, quad_segs=1)))
+    points = np.concatenate(corners)
+    points = points[inside(free, points)][:_MOST_POINTS]
+    if free.area > _GRID_M**2 and not (middle := free.buffer(-_GRID_M / 2, quad_segs=2)).is_empty:
+        step = max(_GRID_M, np.sqrt(middle.envelope.area / _MOST_POINTS))
+        low, high = np.reshape(middle.bounds, (2, 2))
+        axes = (np.arange(a + (b - a) % step / 2, b, step) for a, b in zip(low, high, strict=True))
+        grid = np.stack(np.meshgrid(*axes), axis=-1).reshape(-1, 2)
+        points = np.vstack((points, grid[inside(middle, grid)]))
+    return np.round(points / scale + origin, 7)
 
 
 def _landmarks(xy: Floats, line: Integers, walked: Floats) -> Integers:
