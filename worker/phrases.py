@@ -82,6 +82,9 @@ def when(parameters: Mapping[str, Any], language: str, *, is_spoken: bool) -> st
         time += " UTC"
     elif place := parameters.get("place"):
         time = _phrase(words, "here", time=time, place=_plain(place, words))
+    elif parameters.get("raised_at") is not None and not is_spoken:
+        # Outside the imported cities, nothing else tells a contact abroad whose clock this is.
+        time += " " + re.sub(r"^(?=[+-])", "UTC", at.tzname() or "")
     if received is not None:
         time = _phrase(
             words,

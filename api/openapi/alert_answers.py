@@ -93,10 +93,12 @@ COMPONENTS: dict[str, Schema] = {
                 route=nullable(list_of(_POINT)),
             )
         ),
+        walk_note=nullable(TEXT),
         path=list_of(record(lon=LON, lat=LAT, at=nullable(TIME))),
     ),
     "AlertStatus": record(
         **_ALERT,
+        closed_by=nullable(TEXT),
         recipients=list_of(
             record(
                 contact_id=nullable(ID),

@@ -1,6 +1,7 @@
 """Response schemas for place search, reverse geocoding and help nearby."""
 
 from api.openapi.shapes import (
+    FLAG,
     LAT,
     LOCAL,
     LON,
@@ -63,6 +64,9 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "search_places": list_of(ref("FoundPlace")),
         "place_at": ref("PlaceInWords"),
         "help_nearby": ref("HelpNearby"),
+        "local_facts": record(
+            **nullables(TEXT, "time_zone", "country", "emergency_number"), is_mapped=FLAG
+        ),
     }
 }
 ARGUMENTS: dict[str, dict[str, Schema]] = {

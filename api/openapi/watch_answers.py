@@ -62,6 +62,10 @@ _WATCH: dict[str, Any] = {
     "is_at_destination": FLAG,
     "tell_arrival": FLAG,
     "was_late": FLAG,
+    "is_riding": FLAG,
+    "note": nullable(TEXT),
+    "to_lon": nullable(LON),
+    "to_lat": nullable(LAT),
     "would_tell": list_of(record(contact_id=ID, name=TEXT, channel=TEXT)),
     "notice": nullable(TEXT),
 }
@@ -75,6 +79,10 @@ _SHARED: dict[str, Any] = {
     "revoked_at": nullable(TIME),
     "is_open": FLAG,
 }
+_TOLD = one_of(
+    *("nothing", "arrived", "last_seen_at_destination"),
+    *("ended_away", "ended_without_code", "all_clear"),
+)
 _WATCH_EVENT = with_more(
     record(),
     alert_id=ID,
@@ -142,15 +150,21 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "check_in": ref("Watch"),
         "extend_watch": ref("Watch"),
         "replace_route": ref("Watch"),
+        "set_ride": ref("Watch"),
+        "set_walk_note": ref("Watch"),
         "my_watch": {
             "allOf": [
                 ref("Watch"),
                 record(
                     geofences=list_of(ref("Geofence")),
+                    told=nullable(_TOLD),
                     events=nullable(list_of(ref("WatchEvent"))),
                 ),
             ]
         },
+        "my_watches": list_of(
+            {"allOf": [ref("Watch"), record(geofences=list_of(ref("Geofence")))]}
+        ),
         "add_geofence": list_of(ref("Geofence")),
         "remove_geofence": list_of(ref("Geofence")),
         "share_journey": {"allOf": [ref("Share"), record(link=nullable(TEXT))]},

@@ -198,6 +198,10 @@ class Story:
         robin.call("record_points", **journey, points=[*self._points(), {"lon": 500}])
         robin.call("journey_track", **journey)
         robin.call("extend_watch", **journey, expected_at=minutes_ago(-60))
+        robin.call("set_ride", **journey, expected_at=minutes_ago(-60))
+        robin.call("set_walk_note", **journey, note="Taxi 7AB 123")
+        robin.call("my_watches")
+        robin.call("local_facts", time_zone="Asia/Calcutta")
         robin.call("replace_route", **journey, route=ROUTE)
         robin.call("check_in", **journey)
         for minutes in (18, 25, 40, 60):  # No position arrives meanwhile.

@@ -17,6 +17,7 @@ from tests.evenings.record import (
     CONCERNS,
     ENDS,
     GRACE_S,
+    WARNINGS,
     Fact,
     Message,
     Record,
@@ -110,7 +111,17 @@ def calls_are_told(r: Record, her: str) -> Findings:
             )
 
 
+def _wrong_ways_are_noticed(r: Record, her: str) -> Findings:
+    for seen in r.of(her, "seen_far_away")[:1]:
+        due = r.after(seen.at, 90)
+        # She is not asked during a silent alert, and her contacts know already.
+        if due <= r.until and not r.of(her, "pressed"):
+            asked = r.sent(her, WARNINGS | ALARMS, until=due)
+            yield asked, "a ride went the wrong way unnoticed", seen.at
+
+
 def missing_walkers_are_reported(r: Record, her: str) -> Findings:
+    yield from _wrong_ways_are_noticed(r, her)
     if not (walks := r.of(her, "set_out")):
         return
     deadline = max(walk.due for walk in walks)
@@ -195,6 +206,9 @@ def home_wakes_nobody(r: Record, her: str) -> Findings:
         wants_time = any(f.wants_time for f in r.of(her, "checked_in"))
         if not (calls or wants_time or r.sent(her, ALARMS, until=went_in.at)):
             yield not r.sent(her, ALARMS), "she was seen going in, and raised an alarm", went_in.at
+    for ride in r.of(her, "set_out"):
+        if ride.is_ride and not ride.is_wrong_way and not r.sent(her, WARNINGS, until=ride.at):
+            yield not r.sent(her, {"alert_deviation"}), "a taxi's detour raised an alarm", ride.at
     for m in r.sent(her, CALLS) if not calls else ():
         yield False, "an SOS was raised that she did not mean", m.at
 

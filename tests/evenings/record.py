@@ -10,7 +10,7 @@ CALLS = {"alert_sos", "called_again", "duress", "duress_walk"}
 CONCERNS = {
     f"alert_{cause}" for cause in ("overdue", "silence", "deviation", "stopped", "poor_positions")
 }
-ALARMS = CALLS | CONCERNS | {"escalated", "no_news", "helper_left", "wrote"}
+ALARMS = CALLS | CONCERNS | {"escalated", "escalated_concern", "no_news", "helper_left", "wrote"}
 ALL_CLEARS = {
     "cancelled",
     "resolved",

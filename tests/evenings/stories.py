@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 NAMES = ("Ana", "Bea", "Mum")
 FIRST_HECTIC_SEED = 1_000_000_000
+FIRST_SEED_OF_RIDES = 2_000_000_000
 
 
 class Step(NamedTuple):
@@ -59,6 +60,8 @@ def shrink(steps: list[Step], fails: Callable[[list[Step]], bool]) -> list[Step]
 
 def draw(seed: int) -> list[Step]:
     author = _Author if seed < FIRST_HECTIC_SEED else _HecticAuthor
+    if seed >= FIRST_SEED_OF_RIDES:
+        author = _AuthorOfRides
     return sorted(author(seed).evening(), key=lambda step: step.at)
 
 
@@ -182,3 +185,17 @@ class _HecticAuthor(_Author):
         yield from super().evening()
         if self.random() < 0.5:
             yield from self.emergency("Ana", self.randint(20, self.choice((400, 1300))))
+
+
+class _AuthorOfRides(_Author):
+    """Turns every walk into a timer or a ride."""
+
+    def walk(self, who: str) -> Iterator[Step]:
+        start, *rest = super().walk(who)
+        if self.maybe(0.4):
+            yield self.step(start.at, who, "sets_out", timer=True, pace=start.how.get("pace"))
+        else:
+            yield start
+            at = start.at + self.randint(5, 200)
+            yield self.step(at, who, "takes_taxi", wrong_way=self.maybe(0.5))
+        yield from rest

@@ -7,7 +7,7 @@ import pytest
 from tests.evenings.judge import PROMISES
 from tests.evenings.play import play, shortest_story
 from tests.evenings.server import server_on
-from tests.evenings.stories import draw, read
+from tests.evenings.stories import FIRST_SEED_OF_RIDES, draw, read
 
 STORIES = (Path(__file__).parent / "faults.txt").read_text().split("\n\n")
 
@@ -31,6 +31,11 @@ def test_a_known_fault_stays_mended(server, story):
 
 def test_seeded_evenings_keep_every_promise(server):
     assert set().union(*(check(server, draw(seed)) for seed in range(60))) == set(PROMISES)
+
+
+def test_timers_and_rides_keep_every_promise(server):
+    for seed in range(20):
+        check(server, draw(FIRST_SEED_OF_RIDES + seed))
 
 
 def test_a_broken_rule_is_found_and_shrunk_to_a_short_story(primary, renew_template):

@@ -39,6 +39,7 @@ class Walker(Contact):
         self.is_missing = self.is_dead = self.is_locked = False
         self._chance, self._error, self._fixes = Random(0), 0j, []
         self._rests_until = self._moved_at = 0
+        self._is_timer = self._is_in_taxi = False
         self.evening.note("was_at", self.name, place=START)
 
     @property
@@ -63,13 +64,15 @@ class Walker(Contact):
         overshoots=False,
         pace=0,
         dormitory=False,
+        timer=False,
     ):
         self._address, self._room = (sum(_DORMITORY) / 2, _ROOM) if dormitory else (HOME, HOME)
         if dormitory:
             corners = [axis for corner in _DORMITORY for axis in degrees(corner).values()]
             self.server.database.execute(_BUILD, corners)
         self._chance.seed(pace)
-        self._speed, self.is_locked = walking_speed(self._chance), locked
+        self._speed, self.is_locked = walking_speed(self._chance), locked or timer
+        self._is_timer = timer
         self.ahead = list(_PAST_HOME) if route == "past_home" else [HOME]
         self._has_route, self._checks = route != "none", checks
         self._start("phone")
@@ -78,6 +81,8 @@ class Walker(Contact):
         self.evening.plan(self.evening.now + _FIX_S, self._move)
 
     def starts_again(self):
+        if self._is_timer or self._is_in_taxi:  # Her laptop continues these instead.
+            return
         if self.walks and HOME in self.ahead and abs(self.place) > 150 and not self.is_missing:
             self._upload()
             self._start("laptop")
@@ -96,6 +101,8 @@ class Walker(Contact):
         goal = list(degrees(self._address).values())
         ends = dict(zip(("from_lon", "from_lat", "to_lon", "to_lat"), line[0] + goal, strict=True))
         route = json.dumps({"type": "LineString", "coordinates": line})
+        if self._is_timer:
+            ends, route = {"from_lon": 0, "from_lat": 0}, None
         self.rpc("start_journey", device, journey_id=walk, **ends)
         self.rpc(
             "watch_journey", device, journey_id=walk, expected_at=self.server.time(due),
@@ -138,6 +145,8 @@ class Walker(Contact):
                 self.evening.send(
                     partial(self.rpc, "record_points", journey_id=self.walks[-1], points=fixes)
                 )
+                if self._is_in_taxi and abs(self.place) > 2200:
+                    self.evening.note("seen_far_away", self.name)
             if self.traits.get("tracker"):
                 self.evening.send(partial(self._track, "pocket", fixes))
         self.hear_spare_tracker()
@@ -162,8 +171,22 @@ class Walker(Contact):
             self._rests_until = self.evening.now + 400
 
     def rides(self):
-        if self.ahead == [HOME] and abs(self.place) > 120:
+        if self.ahead == [HOME] and abs(self.place) > 120 and not self._is_in_taxi:
             self.ahead, self._speed = [self.place + 1200j, HOME], 8
+
+    def takes_taxi(self, wrong_way=False):
+        """Ride home with a detour of 600 m, or be driven 4 km away."""
+        can_ride = self.walks and self.ahead == [HOME] and abs(self.place) > 120
+        if not can_ride or self.is_dead or not self.evening.is_online:
+            return
+        self._upload()
+        due = max(self.evening.now + 600, *(f.due for f in self.record.of(self.name, "set_out")))
+        self.ahead = [self.place - 4000] if wrong_way else [self.place + 600j, HOME]
+        self._speed, self._rests_until, self._is_in_taxi = 10, 0, True
+        ride = {"journey_id": self.walks[-1], "expected_at": self.server.time(due)}
+        self.evening.send(partial(self.rpc, "set_ride", **ride))
+        self.evening.note("set_out", self.name, due=due, is_ride=True, is_wrong_way=wrong_way)
+        self.evening.last_until(due + 2 * GRACE_S + 100)
 
     def loses_battery(self):
         if not self._is_at_door() or self.ahead in ([], [HOME]):
@@ -250,7 +273,9 @@ class Walker(Contact):
                 self.evening.note("said_home", self.name, made=self.evening.now)
 
         def end_in_app():
-            walk = self.rpc("my_journeys", by)[0]["journey_id"] if by == "laptop" else self.walks[0]
+            walk = self.walks[0]
+            if by == "laptop":
+                walk = (self.rpc("my_watches", by) or self.rpc("my_journeys", by))[0]["journey_id"]
             answered(self.rpc("end_journey", by, journey_id=walk, arrived=True, code=self.code))
 
         if by == "sms":

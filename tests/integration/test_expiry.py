@@ -45,7 +45,7 @@ select c.oid::regclass::text, coalesce(pg_partition_root(c.oid), c.oid::regclass
 from pg_class as c
 where c.relnamespace::regnamespace::text in ('core', 'pgmq') and c.relkind = 'r'
     and c.oid <> 'core.retentions'::regclass and pg_relation_size(c.oid) > 0
-    and c.relname !~ '^(plan_|countries|numbering)'
+    and c.relname !~ '^(plan_|countries|numbering|time_zone)'
 """
 
 

@@ -49,6 +49,8 @@ CALLS: dict[str, dict[str, Any]] = {
     "my_journeys": {},
     "my_shares": {"journey_id": JOURNEY},
     "my_watch": {"journey_id": JOURNEY},
+    "my_watches": {},
+    "local_facts": {"time_zone": "Asia/Calcutta"},
     "my_reports": {},
     "safety_check": {},
     "reachable_safely": {"lon": LON, "lat": LAT, "at": FRIDAY_NIGHT},

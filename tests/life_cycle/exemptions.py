@@ -6,7 +6,7 @@ _REASONS = {
         api.risk_at, api.route_safety, api.safe_routes, api.safest_departure, api.search_places,
         api.search_streets, api.analyze_route, api.route_analysis, GET /route/{address:path},
         GET /outside-routes, POST /outside-routes, GET /tiles, GET /tiles/{layer}.json,
-        GET /tiles/{layer}/{z}/{x}/{y}.mvt
+        GET /tiles/{layer}/{z}/{x}/{y}.mvt, api.local_facts
     """,
     "Saved places and incident reports have no connection with alerts or watches.": """
         api.save_place, api.my_places, api.remove_place, api.report_incident,

@@ -46,6 +46,7 @@ RENEWED = {
     "core.plan_inputs",
     "core.plan_prices",
     "core.plan_quantities",
+    "core.time_zone_aliases",
     "core.user_data",
     "core.watch_transitions",
 }

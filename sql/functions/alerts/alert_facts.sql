@@ -3,14 +3,14 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return jsonb_build_object('phone', (select u.phone from core.users as u where u.user_id = p_user_id), 'walk', (
+    return core.with_walk_notes(jsonb_build_object('phone', (select u.phone from core.users as u where u.user_id = p_user_id), 'walk', (
         select core.planned_route(j.journey_id, 'exact') || jsonb_build_object(
             'start', case when core.is_place(st_x(j.origin), st_y(j.origin)) then array[st_x(j.origin), st_y(j.origin)] end,
             'started_at', j.started_at
         )
         from core.journeys as j
         where j.journey_id = p_journey_id
-    ));
+    )), (select to_jsonb(w.kept_notes || w.note) from core.watches as w where w.journey_id = p_journey_id));
 end
 $$;
 

@@ -8,7 +8,13 @@ begin
     if v_told.contact_id is not null then
         return core.alert_summary_for_contact(v_told.alert_id, v_told.contact_id);
     end if;
-    return core.alert_summary(v_told.alert_id, p_alert_id)::jsonb || jsonb_build_object('recipients', (
+    return core.alert_summary(v_told.alert_id, p_alert_id)::jsonb || jsonb_build_object('closed_by', (
+        select c.name
+        from core.shown_alerts as s
+        inner join core.alerts as a using (alert_id)
+        inner join core.contacts as c on a.ended_by = c.contact_id
+        where s.alert_id = v_told.alert_id and s.ended_by_role = 'contact'
+    ), 'recipients', (
         select coalesce(jsonb_agg(to_jsonb(r) - 'tier' order by r.tier, r.contact_id), '[]')
         from (
             select d.contact_id, min(c.name) as name, min(d.tier) as tier, jsonb_agg(jsonb_build_object(

@@ -20,7 +20,7 @@ begin
             'lat', st_y(a.geom),
             'accuracy_m', a.accuracy_m,
             'position_at', a.position_at,
-            'time_zone', (core.place_at(a.geom)).time_zone,
+            'time_zone', coalesce((core.place_at(a.geom)).time_zone, a.time_zone),
             'position_from', e.content -> 'position_from',
             'message', a.message,
             'silent', a.is_silent,

@@ -29,14 +29,16 @@ select json_build_object(
     'only_start', core.is_only_start(a, n),
     'battery_pct', n.battery_pct,
     'place', core.place_in_words(core.place_at(n.geom), n.geom, n.accuracy_m, d.language),
-    'emergency_number', (core.city_facts(core.place_at(n.geom))).emergency_number,
-    'time_zone', (core.place_at(n.geom)).time_zone,
+    'emergency_number', f.emergency_number,
+    'time_zone', f.time_zone,
     'message', a.message,
     'messages', core.alert_messages(a.alert_id),
     'walk', a.kept_facts -> 'walk',
+    'walk_note', (select string_agg(t.note, e'\n') from jsonb_array_elements_text(a.kept_facts -> 'notes') as t (note) where not a.is_drill),
     'path', case when a.ended_at is null then core.alert_path(a.alert_id) else '[]' end
 )
 from core.alerts as a, core.alert_point(a) as n, core.who_ended(a, p_contact_id) as e (who),
+    core.local_facts(n.geom, a.time_zone) as f,
     ops.other_open_alarm(a.alert_id, p_contact_id, null) as o, (
     select max(l.from_name) as from_name, max(l.language) as language
     from core.alert_deliveries as l
@@ -46,5 +48,5 @@ where a.alert_id = p_alert_id
 $$;
 
 comment on function core.alert_summary_for_contact(uuid, uuid) is
-'Returns an alert as a contact sees it. It shows who needs help and why, where they are, all their messages, and whether somebody is responding. While the alert is open, it includes the walker''s phone number, battery level, walk and path. It contains no other address, and names no other contact except the one who ended the alert.';
+'Returns an alert as a contact sees it. It shows who needs help and why, where they are, all their messages, and whether somebody is responding. While the alert is open, it includes the walker''s phone number, battery level, walk, notes and path. It contains no other address, and names no other contact except the one who ended the alert.';
 grant execute on function core.alert_summary_for_contact(uuid, uuid) to saferoute_api;

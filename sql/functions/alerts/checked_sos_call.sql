@@ -29,6 +29,13 @@ begin
         order by j.started_at > p_call.raised_at, j.started_at desc
         limit 1;
     end if;
+    call.time_zone := core.known_time_zone(p_call.time_zone);
+    if call.time_zone is null then
+        if p_call.time_zone <> 'UTC' then
+            left_out := array_append(left_out, 'time_zone');
+        end if;
+        select j.time_zone into call.time_zone from core.journeys as j where j.journey_id = call.journey_id;
+    end if;
     if not p_call.pressed_at <@ core.accepted_times(p_call.raised_at) then
         call.pressed_at := null;
         left_out := array_append(left_out, 'raised_at');
@@ -64,5 +71,5 @@ begin
 end
 $$;
 comment on function core.checked_sos_call(core.alerts, float8, float8, text[]) is
-'Validates an SOS call, and returns it without its unusable arguments, whose names are appended to p_left_out. It drops another user''s journey, an invalid position, a time more than 29 days ago or 10 minutes ahead, and message text beyond 1,000 characters. A call without a journey gets the user''s current journey, and a call without a position gets the last position of its journey.';
+'Validates an SOS call, and returns it without its unusable arguments, whose names are appended to p_left_out. It drops another user''s journey, an invalid position, an unknown time zone, a time more than 29 days ago or 10 minutes ahead, and message text beyond 1,000 characters. A call without a journey gets the user''s current journey, and a call without a position or a time zone gets that of its journey.';
 grant execute on function core.checked_sos_call(core.alerts, float8, float8, text[]) to saferoute_api, saferoute_tasks;

@@ -26,7 +26,7 @@ begin
         'accuracy_m', p_alert.accuracy_m,
         'journey_id', case when p_event not in ('cancelled', 'resolved', 'lapsed') then p_alert.journey_id end,
         'position_at', p_alert.position_at,
-        'time_zone', (core.place_at(p_alert.geom)).time_zone,
+        'time_zone', coalesce((core.place_at(p_alert.geom)).time_zone, p_alert.time_zone),
         'message', p_alert.message
     )) || p_content;
     return v_entry;

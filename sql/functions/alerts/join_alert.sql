@@ -6,6 +6,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_is_call constant boolean := p_call.cause = 'sos';
+    v_facts constant jsonb := core.alert_facts(p_call.user_id, p_call.journey_id);
     -- A fast clock makes every press look fresh, but still gives their order.
     v_is_overtaken constant boolean := (p_call.pressed_at > p_call.raised_at + interval '10 seconds') is true and exists (
         select from core.alert_events as e where e.alert_id = p_alert.alert_id and (e.content ->> 'pressed_at')::timestamptz > p_call.pressed_at
@@ -30,9 +31,10 @@ begin
     update core.alerts as a set
         cause = case when v_is_call then 'sos' else a.cause end,
         journey_id = coalesce(a.journey_id, p_call.journey_id),
-        kept_facts = case
-            when a.journey_id is null then a.kept_facts || (core.alert_facts(a.user_id, p_call.journey_id) - 'phone') else a.kept_facts
-        end,
+        kept_facts = core.with_walk_notes(
+            case when a.journey_id is null then a.kept_facts || (v_facts - 'phone' - 'notes') else a.kept_facts end, v_facts -> 'notes'
+        ),
+        time_zone = coalesce(a.time_zone, p_call.time_zone),
         geom = case when v_has_moved then p_call.geom else a.geom end,
         position_at = case when v_has_moved then p_call.position_at else a.position_at end,
         accuracy_m = case when v_has_moved then p_call.accuracy_m else a.accuracy_m end,

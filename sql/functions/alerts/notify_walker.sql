@@ -4,6 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_entry core.inbox_entries;
+    v_name text;
 begin
     if p_alert.user_id is null or p_alert.is_duress or p_alert.ended_by_role = 'walker' or p_event = 'reminder' then
         return '{}';
@@ -12,7 +13,11 @@ begin
         'contact_id', case p_event when 'acknowledged' then p_alert.acknowledged_by else p_alert.ended_by end
     ));
     if p_event in ('lapsed', 'resolved') and not (p_alert.is_silent or p_alert.is_drill) then
-        perform core.notify_walker_urgently(p_alert.user_id, 'own_alarm_' || p_event, jsonb_build_object('event', v_entry.message), 'first');
+        v_name := core.who_ended(p_alert, p_alert.user_id) ->> 'ended_by_name';
+        perform core.notify_walker_urgently(
+            p_alert.user_id, case when v_name is null then 'own_alarm_' || p_event else 'own_alarm_resolved_by_name' end,
+            jsonb_build_object('event', v_entry.message, 'contact_name', v_name), 'first'
+        );
     end if;
     return array[v_entry];
 end

@@ -12,7 +12,8 @@ create or replace function core.raise_alert(
     p_left_out text[] default '{}',
     p_position_at timestamptz default null,
     p_accuracy_m real default null,
-    p_countdown_s integer default null
+    p_countdown_s integer default null,
+    p_time_zone text default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -45,6 +46,7 @@ begin
     v_call.pressed_at := p_pressed_at;
     v_call.position_at := p_position_at;
     v_call.accuracy_m := p_accuracy_m;
+    v_call.time_zone := p_time_zone;
     select r.* into v_read from core.checked_sos_call(v_call, p_lon, p_lat, p_left_out) as r;
     v_call := v_read.call;
     v_left_out := v_read.left_out;
@@ -114,6 +116,6 @@ begin
     return v_summary;
 end
 $$;
-comment on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) is
+comment on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer, text) is
 'Raises an alert for a user and returns its summary. The transaction reaches a standby before the response is sent. An SOS call is never rate-limited or rejected, and unusable arguments are ignored (see core.checked_sos_call). If the user has a recent open alert, the call or the watch''s alarm joins it. A retry with the same p_alert_id returns the current state of the alert. If the id belongs to a different alert, the new alert gets a generated id. p_pressed_at is when the walker pressed the button, by the phone''s clock. p_position_at is when the position was measured, if that was before the press. p_countdown_s is the minimum countdown of a new alert.';
-grant execute on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer) to saferoute_api, saferoute_tasks;
+grant execute on function core.raise_alert(uuid, uuid, uuid, text, float8, float8, text, boolean, boolean, timestamptz, text[], timestamptz, real, integer, text) to saferoute_api, saferoute_tasks;

@@ -6,7 +6,8 @@ create or replace function core.raise_drill(
     p_lat float8,
     p_message text,
     p_pressed_at timestamptz,
-    p_left_out text[]
+    p_left_out text[],
+    p_time_zone text default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -21,11 +22,11 @@ begin
         perform core.fail('SR046', 'You can raise at most three drills a day.');
     end if;
     return core.raise_alert(
-        p_alert_id, p_user_id, p_journey_id, 'sos', p_lon, p_lat, p_message, false, true, p_pressed_at, p_left_out
+        p_alert_id, p_user_id, p_journey_id, 'sos', p_lon, p_lat, p_message, false, true, p_pressed_at, p_left_out, p_time_zone => p_time_zone
     );
 end
 $$;
 
-comment on function core.raise_drill(uuid, uuid, uuid, float8, float8, text, timestamptz, text[]) is
+comment on function core.raise_drill(uuid, uuid, uuid, float8, float8, text, timestamptz, text[], text) is
 'Raises an alert as a drill, through core.raise_alert. Raises SR046 after three drills in a day, because their messages cost as much as real ones.';
-grant execute on function core.raise_drill(uuid, uuid, uuid, float8, float8, text, timestamptz, text[]) to saferoute_api;
+grant execute on function core.raise_drill(uuid, uuid, uuid, float8, float8, text, timestamptz, text[], text) to saferoute_api;

@@ -6,6 +6,6 @@ select core.alert_summary_for_contact(l.alert_id, l.contact_id) from core.alert_
 $$;
 
 comment on function api.alert_by_link(text) is
-'Show the alert behind the link in a message, without an account. The response says who needs help, when and where, and whether somebody is responding. While the alert is open, it also has the walker''s battery level, path and planned walk.';
+'Show the alert behind the link in a message, without an account. The response says who needs help, when and where, and whether somebody is responding. While the alert is open, it also has the walker''s battery level, path, planned walk and note.';
 alter function api.alert_by_link(text) owner to saferoute_api;
 grant execute on function api.alert_by_link(text) to web_anon, authenticated;

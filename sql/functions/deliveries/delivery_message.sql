@@ -29,6 +29,7 @@ begin
     v_alert.position_at := v_point.recorded_at;
     v_alert.accuracy_m := v_point.accuracy_m;
     v_city := core.place_at(v_alert.geom);
+    v_alert.time_zone := coalesce(v_city.time_zone, v_alert.time_zone);
     v_ended := core.who_ended(v_alert, p_delivery.contact_id);
     v_place := core.place_in_words(v_city, v_alert.geom, v_alert.accuracy_m, p_delivery.language);
     if v_alert.ended_at is not null and p_delivery.address is not null then
@@ -70,7 +71,8 @@ begin
         when v_earlier.news < v_alert.call_news then 'called_again'
         when v_earlier.news + cardinality(v_texts) = v_alert.news then 'wrote'
         when v_earlier.news < v_alert.news then 'alert_' || coalesce(v_alert.concern, v_alert.cause)
-        when v_earlier.is_repeat then 'escalated'
+        -- A watch's alarm only suspects that she needs help.
+        when v_earlier.is_repeat then case v_alert.cause when 'sos' then 'escalated' else 'escalated_concern' end
         when v_alert.headline in ('no_news', 'helper_left') or v_alert.headline = 'called_again' and v_alert.cause = 'sos' then v_alert.headline
         else 'alert_' || v_alert.cause
     end;
@@ -96,7 +98,7 @@ begin
             'received_at', case when core.is_late(v_called_at, v_received_at) then v_received_at end,
             'place', (core.city_facts(v_city)).display_name,
             'place_in_words', v_place,
-            'time_zone', v_city.time_zone,
+            'time_zone', v_alert.time_zone,
             'lon', st_x(v_alert.geom),
             'lat', st_y(v_alert.geom),
             'accuracy_m', core.poor_accuracy(v_alert.accuracy_m),
@@ -138,7 +140,7 @@ begin
             'event', case p_delivery.kind when 'alert' then 'raised' else p_delivery.kind end,
             'drill', v_alert.is_drill, 'cause', v_alert.cause, 'raised_at', core.called_at(v_alert),
             'received_at', v_alert.raised_at, 'lon', st_x(v_alert.geom), 'lat', st_y(v_alert.geom),
-            'position_at', v_alert.position_at, 'place', v_place, 'time_zone', v_city.time_zone, 'message', v_alert.message,
+            'position_at', v_alert.position_at, 'place', v_place, 'time_zone', v_alert.time_zone, 'message', v_alert.message,
             'accuracy_m', v_alert.accuracy_m, 'only_start', v_is_only_start, 'from_name', p_delivery.from_name, 'link', v_link,
             'ended_by', v_ended -> 'ended_by', 'ended_by_name', v_ended -> 'ended_by_name',
             'journey_id', case when v_alert.ended_at is null then v_alert.journey_id end

@@ -19,7 +19,7 @@ begin
         message = null,
         state = case when a.ended_at is null then 'cancelled' else a.state end,
         ended_at = coalesce(a.ended_at, now()),
-        kept_facts = null, session_news = null, traceparent = null
+        kept_facts = null, session_news = null, traceparent = null, time_zone = null
     where a.alert_id = any(array(select o.alert_id from core.alerts as o where o.user_id = p_user_id limit p_limit));
     get diagnostics removed = row_count;
     return next;

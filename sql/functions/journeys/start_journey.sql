@@ -5,7 +5,8 @@ create or replace function core.start_journey(
     p_from_lat float8,
     p_to_lon float8,
     p_to_lat float8,
-    p_started_at timestamptz
+    p_started_at timestamptz,
+    p_time_zone text default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -25,9 +26,10 @@ begin
         v_destination := core.position(p_to_lon, p_to_lat);
     end if;
 
-    insert into core.journeys (journey_id, user_id, cell, started_at, origin, destination)
+    insert into core.journeys (journey_id, user_id, cell, started_at, origin, destination, time_zone)
     values (
-        p_journey_id, p_user_id, st_geohash(v_origin, 5), coalesce(p_started_at, now()), v_origin, v_destination
+        p_journey_id, p_user_id, st_geohash(v_origin, 5), coalesce(p_started_at, now()), v_origin, v_destination,
+        core.known_time_zone(p_time_zone)
     )
     on conflict do nothing;
 
@@ -51,6 +53,6 @@ begin
 end
 $$;
 
-comment on function core.start_journey(uuid, uuid, float8, float8, float8, float8, timestamptz) is
+comment on function core.start_journey(uuid, uuid, float8, float8, float8, float8, timestamptz, text) is
 'Starts a journey at p_started_at, by default now. Repeating the call returns the same journey. Raises SR003 if the id belongs to a different journey or another user.';
-grant execute on function core.start_journey(uuid, uuid, float8, float8, float8, float8, timestamptz) to saferoute_api;
+grant execute on function core.start_journey(uuid, uuid, float8, float8, float8, float8, timestamptz, text) to saferoute_api;

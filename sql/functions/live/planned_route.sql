@@ -5,7 +5,7 @@ as $$
 select jsonb_build_object(
     -- Include the planned route only for links with exact precision. A coarse position next to the exact route would
     -- reveal which street the walker is on.
-    'route', case when p_precision = 'exact' then st_asgeojson(w.route, 6)::jsonb -> 'coordinates' end,
+    'route', case when p_precision = 'exact' and not w.is_riding then st_asgeojson(w.route, 6)::jsonb -> 'coordinates' end,
     'destination', st_asgeojson(
         -- Prefer the watch's destination to the journey's, because a new route may have changed it.
         core.coarse_position(coalesce(st_transform(w.destination_m, 4326), j.destination), p_precision), 6
@@ -17,5 +17,5 @@ where j.journey_id = p_journey_id
 $$;
 
 comment on function core.planned_route(uuid, text) is
-'Returns {route, destination} for a share link that has show_route set. `route` is the planned route as a list of [lon, lat]. It is null unless p_precision is "exact" and the walk''s watch has a route. `destination` is [lon, lat], coarsened to p_precision, or null if the walk has none.';
+'Returns {route, destination} for a share link that has show_route set. `route` is the planned route as a list of [lon, lat]. It is null unless p_precision is "exact" and the walk''s watch has a route that she is walking. `destination` is [lon, lat], coarsened to p_precision, or null if the walk has none.';
 grant execute on function core.planned_route(uuid, text) to saferoute_live, saferoute_api, saferoute_tasks;

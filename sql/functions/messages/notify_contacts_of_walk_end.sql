@@ -2,6 +2,8 @@ create or replace function core.notify_contacts_of_walk_end(p_watch core.watches
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
+declare
+    v_is_told boolean;
 begin
     if core.is_reassuring(p_template) and (not p_watch.tell_arrival or core.shows_open_alert(p_watch.user_id, null) or exists (
         -- Watches that end together send one message.
@@ -9,7 +11,7 @@ begin
     )) then
         return;
     end if;
-    perform core.enqueue_message(
+    select bool_or(core.enqueue_message(
         p_watch.user_id, c.channel, c.address, p_template, c.language,
         jsonb_build_object(
             'from_name', c.from_name, 'contact_id', c.contact_id, 'expires_at', clock_timestamp() + interval '1 hour',
@@ -18,11 +20,15 @@ begin
         ),
         -- Other users' messages must not be able to use up the budget for a message that asks for attention.
         case when core.is_reassuring(p_template) then 'arrivals' else 'warnings' end
-    )
+    ) = 'queued') into v_is_told
     from core.alert_contacts(p_watch.user_id, null) as c;
+    if v_is_told then
+        update core.watches as w set told = case p_template when 'walk_ended' then 'ended_away' else p_template end
+        where w.journey_id = p_watch.journey_id;
+    end if;
 end
 $$;
 
 comment on function core.notify_contacts_of_walk_end(core.watches, text, timestamptz) is
-'Tells a walker''s contacts by SMS or e-mail how the walk has ended. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also tasks.claim_message).';
+'Tells a walker''s contacts by SMS or e-mail how the walk has ended, and records that in the watch. The message has no position. A reassuring one is sent only if the walker asked for it, and never while an alert is open (see also tasks.claim_message).';
 grant execute on function core.notify_contacts_of_walk_end(core.watches, text, timestamptz) to saferoute_api, saferoute_tasks;

@@ -3,11 +3,13 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return (core.place_at(coalesce(
-        p_watch.last_position, (select j.origin from core.journeys as j where j.journey_id = p_watch.journey_id)
-    ))).time_zone;
+    return (
+        select coalesce((core.place_at(coalesce(p_watch.last_position, j.origin))).time_zone, j.time_zone)
+        from core.journeys as j
+        where j.journey_id = p_watch.journey_id
+    );
 end
 $$;
 comment on function core.walk_time_zone(core.watches) is
-'Returns the time zone for messages about a watched walk, or null outside the imported cities.';
+'Returns the time zone for messages about a watched walk: that of her city, or else that of her phone, or else null.';
 grant execute on function core.walk_time_zone(core.watches) to saferoute_api, saferoute_tasks;

@@ -16,7 +16,7 @@ select json_build_object(
         when core.watch_stage(w) in ('active', 'paused') then (core.next_concern(w)).due_at
     end,
     'time_zone', c.time_zone,
-    'emergency_number', (core.city_facts(c)).emergency_number,
+    'emergency_number', c.emergency_number,
     'has_contacts', exists (select from core.alert_contacts(p_link.user_id, null)),
     'needs_code', s.has_code and (a.alert_id is not null or w.state <> 'ended' and w.reason is distinct from 'at_destination') is true,
     -- The link also goes to a mailbox that somebody else may read, so it ends an SOS only together with the code.
@@ -29,13 +29,13 @@ select json_build_object(
     'is_far', exists (
         -- Without positions, core.last_position returns the walk's start, which counts too.
         select from core.last_position(p_link.user_id, p_link.journey_id) as p
-        where w.state <> 'ended' and core.is_far_from(p, coalesce(core.nearest_goal(w, p.geom), j.destination), now())
+        where w.state <> 'ended' and core.is_far_from(p, coalesce(core.nearest_goal(w, p.geom), j.destination), now(), w.is_riding)
     )
 )
 from (select (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean) as s (has_code)
 left join core.watches as w on w.journey_id = p_link.journey_id
 left join core.journeys as j on j.journey_id = p_link.journey_id
-left join lateral core.place_at(coalesce(w.last_position, j.origin)) as c on true
+left join lateral core.local_facts(coalesce(w.last_position, j.origin), j.time_zone) as c on true
 left join lateral (
     -- A silent alert is left out, because somebody else may be holding the phone.
     select o.alert_id, o.cause from core.shown_open_alerts as o

@@ -20,4 +20,4 @@ $$;
 
 comment on function core.city_facts(core.cities) is
 'Returns a city''s display name, country and emergency number. Values that are not stored are derived: "washington-dc-nw" becomes Washington, and the time zone gives the country.';
-grant execute on function core.city_facts(core.cities) to saferoute_api, saferoute_tasks;
+grant execute on function core.city_facts(core.cities) to saferoute_api, saferoute_live, saferoute_tasks;

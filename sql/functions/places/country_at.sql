@@ -13,4 +13,4 @@ $$;
 
 comment on function core.country_at(text, float8, float8) is
 'Returns the country of a position with this time zone, or null if it is unknown.';
-grant execute on function core.country_at(text, float8, float8) to saferoute_api, saferoute_tasks;
+grant execute on function core.country_at(text, float8, float8) to saferoute_api, saferoute_live, saferoute_tasks;

@@ -28,7 +28,7 @@ begin
         acknowledged_by = null,
         ended_by = null,
         closed_by = '{}',
-        kept_facts = null, session_news = null, traceparent = null
+        kept_facts = null, session_news = null, traceparent = null, time_zone = null
     where a.alert_id = any(v_ended);
     update core.alert_deliveries as d set
         user_id = null,

@@ -15,7 +15,9 @@ declare
     v_event text;
 begin
     select w.* into v_watch from core.watches as w where w.journey_id = p_journey.journey_id for no key update;
-    v_is_far := core.is_far_from(v_point, coalesce(core.nearest_goal(v_watch, v_point.geom), p_journey.destination), least(p_journey.ended_at, p_now));
+    v_is_far := core.is_far_from(
+        v_point, coalesce(core.nearest_goal(v_watch, v_point.geom), p_journey.destination), least(p_journey.ended_at, p_now), v_watch.is_riding
+    );
     if v_watch.journey_id is null then
         -- The walk had no watch, but people with a share link must still learn that it has ended.
         v_watch.journey_id := p_journey.journey_id;

@@ -4,6 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 begin
     return p_at + make_interval(secs => case
+        when p_watch.is_riding then null
         when p_watch.route_m is not null
             -- On a round trip, the position alone cannot show whether the walker is at the start or at the end. Such a
             -- route therefore has 24 evenly spaced checkpoints. If the walker has not yet passed n of them, assume that at
@@ -16,5 +17,5 @@ end
 $$;
 
 comment on function core.estimated_arrival(core.watches, geometry, timestamptz) is
-'Estimates the arrival time of a walker who was at position p_at_m (projected coordinates, in metres) at time p_at. The remaining distance is the rest of the planned route. Without a route, it is the straight line to the destination plus 30 %, because streets are not straight. The walker''s pace is clamped to between 0.7 and 2.5 m/s. Returns null if the destination is unknown.';
+'Estimates the arrival time of a walker who was at position p_at_m (projected coordinates, in metres) at time p_at. The remaining distance is the rest of the planned route. Without a route, it is the straight line to the destination plus 30 %, because streets are not straight. The walker''s pace is clamped to between 0.7 and 2.5 m/s. Returns null if the destination is unknown, and on a ride, whose roads and traffic we do not know.';
 grant execute on function core.estimated_arrival(core.watches, geometry, timestamptz) to saferoute_tasks, saferoute_api;

@@ -69,7 +69,7 @@ begin
         v_is_approach := coalesce(v_moved_m > 15, not core.is_leap(
             coalesce(watch.last_position, st_transform(p_watch.start_m, 4326)),
             coalesce(watch.located_at, (select j.started_at from core.journeys as j where j.journey_id = watch.journey_id)),
-            p_point.geom, p_point.recorded_at, greatest(2.5, 2 * watch.pace_mps)
+            p_point.geom, p_point.recorded_at, greatest(case when watch.is_riding then 15 else 2.5 end, 2 * watch.pace_mps)
         ), true);
         -- Indoors, positions scatter. At the end of her route that is likelier than that she walks on.
         if coalesce(v_moved_m > greatest(25, v_accuracy_m * case when watch.route_m is not null and watch.last_leg is null then 2.5 else 1 end), true) then

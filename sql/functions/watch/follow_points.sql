@@ -10,6 +10,7 @@ declare
     v_at_m geometry;
     v_located_m geometry;
     v_away_m float8;
+    v_allowed_m float8 := p_watch.deviation_m;
     v_gap geometry;
     v_arrival record;
     v_anchor geometry := p_watch.last_position;
@@ -38,9 +39,16 @@ begin
             end if;
         end if;
 
-        v_away_m := st_distance(watch.route_m, v_at_m);
+        if watch.is_riding then
+            -- A ride is off course by the distance that it has lost. One-way streets, bridges and ring roads cost some.
+            watch.nearest_m := least(watch.nearest_m, st_distance(watch.destination_m, v_at_m) + coalesce(v_point.accuracy_m, 0));
+            v_away_m := st_distance(watch.destination_m, v_at_m) - watch.nearest_m;
+            v_allowed_m := greatest(1000, watch.nearest_m / 10);
+        else
+            v_away_m := st_distance(watch.route_m, v_at_m);
+        end if;
         -- A route may begin or end up to 300 m from what she asked for, and she has to walk the rest.
-        if v_away_m > watch.deviation_m * 0.8 then
+        if v_away_m > v_allowed_m * 0.8 and not watch.is_riding then
             foreach v_gap in array array[
                 st_makeline(watch.start_m, st_startpoint(watch.route_m)), st_makeline(st_endpoint(watch.route_m), watch.destination_m)
             ] loop
@@ -51,7 +59,7 @@ begin
                 v_away_m := case when core.is_indoors(watch, v_at_m, v_point.accuracy_m) then 0 end;
             end if;
         end if;
-        if v_away_m - coalesce(v_point.accuracy_m, 0) > watch.deviation_m then
+        if v_away_m - coalesce(v_point.accuracy_m, 0) > v_allowed_m then
             watch.off_route_points := watch.off_route_points + 1;
             watch.off_route_since := coalesce(watch.off_route_since, v_point.recorded_at);
             if watch.is_straying_known then
@@ -67,7 +75,7 @@ begin
         -- Check whether the walker is back on the route. Subtract the position's accuracy from its distance to the
         -- route only if the position is rated "good". Otherwise an inaccurate position could end a real deviation.
         elsif v_quality <> 'useless'
-            and v_away_m - (case when v_quality = 'good' then coalesce(v_point.accuracy_m, 0) else 0 end) <= watch.deviation_m * 0.8
+            and v_away_m - (case when v_quality = 'good' then coalesce(v_point.accuracy_m, 0) else 0 end) <= v_allowed_m * 0.8
         then
             watch.off_route_points := 0;
             watch.off_route_since := null;
@@ -111,5 +119,5 @@ end
 $$;
 
 comment on function core.follow_points(core.watches, core.journey_points[]) is
-'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace, standing still and battery level. A position is off the route if its distance from the route exceeds deviation_m plus its accuracy. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. Returns the updated watch without storing it.';
+'Updates a watch from new positions, in order. It tracks arrival (core.follow_arrival), deviation from the route, pace, standing still and battery level. A position is off the route if its distance from the route exceeds deviation_m plus its accuracy. The walker has left the route after three such positions that span at least 30 s, and is back on it when within 80 % of deviation_m. A ride is judged in the same way, by how much further it is from the destination than it has been. Returns the updated watch without storing it.';
 grant execute on function core.follow_points(core.watches, core.journey_points[]) to saferoute_api, saferoute_tasks;

@@ -7,6 +7,7 @@ declare
     v_watch core.watches;
     v_point core.journey_points;
     v_state_seq bigint;
+    v_local record;
 begin
     select j.* into v_journey
     from core.journeys as j
@@ -24,6 +25,7 @@ begin
     select max(e.seq) into v_state_seq from core.journey_events as e where e.journey_id = p_journey_id;
     v_point := core.newest_point(v_journey);
     v_point.geom := core.coarse_position(v_point.geom, p_precision);
+    v_local := core.local_facts(coalesce(v_point.geom, v_journey.origin), v_journey.time_zone);
     return json_build_object(
         'type', 'snapshot',
         'topic', 'journey:' || p_journey_id,
@@ -53,12 +55,13 @@ begin
         'path', coalesce(core.journey_path(v_journey, p_since_seq, p_precision), '[]'),
         'precision', p_precision,
         'battery_pct', core.battery_charge(v_point.battery_pct, v_watch.battery_pct),
-        'time_zone', (core.place_at(coalesce(v_point.geom, v_journey.origin))).time_zone,
+        'time_zone', v_local.time_zone,
+        'emergency_number', v_local.emergency_number,
         'alert', core.shown_alert(v_journey)
     );
 end
 $$;
 
 comment on function core.journey_snapshot(uuid, bigint, text) is
-'Returns the snapshot of a walk that a watcher receives on connecting. It has the state, the expected and estimated arrival, the newest position, the path after p_since_seq at the share link''s precision, the battery level, the local time zone, and the cause of an open alert. It does not reveal the walker''s identity, the origin or the destination. Returns null if the walk does not exist.';
+'Returns the snapshot of a walk that a watcher receives on connecting. It has the state, the expected and estimated arrival, the newest position, the path after p_since_seq at the share link''s precision, the battery level, the local time zone and emergency number, and the cause of an open alert. It does not reveal the walker''s identity, the origin or the destination. Returns null if the walk does not exist.';
 grant execute on function core.journey_snapshot(uuid, bigint, text) to saferoute_live;

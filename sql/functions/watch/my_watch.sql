@@ -12,6 +12,7 @@ begin
     end if;
     return core.watch_summary(v_watch)::jsonb || jsonb_build_object(
         'geofences', core.geofences_of(v_watch),
+        'told', core.told_at_end(v_watch),
         'events', (
             select json_agg(json_build_object(
                 'seq', e.seq, 'event', e.event, 'from_state', e.from_state, 'state', e.state, 'reason', e.reason,

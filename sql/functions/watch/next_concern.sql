@@ -23,11 +23,11 @@ declare
     -- off but the check for leaving the route is on, the deadline is ten minutes, because a deviation cannot be
     -- detected without positions.
     v_unlocated timestamptz := greatest(v_located_at, v_known_at)
-        + coalesce(p_watch.silence_after, case when p_watch.deviation_m is not null then interval '10 minutes' end);
+        + coalesce(p_watch.silence_after, case when p_watch.deviation_m is not null and not p_watch.is_riding then interval '10 minutes' end);
     -- Only a position can show that the walker has not moved. Without one, the concern is silence.
     v_stopped timestamptz := greatest(p_watch.still_since, v_known_at) + p_watch.still_after;
 begin
-    if p_watch.still_since is null or p_watch.located_at < v_stopped then
+    if p_watch.is_riding or p_watch.still_since is null or p_watch.located_at < v_stopped then
         v_stopped := null;
     end if;
     if not coalesce(p_watch.heard_at >= v_unlocated, false) then

@@ -54,8 +54,10 @@ begin
         check_in_every = v_new.check_in_every,
         silence_after = v_new.silence_after,
         still_after = v_new.still_after,
-        still_since = case when v_new.still_after is not null then w.still_since end,
-        still_at = case when v_new.still_after is not null then w.still_at end,
+        still_since = case when v_new.still_after is not null and not w.is_riding then w.still_since end,
+        still_at = case when v_new.still_after is not null and not w.is_riding then w.still_at end,
+        is_riding = v_new.is_riding,
+        pace_mps = case when not w.is_riding then w.pace_mps end,
         grace = v_new.grace,
         battery_floor = v_new.battery_floor,
         deviation_m = v_new.deviation_m,
@@ -93,7 +95,7 @@ $$;
 comment on function core.watch_journey(
     uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
 ) is
-'Starts watching a walk, or changes the settings of its watch. Idempotent. Raises SR095 if the walk has ended.';
+'Starts watching a walk, or changes the settings of its watch and ends a ride. Idempotent. Raises SR095 if the walk has ended.';
 grant execute on function core.watch_journey(
     uuid, uuid, timestamptz, timestamptz, interval, interval, interval, real, text, real, timestamptz, boolean, interval
 ) to saferoute_api;

@@ -4,6 +4,8 @@ set search_path = core, public, pg_temp
 as $$
 -- This is PL/pgSQL so that its cached plan is rebuilt when the role changes. The API and the workers both call it,
 -- under different row-level security policies.
+declare
+    v_destination constant geometry := st_transform(p_watch.destination_m, 4326);
 begin
     return (
         select json_build_object(
@@ -34,6 +36,10 @@ begin
             'is_at_destination', p_watch.arriving_since is not null,
             'tell_arrival', p_watch.tell_arrival,
             'was_late', core.walk_was_late(p_watch),
+            'is_riding', p_watch.is_riding,
+            'note', p_watch.note,
+            'to_lon', round(st_x(v_destination)::numeric, 7)::float8,
+            'to_lat', round(st_y(v_destination)::numeric, 7)::float8,
             'would_tell', coalesce(c.contacts, '[]'),
             'notice', case
                 when c.contacts is null and p_watch.state <> 'ended'

@@ -20,7 +20,8 @@ begin
             perform core.fail('SR018', 'route must begin within 300 km of the start of the walk. Check the order of longitude and latitude.');
         end if;
     end if;
-    v_is_new_route := p_watch.last_seq = 0 or v_route is distinct from p_watch.route;
+    v_is_new_route := p_watch.last_seq = 0 or p_watch.is_riding or v_route is distinct from p_watch.route;
+    p_watch.is_riding := false;
     if v_is_new_route then
         v_srid := core.metric_srid(coalesce(st_startpoint(v_route), v_origin, p_journey.destination, p_journey.origin));
         v_destination := coalesce(p_journey.destination, st_endpoint(v_route));
@@ -72,5 +73,5 @@ end
 $$;
 
 comment on function core.with_route(core.watches, core.journeys, text, real) is
-'Returns the watch with its planned route set to p_route (GeoJSON, an encoded polyline, or null for none) and projected to metres. The watch''s destination is that of the walk or, if the walk has none, the end of the route. A round trip also gets checkpoints along the route, which core.follow_arrival uses to tell its end from its start.';
+'Returns the watch with its planned route set to p_route (GeoJSON, an encoded polyline, or null for none) and projected to metres, which ends a ride. The watch''s destination is that of the walk or, if the walk has none, the end of the route. A round trip also gets checkpoints along the route, which core.follow_arrival uses to tell its end from its start.';
 grant execute on function core.with_route(core.watches, core.journeys, text, real) to saferoute_api;

@@ -37,6 +37,7 @@ create table if not exists core.alerts (
     concern text,
     session_news jsonb,
     traceparent text,
+    time_zone text,
     check ((ended_at is not null) = (state in ('resolved', 'cancelled', 'lapsed')))
 );
 comment on table core.alerts is 'All alerts. Only core.apply_alert_event changes their state. When they expire or their user is erased, they are anonymised but not deleted, so that the hash chain in core.alert_events stays intact.';
@@ -69,12 +70,13 @@ comment on column core.alerts.headline is 'The message template with which the l
 comment on column core.alerts.ended_by_role is 'Who ended the alert: walker, contact, operator or time; null while it is open.';
 comment on column core.alerts.closed_by is 'The contacts who have said that the walker is safe. A duress alert needs two, and sends no further tier to the first.';
 comment on column core.alerts.shown_holds_contacts is 'The value of holds_contacts when the alert ended on the walker''s side. A later change of contacts must not show, because only a hidden alert notices it.';
-comment on column core.alerts.kept_facts is 'The walker''s phone number and walk (start, destination, route) as they were when the alert began, so that whoever holds the phone cannot take them from the contacts. It is cleared when the alert ends.';
+comment on column core.alerts.kept_facts is 'The walker''s phone number and walk (start, destination, route) as they were when the alert began, so that whoever holds the phone cannot take them from the contacts. The notes of her walk are only ever added to. It is cleared when the alert ends.';
 comment on column core.alerts.news is 'The count of bad news: calls for help, the walker''s texts, duress codes and alarms of a watch. An answer covers only the count that its sender knew.';
 comment on column core.alerts.call_news is 'The value of news at the newest call for help; 0 if there is none, or if the walker has cancelled it.';
 comment on column core.alerts.concern is 'The cause of the newest alarm of a watch within this alert; null if there is none.';
 comment on column core.alerts.session_news is 'The count that each of the walker''s sessions was last answered, for apps that send none. It is cleared when the alert ends.';
 comment on column core.alerts.traceparent is 'The W3C trace context of the first traced call for help, which the workers continue; null if there was none, or once the alert is anonymised.';
+comment on column core.alerts.time_zone is 'The phone''s time zone, from the call or else from its walk; null if it is unknown, or once the alert is anonymised.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
 create index if not exists alerts_journey on core.alerts (journey_id);
 

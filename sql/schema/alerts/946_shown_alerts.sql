@@ -21,7 +21,8 @@ select
     a.position_at,
     a.accuracy_m,
     a.last_called_at,
-    case when a.is_duress then 'walker' else a.ended_by_role end as ended_by_role
+    case when a.is_duress then 'walker' else a.ended_by_role end as ended_by_role,
+    a.time_zone
 from core.alerts as a
 where a.shown_ended_at is distinct from '-infinity';
 comment on view core.shown_alerts is 'The rows of core.alerts as their walker may see them.';

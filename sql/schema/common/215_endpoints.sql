@@ -43,5 +43,9 @@ insert into core.endpoints (endpoint, class, is_repeatable) values
 ('record_points', 'ingest', true),
 ('start_journey', 'writes', true),
 ('end_journey', 'writes', true),
-('watch_journey', 'writes', true)
+('watch_journey', 'writes', true),
+('set_ride', 'writes', true),
+('set_walk_note', 'writes', true),
+('my_watches', 'reads', false),
+('local_facts', 'reads', false)
 on conflict (endpoint) do update set class = excluded.class, is_repeatable = excluded.is_repeatable;

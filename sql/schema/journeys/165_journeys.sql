@@ -13,6 +13,7 @@ create table if not exists core.journeys (
     erasing_since timestamptz,
     clock_ahead_by interval,
     clock_ahead_at timestamptz,
+    time_zone text,
     check (ended_at >= started_at)
 );
 comment on table core.journeys is 'Users'' walks. The client generates each id (UUIDv7), so that retrying a request cannot create a second walk.';
@@ -30,6 +31,7 @@ comment on column core.journeys.cells is 'The five-character geohash cells that 
 comment on column core.journeys.erasing_since is 'When the erasure of this walk or of its walker began; null if it has not. From then on, the walker''s requests treat the walk as non-existent, and nothing is added to it.';
 comment on column core.journeys.clock_ahead_by is 'How far the phone''s clock was ahead when core.correct_clock last corrected timestamps that lay in the future; null if it never has.';
 comment on column core.journeys.clock_ahead_at is 'The newest timestamp, before correction, of the last batch of positions whose times were corrected. It is used to recognise that batch if the phone sends it again.';
+comment on column core.journeys.time_zone is 'The phone''s time zone, as core.known_time_zone returns it. It gives the local time and emergency number outside the imported cities.';
 create index if not exists journeys_user on core.journeys (user_id, started_at desc);
 -- This index lets ops.activity count the walks under way.
 create index if not exists journeys_open on core.journeys (started_at) where ended_at is null;

@@ -55,6 +55,10 @@ create table if not exists core.watches (
     nearest_m real,
     door_m geometry,
     building_m geometry,
+    is_riding boolean not null default false,
+    note text,
+    kept_notes text[],
+    told text,
     check ((ended_at is not null) = (state = 'ended')),
     check ((next_look_at is null) = (state = 'ended')),
     check (state = 'overdue' or not is_alarm_due)
@@ -114,9 +118,13 @@ comment on column core.watches.heard_elsewhere_at is 'The time of the newest pos
 comment on column core.watches.last_leg is 'If the route passes the destination before its end, the fraction of the route at which it last does so. It becomes null once the walker is seen beyond that point.';
 comment on column core.watches.stop_m is 'The spot near the destination where the walker has been since stop_since, in UTM coordinates.';
 comment on column core.watches.stop_since is 'When the walker reached stop_m.';
-comment on column core.watches.nearest_m is 'The walker''s least distance from the destination since she checked in off her route.';
+comment on column core.watches.nearest_m is 'The walker''s least distance from the destination since she checked in off her route, or since her ride began.';
 comment on column core.watches.door_m is 'The door of the destination, in UTM coordinates; null if the map has neither an entrance nor a building there.';
 comment on column core.watches.building_m is 'The outline of the destination''s building, in UTM coordinates; null if the map has none.';
+comment on column core.watches.is_riding is 'Whether the walker is in a vehicle. A ride is judged by its direction, and route, deviation_m and still_after rest until it ends.';
+comment on column core.watches.note is 'The walker''s note, such as a number plate. Contacts see it only in an alert.';
+comment on column core.watches.kept_notes is 'The notes that were replaced or removed once she had been late. An alert still shows them, because somebody else may have held the phone.';
+comment on column core.watches.told is 'The message that contacts were sent when the watch ended, as core.told_at_end names it; null if there was none.';
 create index if not exists watches_due on core.watches (next_look_at) where next_look_at is not null;
 create index if not exists watches_alarm_due on core.watches (state_since) where is_alarm_due;
 create index if not exists watches_user on core.watches (user_id);
@@ -213,7 +221,7 @@ grant select (user_id, contact_user_id, state) on core.contacts to saferoute_liv
 grant select (
     alert_id, user_id, journey_id, state, cause, raised_at, is_silent, is_drill, shown_ended_at
 ) on core.alerts to saferoute_live, saferoute_ingest;
-grant select on core.cities, core.road_edges, core.road_links to saferoute_live;
+grant select on core.cities, core.countries, core.road_edges, core.road_links to saferoute_live;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets) values
 ('core.watches', 'user_id', 70, null, 'What you had your walks watched for, and how that stood.', '{route_m,destination_m,start_m,checkpoints_m,stop_m}'),

@@ -11,7 +11,7 @@ select tests.work();
 select tests.call_anonymously();
 select is(api.resolve_by_link(tests.link('ben@mail.example')) ->> 'state', 'resolved', 'a contact without an account can close an alert');
 select is(api.resolve_by_link(tests.link('ben@mail.example')) ->> 'closed_by_you', 'true', 'closing it again changes nothing');
-select is(tests.work(), '{00 own_alarm_resolved,23 resolved_by_name,25 resolved_by_name}', 'the other contacts are told who closed it');
+select is(tests.work(), '{00 own_alarm_resolved_by_name,23 resolved_by_name,25 resolved_by_name}', 'the other contacts are told who closed it');
 select throws_ok($$select api.resolve_by_link('guessed')$$, 'SR054', null, 'a guessed link closes nothing');
 
 -- An operator closes it.

@@ -6,7 +6,7 @@ select set_eq(
     array[
         'api.safe_routes', 'api.safest_departure', 'api.reachable_safely', 'api.route_safety', 'api.risk_at', 'api.crimes_near',
         'api.cities', 'api.search_streets',
-        'api.search_places', 'api.place_at', 'api.help_nearby'
+        'api.search_places', 'api.place_at', 'api.local_facts', 'api.help_nearby'
     ],
     'an API key can call only the functions for places, routes, risk and crimes'
 );

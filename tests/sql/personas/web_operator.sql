@@ -6,7 +6,7 @@ select set_eq(
     array[
         'api.operator_concerns', 'api.operator_partitions', 'api.operator_queues', 'api.operator_limits',
         'api.operator_spending', 'api.incidents_to_moderate', 'api.decide_incidents', 'api.cities', 'api.search_streets',
-        'api.search_places', 'api.place_at'
+        'api.search_places', 'api.place_at', 'api.local_facts'
     ],
     'web operators can call only the console, moderation and search functions'
 );
