@@ -115,7 +115,9 @@ def _changed_contact(w: Walker, d: Dice) -> dict[str, Any]:
 
 
 def _further_sos(w: Walker, d: Dice) -> dict[str, Any]:
-    more = d.one({}, {"silent": True}, {"countdown_s": 60}, {"lon": LON, "lat": LAT + 0.001})
+    # Over 100 m from this position, her tracker would count as left at the start.
+    nearby = {"lon": LON, "lat": LAT + 0.0005}
+    more = d.one({}, {"silent": True}, {"countdown_s": 60}, nearby)
     return {"alert_id": w.new_id(), "message": "Sorry, pocket dial", **more}
 
 

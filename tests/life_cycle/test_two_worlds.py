@@ -61,6 +61,10 @@ def shuffled_evening(town: Town, number: int) -> list[Step]:
     calls = deal(writes, len(OPENINGS), f"{SEED} {round_number}")[hand]
     calls += random.choices([call for call in writes if call.takes_her_code(town)], k=5)
     random.shuffle(calls)
+    # A contact's "OK" answers a hidden alert before a drill, which then looks unanswered. That
+    # cannot be told from a contact who ignores a drill, so the drill comes after such a reply.
+    if any(call.name == "tasks.note_reply" for call in calls):
+        calls.sort(key=lambda call: call.name == "api.raise_drill")
     return [
         Step(
             call,
