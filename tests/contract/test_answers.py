@@ -22,6 +22,8 @@ WITHOUT_VALUE = {
     *("Departures.notice", "Routes.notice", "HelpNearby.notice", "Watch.notice"),
     *("Safety.notice", "Safety.isolated_stretches", "Partitions.problems"),
     *("FoundPlace.address", "PlaceInWords.area", "PlaceInWords.park"),
+    *("Routes.start_obstacle", "Routes.end_obstacle"),
+    *("HelpNearby.places.start_obstacle", "HelpNearby.places.end_obstacle"),
     *("AlertNews.ended_by_name", "ToldAlert.ended_by_name", "ToldAlert.other_alarm"),
     *("NewTracker.format", "NewTracker.last_heard_at", "NewTracker.last_position_at"),
     *("warning_by_link.due_at", "check_in_by_link.due_at", "ToldAlert.concern"),
