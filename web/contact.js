@@ -9,6 +9,14 @@ function namePolicies() {
   });
 }
 
+// Shows what a contact agrees to in three plain points, above the full statement.
+function showPoints(name) {
+  ["point_alert", "point_act", "point_free"].forEach(function (id) {
+    put(id, fill(words[id], { name: name }));
+  });
+  element("points").hidden = false;
+}
+
 var lastArguments;
 var connectedAt = 0;
 
@@ -66,6 +74,7 @@ function ask(name, given) {
         put("title", document.title);
         element("banner").className = isAccepted ? "banner good" : "banner";
         link("connect", isAccepted ? words.connect : "", "contacts#connect=" + token);
+        showPoints(answer.from_name);
         put("statement", answer.statement);
         namePolicies();
         put("outcome", answer.is_asked_again ? words.asked_again : words[answer.state] || "");

@@ -104,8 +104,9 @@ async def taps_to_walk_home(browser: Browser, url: str) -> int:
     await phone.move(-77.034, 38.9)
     await phone.sign_in()
     # Take a first walk without counting its taps, because on the first walk the user must also
-    # choose how to be watched.
-    for name in ("Home", "Start", "Start", "I’ve arrived", "End the walk anyway"):
+    # choose how to be watched, and is asked for a contact.
+    start = ("Home", "Start", "Go without a contact", "Start")
+    for name in (*start, "I’ve arrived", "End the walk anyway"):
         await phone.tap(name)
     await phone.page.locator("#ended").wait_for()
     await phone.page.add_init_script("window.taps = 0; addEventListener('click', () => taps++)")

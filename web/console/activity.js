@@ -12,6 +12,10 @@ const DAY_MS = 86400000;
  * stopped.
  */
 const OLD_DAYS = 90;
+/** A longer list of cities is folded. */
+const FEW_CITIES = 3;
+
+let isCityListOpen = false;
 
 const tile = (title, state, ...content) => make("li", { class: `figure ${state}` }, make("h2", {}, title), ...content);
 const figure = (text) => make("strong", {}, text);
@@ -22,6 +26,13 @@ function age(days) {
   return `${Math.max(0, Math.floor(days / length)).toLocaleString("en", { style: "unit", unit, unitDisplay: "long" })} old`;
 }
 
+function folded(lines) {
+  const ontoggle = ({ target }) => {
+    isCityListOpen = target.open;
+  };
+  return make("details", { open: isCityListOpen, ontoggle }, make("summary", {}, `${lines.length} cities`), lines);
+}
+
 function crimeTile(cities) {
   const daysOf = (city) => (now() - Date.parse(city.data_until)) / DAY_MS;
   const ages = cities.filter((city) => city.data_until).map(daysOf);
@@ -29,13 +40,24 @@ function crimeTile(cities) {
   // `data_until` is the first moment that the data do not cover, so subtract a millisecond to get the last day that they do cover.
   const lastDay = (city) =>
     new Date(Date.parse(city.data_until) - 1).toLocaleDateString("en", { dateStyle: "medium", timeZone: city.time_zone });
+  const lines = cities.map((city) => line(`${city.display_name}: ${city.data_until ? `up to ${lastDay(city)}` : "no crime data"}`));
   return tile(
     cities.length > 1 ? "Oldest crime data" : "Crime data",
     isCurrent ? "" : "yellow",
     figure(ages.length ? age(Math.max(...ages)) : "None"),
-    cities.map((city) => line(`${city.display_name}: ${city.data_until ? `up to ${lastDay(city)}` : "no crime data"}`)),
+    lines.length > FEW_CITIES ? folded(lines) : lines,
     isCurrent ? null : make("a", { href: manual("how-to/import-a-city") }, "Import crime data"),
   );
+}
+
+/** Return the alerts that no contact has answered as a list of at most one concern, in the form of `operator_concerns`. */
+export function unansweredAlerts({ alerts }) {
+  const says = [
+    `Open alerts that no contact has answered: ${number(alerts.unanswered)}. Run saferoute alerts list, and check that their messages were delivered.`,
+  ];
+  return alerts.unanswered
+    ? [{ concern: "unanswered", title: "Unanswered alerts", state: "red", says, manual: "how-to/look-after-alerts" }]
+    : [];
 }
 
 /**

@@ -9,7 +9,8 @@ import { knownContacts } from "./emergency.js";
 import { attempt, confirmed, onSubmit, rowButton } from "./forms.js";
 import { begin, onPerson, signedIn } from "./frame.js";
 import { callForHelp, refreshHelp } from "./help.js";
-import { showCallingCode, withCallingCode } from "./phone.js";
+import { invitationState, invite } from "./invite.js";
+import { showCallingCode } from "./phone.js";
 import { pushPanel } from "./push.js";
 import { person } from "./session.js";
 import { clock, language, list, t } from "./words.js";
@@ -94,9 +95,8 @@ function contactRow(contact, i) {
   );
 }
 
-function announceInvitation({ name, channel, address, has_provider }) {
-  const failure = `${t("invitation_not_sent", { name })} ${t(`no_provider_${channel}`)}`;
-  say(byId("invited"), has_provider === false ? failure : t("invitation_sent", { name, address }));
+function announceInvitation(contact) {
+  say(byId("invited"), invitationState(contact));
   byId("invited").scrollIntoView({ block: "nearest" });
 }
 
@@ -168,15 +168,8 @@ byId("enter").onclick = () => signedIn("");
 byId("rehearse").onclick = () => callForHelp("raise_drill");
 
 onSubmit("add", async () => {
-  const address = await withCallingCode(inputById("contact-address").value);
-  const contact = await rpc("add_contact", {
-    contact_id: crypto.randomUUID(),
-    name: inputById("name").value,
-    from_name: inputById("from-name").value,
-    language: inputById("language").value,
-    channel: address.includes("@") ? "email" : "sms",
-    address,
-  });
+  const names = { name: inputById("name").value, from_name: inputById("from-name").value, language: inputById("language").value };
+  const contact = await invite(names, inputById("contact-address").value);
   /** @type {HTMLFormElement} */ (byId("add")).reset();
   inputById("language").value = contact.language;
   await showPeople();

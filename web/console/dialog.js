@@ -1,7 +1,8 @@
 // @ts-check
-// A modal dialog that is built when it is needed.
+// Modal dialogs that are built when they are needed.
 
-import { make } from "./dom.js";
+import { make, say } from "./dom.js";
+import { reason, t } from "./words.js";
 
 const SETTLING_MS = 1000;
 
@@ -32,6 +33,53 @@ export function showDialog(title, content, buttons) {
     dialog.onclose = () => {
       dialog.remove();
       resolve(dialog.returnValue);
+    };
+  });
+}
+
+/**
+ * Show a form in a dialog. It stays open, and says why, if `action` fails. Resolves to the result of `action`, or to null if the form was
+ * dismissed.
+ * @template Result
+ * @param {string} title
+ * @param {(Node | null)[]} content
+ * @param {{label: string, action: () => Promise<Result>, dismiss?: string}} buttons
+ * @returns {Promise<Result | null>}
+ */
+export function showForm(title, content, { label, action, dismiss = t("not_now") }) {
+  /** @type {Result | null} */
+  let result = null;
+  const trouble = make("p", { class: "trouble", role: "alert", hidden: true });
+  const isBusy = () => form.hasAttribute("aria-busy");
+  const onsubmit = async (/** @type {Event} */ event) => {
+    event.preventDefault();
+    if (isBusy()) {
+      return;
+    }
+    form.setAttribute("aria-busy", "true");
+    say(trouble, "");
+    try {
+      result = await action();
+      dialog.close();
+    } catch (error) {
+      say(trouble, reason(error));
+    } finally {
+      form.removeAttribute("aria-busy");
+    }
+  };
+  const buttons = [
+    make("button", { type: "submit", class: "first" }, label),
+    guarded(make("button", { type: "button", onclick: () => isBusy() || dialog.close() }, dismiss)),
+  ];
+  const heading = make("h2", { tabindex: "-1", autofocus: true }, title);
+  const form = make("form", { novalidate: true, onsubmit }, heading, content, trouble, make("div", { class: "stack" }, buttons));
+  const dialog = make("dialog", { "aria-label": title, oncancel: (event) => isBusy() && event.preventDefault() }, form);
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.onclose = () => {
+      dialog.remove();
+      resolve(result);
     };
   });
 }

@@ -12,6 +12,12 @@ const offset = (a, b) => [(b[0] - a[0]) * Math.cos((a[1] * Math.PI) / 180) * MET
 /** @param {Point} a @param {Point} b */
 export const metresBetween = (a, b) => Math.hypot(...offset([a.lon, a.lat], [b.lon, b.lat]));
 
+/** Return the direction from `a` to `b`, in degrees clockwise from north. @param {Point} a @param {Point} b */
+export function bearing(a, b) {
+  const [east, north] = offset([a.lon, a.lat], [b.lon, b.lat]);
+  return (Math.atan2(east, north) * 180) / Math.PI;
+}
+
 /**
  * Find the point on a line that is nearest to a position. Return how far along the line that point is, how far the position is from it, and
  * the line's length, all in metres. If the line goes through the same place twice, prefer the point that is nearer to `before`.

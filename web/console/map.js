@@ -180,6 +180,9 @@ class WalkMap {
       this.#markers.set(kind, marker);
     }
     marker.setLngLat([at.lon, at.lat]);
+    if (kind === "here") {
+      marker.setRotation(at.heading ?? 0).getElement().classList.toggle("heading", Number.isFinite(at.heading));
+    }
   }
 
   show(line, { zoom = 16, padding = { top: 56, left: 48, bottom: 56, right: 80 }, isInstant = false } = {}) {

@@ -1,6 +1,6 @@
 // The platform at 3 a.m.: what wakes people first, each with the page that says what to do.
 
-import { activityTiles } from "./activity.js";
+import { activityTiles, unansweredAlerts } from "./activity.js";
 import { Refusal } from "./call.js";
 import { byId, make, say } from "./dom.js";
 import { begin } from "./frame.js";
@@ -53,12 +53,16 @@ async function concerns() {
   const tiles = activityTiles(activity, cities);
   draw("activity", tiles.map((tile) => tile.textContent), tiles);
   say(byId("checked"), `Checked at ${clock(at)}`);
-  draw("concerns", found, found.map(({ concern, title, state, says, manual: page }) =>
+  const item = ({ concern, title, state, says, manual: page }) =>
     make("li", { class: `concern ${state}`, id: `concern-${concern}` },
       make("strong", {}, title), make("span", { class: "tag" }, STATES[state]),
       concern === "self_test" ? make("p", { id: "self-test" }) : [],
       says.map((text) => make("p", {}, withCommands(text))),
-      make("span", {}, toManual(page), concern === "incidents" ? [" · ", make("a", { href: "/report#moderate" }, "Moderate")] : []))));
+      make("span", {}, toManual(page), concern === "incidents" ? [" · ", make("a", { href: "/report#moderate" }, "Moderate")] : []));
+  const inState = (wanted) => found.filter(({ state }) => state === wanted);
+  const problems = [...unansweredAlerts(activity), ...inState("red"), ...inState("yellow")];
+  draw("problems", problems, problems.map(item));
+  draw("concerns", inState("green"), inState("green").map(item));
   showSelfTest(selfTest);
 }
 

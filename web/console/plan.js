@@ -6,6 +6,7 @@ import { buttonsReportingTo } from "./buttons.js";
 import { centreOf, currentCity } from "./city.js";
 import { buttonById, byId, inputById, make, say } from "./dom.js";
 import { knownContacts } from "./emergency.js";
+import { askForFirstContact } from "./first-contact.js";
 import { refreshHelp } from "./help.js";
 import { PlaceField } from "./places.js";
 import { lastFix, whereAmI } from "./position.js";
@@ -186,6 +187,7 @@ async function start() {
   if (!begin || !end || !(await signedIn(t("start_why")))) {
     return;
   }
+  await askForFirstContact();
   const watchBy = preference("watchBy") ?? (await chooseWatch(t("start")));
   if (watchBy) {
     const options = { watchBy, checkInEvery: inputById("check-in-every").value, tellArrival: preference("tellArrival") };
@@ -247,6 +249,11 @@ export async function beginPlan() {
   byId("clear").onclick = () => to.set(null);
   inputById("tell-arrival").checked = preference("tellArrival");
   byId("tell-arrival").onchange = () => setPreference("tellArrival", inputById("tell-arrival").checked);
+  inputById("avoid-steps").checked = preference("avoidSteps");
+  byId("avoid-steps").onchange = () => {
+    setPreference("avoidSteps", inputById("avoid-steps").checked);
+    replan();
+  };
   onPress("start", start);
   onPress("plan-watch-by", () => chooseWatch(t("done")).then(drawWatch));
   onPress("save-home", async () => {

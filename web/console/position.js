@@ -2,16 +2,23 @@
 // This device's position.
 
 import { now } from "./clock.js";
-import { metresBetween } from "./geometry.js";
+import { bearing, metresBetween } from "./geometry.js";
 
-/** @typedef {{lon: number, lat: number, accuracy: number, speed: number | null, at: number}} Fix `at` is in server time. */
+/**
+ * @typedef {{lon: number, lat: number, accuracy: number, speed: number | null, heading: number | null, at: number}} Fix
+ * `at` is in server time, and `heading` in degrees clockwise from north.
+ */
 
 const SEND_EVERY_MS = 5000;
 const SEND_EVERY_M = 15;
 const USABLE_MS = 10 * 60000;
+/** A shorter move may be noise, and gives no heading. */
+const HEADING_M = 10;
 
 /** @type {Fix | null} */
 let last = null;
+/** The position from which the next heading is measured. @type {Fix | null} */
+let anchor = null;
 
 /** Return the newest position that this page has seen, or null if there is none or it is older than `maxAge` milliseconds. */
 export const lastFix = (maxAge = Infinity) => (last && now() - last.at <= maxAge ? last : null);
@@ -19,7 +26,13 @@ export const lastFix = (maxAge = Infinity) => (last && now() - last.at <= maxAge
 /** @param {GeolocationPosition} position */
 export function noteFix({ coords, timestamp }) {
   const at = timestamp - (Date.now() - now());
-  last = { lon: coords.longitude, lat: coords.latitude, accuracy: coords.accuracy, speed: coords.speed, at };
+  last = { lon: coords.longitude, lat: coords.latitude, accuracy: coords.accuracy, speed: coords.speed, heading: null, at };
+  // Many phones report no heading at a walking pace, so fall back on the direction in which she has last moved.
+  anchor ??= last;
+  if (metresBetween(anchor, last) > Math.max(HEADING_M, last.accuracy)) {
+    anchor = { ...last, heading: bearing(anchor, last) };
+  }
+  last.heading = Number.isFinite(coords.heading) ? coords.heading : anchor.heading;
   return last;
 }
 

@@ -7,13 +7,23 @@
  * @property {"metric" | "imperial" | null} units null means the units of the browser's region.
  * @property {number} countdown Seconds in which an SOS can be cancelled.
  * @property {"screen" | "tracker" | "time" | null} watchBy null until the walker has chosen.
+ * @property {boolean} avoidSteps
  * @property {boolean} speech
  * @property {boolean} tellArrival
  * @property {boolean} showRoute Whether new share links show the route and the destination.
  */
 
 /** @type {Preferences} */
-const DEFAULTS = { language: null, units: null, countdown: 5, watchBy: null, speech: false, tellArrival: false, showRoute: false };
+const DEFAULTS = {
+  language: null,
+  units: null,
+  countdown: 5,
+  watchBy: null,
+  avoidSteps: false,
+  speech: false,
+  tellArrival: false,
+  showRoute: false,
+};
 
 /**
  * Return the value stored under `key` in localStorage. Return null if there is none, or if the browser forbids storage.

@@ -2,8 +2,10 @@
 // Request routes from the server, describe them in words, and convert them to lines for the map.
 
 import { rpc } from "./call.js";
+import { now } from "./clock.js";
 import { make } from "./dom.js";
 import { cut } from "./geometry.js";
+import { preference } from "./preferences.js";
 import { distance, language, list, minutes, month, number, t, units } from "./words.js";
 
 const RISKY = 0.5;
@@ -18,15 +20,33 @@ const FAST_M = 50;
 const AWAY_M = 50;
 /** The `steps` of a route are always in English, and end like this on a private way. */
 const PRIVATE_STEP = /(\(private\)|private gate)$/;
+/** The name by which `safe_routes` knows flights of steps. */
+const STEPS = "the steps";
+/** Police publish a month or two late. If their data are older than this, the route's summary says so. */
+const OLD_DATA_MS = 180 * DAY_MS;
 
 /**
  * @param {{lon: number, lat: number}} from
  * @param {{lon: number, lat: number}} to
  * @param {{departure?: string | null, signal?: AbortSignal}} options
  */
-export function findWalks(from, to, { departure = null, signal } = {}) {
+export async function findWalks(from, to, { departure = null, signal } = {}) {
   const trip = { from_lon: from.lon, from_lat: from.lat, to_lon: to.lon, to_lat: to.lat, depart_at: departure };
-  return rpc("safe_routes", { ...trip, guidance: { language, voice_units: units(), annotations: false } }, { bearer: null, signal });
+  const guidance = { language, voice_units: units(), annotations: false };
+  /** @param {string[]} [avoid] */
+  const search = (avoid) => rpc("safe_routes", { ...trip, guidance, avoid }, { bearer: null, signal });
+  if (!preference("avoidSteps")) {
+    return search();
+  }
+  try {
+    return await search([STEPS]);
+  } catch (error) {
+    // Either the city has no steps, or every way there has some. In that case the route's summary says so.
+    if (["SR170", "SR012"].includes(error.code)) {
+      return search();
+    }
+    throw error;
+  }
 }
 
 /** Return the maneuvers of a walk. @param {any} walk @returns {any[]} */
@@ -108,6 +128,7 @@ function warnings(walk) {
   const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
   const unknownMetres = walk.length_m * (1 - walk.covered_share);
   return [
+    preference("avoidSteps") && walk.steps.some(({ street }) => street === STEPS) && t("has_steps"),
     walk.forbidden_crossings > 0 && t("has_forbidden"),
     walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
@@ -119,7 +140,7 @@ function warnings(walk) {
 
 /**
  * Describe a route in list items. `summary` has its main advantage and its warnings, and is always shown. `details` has the other
- * advantages, the unmarked crossings and the age of the crime data, and is shown under "More".
+ * advantages and the unmarked crossings, and is shown under "More". The age of the crime data is a warning if they are old.
  * @param {any} walk
  * @param {any} answer The whole response of safe_routes.
  */
@@ -137,7 +158,8 @@ export function facts(walk, answer) {
   if (walk.risk !== null && answer.data_until) {
     // `data_until` is the first moment without data, in the crime source's time zone. Subtract a day
     // from it to get the last month that has data.
-    details.push(t("data_until", { month: month(Date.parse(answer.data_until) - DAY_MS, answer.time_zone) }));
+    const until = Date.parse(answer.data_until);
+    (now() - until > OLD_DATA_MS ? warned : details).push(t("data_until", { month: month(until - DAY_MS, answer.time_zone) }));
   }
   /** @param {string} kind @param {string | undefined} text */
   const item = (kind, text) => (text ? [make("li", { class: kind }, text)] : []);

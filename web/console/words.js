@@ -37,7 +37,7 @@ export function translate() {
   for (const element of document.querySelectorAll("[data-t]")) {
     element.textContent = t(element.getAttribute("data-t") ?? "");
   }
-  for (const attribute of ["aria-label", "placeholder"]) {
+  for (const attribute of ["aria-label", "placeholder", "title"]) {
     for (const element of document.querySelectorAll(`[data-${attribute}]`)) {
       element.setAttribute(attribute, t(element.getAttribute(`data-${attribute}`) ?? ""));
     }

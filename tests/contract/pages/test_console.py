@@ -8,7 +8,7 @@ import pytest
 from playwright.async_api import BrowserContext, Page, Route, expect
 
 from tests.support.accessibility import violations
-from tests.support.console import WITHOUT_WEBGL
+from tests.support.console import WITHOUT_WEBGL, Phone
 from tests.support.served_town import Town, open_desk, sign_up, somebody_agrees
 from tests.support.walks import Walk
 
@@ -60,9 +60,13 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     await sign_up(town, page)
     await expect(page.get_by_role("combobox", name="To")).to_have_value("Home")
     await page.get_by_role("button", name="Start").press("Enter")
+    await page.get_by_role("button", name="Go without a contact").click()
     await page.get_by_role("dialog").get_by_role("button", name="Start").press("Enter")
     await expect(page.get_by_role("heading", name="Walking home")).to_be_focused()
     await expect(page.locator(".mark-here")).to_be_visible()
+    await Phone(page, town.api.url).check("guidance-map")
+    turn, sheet = [await page.locator(name).bounding_box() for name in ("#turn", "#sheet")]
+    assert sheet["y"] - turn["y"] - turn["height"] >= PHONE["height"] / 2
 
     await page.get_by_role("button", name="Share").click()
     link = page.get_by_label("Anyone with this link")
@@ -73,6 +77,7 @@ async def test_a_user_plans_and_shares_a_walk_and_raises_an_sos(
     await expect(friend.get_by_role("status")).to_have_text("Still walking, all is well so far.")
     await phone.set_geolocation({"longitude": -77.034, "latitude": 38.901})
     await expect(friend.locator("#position")).to_contain_text("38.90100, -77.03400")
+    await expect(page.locator(".mark-here.heading")).to_be_visible()
     await expect(friend.get_by_role("region", name="Last position")).to_be_visible()
     async with friend.expect_response(re.compile("once=true")) as asked:
         await friend.get_by_role("button", name="Refresh").click()
@@ -132,11 +137,15 @@ async def test_walks_are_listed_without_a_map(town: Town, page: Page) -> None:
     await expect(page.get_by_role("radio").first).to_be_visible()
     await page.get_by_role("radio").first.press("Space")
     await expect(page.locator("#facts")).to_contain_text("High crime along")
-    await page.get_by_role("button", name="More").press("Enter")
     await expect(page.get_by_text("Police data up to")).to_be_visible()
+    await page.get_by_role("button", name="More").press("Enter")
     await expect(page.locator("#steps")).to_contain_text("last year of the data: violence")
     await page.get_by_role("slider", name="When").press("PageUp")
     await expect(page.get_by_role("button", name="Back to now")).to_be_visible()
+    # The town has no steps, which must not make the search fail.
+    async with page.expect_request(lambda sent: "the steps" in (sent.post_data or "")):
+        await page.get_by_label("Avoid steps").press("Space")
+    await expect(page.get_by_role("button", name="Start", exact=True)).to_be_enabled()
 
 
 async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
@@ -167,12 +176,10 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
     await page.goto(f"{town.api.url}/walk#-77.034,38.903/-77.027,38.903")
     facts = page.locator("#facts li")
     good = "75% less reported crime than the shortest."
-    bad = "Isolated for 200 m. No crime data for 100 m."
+    bad = "Isolated for 200 m. No crime data for 100 m. Police data up to Dec 2017."
     await expect(facts).to_have_text([good, bad])
     details = page.locator("#details li")
-    await expect(details).to_have_text(
-        ["Avoids 300 m of isolated ways.", "Police data up to Dec 2017."]
-    )
+    await expect(details).to_have_text(["Avoids 300 m of isolated ways."])
     await expect(details.first).to_be_hidden()
     covered = 0
     await page.reload()

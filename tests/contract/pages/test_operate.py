@@ -11,7 +11,7 @@ from tests.support.postgres import Primary
 from tests.support.served_town import Town, open_desk
 
 
-async def test_the_top_of_the_page_shows_walks_alerts_and_the_age_of_the_data(
+async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
     town: Town, page: Page
 ) -> None:
     await open_desk(town, page, "authenticated")
@@ -32,7 +32,9 @@ async def test_the_top_of_the_page_shows_walks_alerts_and_the_age_of_the_data(
         [str(watched + unwatched + 2), str(alerts + 1), re.compile(r"^\d+ years old$")]
     )
     await expect(figures).to_contain_text(f"{watched + 1} watched, {unwatched + 1} unwatched")
-    await expect(figures).to_be_in_viewport(ratio=1)
+    worst = page.get_by_role("list", name="Problems").get_by_role("listitem").first
+    await expect(worst).to_contain_text("Unanswered alerts")
+    await expect(worst.get_by_role("link", name="What to do")).to_be_in_viewport(ratio=1)
     await expect(figures).to_contain_text("unanswered, the oldest raised")
     await expect(figures).to_contain_text(re.compile(r"Town: up to \w+ \d+, 201\d"))
     await expect(page.get_by_role("table").first).to_contain_text("elsewhere")

@@ -154,6 +154,9 @@ async def test_a_double_tap_keeps_the_sos_and_enter_submits_the_code(town: Town,
     await phone.page.mouse.dblclick(box["x"] + box["width"] / 2, box["y"] + 8, delay=50)
     await expect(phone.page.locator("#help-count")).to_be_visible()
     await phone.check("hands-1-code")
+    await phone.page.locator(".settling").wait_for(state="detached")
+    await phone.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + 8)
+    assert await is_in_reach(phone.button("Cancel SOS"))
     await phone.page.get_by_label("Your code").fill("1234")
     await phone.page.keyboard.press("Enter")
     await expect(phone.page.locator("#help-state")).to_have_text("Alert cancelled")
@@ -170,7 +173,7 @@ async def test_sos_stays_in_view_with_large_text_on_a_small_phone(town: Town, ph
         await browser.send("Page.setFontSizes", {"fontSizes": {"standard": font_px}})
         await phone.page.reload()
         assert await is_in_reach(phone.button(SOS))
-        assert await is_in_reach(phone.page.get_by_role("link", name="Quick exit"))
+        assert await is_in_reach(phone.page.get_by_role("link", name="Hide page"))
         assert await is_in_reach(phone.button("I’ve arrived"))
         assert await phone.page.evaluate("document.body.scrollWidth") <= width
     await phone.check("hands-2-large-text")

@@ -94,6 +94,7 @@ def test_a_first_time_user_is_guided_to_the_destination(town: Town, phone: WebKi
     phone.fill("Code from the message", town.one(query, number))
     phone.fill("New password, 10 characters or more", PASSWORD)
     phone.tap("New account")
+    phone.tap("Go without a contact")
     phone.tap("Yes, use a tracker app")
     phone.check("first-3-lock")
     phone.tap("Start")
