@@ -19,7 +19,7 @@ var addresses = {};
 var asks = 0;
 var askedAt = 0;
 var heardAt = 0;
-// The emergency number that all of the platform's cities share, or null if they differ. It is shown if the alert has no position.
+// The emergency number that all of the platform's cities share, or null if they differ. It is shown if the server knows no better one.
 var commonNumber = null;
 
 function isLocated(alert) {
@@ -84,11 +84,13 @@ function showPlace(alert) {
     return [point.lon, point.lat];
   });
   put("where", isStart ? words.where_began : words.where);
-  put("place", isKnown ? alert.place || "" : words.unknown);
+  put("place", isKnown ? alert.place || alert.lat.toFixed(5) + ", " + alert.lon.toFixed(5) : words.unknown);
   put("age", at ? fill(age, { name: alert.from_name, time: clock(at, alert.time_zone), ago: ago(at) }) : "");
   element("age").className = isOld || isStart ? "urgent" : "soft";
   put("accuracy", isKnown ? accuracy : "");
   put("battery", typeof alert.battery_pct === "number" ? fill(words.battery, { n: Math.round(alert.battery_pct) }) : "");
+  put("note-title", alert.walk_note ? fill(words.note, { name: alert.from_name }) : "");
+  put("note", alert.walk_note || "");
   showPosition(isKnown ? alert : null, path.concat([[alert.lon, alert.lat]]), isStart);
   element("facts").hidden = isOver;
 }
@@ -192,7 +194,7 @@ function show(alert) {
   put("next", isInDoubt ? fill(doubt, name) : hasAdvice ? fill(words.next, name) : "");
   link("call", alert.from_phone ? fill(words.call, name) : "", "tel:" + alert.from_phone);
   // Hide the emergency number in a drill, so that nobody calls the police.
-  showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : isLocated(alert) ? alert.emergency_number : commonNumber);
+  showEmergencyNumber((isOver && !isInDoubt) || alert.drill ? null : alert.emergency_number || (!isLocated(alert) && commonNumber));
   showButtons(alert);
 }
 
@@ -227,7 +229,7 @@ function ask(name, isByItself) {
     }
     isWaiting = false;
     if (status === 200 && answer.alert_id) {
-      if (!known && !isLocated(answer)) {
+      if (!known && !isLocated(answer) && !answer.emergency_number) {
         findCommonNumber();
       }
       if (known && answer.news > known.news) {

@@ -193,7 +193,7 @@ function show() {
     showPosition(null, []);
   }
   showPlan();
-  showEmergencyNumber(mood === "good" ? null : place.emergencyNumber || goal.emergencyNumber);
+  showEmergencyNumber(mood === "good" ? null : place.emergencyNumber || (walk && walk.emergency_number) || goal.emergencyNumber);
   element("call-emergency").className = mood === "alarm" ? "action danger" : "action";
 }
 

@@ -10,7 +10,7 @@ import { now } from "./clock.js";
 import { isDue, lastFix, noteFix, pointOf, whereAmI } from "./position.js";
 import { person } from "./session.js";
 import { read } from "./store.js";
-import { onTracking, tracking } from "./tracking.js";
+import { onTracking, ownWalk } from "./tracking.js";
 
 const CHECK_MS = 3000;
 /** Browsers report no positions while the phone stands still, so request one this often. */
@@ -30,7 +30,7 @@ let isSending = false;
 
 async function isWanted() {
   const me = await person();
-  if (!me || tracking.walk) {
+  if (!me || ownWalk()) {
     return false;
   }
   if (isAlertOpen()) {

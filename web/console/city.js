@@ -1,5 +1,5 @@
 // @ts-check
-// The city that the walker is in, and its emergency number.
+// Where the walker is: the nearest imported city, and her country and its emergency number.
 
 import { rpc } from "./call.js";
 import { metresBetween } from "./geometry.js";
@@ -17,17 +17,21 @@ import { recall, remember } from "./preferences.js";
  * @property {string} time_zone
  */
 
-/**
- * The emergency number to show if the city's own number is unknown or the walker is far from the city. Mobile networks in most countries
- * forward 112 to the local emergency number.
- */
+/** The emergency number to show if the local one is unknown. Mobile networks in most countries forward 112 to the local number. */
 const FALLBACK_NUMBER = "112";
 const NEAR_CITY_M = 100000;
+/** The local facts are requested again after a move of this length. */
+const MOVED_M = 2000;
 
 /** @type {City[]} */
 let cities = recall("cities") ?? [];
 /** @type {Promise<void> | undefined} */
 let loading;
+/** The last request for the local facts. @type {{here: import("./position.js").Fix | null, done: Promise<any>} | null} */
+let asked = null;
+
+/** @returns {string} The IANA name of the time zone to which this device is set. */
+export const phoneTimeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** @param {City} city */
 export const centreOf = (city) => ({ lon: city.centre[0], lat: city.centre[1] });
@@ -61,8 +65,49 @@ export async function currentCity() {
   return nearestCity();
 }
 
-export function emergencyNumber() {
+/**
+ * Resolve to the response of `local_facts` for the walker's position, or else for the phone's time zone. It is null without a network. The
+ * server is asked only if she has moved, and the response is cached for an SOS without a network.
+ */
+export function refreshLocalFacts() {
+  const here = lastFix();
+  if (!asked || (here && (!asked.here || metresBetween(here, asked.here) > MOVED_M))) {
+    const time_zone = phoneTimeZone();
+    // A position to about 100 m is enough, and does not give away her door.
+    const position = here && { lon: Number(here.lon.toFixed(3)), lat: Number(here.lat.toFixed(3)) };
+    const done = rpc("local_facts", { time_zone, ...position }, { bearer: null }).catch(() => null);
+    asked = { here, done };
+    done.then((facts) => facts && asked?.done === done && remember("localFacts", { ...facts, phone_zone: time_zone }));
+  }
+  return asked.done;
+}
+
+addEventListener("online", () => {
+  asked = null;
+});
+
+/** Return the cached local facts, unless the phone has since entered another time zone. */
+function localFacts() {
+  const facts = recall("localFacts");
+  return facts?.phone_zone === phoneTimeZone() ? facts : null;
+}
+
+/** Return the nearest city, unless the walker is known to be far from it. */
+function nearbyCity() {
   const [city, here] = [nearestCity(), lastFix()];
-  const isFar = city && here && metresBetween(here, centreOf(city)) > NEAR_CITY_M;
-  return (!isFar && city?.emergency_number) || FALLBACK_NUMBER;
+  return city && here && metresBetween(here, centreOf(city)) > NEAR_CITY_M ? undefined : city;
+}
+
+/** Resolve to the code of the country whose phone numbers she probably types. @returns {Promise<string | undefined>} */
+export async function currentCountry() {
+  await currentCity();
+  return nearbyCity()?.country ?? (await refreshLocalFacts())?.country;
+}
+
+export function emergencyNumber() {
+  const [city, here] = [nearbyCity(), lastFix()];
+  const [west, south, east, north] = city?.bounds ?? [];
+  // The cached facts may be those of another place, so a position inside a city comes first.
+  const isInCity = here && here.lon >= west && here.lon <= east && here.lat >= south && here.lat <= north;
+  return (isInCity && city?.emergency_number) || localFacts()?.emergency_number || city?.emergency_number || FALLBACK_NUMBER;
 }

@@ -31,7 +31,13 @@ let shownRefusal = "";
 /** @param {import("./tracking.js").Walk} walk */
 function isPlainlyThere(walk) {
   const { watch, failure, deliveredAt } = tracking;
-  if (failure || watch?.state !== "active" || (watch.was_late && !watch.is_at_destination) || now() > Date.parse(watch.expected_at)) {
+  if (
+    !walk.to ||
+    failure ||
+    watch?.state !== "active" ||
+    (watch.was_late && !watch.is_at_destination) ||
+    now() > Date.parse(watch.expected_at)
+  ) {
     return false;
   }
   const fix = lastFix(FRESH_MS);
@@ -101,7 +107,7 @@ function askForCode(walk, arrived, problem) {
 /** Ask first if the phone is known to be far from the destination. @param {import("./tracking.js").Walk} walk */
 async function confirmsArrival(walk) {
   const fix = lastFix();
-  const metres = fix ? metresBetween(fix, walk.to) : 0;
+  const metres = fix && walk.to ? metresBetween(fix, walk.to) : 0;
   if (!fix || metres - fix.accuracy <= FAR_M + (BRISK_MPS * (now() - fix.at)) / 1000) {
     return true;
   }

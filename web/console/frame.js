@@ -13,9 +13,9 @@ import { registerWorker, renewPush, unsubscribePush } from "./push.js";
 import { person, signOut } from "./session.js";
 import { prepareSound } from "./sound.js";
 import { remove } from "./store.js";
-import { beginTracking, endWalk, onTracking, tracking } from "./tracking.js";
+import { beginTracking, endWalk, onTracking, ownWalk, tracking } from "./tracking.js";
 import { beginWarnings } from "./warning.js";
-import { walkingTo, watchState } from "./watch-state.js";
+import { walkTitle, watchState } from "./watch-state.js";
 import { t, translate } from "./words.js";
 
 export { onPerson, signedIn } from "./account.js";
@@ -30,7 +30,7 @@ const PERSONAL_COPIES = ["askedForContact", "contacts", "hasCode", "places", "sh
 
 /** Sign out without asking, and remove the person's data from this browser. */
 export async function signOutNow() {
-  if (tracking.walk) {
+  if (ownWalk()) {
     await endWalk(false);
     await outbox.flush();
   }
@@ -48,7 +48,7 @@ export async function signOutNow() {
 }
 
 async function askToSignOut() {
-  if (tracking.walk) {
+  if (ownWalk()) {
     const buttons = [
       { label: t("keep_walking"), isMain: true },
       { label: t("end_and_sign_out"), value: "end" },
@@ -72,7 +72,7 @@ function drawWalkBar() {
   bar.hidden = !tracking.walk;
   if (tracking.walk) {
     const { text, isFine } = watchState();
-    say(byId("walk-bar-to"), walkingTo(tracking.walk.to));
+    say(byId("walk-bar-to"), walkTitle(tracking.walk));
     say(byId("walk-bar-state"), text);
     bar.classList.toggle("fine", isFine);
   }

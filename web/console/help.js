@@ -6,12 +6,13 @@
 import { onPerson, signedIn } from "./account.js";
 import { beginAlertPositions } from "./alert-positions.js";
 import { rpc } from "./call.js";
-import { currentCity } from "./city.js";
+import { currentCity, phoneTimeZone, refreshLocalFacts } from "./city.js";
 import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
 import { showDialog } from "./dialog.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
 import { drawEmergencyLinks, knownContacts } from "./emergency.js";
+import { explanation, headline, isOfWatch, recipient } from "./help-words.js";
 import { showHelpNearby } from "./nearby.js";
 import { onSosSent, outbox } from "./outbox.js";
 import { lastFix, whereAmI } from "./position.js";
@@ -19,8 +20,8 @@ import { preference, recall, remember } from "./preferences.js";
 import { endedToken, person } from "./session.js";
 import { ring } from "./sound.js";
 import { read, remove, write } from "./store.js";
-import { endWalk, onTracking, refreshWatch, tracking } from "./tracking.js";
-import { ago, has, list, number, reason, t } from "./words.js";
+import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
+import { number, reason, t } from "./words.js";
 
 const SETTLING_MS = 1000;
 const POLL_MS = 2000;
@@ -28,7 +29,6 @@ const FIND_MS = 10000;
 const FRESH_FIX_MS = 60000;
 /** If a call about an alert gets no response within this time, the page says so, although the request keeps running. */
 const SLOW_MS = 4000;
-const BEST_FIRST = ["acknowledged", "read", "delivered", "sent", "queued", "failed", "cancelled"];
 const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
 
 /**
@@ -49,7 +49,6 @@ let followUp = Promise.resolve();
 
 const isOpen = () => OPEN.includes(alert?.state);
 const isUnconfirmed = () => ["sending", "unsent"].includes(alert?.state);
-const isOfWatch = () => (alert?.cause ?? "sos") !== "sos";
 
 /** @param {any} next */
 function show(next) {
@@ -74,8 +73,8 @@ function openDialog() {
 /** @param {import("./position.js").Fix | null} fix */
 function newCall(fix) {
   const position = fix && { lon: fix.lon, lat: fix.lat, accuracy_m: fix.accuracy };
-  const call = { alert_id: crypto.randomUUID(), raised_at: new Date(now()).toISOString(), journey_id: tracking.walk?.journey_id };
-  return { ...call, ...position };
+  const call = { alert_id: crypto.randomUUID(), raised_at: new Date(now()).toISOString(), journey_id: ownWalk()?.journey_id };
+  return { ...call, ...position, time_zone: phoneTimeZone() };
 }
 
 /**
@@ -194,9 +193,11 @@ async function findAlert() {
     const stored = status && (await read("alert").catch(() => null));
     if (OPEN.includes(status?.state) && !isOpen()) {
       const isFromOtherTab = stored?.isHere && [stored.alert_id, stored.joined_alert_id].includes(status.alert_id);
-      const isOfOwnWalk = [tracking.walk, tracking.ended].some((walk) => walk && walk.journey_id === status.journey_id);
+      const isOfOwnWalk = [tracking.walk, tracking.ended].some(
+        (walk) => walk && !walk.isElsewhere && walk.journey_id === status.journey_id,
+      );
       show({ ...status, isHere: isFromOtherTab || isOfOwnWalk });
-      if (isOfWatch()) {
+      if (isOfWatch(alert)) {
         ring();
       }
     }
@@ -274,53 +275,13 @@ async function end(name) {
   }
 }
 
-function headline() {
-  if (alert.isSent) {
-    return t("help_active");
-  }
-  const helpers = (alert.recipients ?? []).filter(({ deliveries }) => deliveries.some(({ state }) => state === "acknowledged"));
-  if (alert.state === "acknowledged" && helpers.length) {
-    return t("help_acknowledged_by", { names: list(helpers.map(({ name }) => name ?? t("somebody"))) });
-  }
-  if (["countdown", "active"].includes(alert.state) && !alert.told) {
-    return t("help_nobody");
-  }
-  return t(`help_${alert.state}`);
-}
-
-function explanation() {
-  if (alert.isSent) {
-    return t("help_sent_signed_out");
-  }
-  if (alert.isStale) {
-    return t("help_stale");
-  }
-  if (has(`help_${alert.state}_more`)) {
-    return t(`help_${alert.state}_more`);
-  }
-  if (!["active", "acknowledged"].includes(alert.state)) {
-    return "";
-  }
-  return isOfWatch() ? t(`why_${alert.cause}`) : t("help_raised", { ago: ago(alert.raised_at) });
-}
-
-/** @param {{name: string | null, deliveries: {channel: string, state: string}[]}} contact */
-function recipient({ name, deliveries }) {
-  const best = BEST_FIRST.find((state) => deliveries.some((message) => message.state === state));
-  return make(
-    "li",
-    { class: `told told-${best}` },
-    make("strong", {}, name ?? t("somebody")),
-    make("span", { class: "soft" }, t(`message_${best}`)),
-  );
-}
-
 function draw() {
   const isConfirmed = isOpen() && !isUnconfirmed();
   const canBeSafe = isConfirmed && alert.state !== "countdown";
   byId("alert-bar").hidden = !isOpen();
-  byId("sos").dataset.state = isOpen() && !isOfWatch() ? alert.state : "";
+  byId("sos").dataset.state = isOpen() && !isOfWatch(alert) ? alert.state : "";
   drawEmergencyLinks();
+  refreshLocalFacts().then(drawEmergencyLinks);
   if (!alert) {
     return;
   }
@@ -333,9 +294,9 @@ function draw() {
   }
   say(byId("help-drill"), alert.drill ? t("help_drill") : "");
   say(byId("help-count"), secondsLeft > 0 ? number(secondsLeft) : "");
-  say(byId("help-state"), headline());
-  say(byId("help-more"), explanation());
-  say(byId("alert-open"), alert.drill ? `${t("drill")}: ${headline()}` : headline());
+  say(byId("help-state"), headline(alert));
+  say(byId("help-more"), explanation(alert));
+  say(byId("alert-open"), alert.drill ? `${t("drill")}: ${headline(alert)}` : headline(alert));
   byId("cancel-code-field").hidden = !isOpen() || !recall("hasCode");
   byId("help-safe").hidden = byId("alert-safe").hidden = !canBeSafe;
   byId("help-cancel").hidden = !isOpen() || canBeSafe;

@@ -11,19 +11,23 @@ import { Guide } from "./guidance.js";
 import { bestFix, lastFix } from "./position.js";
 import { preference, setPreference } from "./preferences.js";
 import { scene } from "./scene.js";
-import { changeWatchBy, extendWalk, onTracking, replaceRoute, shareWalk, tracking } from "./tracking.js";
+import { askForNote, askForTime, USUAL_MINUTES } from "./time-form.js";
+import { continueHere, onTracking, tracking } from "./tracking.js";
 import { findWalks, maneuvers, mapLines, steps } from "./walks.js";
+import { beginRide, changeChecks, extendWalk, minutesLeft, moveDeadline, replaceRoute, setNote, shareWalk } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
-import { walkingTo, watchState } from "./watch-state.js";
+import { walkTitle, watchState } from "./watch-state.js";
 import { clock, distance, language, minutes, t } from "./words.js";
 
 const WALKING_MPS = 1.33;
 const AT_DESTINATION_M = 30;
+/** @type {number[][]} */
+const NO_LINE = [];
 const ARROW_DEGREES = { "slight right": 45, right: 90, "sharp right": 135, uturn: 180, "sharp left": -135, left: -90, "slight left": -45 };
 
-/** @type {Guide | null} */
+/** It is null without a route, during a ride, and for the walk of another device. @type {Guide | null} */
 let guide = null;
-/** The line that `guide` follows. @type {number[][] | null} */
+/** The line on the map. @type {number[][] | null} */
 let guidedLine = null;
 /** @type {import("./position.js").Fix | null} */
 let guidedFix = null;
@@ -55,13 +59,14 @@ export function proposeDestination(place) {
   draw();
 }
 
-/** @param {Guide} guide @param {import("./tracking.js").Walk} walk */
+/** @param {Guide | null} guide @param {import("./tracking.js").Walk} walk */
 function drawTurn(guide, walk) {
-  const { next } = guide;
-  const fix = lastFix();
+  const next = guide?.next;
+  const fix = walk.isElsewhere ? null : lastFix();
   const isThere =
-    (fix !== null && metresBetween(fix, walk.to) < AT_DESTINATION_M) || (!guide.isOffRoute && guide.metresLeft < AT_DESTINATION_M);
-  const isOffRoute = guide.isOffRoute && !isThere;
+    Boolean(fix && walk.to && metresBetween(fix, walk.to) < AT_DESTINATION_M) ||
+    Boolean(guide && !guide.isOffRoute && guide.metresLeft < AT_DESTINATION_M);
+  const isOffRoute = Boolean(guide?.isOffRoute) && !isThere;
   const isAsking = isOffRoute || proposed !== null;
   const isLast = isThere || next?.maneuver.type === "arrive";
   const question = proposed ? t("walk_instead", { place: proposed.name }) : t("off_route");
@@ -69,12 +74,15 @@ function drawTurn(guide, walk) {
   byId("turn").dataset.kind = isAsking ? "question" : isLast ? "arrive" : "turn";
   byId("turn-arrow").style.rotate = `${ARROW_DEGREES[next?.maneuver.modifier] ?? 0}deg`;
   say(byId("turn-distance"), isAsking || isThere || !next ? "" : distance(next.metres));
-  say(byId("turn-text"), isAsking ? question : isThere ? t("at_destination") : isLast ? walk.to.name : next?.maneuver.instruction);
+  say(byId("turn-text"), isAsking ? question : isThere ? t("at_destination") : isLast ? walk.to?.name : next?.maneuver.instruction);
   byId("reroute").hidden = !isAsking;
   byId("keep-route").hidden = !proposed;
-  byId("arrived").classList.toggle("first", isThere);
-  say(byId("way-left"), isOffRoute || isThere ? "" : `${minutes(guide.metresLeft / WALKING_MPS)} · ${distance(guide.metresLeft)}`);
-  speak(isOffRoute && !wasOffRoute ? t("off_route") : guide.takeAnnouncement());
+  byId("arrived").classList.toggle("first", isThere || !guide);
+  say(
+    byId("way-left"),
+    !guide || isOffRoute || isThere ? "" : `${minutes(guide.metresLeft / WALKING_MPS)} · ${distance(guide.metresLeft)}`,
+  );
+  speak(isOffRoute && !wasOffRoute ? t("off_route") : (guide?.takeAnnouncement() ?? null));
   wasOffRoute = isOffRoute;
 }
 
@@ -82,14 +90,19 @@ function drawTurn(guide, walk) {
 function drawWatch(walk) {
   const { watch, failure } = tracking;
   const { text, isFine } = watchState();
-  say(byId("way-to"), walkingTo(walk.to));
+  say(byId("way-to"), walkTitle(walk));
   say(byId("watch-state"), text);
   byId("watch-state").classList.toggle("fine", isFine);
   const isExcused = watch?.reason === "alert_closed" && Date.parse(watch.arrival_due_at) <= Date.parse(watch.state_since);
   const willAsk = watch?.expected_at && watch.state !== "alarm" && !isExcused;
   say(byId("watch-times"), willAsk ? t("asks_at", { time: clock(watch.arrival_due_at ?? watch.expected_at) }) : "");
   say(byId("way-watch-by"), t(`by_${walk.watchBy ?? "screen"}_short`));
-  byId("longer").hidden = byId("watch-times").hidden;
+  byId("way-watch-by").hidden = Boolean(walk.isElsewhere || watch?.is_riding);
+  say(byId("way-ride"), walk.isElsewhere ? "" : t(watch?.is_riding ? "ride_end" : "ride"));
+  say(byId("way-note"), watch?.note ? `${t("note")}: ${watch.note}` : t("note"));
+  say(byId("arrived"), t(walk.isElsewhere || !walk.to ? "i_am_home" : "arrived"));
+  byId("continue").hidden = !walk.isElsewhere || !watch;
+  byId("longer").hidden = byId("way-time").hidden = byId("watch-times").hidden;
   byId("way-invite").hidden = watch?.would_tell.length !== 0;
   byId("way-sign-in").hidden = failure?.status !== 401;
 }
@@ -97,34 +110,37 @@ function drawWatch(walk) {
 function draw() {
   const { walk } = tracking;
   if (!walk) {
-    if (guide) {
+    if (guidedLine) {
       guide = guidedLine = proposed = null;
     }
     byId("turn").hidden = byId("link-field").hidden = true;
     return;
   }
-  const isNew = !guide || guidedLine !== walk.line;
-  if (!guide || isNew) {
-    guide = new Guide(walk.line, maneuvers(walk.route));
-    guidedLine = walk.line;
+  const line = tracking.watch?.is_riding ? NO_LINE : walk.line;
+  const isNew = guidedLine !== line;
+  if (isNew) {
+    const route = line.length ? walk.route : undefined;
+    guide = line.length && !walk.isElsewhere ? new Guide(line, maneuvers(route)) : null;
+    guidedLine = line;
     guidedFix = null;
     isFollowing = true;
-    byId("way-steps").replaceChildren(...steps(walk.route));
-    scene.draw(mapLines(walk.line, walk.route), null, walk.to);
+    byId("way-steps").replaceChildren(...steps(route));
+    byId("way-directions").hidden = !route;
+    scene.draw(mapLines(line, route), null, walk.to);
   }
-  const fix = lastFix();
+  const fix = walk.isElsewhere ? null : lastFix();
   const hasMoved = fix && fix !== guidedFix;
   if (hasMoved) {
     guidedFix = fix;
-    guide.move(fix);
+    guide?.move(fix);
     scene.setHere(fix);
   }
   drawWatch(walk);
   drawTurn(guide, walk);
   if (hasMoved && isFollowing) {
     scene.fit([[fix.lon, fix.lat]]);
-  } else if (isNew) {
-    scene.fit(walk.line);
+  } else if (isNew && line.length) {
+    scene.fit(line);
   }
 }
 
@@ -135,16 +151,45 @@ function draw() {
 async function reroute() {
   const { walk } = tracking;
   const here = await bestFix();
-  if (!walk || !here) {
+  const to = proposed ?? walk?.to;
+  if (!walk || !to || !here) {
     say(byId("way-trouble"), t("position_refused"));
     return;
   }
-  const to = proposed ?? walk.to;
   const { features } = await findWalks(here, to);
   // Pick the new route with the same risk aversion (shortest, balanced or safest) as the route that the walker chose before.
   const aversion = walk.route?.aversions.at(-1);
   await replaceRoute(features.find(({ properties }) => properties.aversions.includes(aversion)) ?? features.at(-1), to);
   proposeDestination(null);
+}
+
+/** Go on on foot after a ride: along a new route if one can be found, and otherwise without a route. */
+async function endRide() {
+  if (tracking.walk?.to && lastFix()) {
+    // The search fails where there is no map. If the cause is the connection, the next call reports it.
+    await reroute().catch(() => null);
+  }
+  if (tracking.watch?.is_riding) {
+    await changeChecks({ line: [], route: undefined });
+  }
+}
+
+async function toggleRide() {
+  const { watch } = tracking;
+  if (watch?.is_riding) {
+    await endRide();
+  } else {
+    const form = { title: t("ride_title"), why: t("timer_why"), label: t("done"), minutes: USUAL_MINUTES, note: watch?.note ?? "" };
+    await askForTime(form, (minutes, note) => beginRide(minutes).then(() => setNote(note)));
+  }
+  expand(false);
+}
+
+/** @param {boolean} isOpen */
+function expand(isOpen) {
+  inputById("show-route").checked = preference("showRoute");
+  byId("way-options").hidden = !isOpen;
+  byId("way-more").setAttribute("aria-expanded", String(isOpen));
 }
 
 function hideLink() {
@@ -167,20 +212,22 @@ export function beginNavigation() {
   onPress("reroute", reroute);
   onPress("share", share);
   onPress("longer", extendWalk);
+  onPress("way-time", () =>
+    askForTime({ title: t("timer_title"), label: t("done"), minutes: minutesLeft() || USUAL_MINUTES }, moveDeadline),
+  );
+  onPress("way-ride", toggleRide);
+  onPress("way-note", () => askForNote(tracking.watch?.note ?? "", setNote));
+  onPress("continue", () => continueHere().then(() => byId("way-to").focus()));
   onPress("arrived", () => askToEndWalk(true));
   onPress("stop", () => askToEndWalk(false));
   onPress("way-sign-in", () => signedIn(""));
   onPress("way-watch-by", async () => {
     const watchBy = await chooseWatch(t("done"), tracking.walk?.watchBy);
     if (watchBy) {
-      await changeWatchBy(watchBy);
+      await changeChecks({ watchBy });
     }
   });
-  byId("way-more").onclick = () => {
-    inputById("show-route").checked = preference("showRoute");
-    byId("way-options").hidden = !byId("way-options").hidden;
-    byId("way-more").setAttribute("aria-expanded", String(!byId("way-options").hidden));
-  };
+  byId("way-more").onclick = () => expand(byId("way-options").hidden);
   byId("show-route").onchange = () => {
     setPreference("showRoute", inputById("show-route").checked);
     // Hide the share link, because it was created with the previous value of `showRoute`.

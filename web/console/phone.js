@@ -2,7 +2,7 @@
 // Add the country calling code to a phone number that was typed without one. The server validates the number, and removes a trunk prefix
 // such as the 0 of 020.
 
-import { currentCity } from "./city.js";
+import { currentCountry } from "./city.js";
 import { make, say } from "./dom.js";
 import { t } from "./words.js";
 
@@ -22,7 +22,7 @@ SZ268 TA290 TC1 TD235 TG228 TH66 TJ992 TK690 TL670 TM993 TN216 TO676 TR90 TT1 TV
 VC1 VE58 VG1 VI1 VN84 VU678 WF681 WS685 XK383 YE967 YT262 ZA27 ZM260 ZW263`;
 
 /**
- * If the text is a phone number without a calling code, prepend the calling code of the country that the walker's city is in. Other text,
+ * If the text is a phone number without a calling code, prepend the calling code of the walker's country. Other text,
  * such as an e-mail address, is only trimmed.
  * @param {string} text
  */
@@ -32,7 +32,7 @@ export async function withCallingCode(text) {
   if (!/^[\p{Nd}\p{Pd}\s()./]+$/u.test(typed) || /^\(?00/.test(typed)) {
     return typed;
   }
-  const country = (await currentCity())?.country;
+  const country = await currentCountry();
   const code = country && CALLING_CODES.match(new RegExp(`${country}(\\d+)`))?.[1];
   return code ? `+${code} ${typed}` : typed;
 }

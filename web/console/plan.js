@@ -1,12 +1,11 @@
 // @ts-check
-// The planner on /walk, where the walker chooses a destination, compares the routes and starts walking one of them.
+// The planner on /walk, where the walker chooses a destination, compares the routes, and starts a walk, a ride or a timer.
 
 import { onPerson, signedIn } from "./account.js";
 import { buttonsReportingTo } from "./buttons.js";
-import { centreOf, currentCity } from "./city.js";
+import { centreOf, currentCity, refreshLocalFacts } from "./city.js";
 import { buttonById, byId, inputById, make, say } from "./dom.js";
 import { knownContacts } from "./emergency.js";
-import { askForFirstContact } from "./first-contact.js";
 import { refreshHelp } from "./help.js";
 import { PlaceField } from "./places.js";
 import { lastFix, whereAmI } from "./position.js";
@@ -14,16 +13,21 @@ import { preference, setPreference } from "./preferences.js";
 import { isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js";
 import { scene } from "./scene.js";
 import { askForScreen } from "./screen.js";
-import { startWalk, tracking } from "./tracking.js";
+import { mayStart, startWalk } from "./start-walk.js";
+import { askForTime, USUAL_MINUTES } from "./time-form.js";
+import { tracking } from "./tracking.js";
 import { cards, facts, findWalks, mapLines, steps } from "./walks.js";
+import { inMinutes, minutesAllowed } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
 import { whoIsTold } from "./watch-state.js";
 import { Week } from "./week.js";
-import { reason, t } from "./words.js";
+import { clock, reason, t } from "./words.js";
 
 const SLIDER_PAUSE_MS = 250;
 /** A position older than this is not used as the start of a route, because the walker may have moved since. */
 const FRESH_FIX_MS = 30000;
+/** A timer waits at most this long for a position, because it works without one. */
+const TIMER_FIX_MS = 1000;
 /**
  * The pauses before each retry of a search. The first is the Retry-After of an overloaded server. Each is made up to half longer at random,
  * so that phones do not all retry at once.
@@ -33,6 +37,8 @@ const RETRY_PAUSES_MS = [2000, 4000, 8000, 16000];
 /** The last response of the API function `safe_routes`, or null if no routes are shown. @type {any} */
 let answer = null;
 let chosen = 0;
+/** The minutes until the arrival deadline, if the walker has set them herself. @type {number | null} */
+let ownMinutes = null;
 let timer = 0;
 /** @type {AbortController | null} */
 let request = null;
@@ -47,13 +53,18 @@ let shownPlaces = "";
 const near = () => from.place ?? lastFix() ?? (city && centreOf(city));
 // If the "From" field is empty, routes start at the walker's current position.
 const from = new PlaceField("from", { near, onplace: () => replan() });
-const to = new PlaceField("to", { near, onplace: () => replan() });
+const to = new PlaceField("to", { near, onplace: () => changeDestination() });
 const week = new Week((hour) => {
   scene.setHour(hour);
   if (to.place) {
     replan(SLIDER_PAUSE_MS);
   }
 });
+
+function changeDestination() {
+  ownMinutes = null;
+  replan();
+}
 
 function replan(pause = 0) {
   clearTimeout(timer);
@@ -110,6 +121,7 @@ function showWalks(found) {
   byId("plan").removeAttribute("aria-busy");
   buttonById("start").disabled = false;
   byId("found").hidden = byId("go").hidden = byId("directions").hidden = !answer;
+  byId("timer").hidden = Boolean(answer);
   if (!answer) {
     expand(false);
   }
@@ -135,7 +147,30 @@ function choose(i) {
   byId("facts").replaceChildren(...summary);
   byId("details").replaceChildren(...details);
   byId("steps").replaceChildren(...steps(properties));
+  drawDeadline();
   drawScene();
+}
+
+const plannedMinutes = () => ownMinutes ?? minutesAllowed(answer.features[chosen]);
+
+function drawDeadline() {
+  say(byId("plan-times"), answer ? t("asks_at", { time: clock(inMinutes(plannedMinutes())) }) : "");
+}
+
+function changeDeadline() {
+  return askForTime({ title: t("timer_title"), label: t("done"), minutes: plannedMinutes() }, (minutes) => {
+    ownMinutes = minutes;
+    drawDeadline();
+  });
+}
+
+/** Say so if there is no map of the place where she is, or of any place. */
+export async function drawCoverage() {
+  const here = lastFix();
+  const [facts, nearest] = await Promise.all([refreshLocalFacts(), currentCity()]);
+  if (here === lastFix()) {
+    byId("unmapped").hidden = !facts || (here ? facts.is_mapped : Boolean(nearest));
+  }
 }
 
 function drawScene() {
@@ -179,23 +214,46 @@ function expand(isOpen) {
   byId("options").hidden = !isOpen;
   byId("from-field").hidden = !isOpen && !from.place;
   byId("more").setAttribute("aria-expanded", String(isOpen));
+  drawDeadline();
+}
+
+const chosenEnd = () => to.place && { name: to.place.name, lon: to.place.lon, lat: to.place.lat };
+
+function leavePlanner() {
+  byId("way-to").focus();
+  from.set(null);
+  to.set(null);
+  week.toNow();
 }
 
 async function start() {
   askForScreen();
-  const [walk, begin, end] = [answer.features[chosen], origin, to.place];
-  if (!begin || !end || !(await signedIn(t("start_why")))) {
+  const plan = { feature: answer.features[chosen], from: origin, to: chosenEnd(), minutes: plannedMinutes() };
+  const watchBy = (await mayStart()) && (preference("watchBy") ?? (await chooseWatch(t("start"))));
+  if (watchBy) {
+    await startWalk({ ...plan, watchBy, checkInEvery: inputById("check-in-every").value });
+    leavePlanner();
+  }
+}
+
+/** Start a timer or a ride. Neither needs a route, a destination or a position. @param {boolean} isRide */
+async function startByTime(isRide) {
+  if (!(await mayStart())) {
     return;
   }
-  await askForFirstContact();
-  const watchBy = preference("watchBy") ?? (await chooseWatch(t("start")));
-  if (watchBy) {
-    const options = { watchBy, checkInEvery: inputById("check-in-every").value, tellArrival: preference("tellArrival") };
-    await startWalk(walk, { from: begin, to: { name: end.name, lon: end.lon, lat: end.lat }, ...options });
-    byId("way-to").focus();
-    from.set(null);
-    to.set(null);
-    week.toNow();
+  const form = {
+    title: t(isRide ? "ride_title" : "timer_title"),
+    why: t("timer_why"),
+    label: t("start"),
+    minutes: USUAL_MINUTES,
+    note: "",
+  };
+  const hasStarted = await askForTime(form, async (minutes, note) => {
+    const here = from.place ?? lastFix(FRESH_FIX_MS) ?? (await whereAmI(TIMER_FIX_MS));
+    await startWalk({ from: here, to: chosenEnd(), minutes, isRide, note, checkInEvery: inputById("check-in-every").value });
+  });
+  if (hasStarted) {
+    leavePlanner();
   }
 }
 
@@ -255,6 +313,9 @@ export async function beginPlan() {
     replan();
   };
   onPress("start", start);
+  onPress("timer", () => startByTime(false));
+  onPress("plan-ride", () => startByTime(true));
+  onPress("plan-time", changeDeadline);
   onPress("plan-watch-by", () => chooseWatch(t("done")).then(drawWatch));
   onPress("save-home", async () => {
     const { place } = to;
@@ -276,9 +337,10 @@ export async function beginPlan() {
   city = await currentCity();
   if (city) {
     week.in(answer?.time_zone ?? city.time_zone);
-  } else {
-    say(byId("plan-trouble"), t(navigator.onLine ? "no_city" : "no_connection"));
+  } else if (!navigator.onLine) {
+    say(byId("plan-trouble"), t("no_connection"));
   }
+  await drawCoverage();
 }
 
 /** Show the planner again after a walk. */

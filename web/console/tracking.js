@@ -1,14 +1,18 @@
 // @ts-check
 // The walk in progress and its watch, which is the server's monitoring of the walk. Every page of
 // the console runs this module, so positions are sent whichever page is open.
+//
+// A walk that began on another device is shown too, but this one sends no positions for it until she continues here. A computer left
+// open at home would otherwise make her arrive.
 
 import { onPerson } from "./account.js";
 import { rpc } from "./call.js";
 import { now } from "./clock.js";
 import { followAfterEnd, rpcWithCode } from "./codes.js";
+import { metresBetween } from "./geometry.js";
 import { outbox } from "./outbox.js";
-import { personalLink } from "./own-account.js";
 import { isDue, noteFix, pointOf, whereAmI } from "./position.js";
+import { refreshPlaces, savedPlaces } from "./saved-places.js";
 import { keepScreenOn } from "./screen.js";
 import { person } from "./session.js";
 import { read, remove, write } from "./store.js";
@@ -19,8 +23,9 @@ import { read, remove, write } from "./store.js";
  * @typedef {object} Walk
  * @property {string} journey_id
  * @property {string} [person] The walker's id. It is missing, as are `route` and `watchBy`, if an earlier release stored the walk.
- * @property {Place} to
- * @property {number[][]} line
+ * @property {Place | null} to
+ * @property {number[][]} line It is empty if the walk has no route.
+ * @property {boolean} [isElsewhere] Whether the walk belongs to another device. Such a walk is not stored.
  * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
  * @property {WatchBy} [watchBy]
  * @property {string} [link]
@@ -28,16 +33,15 @@ import { read, remove, write } from "./store.js";
  */
 
 const POLL_MS = 5000;
+const FIND_MS = 10000;
+/** The destination of another device's walk is named after a saved place within this distance. */
+const SAME_PLACE_M = 50;
 const GOOD_ACCURACY_M = 70;
 /**
  * Request a position at least this often. Browsers report no positions while the phone stands still, and the server raises an alarm if it
  * receives none for too long.
  */
 const HEARTBEAT_MS = 30000;
-/** The arrival deadline is the expected duration times SPARE_FACTOR, plus SPARE_MS, because people stop and wait at traffic lights. */
-const SPARE_FACTOR = 1.25;
-const SPARE_MS = 300000;
-const EXTENSION_MS = 600000;
 /** The end of a walk with a code waits at most this long for the queued positions to be sent. */
 const FLUSH_MS = 2000;
 
@@ -58,7 +62,7 @@ export const tracking = {
   trackedAt: 0,
   /** The alert that she has just ended. The watch takes some seconds to follow. */
   endedAlertId: "",
-  /** The walk that has just ended. @type {{journey_id: string, to: Place, hasArrived: boolean, at: number} | null} */
+  /** The walk that has just ended. @type {{journey_id: string, isElsewhere?: boolean, hasArrived: boolean, at: number} | null} */
   ended: null,
 };
 
@@ -71,6 +75,11 @@ let lastSent = null;
 /** Counts changes to the watch. If the count changes during a poll, the poll's response may be out of date and is ignored. */
 let writes = 0;
 let isPolling = false;
+/** The ids of the walks that this page has ended. A slow response may still list them as running. */
+const endedIds = new Set();
+
+/** Return the walk for which this device sends positions, or null. */
+export const ownWalk = () => (tracking.walk?.isElsewhere ? null : tracking.walk);
 
 /** Call `listener` whenever the walk, its watch or the position changes. @param {() => unknown} listener */
 export const onTracking = (listener) => listeners.push(listener);
@@ -81,28 +90,12 @@ function announce() {
   }
 }
 
-/** Return the deadline for a walk of this many seconds that starts now. @param {number} seconds */
-export const deadlineFor = (seconds) => new Date(now() + seconds * 1000 * SPARE_FACTOR + SPARE_MS).toISOString();
-
-/** @param {number[][]} coordinates */
-const lineString = (coordinates) => JSON.stringify({ type: "LineString", coordinates });
-
-/**
- * Return the route and check settings for `watch_journey`. If the walker chose to be watched by arrival time only, the checks for leaving
- * the route, for standing still and for missing positions are turned off, so that the phone can be locked.
- * @param {Walk} walk
- */
-const checksOf = ({ watchBy, line }) => ({
-  route: lineString(line),
-  ...(watchBy === "time" ? { silence_after: null, deviation_m: null } : { still_after: "5 minutes" }),
-});
-
 /**
  * Call an API function that changes the current walk's watch, and store the updated watch that it returns.
  * @param {string} name
  * @param {object} given
  */
-async function changeWatch(name, given = {}) {
+export async function changeWatch(name, given = {}) {
   const watch = await rpc(name, { journey_id: tracking.walk?.journey_id, ...given });
   writes++;
   await takeWatch(watch);
@@ -117,7 +110,7 @@ async function takeWatch(watch) {
   tracking.failure = null;
   if (watch.state === "ended") {
     // The end of a walk needs no code at its destination.
-    if (!watch.is_at_destination) {
+    if (!watch.is_at_destination && ownWalk()) {
       await followAfterEnd(watch.ended_at);
     }
     await finish(["arrived", "last_seen_at_destination"].includes(watch.reason), Date.parse(watch.ended_at));
@@ -127,17 +120,20 @@ async function takeWatch(watch) {
 }
 
 /** @param {Partial<Walk>} changes */
-async function keep(changes) {
+export async function changeWalk(changes) {
   if (tracking.walk) {
     tracking.walk = { ...tracking.walk, ...changes };
-    await write("walk", tracking.walk);
+    if (ownWalk()) {
+      await write("walk", tracking.walk);
+    }
+    holdScreen();
     announce();
   }
 }
 
 /** @param {import("./position.js").Fix} fix */
 async function record(fix) {
-  const { walk } = tracking;
+  const walk = ownWalk();
   tracking.isLocationDenied = false;
   announce();
   if (!walk || !isDue(fix, lastSent)) {
@@ -172,7 +168,7 @@ function stopSensor() {
 }
 
 /** Keep the screen on if this page is responsible for sending the walk's positions (`watchBy` is "screen"). */
-const holdScreen = () => keepScreenOn(tracking.walk !== null && (tracking.walk.watchBy ?? "screen") === "screen", announce);
+const holdScreen = () => keepScreenOn(ownWalk() !== null && (ownWalk()?.watchBy ?? "screen") === "screen", announce);
 
 export async function refreshWatch() {
   const { walk } = tracking;
@@ -208,7 +204,7 @@ export async function refreshWatch() {
 function follow(walk) {
   Object.assign(tracking, { walk, watch: null, failure: null, deliveredAt: 0, trackedAt: 0 });
   lastSent = null;
-  if (walk) {
+  if (ownWalk()) {
     listenToSensor();
   } else {
     stopSensor();
@@ -220,37 +216,55 @@ function follow(walk) {
 /** @param {boolean} hasArrived @param {number} at */
 async function finish(hasArrived, at) {
   if (tracking.walk) {
-    tracking.ended = { journey_id: tracking.walk.journey_id, to: tracking.walk.to, hasArrived, at };
+    const { journey_id, isElsewhere } = tracking.walk;
+    tracking.ended = { journey_id, isElsewhere, hasArrived, at };
+    endedIds.add(journey_id);
     follow(null);
-    await remove("walk");
+    if (!isElsewhere) {
+      await remove("walk");
+    }
   }
 }
 
-/**
- * Start a journey and its watch.
- * @param {any} feature The chosen route: a GeoJSON feature from the response of `safe_routes`.
- * @param {{from: Place, to: Place, watchBy: WatchBy, checkInEvery: string, tellArrival: boolean}} plan
- */
-export async function startWalk(feature, { from, to, watchBy, checkInEvery, tellArrival }) {
-  const journey_id = crypto.randomUUID();
-  const walk = { journey_id, person: await person(), to, line: feature.geometry.coordinates, route: feature.properties, watchBy };
-  await rpc("start_journey", { journey_id, from_lon: from.lon, from_lat: from.lat, to_lon: to.lon, to_lat: to.lat });
-  const expected_at = deadlineFor(feature.properties.duration_s);
-  let watch;
-  try {
-    const settings = { expected_at, check_in_every: checkInEvery || null, tell_arrival: tellArrival, ...checksOf(walk) };
-    watch = await rpc("watch_journey", { journey_id, ...settings });
-  } catch (error) {
-    // Queue a call that ends the journey, in case the failed request succeeded and only its
-    // response was lost. The server would otherwise watch a walk that this page does not show, and
-    // would eventually alert the contacts.
-    await outbox.add("end_journey", { journey_id, arrived: false });
-    throw error;
+/** Make a walk the current one. @param {Walk} walk @param {any} [watch] Its watch, if the server has just returned it. */
+export async function takeUp(walk, watch) {
+  if (!walk.isElsewhere) {
+    await write("walk", walk);
   }
-  await write("walk", walk);
   tracking.ended = null;
   follow(walk);
-  await takeWatch(watch);
+  if (watch) {
+    await takeWatch(watch);
+  }
+}
+
+/** Return the walk that a watch describes. @param {any} watch @returns {Promise<Walk>} */
+async function walkOf({ journey_id, to_lon, to_lat, route, silence_after }) {
+  const end = to_lon === null ? null : { lon: to_lon, lat: to_lat };
+  const places = end ? await refreshPlaces().catch(savedPlaces) : [];
+  const to = end && { ...end, name: places.find((place) => metresBetween(place, end) < SAME_PLACE_M)?.name ?? "" };
+  return { journey_id, person: await person(), to, line: route?.coordinates ?? [], watchBy: silence_after ? "screen" : "time" };
+}
+
+/** If this page shows no walk, show the newest one that the server is watching. */
+export async function findWalkElsewhere() {
+  const me = await person();
+  if (!me || tracking.walk) {
+    return;
+  }
+  const ending = (await outbox.waiting()).filter(({ name }) => name === "end_journey").map(({ given }) => given.journey_id);
+  const watches = await rpc("my_watches").catch(() => []);
+  const watch = watches.find(({ journey_id: id, state }) => state !== "planned" && !ending.includes(id) && !endedIds.has(id));
+  const walk = watch && (await walkOf(watch));
+  if (walk?.person === me && !tracking.walk) {
+    await takeUp({ ...walk, isElsewhere: true }, watch);
+  }
+}
+
+/** Send this device's positions for a walk that began on another. */
+export async function continueHere() {
+  const { watch } = tracking;
+  await takeUp(await walkOf(watch), watch);
 }
 
 /**
@@ -291,48 +305,9 @@ export async function restoreWalk(walk) {
   if (((await read("walk")) ?? walk).journey_id !== walk.journey_id) {
     return false;
   }
-  await write("walk", walk);
-  tracking.ended = null;
-  follow(walk);
+  await takeUp(walk);
   refreshWatch();
   return true;
-}
-
-export const checkIn = () => changeWatch("check_in");
-
-export function extendWalk() {
-  const from = Math.max(now(), Date.parse(tracking.watch?.expected_at) || 0);
-  return changeWatch("extend_watch", { expected_at: new Date(from + EXTENSION_MS).toISOString() });
-}
-
-/** Switch the walk to another route, and give the watch the new route and arrival deadline. @param {any} feature @param {Place} to */
-export async function replaceRoute(feature, to) {
-  const line = feature.geometry.coordinates;
-  const expected_at = deadlineFor(feature.properties.duration_s);
-  await changeWatch("replace_route", { route: lineString(line), expected_at });
-  await keep({ line, route: feature.properties, to });
-}
-
-/** @param {WatchBy} watchBy */
-export async function changeWatchBy(watchBy) {
-  const { walk } = tracking;
-  if (walk) {
-    const { expected_at, check_in_every, tell_arrival } = await rpc("my_watch", { journey_id: walk.journey_id });
-    const later = new Date(Math.max(Date.parse(expected_at), now() + SPARE_MS)).toISOString();
-    await changeWatch("watch_journey", { expected_at: later, check_in_every, tell_arrival, ...checksOf({ ...walk, watchBy }) });
-    await keep({ watchBy });
-    await holdScreen();
-  }
-}
-
-/** Return a link by which a friend follows the walk. The last link is reused if `showRoute` is unchanged. @param {boolean} showRoute */
-export async function shareWalk(showRoute) {
-  const { walk } = tracking;
-  if (!walk?.link || Boolean(walk.linkShowsRoute) !== showRoute) {
-    const { link } = await rpc("share_journey", { journey_id: walk?.journey_id, show_route: showRoute });
-    await keep({ link: await personalLink(link), linkShowsRoute: showRoute });
-  }
-  return tracking.walk?.link ?? "";
 }
 
 /** Load the current walk from the browser's storage, because another tab may have started or ended it, and refresh its watch. */
@@ -341,18 +316,19 @@ async function resume() {
   // Ignore a stored walk of another person. If nobody is signed in because the session has expired, keep showing the walk, with a request
   // to sign in.
   const walk = stored && (!me || (stored.person ?? me) === me) ? stored : null;
-  if (walk?.journey_id !== tracking.walk?.journey_id) {
+  if (walk?.journey_id !== ownWalk()?.journey_id || (tracking.walk?.isElsewhere && tracking.walk.person !== me)) {
     follow(walk);
   } else if (walk) {
     listenToSensor();
     holdScreen();
   }
-  await refreshWatch();
+  await (tracking.walk ? refreshWatch() : findWalkElsewhere());
 }
 
 export function beginTracking() {
   onPerson(resume);
   document.addEventListener("visibilitychange", () => document.hidden || resume());
+  setInterval(() => document.hidden || tracking.walk || resume(), FIND_MS);
   addEventListener("online", refreshWatch);
   navigator.serviceWorker?.addEventListener("message", refreshWatch);
   setInterval(async () => {
@@ -364,7 +340,7 @@ export function beginTracking() {
     }
   }, POLL_MS);
   setInterval(async () => {
-    const isQuiet = tracking.walk && !tracking.isLocationDenied && now() - (lastSent?.at ?? 0) > HEARTBEAT_MS;
+    const isQuiet = ownWalk() && !tracking.isLocationDenied && now() - (lastSent?.at ?? 0) > HEARTBEAT_MS;
     const fix = isQuiet && (await whereAmI());
     if (fix) {
       await record(fix);

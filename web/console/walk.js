@@ -1,6 +1,7 @@
 // @ts-check
 // The page /walk: a map with a bottom panel (#sheet) over it, which shows either the route planner or the walk under way.
 
+import { rpc } from "./call.js";
 import { currentCity } from "./city.js";
 import { showDialog } from "./dialog.js";
 import { byId, say } from "./dom.js";
@@ -9,7 +10,7 @@ import { callForHelp } from "./help.js";
 import { beginNavigation, followWalker, proposeDestination } from "./navigation.js";
 import { showHelpNearby } from "./nearby.js";
 import { outbox } from "./outbox.js";
-import { beginPlan, pickOnMap, planTrip, resumePlan } from "./plan.js";
+import { beginPlan, drawCoverage, pickOnMap, planTrip, resumePlan } from "./plan.js";
 import { lastFix, whereAmI } from "./position.js";
 import { scene } from "./scene.js";
 import { read } from "./store.js";
@@ -34,7 +35,7 @@ async function followLink() {
   } else if (end) {
     const place = { lon: Number(end[1]), lat: Number(end[2]), name: fields.get("name") ?? t("on_the_map") };
     history.replaceState(null, "", "/walk");
-    if (await read("walk")) {
+    if (tracking.walk || (await read("walk"))) {
       proposeDestination(place);
     } else {
       planTrip(null, place);
@@ -49,7 +50,7 @@ async function followLink() {
   }
 }
 
-/** Show how the last walk ended, or a notice if its end has not reached the server yet. */
+/** Show how the last walk ended and what her contacts were told, or a notice if its end has not reached the server yet. */
 async function drawEnded() {
   const isWaiting = (await outbox.waiting()).some(({ name }) => name === "end_journey");
   const { ended } = tracking;
@@ -58,6 +59,12 @@ async function drawEnded() {
   byId("ended").className = isWaiting ? "state" : "state fine";
   if (isWaiting) {
     setTimeout(drawEnded, 1000);
+  } else if (ended) {
+    const watch = await rpc("my_watch", { journey_id: ended.journey_id }).catch(() => null);
+    if (watch?.told && ended === tracking.ended) {
+      const end = watch.told === "ended_away" ? t("walk_ended", { time: clock(ended.at) }) : outcome;
+      byId("ended").textContent = `${end} ${t(`told_${watch.told}`)}`;
+    }
   }
 }
 
@@ -80,6 +87,7 @@ function drawSheet() {
 async function showWalker(moves) {
   const here = lastFix(10000) ?? (await whereAmI());
   scene.setHere(here);
+  drawCoverage();
   if (here && (moves || !scene.hasView)) {
     scene.fit([[here.lon, here.lat]]);
   }

@@ -7,7 +7,8 @@ import { byId, dialogById, say } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
 import { callForHelp } from "./help.js";
 import { ring } from "./sound.js";
-import { checkIn, extendWalk, onTracking, tracking } from "./tracking.js";
+import { onTracking, tracking } from "./tracking.js";
+import { checkIn, extendWalk } from "./watch-changes.js";
 import { clock, has, reason, t } from "./words.js";
 
 const REMINDER_MS = 120000;
@@ -28,7 +29,7 @@ function currentWarning() {
     const steps = watch.state === "late" && !isAtDoor ? 2 : 1;
     const time = clock(Date.parse(watch.state_since) + steps * milliseconds(watch.grace));
     const deadline = t(isAtDoor ? "deadline_at_door" : watch.would_tell.length ? "deadline" : "tell_nobody", { time });
-    return { id: watch.state_since, cause: watch.reason, deadline };
+    return { id: watch.state_since, cause: watch.is_riding && watch.reason === "deviation" ? "ride" : watch.reason, deadline };
   }
   if (watch?.state === "active" && watch.reason !== "alert_closed" && Date.parse(watch.next_check_in_at) - now() < REMINDER_MS) {
     return { id: watch.next_check_in_at, cause: "check_in", deadline: t("deadline_check_in", { time: clock(watch.next_check_in_at) }) };

@@ -11,8 +11,14 @@ import { ago, list, t } from "./words.js";
 /** The page warns the walker after this long without a position. */
 const STALE_MS = 120000;
 
-/** @param {{name: string}} place */
-export const walkingTo = (place) => (isHome(place) ? t("walking_home") : t("walking_to", { place: place.name }));
+/** @param {import("./tracking.js").Walk} walk */
+export function walkTitle({ to }) {
+  const way = tracking.watch?.is_riding ? "riding" : "walking";
+  if (!to?.name) {
+    return t(to || way === "riding" ? way : "timer_running");
+  }
+  return isHome(to) ? t(`${way}_home`) : t(`${way}_to`, { place: to.name });
+}
 
 /** Return a sentence that names the contacts who would be alerted. @param {{name: string}[]} contacts */
 export const whoIsTold = (contacts) =>
@@ -22,8 +28,12 @@ export const whoIsTold = (contacts) =>
 function positionState() {
   const { walk, watch, isLocationDenied, deliveredAt, trackedAt } = tracking;
   const locatedAt = Math.max(deliveredAt, Date.parse(watch.located_at) || 0);
+  if (walk?.isElsewhere) {
+    return { text: t("state_elsewhere"), isFine: true };
+  }
   if (walk?.watchBy === "time") {
-    return { text: t(isLocationDenied ? "state_denied_time" : "state_time"), isFine: !isLocationDenied };
+    const text = watch.is_riding && walk.to ? "state_riding" : "state_time";
+    return { text: t(isLocationDenied ? "state_denied_time" : text), isFine: !isLocationDenied };
   }
   // Count only positions from the tracker app. Positions that this page sends would otherwise hide that the app is switched off.
   if (walk?.watchBy === "tracker") {

@@ -230,7 +230,8 @@ async def test_an_accidental_sos_tap_can_be_cancelled_before_anybody_is_alerted(
     await page.goto(f"{phone.url}/walk")
     await phone.tap(SOS)
     await expect(dialog).to_contain_text("You are not signed in")
-    await expect(dialog.get_by_role("link", name="Call 911")).to_be_visible()
+    # Without a position, the number is that of the phone's time zone, which is India's.
+    await expect(dialog.get_by_role("link", name="Call 112")).to_be_visible()
     await phone.check("stray-1-signed-out")
     somebody_agrees(town, phone.walker)
     await phone.move(*START)

@@ -1,0 +1,255 @@
+"""Browser tests of timers, rides, and walks that outlive the phone on which they began."""
+
+import asyncio
+
+from collections.abc import AsyncIterator
+
+import pytest
+from playwright.async_api import Browser, Page, expect
+
+from api.pages import texts
+from tests.contract.pages.conftest import ONLY_2D
+from tests.contract.pages.steps import (
+    HOME,
+    START,
+    alerts,
+    of_watch,
+    set_out,
+    settle_in,
+    sweep,
+    wake,
+)
+from tests.support.console import SCREEN, Phone, is_in_reach
+from tests.support.served_town import Town, somebody_agrees
+from tests.support.waiting import eventually
+from tests.support.walks import at, point
+
+SYDNEY = (151.2093, -33.8688)
+TIMER = "Check on me in 20 minutes"
+MINUTES_LEFT = "round(extract(epoch from expected_at - now()) / 60)"
+ALARM_LINK = """
+select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link' from core.alert_deliveries
+where address = %s and channel = 'sms' order by due_at limit 1
+"""
+
+
+@pytest.fixture
+async def other(browser: Browser, town: Town, phone: Phone) -> AsyncIterator[Phone]:
+    """Yield a second browser of the same walker, which is set to Sydney's time zone."""
+    settings = {"locale": "en-GB", "timezone_id": "Australia/Sydney", "viewport": SCREEN}
+    async with await browser.new_context(**settings) as context:
+        await context.add_init_script(ONLY_2D)
+        page, mistakes = await context.new_page(), []
+        page.on("pageerror", lambda error: mistakes.append(str(error)))
+        yield Phone(page, town.api.url, phone.walker)
+    assert mistakes == []
+
+
+def record_uploads(page: Page) -> list[str]:
+    """Return a list that collects the page's requests with positions."""
+    uploads: list[str] = []
+    page.on("request", lambda sent: sent.url.endswith("_points") and uploads.append(sent.url))
+    return uploads
+
+
+async def test_a_timer_far_from_any_map_runs_out(town: Town, phone: Phone, other: Phone) -> None:
+    walker, friend = other, phone
+    number = somebody_agrees(town, walker.walker)
+    await walker.move(*SYDNEY)
+    await walker.sign_in()
+    await expect(walker.page.get_by_text("We have no map here")).to_be_visible()
+    await walker.check("timer-1-no-map")
+    await walker.tap(TIMER)
+    await walker.page.get_by_label("Note").fill("<b>Red coat</b>")
+    await walker.check("timer-2-form")
+    await walker.tap("Start")
+    await expect(walker.page.locator("#watch-state")).to_contain_text("we alert Mum.")
+    await walker.check("timer-3-running")
+    assert of_watch(town, walker, MINUTES_LEFT) == 20
+
+    await walker.tap("Change")
+    await walker.tap("Earlier")
+    await walker.tap("Done")
+    await expect(walker.page.get_by_role("dialog")).to_be_hidden()
+    assert of_watch(town, walker, MINUTES_LEFT) == 15
+    sweep(town, 16)
+    await wake(walker.page)
+    await expect(walker.page.get_by_role("alertdialog")).to_contain_text("we alert your contacts")
+    await walker.check("timer-4-warning")
+    for minutes in (22, 28):
+        sweep(town, minutes)
+    await wake(walker.page)
+    await walker.page.locator("#alert-open").click()
+    await expect(walker.page.get_by_role("link", name="Call 000")).to_be_visible()
+    await walker.check("timer-5-alarm")
+
+    await friend.page.goto(town.one(ALARM_LINK, number))
+    await expect(friend.page.locator("#note")).to_have_text("<b>Red coat</b>")
+    await expect(friend.page.locator("#place")).to_have_text("-33.86880, 151.20930")
+    await expect(friend.page.locator("#time")).to_contain_text("Australian Eastern")
+    assert await is_in_reach(friend.page.get_by_role("link", name="Call 000"))
+    await friend.check("timer-6-friend")
+    await friend.page.get_by_role("button", name="I reached them").click()
+    await friend.page.get_by_role("button", name="Yes, close the alarm").click()
+    await expect(walker.page.locator("#help")).to_contain_text("Mum has closed your alert.")
+    await walker.check("timer-7-closed")
+
+
+async def test_a_timer_needs_no_position(town: Town, phone: Phone) -> None:
+    somebody_agrees(town, phone.walker)
+    await phone.page.context.grant_permissions([])
+    await phone.sign_in()
+    await phone.tap(TIMER)
+    await phone.page.get_by_label("Minutes from now").fill("0")
+    await phone.tap("Start")
+    await expect(phone.page.get_by_role("dialog")).to_contain_text("from 1 to 1440")
+    await phone.tap("Later")
+    await phone.tap("Start")
+    await expect(phone.page.locator("#watch-times")).to_be_visible()
+    assert of_watch(town, phone, MINUTES_LEFT) == 5
+    await phone.tap("I’m home")
+    await expect(phone.page.locator("#ended")).to_contain_text("We sent your contacts no message.")
+    assert of_watch(town, phone, "state") == "ended"
+
+
+async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
+    page = phone.page
+    number = await set_out(town, phone, "screen")
+    await phone.tap("More")
+    await phone.check("taxi-1-more")
+    await phone.tap("I’m on a bus or in a taxi")
+    await page.get_by_label("Minutes from now").fill("30")
+    await page.get_by_label("Note").fill("Taxi AB 123")
+    await phone.check("taxi-2-form")
+    await phone.tap("Done")
+    await expect(page.get_by_role("heading", name="Riding home")).to_be_visible()
+    await expect(page.locator("#turn")).to_be_hidden()
+    await expect(page.get_by_role("dialog")).to_be_hidden()
+    await phone.check("taxi-3-riding")
+
+    # Her home lies to the north-east, and the taxi goes 4 km south in six minutes.
+    await page.goto("about:blank")
+    journey_id = str(of_watch(town, phone, "journey_id"))
+    way = [point(at(seconds=-30 * n), lon=START[0], lat=START[1] - 0.003 * n) for n in range(1, 13)]
+    town.call("record_points", phone.walker, journey_id=journey_id, points=way)
+    sweep(town, 6.5)
+    await page.context.clear_permissions()
+    await page.goto(f"{phone.url}/walk")
+    await expect(page.get_by_role("alertdialog")).to_contain_text("Your ride is taking you away")
+    await phone.check("taxi-4-warning")
+    for minutes in (12, 18):
+        sweep(town, minutes)
+    await page.goto(town.one(ALARM_LINK, number))
+    await expect(page.locator("#cause")).to_contain_text("away from the destination")
+    await expect(page.locator("#note")).to_have_text("Taxi AB 123")
+    await phone.check("taxi-5-friend")
+
+
+async def test_a_ride_can_begin_in_the_planner_and_end_on_foot(town: Town, phone: Phone) -> None:
+    settle_in(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    for name in ("Home", "More", "I’m on a bus or in a taxi"):
+        await phone.button(name).click()
+    await phone.page.get_by_role("dialog").get_by_role("button", name="Start").click()
+    await expect(phone.page.get_by_role("heading", name="Riding home")).to_be_visible()
+    await phone.tap("More")
+    await phone.tap("I’m walking again")
+    await expect(phone.page.get_by_role("heading", name="Walking home")).to_be_visible()
+    await expect(phone.page.locator("#turn-distance")).to_be_visible()
+
+
+async def test_after_a_flat_battery_she_ends_the_walk_from_another_browser(
+    town: Town, phone: Phone, other: Phone
+) -> None:
+    number = await set_out(town, phone, "time")
+    await phone.page.goto("about:blank")
+    uploads = record_uploads(other.page)
+    await other.move(*HOME)
+    await other.sign_in()
+    await expect(other.page.get_by_role("heading", name="Walking home")).to_be_visible()
+    await expect(other.page.locator("#watch-state")).to_contain_text("another device")
+    assert await is_in_reach(other.button("Continue here"))
+    await other.check("battery-1-laptop")
+    await other.page.get_by_role("link", name="Settings").click()
+    await expect(other.page.locator("#walk-bar")).to_contain_text("another device")
+    await other.check("battery-2-settings")
+    await other.page.locator("#walk-bar").click()
+    await other.tap("I’m home")
+    await expect(other.page.locator("#ended")).to_contain_text("We sent your contacts no message.")
+    await other.check("battery-3-home")
+    for minutes in (30, 40, 50):
+        sweep(town, minutes)
+    assert (of_watch(town, phone, "state"), alerts(town, phone), uploads) == ("ended", [], [])
+    assert town.one("select count(*) from core.outbound_messages where address = %s", number) == 1
+
+
+async def test_another_browser_takes_part_only_after_continue_here(
+    town: Town, phone: Phone, other: Phone
+) -> None:
+    await set_out(town, phone, "time")
+    await phone.page.goto("about:blank")
+    uploads = record_uploads(other.page)
+    await other.move(START[0], 38.9002)
+    await other.sign_in()
+    await expect(other.button("Continue here")).to_be_visible()
+    await other.tap("Sign out")
+    await expect(other.button(TIMER)).to_be_visible()
+    assert (of_watch(town, phone, "state"), uploads) == ("active", [])
+
+    await other.sign_in()
+    await other.tap("Continue here")
+    query = "select count(*) from core.journey_points where user_id = %s and st_y(geom) = 38.9002"
+    await asyncio.to_thread(eventually, lambda: town.one(query, phone.walker.person))
+    await other.page.reload()
+    await expect(other.page.locator("#watch-state")).to_contain_text("you can lock your phone")
+    await expect(other.button("Continue here")).to_be_hidden()
+    await other.check("battery-4-continued")
+
+
+async def test_starting_another_walk_asks_about_the_first(town: Town, phone: Phone) -> None:
+    somebody_agrees(town, phone.walker)
+    await phone.move(*START)
+    await phone.sign_in()
+    await phone.page.wait_for_load_state("networkidle")
+    # Hold the page's timers, or it would find the walk by itself and leave the planner.
+    await phone.page.evaluate("for (let id = 0; id < 1000; id++) clearInterval(id)")
+    first = {"journey_id": phone.walker.journey_id}
+    town.call("start_journey", phone.walker, **first, from_lon=START[0], from_lat=START[1])
+    town.call("watch_journey", phone.walker, **first)
+    await phone.tap(TIMER)
+    await expect(phone.page.get_by_role("dialog")).to_contain_text("still watching another walk")
+    await phone.check("second-1-question")
+    await phone.tap("End it and start anew")
+    await phone.page.get_by_label("Minutes from now").wait_for()
+    await phone.tap("Start")
+    await expect(phone.page.locator("#watch-times")).to_be_visible()
+    states = "array_agg(state order by starts_at)"
+    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, states) == ["ended", "active"])
+
+
+@pytest.mark.parametrize("language", texts("walk"))
+async def test_a_timer_is_accessible_on_small_phones(
+    town: Town, other: Phone, language: str
+) -> None:
+    page, words = other.page, texts("walk")[language]
+
+    async def check(step: str, button: str) -> None:
+        for width, height in ((390, 750), (320, 568)):
+            await page.set_viewport_size({"width": width, "height": height})
+            assert await is_in_reach(other.button(words[button]))
+            await other.check(f"{language}-{width}-{step}")
+
+    somebody_agrees(town, other.walker)
+    await page.add_init_script(f"localStorage['saferoute.language'] = '\"{language}\"'")
+    await other.move(*SYDNEY)
+    await other.sign_in()
+    await expect(page.locator("#unmapped")).to_be_visible()
+    await check("1-plan", "timer")
+    await other.tap(words["timer"])
+    await page.locator("#minutes").wait_for()
+    await check("2-form", "start")
+    await other.tap(words["start"])
+    await expect(page.locator("#watch-times")).to_be_visible()
+    await other.tap(words["more"])
+    await check("3-running", "i_am_home")

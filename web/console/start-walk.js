@@ -1,0 +1,80 @@
+// @ts-check
+// Starting a watched walk, a ride or a timer, and the questions that come before it.
+
+import { signedIn } from "./account.js";
+import { rpc } from "./call.js";
+import { phoneTimeZone } from "./city.js";
+import { showDialog } from "./dialog.js";
+import { make } from "./dom.js";
+import { askToEndWalk } from "./end-walk.js";
+import { askForFirstContact } from "./first-contact.js";
+import { outbox } from "./outbox.js";
+import { preference } from "./preferences.js";
+import { person } from "./session.js";
+import { findWalkElsewhere, takeUp, tracking } from "./tracking.js";
+import { checksOf, inMinutes } from "./watch-changes.js";
+import { t } from "./words.js";
+
+/** The server takes this start to mean that the position is unknown. */
+const NOWHERE = { lon: 0, lat: 0 };
+
+/** Ask about each walk that is still watched, because a forgotten one would raise an alarm. Resolves to whether none is left. */
+async function endEarlierWalks() {
+  await findWalkElsewhere();
+  if (!tracking.walk) {
+    return true;
+  }
+  const buttons = [
+    { label: t("earlier_end"), value: "end", isMain: true, isGuarded: true },
+    { label: t("earlier_keep"), isGuarded: true },
+  ];
+  const isWanted = await showDialog(t("earlier_title"), [make("p", {}, t("earlier_why"))], buttons);
+  return Boolean(isWanted) && (await askToEndWalk(false)) && endEarlierWalks();
+}
+
+/** Ask what must be settled before a start, and resolve to whether she can go on. A returning walker is asked nothing. */
+export async function mayStart() {
+  if (!(await signedIn(t("start_why"))) || !(await endEarlierWalks())) {
+    return false;
+  }
+  await askForFirstContact();
+  return true;
+}
+
+/**
+ * Start a journey and its watch. Without a route, it is a timer.
+ * @param {object} plan
+ * @param {{lon: number, lat: number} | null} plan.from
+ * @param {import("./tracking.js").Place | null} plan.to
+ * @param {number} plan.minutes The time until she is asked whether she has arrived.
+ * @param {any} [plan.feature] The chosen route: a GeoJSON feature from the response of `safe_routes`.
+ * @param {import("./tracking.js").WatchBy} [plan.watchBy]
+ * @param {string} [plan.checkInEvery]
+ * @param {boolean} [plan.isRide]
+ * @param {string} [plan.note]
+ */
+export async function startWalk({ from, to, minutes, feature, watchBy = "time", checkInEvery, isRide, note }) {
+  const journey_id = crypto.randomUUID();
+  const walk = { journey_id, person: await person(), to, line: feature?.geometry.coordinates ?? [], route: feature?.properties, watchBy };
+  const { lon, lat } = from ?? NOWHERE;
+  await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });
+  const expected_at = inMinutes(minutes);
+  let watch;
+  try {
+    const settings = { expected_at, check_in_every: checkInEvery || null, tell_arrival: preference("tellArrival"), ...checksOf(walk) };
+    watch = await rpc("watch_journey", { journey_id, ...settings });
+    if (isRide) {
+      watch = await rpc("set_ride", { journey_id, expected_at });
+    }
+    if (note) {
+      watch = await rpc("set_walk_note", { journey_id, note });
+    }
+  } catch (error) {
+    // Queue a call that ends the journey, in case the failed request succeeded and only its
+    // response was lost. The server would otherwise watch a walk that this page does not show, and
+    // would eventually alert the contacts.
+    await outbox.add("end_journey", { journey_id, arrived: false });
+    throw error;
+  }
+  await takeUp(walk, watch);
+}
