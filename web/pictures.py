@@ -43,18 +43,27 @@ class Scene:
     """A walk by the demo user Robin, with one method per screenshot to prepare the page."""
 
     def __init__(self, robin: Person, url: str, trip: dict[str, float], way: Any) -> None:
-        """Start and share Robin's walk, and record the first half of it."""
-        self.robin, self.url, self.trip = robin, url, trip
+        """Save Robin's home."""
+        self.robin, self.url, self.trip, self.way = robin, url, trip, way
         home = {"name": "Home", "lon": trip["to_lon"], "lat": trip["to_lat"]}
         robin.call(
             "save_place", place_id=str(uuid.uuid5(uuid.NAMESPACE_URL, robin.user_id)), **home
         )
+
+    def end_walks(self) -> None:
+        """End Robin's watched walks, which every page would otherwise show."""
+        for watch in self.robin.call("my_watches"):
+            self.robin.call("end_journey", journey_id=watch["journey_id"])
+
+    def _share_walk(self) -> str:
+        """Start and share Robin's walk, record the first half of it, and return the link."""
+        robin, trip, way = self.robin, self.trip, self.way
         journey_id = str(uuid.uuid4())
         robin.call("start_journey", journey_id=journey_id, **trip)
         soon = datetime.now(UTC) + timedelta(minutes=25)
         checks = {"expected_at": soon.isoformat(), "route": json.dumps(way["geometry"])}
         robin.call("watch_journey", journey_id=journey_id, **checks)
-        self.link = robin.call("share_journey", journey_id=journey_id, show_route=True)["link"]
+        link: str = robin.call("share_journey", journey_id=journey_id, show_route=True)["link"]
         places = _places(way["geometry"]["coordinates"])
         now = datetime.now(UTC)
         points = [
@@ -67,6 +76,7 @@ class Scene:
             for n, (lon, lat) in enumerate(places[: len(places) // 2])
         ]
         robin.call("record_points", journey_id=journey_id, points=points)
+        return link
 
     async def walk(self, page: Page) -> None:
         """Show the planner with the routes to Robin's home."""
@@ -95,7 +105,7 @@ class Scene:
 
     async def watch(self, page: Page) -> None:
         """Open the share link."""
-        await page.goto(self.link)
+        await page.goto(self._share_walk())
         await page.locator("#streets canvas").wait_for()
 
     async def contacts(self, page: Page) -> None:
@@ -184,6 +194,7 @@ async def _take_all(scene: Scene, folder: Path | None) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     async with _browser() as browser:
         for shot in shots:
+            scene.end_walks()
             await _take(browser, shot, folder)
             print(folder / f"{shot[0]}.webp")
 
@@ -203,8 +214,7 @@ def main() -> None:
         trip, answer = first_route.ask(profile.url, known.owner_conninfo, city)
         scene = Scene(robin, profile.url, trip, answer["features"][-1])
         asyncio.run(_take_all(scene, Path(sys.argv[1]) if len(sys.argv) > 1 else None))
-        for journey in robin.call("my_journeys"):
-            robin.call("end_journey", journey_id=journey["journey_id"])
+        scene.end_walks()
 
 
 if __name__ == "__main__":

@@ -67,7 +67,8 @@ function drawTurn(guide, walk) {
     Boolean(fix && walk.to && metresBetween(fix, walk.to) < AT_DESTINATION_M) ||
     Boolean(guide && !guide.isOffRoute && guide.metresLeft < AT_DESTINATION_M);
   const isOffRoute = Boolean(guide?.isOffRoute) && !isThere;
-  const isAsking = isOffRoute || proposed !== null;
+  // A device that sends no positions may be far from her, so it offers no route until she continues here.
+  const isAsking = isOffRoute || (proposed !== null && !walk.isElsewhere);
   const isLast = isThere || next?.maneuver.type === "arrive";
   const question = proposed ? t("walk_instead", { place: proposed.name }) : t("off_route");
   byId("turn").hidden = !next && !isAsking;

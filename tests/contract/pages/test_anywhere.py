@@ -1,7 +1,6 @@
 """Browser tests of timers, rides, and walks that outlive the phone on which they began."""
 
 import asyncio
-
 from collections.abc import AsyncIterator
 
 import pytest
@@ -27,6 +26,12 @@ from tests.support.walks import at, point
 SYDNEY = (151.2093, -33.8688)
 TIMER = "Check on me in 20 minutes"
 MINUTES_LEFT = "round(extract(epoch from expected_at - now()) / 60)"
+BEGIN_EARLIER = (
+    "delete from core.journey_points where journey_id = %s",
+    "update core.journeys set started_at = started_at - interval '10 min' where journey_id = %s",
+    "update core.watches set starts_at = starts_at - interval '10 min', heard_at = null,"
+    " checked_in_at = null, located_at = null, last_position = null where journey_id = %s",
+)
 ALARM_LINK = """
 select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link' from core.alert_deliveries
 where address = %s and channel = 'sms' order by due_at limit 1
@@ -108,13 +113,15 @@ async def test_a_timer_needs_no_position(town: Town, phone: Phone) -> None:
     await expect(phone.page.locator("#watch-times")).to_be_visible()
     assert of_watch(town, phone, MINUTES_LEFT) == 5
     await phone.tap("I’m home")
-    await expect(phone.page.locator("#ended")).to_contain_text("We sent your contacts no message.")
+    await expect(phone.page.locator("#ended")).to_contain_text("We sent your contacts no message about that.")
     assert of_watch(town, phone, "state") == "ended"
 
 
 async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
+    await expect(page.locator("#watch-state")).to_contain_text("Last position received")
+    await page.context.clear_permissions()
     await phone.tap("More")
     await phone.check("taxi-1-more")
     await phone.tap("I’m on a bus or in a taxi")
@@ -127,17 +134,20 @@ async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
     await expect(page.get_by_role("dialog")).to_be_hidden()
     await phone.check("taxi-3-riding")
 
-    # Her home lies to the north-east, and the taxi goes 4 km south in six minutes.
+    # Her home lies to the north-east, and the taxi has gone 4 km south in the last six minutes.
     await page.goto("about:blank")
     journey_id = str(of_watch(town, phone, "journey_id"))
-    way = [point(at(seconds=-30 * n), lon=START[0], lat=START[1] - 0.003 * n) for n in range(1, 13)]
+    for change in BEGIN_EARLIER:
+        town.database.execute(change, [journey_id])
+    way = [
+        point(at(seconds=360 - 30 * n), lon=START[0], lat=START[1] - 0.003 * n) for n in range(13)
+    ]
     town.call("record_points", phone.walker, journey_id=journey_id, points=way)
-    sweep(town, 6.5)
-    await page.context.clear_permissions()
+    sweep(town, 0.5)
     await page.goto(f"{phone.url}/walk")
     await expect(page.get_by_role("alertdialog")).to_contain_text("Your ride is taking you away")
     await phone.check("taxi-4-warning")
-    for minutes in (12, 18):
+    for minutes in (6, 12):
         sweep(town, minutes)
     await page.goto(town.one(ALARM_LINK, number))
     await expect(page.locator("#cause")).to_contain_text("away from the destination")
@@ -176,7 +186,7 @@ async def test_after_a_flat_battery_she_ends_the_walk_from_another_browser(
     await other.check("battery-2-settings")
     await other.page.locator("#walk-bar").click()
     await other.tap("I’m home")
-    await expect(other.page.locator("#ended")).to_contain_text("We sent your contacts no message.")
+    await expect(other.page.locator("#ended")).to_contain_text("We sent your contacts no message about that.")
     await other.check("battery-3-home")
     for minutes in (30, 40, 50):
         sweep(town, minutes)
@@ -225,7 +235,9 @@ async def test_starting_another_walk_asks_about_the_first(town: Town, phone: Pho
     await phone.tap("Start")
     await expect(phone.page.locator("#watch-times")).to_be_visible()
     states = "array_agg(state order by starts_at)"
-    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, states) == ["ended", "active"])
+    await asyncio.to_thread(
+        eventually, lambda: of_watch(town, phone, states) == ["ended", "active"]
+    )
 
 
 @pytest.mark.parametrize("language", texts("walk"))
