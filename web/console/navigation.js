@@ -95,7 +95,8 @@ function drawWatch(walk) {
   say(byId("watch-state"), text);
   byId("watch-state").classList.toggle("fine", isFine);
   const isExcused = watch?.reason === "alert_closed" && Date.parse(watch.arrival_due_at) <= Date.parse(watch.state_since);
-  const willAsk = watch?.expected_at && watch.state !== "alarm" && !isExcused;
+  const canSetTime = Boolean(watch) && (watch.state !== "alarm" || Boolean(watch.isSilent));
+  const willAsk = canSetTime && watch.expected_at && !isExcused;
   say(byId("watch-times"), willAsk ? t("asks_at", { time: clock(watch.arrival_due_at ?? watch.expected_at) }) : "");
   say(byId("way-watch-by"), t(`by_${walk.watchBy ?? "screen"}_short`));
   byId("way-watch-by").hidden = Boolean(walk.isElsewhere || watch?.is_riding);
@@ -103,7 +104,7 @@ function drawWatch(walk) {
   say(byId("way-note"), watch?.note ? `${t("note")}: ${watch.note}` : t("note"));
   say(byId("arrived"), t(walk.isElsewhere || !walk.to ? "i_am_home" : "arrived"));
   byId("continue").hidden = !walk.isElsewhere || !watch;
-  byId("longer").hidden = byId("way-time").hidden = byId("watch-times").hidden;
+  byId("longer").hidden = byId("way-time").hidden = !canSetTime;
   byId("way-invite").hidden = watch?.would_tell.length !== 0;
   byId("way-sign-in").hidden = failure?.status !== 401;
 }
@@ -164,7 +165,9 @@ async function reroute() {
   proposeDestination(null);
 }
 
-/** Go on on foot after a ride: along a new route if one can be found, and otherwise without a route. */
+const changeTime = () => askForTime({ title: t("timer_title"), label: t("done"), minutes: minutesLeft() || USUAL_MINUTES }, moveDeadline);
+
+/** Go on on foot after a ride: along a new route if one can be found, and otherwise by a time that she sets. */
 async function endRide() {
   if (tracking.walk?.to && lastFix()) {
     // The search fails where there is no map. If the cause is the connection, the next call reports it.
@@ -172,6 +175,7 @@ async function endRide() {
   }
   if (tracking.watch?.is_riding) {
     await changeChecks({ line: [], route: undefined });
+    await changeTime();
   }
 }
 
@@ -213,9 +217,7 @@ export function beginNavigation() {
   onPress("reroute", reroute);
   onPress("share", share);
   onPress("longer", extendWalk);
-  onPress("way-time", () =>
-    askForTime({ title: t("timer_title"), label: t("done"), minutes: minutesLeft() || USUAL_MINUTES }, moveDeadline),
-  );
+  onPress("way-time", changeTime);
   onPress("way-ride", toggleRide);
   onPress("way-note", () => askForNote(tracking.watch?.note ?? "", setNote));
   onPress("continue", () => continueHere().then(() => byId("way-to").focus()));

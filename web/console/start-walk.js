@@ -54,6 +54,10 @@ export async function mayStart() {
  * @param {string} [plan.note]
  */
 export async function startWalk({ from, to, minutes, feature, watchBy = "time", checkInEvery, isRide, note }) {
+  // Another tab or device may have started a walk while she was filling in the form.
+  if (!(await endEarlierWalks())) {
+    return;
+  }
   const journey_id = crypto.randomUUID();
   const walk = { journey_id, person: await person(), to, line: feature?.geometry.coordinates ?? [], route: feature?.properties, watchBy };
   const { lon, lat } = from ?? NOWHERE;

@@ -103,6 +103,11 @@ export async function changeWatch(name, given = {}) {
 
 /** @param {any} watch */
 async function takeWatch(watch) {
+  if (watch.state === "alarm") {
+    // The alarm may have joined a silent alert, which the page must not show.
+    const alert = await rpc("alert_status", { alert_id: watch.alert_id }).catch(() => null);
+    watch.isSilent = alert ? alert.silent : tracking.watch?.isSilent;
+  }
   if (watch.journey_id !== tracking.walk?.journey_id) {
     return;
   }

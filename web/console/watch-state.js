@@ -14,6 +14,9 @@ const STALE_MS = 120000;
 /** @param {import("./tracking.js").Walk} walk */
 export function walkTitle({ to }) {
   const way = tracking.watch?.is_riding ? "riding" : "walking";
+  if (!to && tracking.watch?.reason === "alert_closed" && Date.parse(tracking.watch.expected_at) < now()) {
+    return t("timer_over");
+  }
   if (!to?.name) {
     return t(to || way === "riding" ? way : "timer_running");
   }
@@ -59,7 +62,7 @@ export function watchState() {
   if (!watch || (watch.state === "alarm" && watch.alert_id === tracking.endedAlertId)) {
     return { text: t("state_checking"), isFine: false };
   }
-  if (watch.state === "alarm") {
+  if (watch.state === "alarm" && !watch.isSilent) {
     return { text: t(watch.would_tell.length ? "state_alarm" : "help_nobody"), isFine: false };
   }
   if (watch.reason === "alert_closed") {

@@ -21,11 +21,12 @@ begin
         end if;
     end if;
     v_is_new_route := p_watch.last_seq = 0 or p_watch.is_riding or v_route is distinct from p_watch.route;
-    p_watch.is_riding := false;
     if v_is_new_route then
         v_srid := core.metric_srid(coalesce(st_startpoint(v_route), v_origin, p_journey.destination, p_journey.origin));
         v_destination := coalesce(p_journey.destination, st_endpoint(v_route));
-        if p_watch.last_seq > 0 and p_journey.destination is not null then
+        if p_watch.is_riding and v_route is null then
+            v_destination := st_transform(p_watch.destination_m, 4326);
+        elsif p_watch.last_seq > 0 and p_journey.destination is not null then
             -- If the new route ends somewhere else than the old one, its end becomes the destination.
             v_destination := case
                 when core.metres_apart(st_endpoint(v_route), p_journey.destination) <= 200 or v_route is null then p_journey.destination
@@ -59,6 +60,7 @@ begin
             p_watch.arriving_since := null;
         end if;
     end if;
+    p_watch.is_riding := false;
     p_watch.deviation_m := case when v_route is not null then p_deviation_m end;
     -- Reset the record of the walker's deviation if the route is new. Also reset it if the check for deviations is
     -- turned off, because nothing would then notice a return to the route.

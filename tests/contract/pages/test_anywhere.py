@@ -117,6 +117,28 @@ async def test_a_timer_needs_no_position(town: Town, phone: Phone) -> None:
     assert of_watch(town, phone, "state") == "ended"
 
 
+async def start_timer(town: Town, phone: Phone) -> None:
+    somebody_agrees(town, phone.walker)
+    await phone.sign_in()
+    await phone.tap(TIMER)
+    await phone.page.get_by_label("Minutes from now").wait_for()
+    await phone.tap("Start")
+    await expect(phone.page.locator("#watch-times")).to_be_visible()
+
+
+async def test_a_timer_that_runs_out_does_not_betray_a_silent_alert(
+    town: Town, phone: Phone
+) -> None:
+    await start_timer(town, phone)
+    town.call("raise_sos", phone.walker, silent=True)
+    for minutes in (21, 27, 33):
+        sweep(town, minutes)
+    assert of_watch(town, phone, "state") == "alarm"
+    await phone.page.reload()
+    await expect(phone.page.locator("#watch-state")).to_contain_text("If something goes wrong")
+    await expect(phone.page.locator("#alert-bar")).to_be_hidden()
+
+
 async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
