@@ -107,7 +107,7 @@ from (
     -- A walk stays while a partition or an archive may hold its positions, because an erasure finds them through it.
     (
         'walks', '{core.journeys,core.watches,core.journey_events,core.journey_shares,core.geofences}',
-        'Walks: start, destination, route, note, areas, links and the events of the watch', null, 'after the end of the day of their last position',
+        'Walks: start, destination, route, areas, links and the events of the watch', null, 'after the end of the day of their last position',
         'greatest(started_at, points_until) <= $1 and (points_from is null or not tstzrange(points_from, points_until) && $2)
         and not exists (select from core.watches as w where w.journey_id = t.journey_id and w.ended_at is null)
         and not (core.alerts_need_journey(journey_id) and (erasing_since is not null or core.shows_open_alert(user_id, journey_id)))',

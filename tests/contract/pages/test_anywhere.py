@@ -113,7 +113,9 @@ async def test_a_timer_needs_no_position(town: Town, phone: Phone) -> None:
     await expect(phone.page.locator("#watch-times")).to_be_visible()
     assert of_watch(town, phone, MINUTES_LEFT) == 5
     await phone.tap("I’m home")
-    await expect(phone.page.locator("#ended")).to_contain_text("We sent your contacts no message about that.")
+    await expect(phone.page.locator("#ended")).to_contain_text(
+        "We sent your contacts no message about that."
+    )
     assert of_watch(town, phone, "state") == "ended"
 
 
@@ -208,7 +210,9 @@ async def test_after_a_flat_battery_she_ends_the_walk_from_another_browser(
     await other.check("battery-2-settings")
     await other.page.locator("#walk-bar").click()
     await other.tap("I’m home")
-    await expect(other.page.locator("#ended")).to_contain_text("We sent your contacts no message about that.")
+    await expect(other.page.locator("#ended")).to_contain_text(
+        "We sent your contacts no message about that."
+    )
     await other.check("battery-3-home")
     for minutes in (30, 40, 50):
         sweep(town, minutes)
