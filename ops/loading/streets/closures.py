@@ -8,9 +8,9 @@ import numpy as np
 
 from ops.loading.schedule import Clock
 from ops.loading.streets import walkable
+from ops.loading.streets.features import Way
 from ops.loading.streets.hours import Hours, Ranges, has_dates
 from ops.loading.streets.network import Streets
-from ops.loading.streets.reader import Way
 from ops.loading.streets.squares import inside, leads_through
 from ops.loading.streets.walkable import Tags, TimedTags
 

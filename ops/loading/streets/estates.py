@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ops.loading.streets.arrays import Flags, Floats, Integers, components, segment_metres
-from ops.loading.streets.reader import Way
+from ops.loading.streets.features import Way
 
 _THRESHOLD_M = 0.5
 _LARGEST_M = 10_000

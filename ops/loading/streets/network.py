@@ -21,8 +21,9 @@ from ops.loading.streets.arrays import (
     ranked_component,
     z_order,
 )
+from ops.loading.streets.features import Way
 from ops.loading.streets.grounds import Grounds
-from ops.loading.streets.reader import Barriers, Defaults, MapReader, Way
+from ops.loading.streets.reader import Barriers, Defaults, MapReader
 from ops.loading.streets.squares import area_within
 from ops.loading.streets.surroundings import Surrounding, point_sets
 from ops.loading.streets.walkable import CLOSED, TimedTags

@@ -2,17 +2,15 @@
 
 from collections.abc import Iterable, Iterator
 from itertools import product
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
 from ops.loading.streets import walkable
 from ops.loading.streets.arrays import Floats
+from ops.loading.streets.features import Area, Lines
 from ops.loading.streets.squares import area_within, is_square
 from ops.loading.streets.walkable import Tags
-
-if TYPE_CHECKING:
-    from ops.loading.streets.reader import Area, Lines
 
 KEYS = ("building", "barrier", "natural", "amenity", "landuse")
 _CELL = 10_000
@@ -39,7 +37,7 @@ def _is_on_ground(tags: Tags) -> bool:
     return not is_raised and not is_buried and walkable.level(tags) == 0
 
 
-def on_squares(areas: "list[Area]", lines: "Lines", ways: Iterable[Any]) -> dict[int, list[Any]]:
+def on_squares(areas: list[Area], lines: Lines, ways: Iterable[Any]) -> dict[int, list[Any]]:
     """Return the obstacles of each square, by its index in `areas`. `ways` are those of osmium."""
     squares = {n: a for n, a in enumerate(areas) if a.way and is_square(a.way) and not a.way.level}
     if not squares:
@@ -51,7 +49,7 @@ def on_squares(areas: "list[Area]", lines: "Lines", ways: Iterable[Any]) -> dict
     return obstacles.found
 
 
-def _shapes(areas: "Iterable[Area]", lines: "Lines") -> Iterator[Any]:
+def _shapes(areas: Iterable[Area], lines: Lines) -> Iterator[Any]:
     start = np.append(0, np.cumsum(lines.sizes))
     for area in areas:
         parts = (slice(start[line], start[line + 1]) for line in area.lines)

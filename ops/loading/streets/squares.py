@@ -1,15 +1,13 @@
 """Geometry of areas: paths across squares, and points inside parks."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ops.loading.streets.arrays import Flags, Floats, Integers, segment_metres
-
-if TYPE_CHECKING:
-    from ops.loading.streets.reader import Way
+from ops.loading.streets.features import Way
 
 FIRST_ADDED_ID = 2**62
 """Added nodes get ids far above those of OSM, so that none of them is taken for a barrier."""
@@ -36,7 +34,7 @@ _CLEARANCE_M, _GRID_M = 2, 60
 """Paths turn this far from the corners of obstacles, and on a grid within a wide square."""
 
 
-def is_square(way: "Way") -> bool:
+def is_square(way: Way) -> bool:
     """Return whether a way outlines an area on which a walk may begin anywhere."""
     return way.is_area and way.highway not in ("platform", "corridor") and way.level >= 0
 

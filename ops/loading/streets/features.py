@@ -1,0 +1,68 @@
+"""The ways, areas and lines that are read from an OSM file."""
+
+from array import array
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from ops.loading.streets.walkable import TimedTags
+
+
+class Way(NamedTuple):
+    """A walkable way: its display attributes, allowed direction and opening hours."""
+
+    osm_way_id: int
+    highway: str
+    name: str | None
+    is_lit: bool | None
+    direction: int
+    hours: TimedTags | None = None
+    level: int = 0
+    has_sidewalk: bool | None = None
+    is_sidewalk: bool = False
+    speed_kmh: float | None = None
+    is_private: bool = False
+    is_area: bool = False
+
+
+@dataclass(slots=True)
+class Area:
+    """An area of the map that matters for walking.
+
+    `way` is set for a square that can be walked across, `hours` for grounds with hours, and
+    `kind` for an area that belongs in `core.road_surroundings`.
+    """
+
+    way: Way | None
+    hours: TimedTags | None
+    kind: str | None
+    """The area's kind in `core.road_surroundings`, or None if it is not stored there."""
+    members: tuple[int, ...] = ()
+    """The ids of the ways that form its outline."""
+    lines: list[int] = field(default_factory=list)
+    """The indexes in `Lines` of the lines that form the area's outline."""
+    is_park: bool = False
+    is_enclosed: bool = False
+    is_solid: bool = False
+
+
+class Lines:
+    """Polylines in flat arrays, each with its `Way` if it is walkable.
+
+    Line i has `sizes[i]` nodes. `x` and `y` are degrees times 10^7, or 2^31 - 1 if unknown.
+    """
+
+    def __init__(self) -> None:
+        self.ways: list[Way | None] = []
+        self.sizes, self.node = array("q"), array("q")
+        self.x, self.y = array("i"), array("i")
+
+    def add(self, nodes: Any, way: Way | None) -> int:
+        """Append a line and return its index."""
+        for reference in nodes:
+            location = reference.location
+            self.node.append(reference.ref)
+            self.x.append(location.x)
+            self.y.append(location.y)
+        self.sizes.append(len(nodes))
+        self.ways.append(way)
+        return len(self.ways) - 1
