@@ -6,9 +6,9 @@ import psycopg
 import pytest
 
 from ops.loading.streets import command as osm
-from tests.integration.test_ways_in import ask, point_of, position
 from tests.support.postgres import owners_conninfo
 from tests.support.sketch import Sketch, degrees
+from tests.support.walk_ends import ask, point_of, position
 
 HOUSE = "building=house|addr:street=High Street|addr:housenumber="
 BACK_DOORS = [

@@ -8,6 +8,7 @@ import pytest
 from ops.loading.streets import command as osm
 from tests.support.postgres import owners_conninfo
 from tests.support.sketch import Sketch, degrees, metres
+from tests.support.walk_ends import ask, point_of, position, search
 
 FAR = (0, -300)
 HOUSE = "building=house|addr:street=Maple Street|addr:housenumber="
@@ -112,27 +113,8 @@ def imported(shared_database, tmp_path_factory):
         osm.load(owners_conninfo(connection), file, "Doorton")
 
 
-def ask(db, call, *arguments):
-    return db.execute(f"select api.{call}", arguments).fetchone()[0]
-
-
-def search(db, query):
-    return ask(db, "search_places(%s, %s, %s)", query, *degrees((0, 0)))[0]
-
-
-def position(db, place):
-    if isinstance(place, tuple):
-        return degrees(place)
-    found = search(db, place)
-    return found["lon"], found["lat"]
-
-
 def walk(db, start, end):
     return ask(db, "safe_routes(%s, %s, %s, %s)", *position(db, start), *position(db, end))
-
-
-def point_of(answer, index):
-    return pytest.approx(metres(answer["features"][-1]["geometry"]["coordinates"][index]), abs=1.5)
 
 
 ENDS = {

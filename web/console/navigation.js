@@ -170,7 +170,7 @@ const changeTime = () => askForTime({ title: t("timer_title"), label: t("done"),
 /** Go on on foot after a ride: along a new route if one can be found, and otherwise by a time that she sets. */
 async function endRide() {
   if (tracking.walk?.to && lastFix()) {
-    // The search fails where there is no map. If the cause is the connection, the next call reports it.
+    // Ignore a failed search, which is normal outside the imported cities. If the connection is down, `changeChecks` throws below.
     await reroute().catch(() => null);
   }
   if (tracking.watch?.is_riding) {

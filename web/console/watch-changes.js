@@ -1,5 +1,5 @@
 // @ts-check
-// What the walker can change while her walk is watched: its deadline, its route, a ride, her note, and who follows her.
+// These functions change a running watch. They move its deadline, replace its route, begin a ride, set the note and create share links.
 
 import { rpc } from "./call.js";
 import { now } from "./clock.js";

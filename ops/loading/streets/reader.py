@@ -62,7 +62,7 @@ class MapReader:
         in `lines`, and a `Surrounding` whose shape is filled in later.
         """
         self.obstacles: dict[int, list[Any]] = {}
-        """What stands on each square, by its index in `areas`."""
+        """The buildings, ponds and fences on each square, keyed by its index in `areas`."""
         self.ways_read = 0
         """The number of streets read, walkable or not."""
         self._file = file

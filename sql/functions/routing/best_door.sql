@@ -10,7 +10,7 @@ declare
     v_closed_m constant float8 := 1e8; -- A closed door is taken only if no other is open.
     v_has_choice constant boolean := st_numgeometries(coalesce(p_all_doors, p_doors)) > 1;
     v_other_end constant geometry := coalesce(p_other_end, p_position);
-    -- What a metre counts from the position to the door, compared with one from the door to the other end.
+    -- This weight multiplies the distance from the position to a door. The distance from the door to the other end has weight 1.
     v_indoors float8 := 4;
     v_doors geometry;
     v_door record;
