@@ -1,13 +1,14 @@
 """Find what stands on squares without being cut out of them: buildings, ponds and fences."""
 
 from collections.abc import Iterable, Iterator
-from itertools import product
+from contextlib import suppress
+from itertools import islice, product
 from typing import Any
 
 import numpy as np
+import osmium
 
 from ops.loading.streets import walkable
-from ops.loading.streets.arrays import Floats
 from ops.loading.streets.features import Area, Lines
 from ops.loading.streets.squares import area_within, is_square
 from ops.loading.streets.walkable import Tags
@@ -15,6 +16,7 @@ from ops.loading.streets.walkable import Tags
 KEYS = ("building", "barrier", "natural", "amenity", "landuse")
 _CELL = 10_000
 """The side of a grid cell in degrees times 10^7, which is about 100 m."""
+_BATCH = 2000
 _OVERLAP = 3e-6
 """A building that reaches less than this many degrees (30 cm) into a square only borders it."""
 
@@ -43,9 +45,10 @@ def on_squares(areas: list[Area], lines: Lines, ways: Iterable[Any]) -> dict[int
     if not squares:
         return {}
     obstacles = _Obstacles(dict(zip(squares, _shapes(squares.values(), lines), strict=True)))
-    obstacles.read(ways)
-    for shape in _shapes((area for area in areas if area.is_solid), lines):
-        obstacles.add(shape)
+    drawn = obstacles.candidates(ways)
+    while batch := list(islice(drawn, _BATCH)):
+        obstacles.add(_parsed(batch))
+    obstacles.add(list(_shapes((area for area in areas if area.is_solid), lines)))
     return obstacles.found
 
 
@@ -66,44 +69,58 @@ class _Obstacles:
         self.found: dict[int, list[Any]] = {}
         self._keys = [key for key, area in squares.items() if not area.is_empty]
         self._tree = shapely.STRtree([squares[key] for key in self._keys])
+        self._inner = shapely.buffer(self._tree.geometries, -_OVERLAP, join_style="mitre")
+        shapely.prepare(self._inner)
         self._cells: set[tuple[int, int]] = set()
         boxes = shapely.bounds(self._tree.geometries) * 1e7 // _CELL
         for west, south, east, north in boxes.astype(int).tolist():
             if (east - west) * (north - south) < 10_000:  # Anything larger is a mapping error.
                 self._cells.update(product(range(west - 2, east + 3), range(south - 1, north + 2)))
 
-    def read(self, ways: Iterable[Any]) -> None:
-        """Add those of osmium's ways that are obstacles."""
-        import shapely
-
+    def candidates(self, ways: Iterable[Any]) -> Iterator[tuple[str, bool]]:
+        """Yield the WKB of each obstacle near a square, and whether it is an area."""
+        factory = osmium.geom.WKBFactory()
         for way in ways:
-            nodes = way.nodes
+            nodes, tags = way.nodes, way.tags
+            is_fence = tags.get("barrier") in walkable.SOLID_BARRIERS
             # Most ways are houses far from any square, so one corner must be enough to skip them.
-            if len(nodes) < 2 or not (self._is_near(nodes[0]) or "barrier" in way.tags):
+            if len(nodes) < 2 or not (is_fence or self._is_near(nodes[0])):
                 continue
-            tags = way.tags
+            tags = dict(islice(tags, len(tags)))
             is_area = len(nodes) > 3 and way.is_closed() and is_solid(tags)
-            is_fence = tags.get("barrier") in walkable.SOLID_BARRIERS and _is_on_ground(tags)
-            if is_area or (is_fence and any(map(self._is_near, nodes))):
-                line = _line(nodes)
-                if (np.abs(line) <= (180, 90)).all():
-                    self.add(shapely.polygons(line) if is_area else shapely.linestrings(line))
+            if is_area or (is_fence and _is_on_ground(tags)):
+                # A way is skipped if the file lacks one of its nodes.
+                with suppress(osmium.InvalidLocationError, RuntimeError):
+                    yield factory.create_linestring(way, osmium.geom.ALL), is_area
 
     def _is_near(self, node: Any) -> bool:
         return (node.x // _CELL, node.y // _CELL) in self._cells
 
-    def add(self, shape: Any) -> None:
-        """Note an area or a fence with each square on which it stands."""
-        for number in self._tree.query(shape).tolist():
-            square = self._tree.geometries[number]
+    def add(self, shapes: list[Any]) -> None:
+        """Note areas and fences with each square on which they stand."""
+        import shapely
+
+        drawn = np.array(shapes, dtype=object)
+        pairs = self._tree.query(drawn).T
+        # Most houses only border a square. This test spares them the overlay, which is far slower.
+        pairs = pairs[shapely.intersects(self._inner[pairs[:, 1]], drawn[pairs[:, 0]])]
+        for index, number in pairs.tolist():
+            shape, square = shapes[index], self._tree.geometries[number]
             if shape.area:
                 part = shape.buffer(-_OVERLAP, join_style="mitre").buffer(0).intersection(square)
             else:
-                part = shape.intersection(square.buffer(-_OVERLAP, join_style="mitre"))
+                part = shape.intersection(self._inner[number])
             # A square that lies mostly within a building or a lake is a hall, a roof or a pier.
             if not part.is_empty and part.area < square.area * 0.7:
                 self.found.setdefault(self._keys[number], []).append(part)
 
 
-def _line(nodes: Any) -> Floats:
-    return np.array([(nodes[i].x, nodes[i].y) for i in range(len(nodes))]) / 1e7
+def _parsed(candidates: list[tuple[str, bool]]) -> list[Any]:
+    import shapely
+
+    shapes = shapely.from_wkb([wkb for wkb, _ in candidates])
+    is_area = np.array([is_area for _, is_area in candidates])
+    if is_area.any():
+        corners, ring = shapely.get_coordinates(shapes[is_area], return_index=True)
+        shapes[is_area] = shapely.polygons(shapely.linearrings(corners, indices=ring))
+    return list(shapes)

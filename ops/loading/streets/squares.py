@@ -29,6 +29,7 @@ _DETOUR, _SLACK_M, _ENTRANCE_SLACK_M = 1.2, 60, 25
 Most walks lead to an entrance. The other pairs have more slack, so that they add fewer edges.
 """
 _DETOUR_OF_LEG = 1.05
+_BATCH = 32
 _LEAST_OUTLINE_M, _LEAST_HOLE_M = 160, 60
 _CLEARANCE_M, _GRID_M = 2, 60
 """Paths turn this far from the corners of obstacles, and on a grid within a wide square."""
@@ -169,14 +170,19 @@ def _with_short_cuts(
     wanted = np.argwhere(np.triu(walk > longest))
     wanted = wanted[inside(area, places[points[wanted]].mean(axis=1))]
     found = [pairs]
-    for a, b in wanted[np.argsort(straight[tuple(wanted.T)], kind="stable")].tolist():
-        if walk[a, b] <= longest[a, b]:
-            continue
-        path = shapely.linestrings(places[points[[a, b]]])
-        if area.covers(path) and not len(obstacles.query(path, "intersects")):
-            found.append(points[[a, b]][None])
-            through = walk[:, a, None] + straight[a, b] + walk[b]
-            walk = np.minimum(walk, np.minimum(through, through.T))
+    wanted = wanted[np.argsort(straight[tuple(wanted.T)], kind="stable")]
+    while len(wanted):
+        # Test several paths at once, because a call to shapely costs more than the test itself.
+        batch, wanted = wanted[:_BATCH], wanted[_BATCH:]
+        lines = shapely.linestrings(places[points[batch]])
+        is_free = shapely.covers(area, lines)
+        is_free[np.flatnonzero(is_free)[obstacles.query(lines[is_free], "intersects")[0]]] = False
+        for a, b in batch[is_free].tolist():
+            if walk[a, b] > longest[a, b]:
+                found.append(points[[a, b]][None])
+                through = walk[:, a, None] + straight[a, b] + walk[b]
+                walk = np.minimum(walk, np.minimum(through, through.T))
+        wanted = wanted[(walk > longest)[tuple(wanted.T)]]
     # Points within a closed fence are joined only to each other.
     is_reached = np.isfinite(walk[:, points < first_inner]).any(axis=1)
     pairs = np.concatenate(found)
