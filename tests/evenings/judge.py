@@ -208,7 +208,7 @@ def home_wakes_nobody(r: Record, her: str) -> Findings:
             yield not r.sent(her, ALARMS), "she was seen going in, and raised an alarm", went_in.at
     for ride in r.of(her, "set_out"):
         if ride.is_ride and not ride.is_wrong_way and not r.sent(her, WARNINGS, until=ride.at):
-            yield not r.sent(her, {"alert_deviation"}), "a taxi's detour raised an alarm", ride.at
+            yield not r.sent(her, {"alert_wrong_way"}), "a taxi's detour raised an alarm", ride.at
     for m in r.sent(her, CALLS) if not calls else ():
         yield False, "an SOS was raised that she did not mean", m.at
 

@@ -8,7 +8,8 @@ from typing import Any
 GRACE_S = 120
 CALLS = {"alert_sos", "called_again", "duress", "duress_walk"}
 CONCERNS = {
-    f"alert_{cause}" for cause in ("overdue", "silence", "deviation", "stopped", "poor_positions")
+    f"alert_{cause}"
+    for cause in ("overdue", "silence", "deviation", "wrong_way", "stopped", "poor_positions")
 }
 ALARMS = CALLS | CONCERNS | {"escalated", "escalated_concern", "no_news", "helper_left", "wrote"}
 ALL_CLEARS = {

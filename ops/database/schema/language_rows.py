@@ -90,6 +90,12 @@ def _messages(code: str, texts: Texts) -> Iterator[str]:
                 f"languages/{code}/messages.toml: no SMS contains one_way.{key}.request. "
                 "Write it exactly as in the SMS that asks for this reply."
             )
+    if not all(texts["emergency_number"] in texts[key] for key in ("notice", "long_notice")):
+        raise LanguageError(
+            f"languages/{code}/messages.toml: notice and long_notice must both contain "
+            "emergency_number, exactly as it is written there."
+        )
+    yield _insert("emergency_phrases (phrase)", [(texts["emergency_number"],)])
     yield _insert(
         "message_templates (language, template, channel, subject, body)",
         ((code, *each) for each in templates),

@@ -76,6 +76,9 @@ begin
         when v_alert.headline in ('no_news', 'helper_left') or v_alert.headline = 'called_again' and v_alert.cause = 'sos' then v_alert.headline
         else 'alert_' || v_alert.cause
     end;
+    if v_template = 'alert_deviation' and exists (select from core.watches as w where w.journey_id = v_alert.journey_id and w.is_riding) then
+        v_template := 'alert_wrong_way';
+    end if;
     if v_template = 'called_again' then
         v_called_at := v_alert.last_called_at;
         v_received_at := v_alert.last_called_at;
@@ -91,7 +94,11 @@ begin
         'language', p_delivery.language,
         'kind', p_delivery.kind,
         'template', v_template,
-        'text', core.message_text(v_template, p_delivery.channel, p_delivery.language, p_delivery.address),
+        'text', core.message_text(
+            v_template, p_delivery.channel, p_delivery.language, p_delivery.address,
+            -- A drill names no number, so that nobody calls the police.
+            case when not v_alert.is_drill then (core.local_facts(v_alert.geom, v_alert.time_zone)).emergency_number end
+        ),
         'parameters', json_build_object(
             'from_name', coalesce(p_delivery.from_name, 'Safe Route'),
             'raised_at', v_called_at,

@@ -65,7 +65,9 @@ begin
         'address', v_message.address,
         'language', v_message.language,
         'template', v_message.template,
-        'text', core.message_text(v_message.template, v_message.channel, v_message.language, v_message.address),
+        'text', core.message_text(v_message.template, v_message.channel, v_message.language, v_message.address, case
+            when v_message.parameters #>> '{event,type}' in ('watch', 'sos_received') then core.walker_emergency_number(v_message.user_id)
+        end),
         'parameters', v_message.parameters - '{event,falls_back,can_wait}'::text [],
         'event', coalesce(v_message.parameters -> 'event', '{}'),
         'keys', json_strip_nulls(json_build_object('p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth)),

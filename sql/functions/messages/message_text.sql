@@ -1,17 +1,20 @@
-create or replace function core.message_text(p_template text, p_channel text, p_language text, p_address text) returns json
+create or replace function core.message_text(p_template text, p_channel text, p_language text, p_address text, p_emergency_number text)
+returns json
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_text constant json := core.message_template(p_template, p_channel, p_language);
-    v_body text := v_text ->> 'body';
+    v_body text := core.with_emergency_number(v_text ->> 'body', p_channel, p_emergency_number);
     v_one_way text := v_body;
     v_channel core.channels;
     v_phrase core.reply_requests;
 begin
     select k.* into v_channel from core.channels as k where k.channel = p_channel;
-    if v_channel.texts_of <> 'sms' or v_text is null then
-        return v_text;
+    if v_text is null then
+        return null;
+    elsif v_channel.texts_of <> 'sms' then
+        return json_build_object('subject', v_text ->> 'subject', 'body', v_body);
     end if;
     -- Begin with the longest phrase, because it may contain a shorter one.
     for v_phrase in select r.* from core.reply_requests as r where strpos(v_body, r.request) > 0 order by length(r.request) desc loop
@@ -29,6 +32,6 @@ begin
 end
 $$;
 
-comment on function core.message_text(text, text, text, text) is
-'Returns the template for one recipient, like core.message_template. The text of an SMS asks for no reply if its channel or country (core.sms_countries) takes none. It also has one_way_body, which the worker sends instead if the provider takes no replies.';
-grant execute on function core.message_text(text, text, text, text) to saferoute_tasks;
+comment on function core.message_text(text, text, text, text, text) is
+'Returns the template for one recipient, like core.message_template, with the emergency number unless that is null. The text of an SMS asks for no reply if its channel or country (core.sms_countries) takes none. It also has one_way_body, which the worker sends instead if the provider takes no replies.';
+grant execute on function core.message_text(text, text, text, text, text) to saferoute_tasks;

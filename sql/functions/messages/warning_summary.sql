@@ -26,11 +26,7 @@ select json_build_object(
             select from core.shown_alerts as l inner join core.alert_events as e using (alert_id)
             where l.user_id = p_link.user_id and not l.is_drill and e.event in ('raised', 'joined') and e.at > w.ended_at
         ),
-    'is_far', exists (
-        -- Without positions, core.last_position returns the walk's start, which counts too.
-        select from core.last_position(p_link.user_id, p_link.journey_id) as p
-        where w.state <> 'ended' and core.is_far_from(p, coalesce(core.nearest_goal(w, p.geom), j.destination), now(), w.is_riding)
-    )
+    'is_far', core.is_far_now(w, j)
 )
 from (select (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean) as s (has_code)
 left join core.watches as w on w.journey_id = p_link.journey_id

@@ -21,4 +21,4 @@ $$;
 
 comment on function core.local_facts(geometry, text) is
 'Returns the time zone, country and emergency number of the imported city at a position (EPSG:4326), or else those of the phone''s time zone, which core.known_time_zone has checked. Both arguments may be null.';
-grant execute on function core.local_facts(geometry, text) to saferoute_api, saferoute_live;
+grant execute on function core.local_facts(geometry, text) to saferoute_api, saferoute_live, saferoute_tasks;

@@ -2,7 +2,7 @@
 select plan(12);
 
 create function pg_temp.body(p_template text, p_number text) returns text language sql as $$
-select core.message_text(p_template, 'sms', 'en', p_number) ->> 'body'
+select core.message_text(p_template, 'sms', 'en', p_number, null) ->> 'body'
 $$;
 -- The templates reply_... answer a reply, which has evidently arrived.
 create temporary view one_way as
@@ -10,7 +10,7 @@ select
     t.template,
     t.language,
     t.body as two_way,
-    core.message_text(t.template, 'sms', t.language, '+919876543210') ->> 'body' as body
+    core.message_text(t.template, 'sms', t.language, '+919876543210', null) ->> 'body' as body
 from core.message_templates as t
 where t.channel = 'sms' and t.template !~ '^(drill_)?reply_';
 
@@ -28,7 +28,7 @@ select is_empty(
 );
 select matches(pg_temp.body('alert_sos', '+442079460123'), 'Reply OK', 'an SMS to another country asks for a reply');
 select is(
-    core.message_text('alert_sos', 'sms', 'en', '+442079460123') ->> 'one_way_body', pg_temp.body('alert_sos', '+919876543210'),
+    core.message_text('alert_sos', 'sms', 'en', '+442079460123', null) ->> 'one_way_body', pg_temp.body('alert_sos', '+919876543210'),
     'the worker also gets the text for a provider without replies'
 );
 

@@ -1,5 +1,5 @@
 -- A timer is a watched walk with only a deadline. It needs no city, position or destination.
-select plan(23);
+select plan(27);
 select tests.sign_up_zoe();
 select tests.name_contacts();
 select tests.work();
@@ -25,7 +25,9 @@ select api.extend_watch(tests.id(1), now() + interval '10 minutes');
 select is(tests.work_after('11 minutes'), '{00 arrival_due}', 'its deadline can be moved earlier');
 select is(tests.last_message('+442079460100') #>> '{parameters,time_zone}', 'Asia/Kolkata', 'the warning has the time of her phone');
 select is(api.warning_by_link(tests.link('+442079460100')) ->> 'emergency_number', '112', 'its page has the number of her country');
+select matches(tests.last_message('+442079460100') #>> '{text,body}', 'emergency number \(112\)\.$', 'so has its text');
 select tests.work_after('17 minutes');
+select matches(tests.last_message('+442079460100') #>> '{text,body}', 'emergency number \(1 1 2\)\.$', 'a call says the digits one by one');
 select ok('ben alert_overdue' = any(tests.work_after('23 minutes')), 'a timer that runs out alerts her contacts');
 select ok(
     (tests.last_message('ben@mail.example') -> 'parameters')::jsonb @> '{"lon": null, "destination": null, "only_start": false, "time_zone": "Asia/Kolkata"}',
@@ -72,9 +74,14 @@ select is(
 );
 select tests.work();
 select is(tests.seen_by_ben() ->> 'emergency_number', '911', 'her contact is offered the number of her country');
+select matches(tests.last_message('ben@mail.example') #>> '{text,body}', 'emergency number \(911\)', 'his message names it too');
 select api.resolve_by_link(tests.link('ben@mail.example'));
 select tests.zoe();
 select is(api.alert_status(tests.id(20)) ->> 'closed_by', 'Ben', 'she sees who has closed her alert');
+select api.raise_drill(tests.id(22), time_zone => 'America/New_York');
+select tests.work();
+select matches(tests.last_message('ben@mail.example') #>> '{text,body}', '^DRILL.*emergency number\.', 'a drill names no number');
+select tests.zoe();
 select ok(
     api.raise_sos(tests.id(21), time_zone => 'Mars/Olympus')::jsonb @> '{"state": "active", "time_zone": null, "left_out": ["time_zone"]}',
     'an unknown zone does not stop an SOS'
