@@ -165,7 +165,8 @@ function showButtons(alert) {
 
 function outcome(alert) {
   var own = alert.closed_by_you ? words.closed_by_you : isNotClosed ? words.not_closed : alert.acknowledged_by_you && words.yours;
-  var state = fill((!isOver && (hasNews ? words.has_news : own)) || stateText(alert), { name: alert.from_name });
+  var news = words.has_news + (alert.state === "active" ? " " + words.active : "");
+  var state = fill((!isOver && (hasNews ? news : own)) || stateText(alert), { name: alert.from_name });
   if (alert.ended_by === "contact" && !isOutlived(alert)) {
     // Only the contact who ended the alert gets no name. Under duress, closed_by_you is also true for the contact who said so first.
     var isYou = alert.closed_by_you && !alert.ended_by_name;

@@ -157,6 +157,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
                 ref("Watch"),
                 record(
                     geofences=list_of(ref("Geofence")),
+                    is_far=FLAG,
                     told=nullable(_TOLD),
                     events=nullable(list_of(ref("WatchEvent"))),
                 ),

@@ -12,7 +12,7 @@ import { lastFix } from "./position.js";
 import { recall } from "./preferences.js";
 import { person } from "./session.js";
 import { read, remove } from "./store.js";
-import { endWalk, restoreWalk, tracking } from "./tracking.js";
+import { endWalk, refreshWatch, restoreWalk, tracking } from "./tracking.js";
 import { distance, reason, t } from "./words.js";
 
 /** The server allows 200 m. These limits are stricter, so that the page never leaves out a code that the server expects. */
@@ -87,6 +87,7 @@ function askForCode(walk, arrived, problem) {
     make("label", {}, make("span", {}, t("cancel_code")), field),
     make("button", { type: "submit", class: "first" }, t("end_with_code")),
     make("button", { type: "button", onclick: () => isBusy || dialog.close() }, t("keep_walking")),
+    arrived && tracking.watch?.tell_arrival && doubtOfArrival(walk) ? make("p", {}, t("would_tell_away")) : null,
     make("p", { class: "soft" }, t("end_note")),
     guarded(make("button", { type: "button", class: "quiet", onclick: () => end() }, t("end_without_code"))),
   );
@@ -104,18 +105,31 @@ function askForCode(walk, arrived, problem) {
   });
 }
 
-/** Ask first if the phone is known to be far from the destination. @param {import("./tracking.js").Walk} walk */
+/** Return a title and a sentence if she is known to be far from the destination, or else null. @param {import("./tracking.js").Walk} walk */
+function doubtOfArrival(walk) {
+  const { watch } = tracking;
+  const note = t(watch?.is_far && watch.tell_arrival && watch.would_tell.length ? "would_tell_away" : "end_anyway_note");
+  // The position of a device that takes no part in the walk says nothing about what her contacts will read.
+  const fix = walk.isElsewhere ? null : lastFix();
+  if (!fix || !walk.to) {
+    return watch?.is_far && watch.tell_arrival ? { title: t("last_seen_away"), note } : null;
+  }
+  const metres = metresBetween(fix, walk.to);
+  const isFar = metres - fix.accuracy > FAR_M + (BRISK_MPS * (now() - fix.at)) / 1000;
+  return isFar ? { title: t("still_away", { distance: distance(metres) }), note } : null;
+}
+
+/** Ask first if she is known to be far from the destination. @param {import("./tracking.js").Walk} walk */
 async function confirmsArrival(walk) {
-  const fix = lastFix();
-  const metres = fix && walk.to ? metresBetween(fix, walk.to) : 0;
-  if (!fix || metres - fix.accuracy <= FAR_M + (BRISK_MPS * (now() - fix.at)) / 1000) {
+  const doubt = doubtOfArrival(walk);
+  if (!doubt) {
     return true;
   }
   const buttons = [
     { label: t("end_anyway"), value: "end", isGuarded: true },
     { label: t("keep_walking"), isMain: true },
   ];
-  return Boolean(await showDialog(t("still_away", { distance: distance(metres) }), [make("p", {}, t("end_anyway_note"))], buttons));
+  return Boolean(await showDialog(doubt.title, [make("p", {}, doubt.note)], buttons));
 }
 
 /** End the current walk, after asking for the code if it may be needed. Resolves to false if the walk goes on. @param {boolean} arrived */
@@ -126,7 +140,7 @@ export async function askToEndWalk(arrived) {
   }
   if (!isPlainlyThere(walk)) {
     // The codes may have been changed on another device since this page was opened.
-    await Promise.race([refreshHelp(), new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
+    await Promise.race([Promise.all([refreshHelp(), refreshWatch()]), new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
     if (recall("hasCode")) {
       return askForCode(walk, arrived, "");
     }

@@ -236,6 +236,13 @@ async function start() {
   }
 }
 
+/** Return a copy of the planner's checkbox "Tell my contacts when I arrive", for a form that hides it. */
+function arrivalChoice() {
+  const onchange = () => inputById("tell-arrival").click();
+  const input = make("input", { type: "checkbox", checked: inputById("tell-arrival").checked, onchange });
+  return make("label", { class: "choice" }, input, make("span", {}, t("tell_arrival")));
+}
+
 /** Start a timer or a ride. Neither needs a route, a destination or a position. @param {boolean} isRide */
 async function startByTime(isRide) {
   if (!(await mayStart())) {
@@ -247,10 +254,11 @@ async function startByTime(isRide) {
     label: t("start"),
     minutes: USUAL_MINUTES,
     note: "",
+    more: knownContacts()?.length === 0 ? undefined : arrivalChoice(),
   };
   const hasStarted = await askForTime(form, async (minutes, note) => {
     const here = from.place ?? lastFix(FRESH_FIX_MS) ?? (await whereAmI(TIMER_FIX_MS));
-    await startWalk({ from: here, to: chosenEnd(), minutes, isRide, note, checkInEvery: inputById("check-in-every").value });
+    await startWalk({ from: here, to: chosenEnd(), minutes, isRide, note, checkInEvery: isRide ? inputById("check-in-every").value : "" });
   });
   if (hasStarted) {
     leavePlanner();

@@ -1,5 +1,5 @@
 // @ts-check
-// The queue of API calls that must arrive, however late: an SOS, positions, the end of a walk. They are
+// The queue of API calls that must arrive, however late: an SOS, positions, the start and end of a watch. They are
 // idempotent, so each stays in the queue and is retried until the server has responded to it.
 
 /** @typedef {{id?: number, name: string, given: any, person: string | null, walk?: any}} Item */

@@ -42,6 +42,33 @@ export async function mayStart() {
 }
 
 /**
+ * Send the calls that set up a watch, and resolve to the watch, or to undefined if the server has confirmed none of them.
+ *
+ * If a response is lost, the server may already be watching. The remaining calls then go to the outbox, because ending the walk instead
+ * could tell her contacts that something is wrong.
+ * @param {string} journey_id
+ * @param {[string, object][]} calls
+ */
+async function setUpWatch(journey_id, calls) {
+  let watch;
+  for (const [done, [name, given]] of calls.entries()) {
+    try {
+      watch = await rpc(name, { journey_id, ...given });
+    } catch (error) {
+      if (!watch && !error.isPassing) {
+        await outbox.add("end_journey", { journey_id, arrived: false });
+        throw error;
+      }
+      for (const [name, given] of calls.slice(done)) {
+        await outbox.add(name, { journey_id, ...given });
+      }
+      break;
+    }
+  }
+  return watch;
+}
+
+/**
  * Start a journey and its watch. Without a route, it is a timer.
  * @param {object} plan
  * @param {{lon: number, lat: number} | null} plan.from
@@ -63,22 +90,15 @@ export async function startWalk({ from, to, minutes, feature, watchBy = "time", 
   const { lon, lat } = from ?? NOWHERE;
   await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });
   const expected_at = inMinutes(minutes);
-  let watch;
-  try {
-    const settings = { expected_at, check_in_every: checkInEvery || null, tell_arrival: preference("tellArrival"), ...checksOf(walk) };
-    watch = await rpc("watch_journey", { journey_id, ...settings });
-    if (isRide) {
-      watch = await rpc("set_ride", { journey_id, expected_at });
-    }
-    if (note) {
-      watch = await rpc("set_walk_note", { journey_id, note });
-    }
-  } catch (error) {
-    // Queue a call that ends the journey, in case the failed request succeeded and only its
-    // response was lost. The server would otherwise watch a walk that this page does not show, and
-    // would eventually alert the contacts.
-    await outbox.add("end_journey", { journey_id, arrived: false });
-    throw error;
+  /** @type {[string, object][]} */
+  const calls = [
+    ["watch_journey", { expected_at, check_in_every: checkInEvery || null, tell_arrival: preference("tellArrival"), ...checksOf(walk) }],
+  ];
+  if (isRide) {
+    calls.push(["set_ride", { expected_at }]);
   }
-  await takeUp(walk, watch);
+  if (note) {
+    calls.push(["set_walk_note", { note }]);
+  }
+  await takeUp(walk, await setUpWatch(journey_id, calls));
 }

@@ -54,12 +54,12 @@ function minutesField(minutes) {
 
 /**
  * Ask in how many minutes she is to be checked on, and pass the answer to `action`. Resolves to whether that succeeded.
- * @param {{title: string, why?: string, label: string, minutes: number, note?: string}} form It has a field for a note if `note` is given.
+ * @param {{title: string, why?: string, label: string, minutes: number, note?: string, more?: Node}} form It has a field for a note if `note` is given.
  * @param {(minutes: number, note: string) => unknown} action
  */
-export async function askForTime({ title, why, label, minutes, note }, action) {
+export async function askForTime({ title, why, label, minutes, note, more }, action) {
   const [time, text] = [minutesField(Math.ceil(minutes)), note === undefined ? null : noteField(note)];
-  const content = [why ? make("p", { class: "soft" }, why) : null, ...time.elements, text?.label];
+  const content = [why ? make("p", { class: "soft" }, why) : null, ...time.elements, text?.label, more];
   const submit = async () => {
     await action(time.read(), text?.read() ?? "");
     return true;

@@ -52,6 +52,8 @@ export const tracking = {
   watch: null,
   /** The error of the last my_watch call, or null. @type {any} */
   failure: null,
+  /** Whether the call that starts the watch is still in the outbox. */
+  isUnconfirmed: false,
   isLocationDenied: false,
   /**
    * The time of the newest accurate position that the server has accepted from this page. It is tracked here because `my_watch` can lag
@@ -175,12 +177,36 @@ function stopSensor() {
 /** Keep the screen on if this page is responsible for sending the walk's positions (`watchBy` is "screen"). */
 const holdScreen = () => keepScreenOn(ownWalk() !== null && (ownWalk()?.watchBy ?? "screen") === "screen", announce);
 
+/** Show the route and destination that another tab or device has given to the walk. @param {any} watch */
+async function followRouteChange(watch) {
+  /** @param {Walk | null} walk */
+  const isOutdated = (walk) => {
+    const ends = [0, -1].map((end) => [walk?.line.at(end), watch.route.coordinates.at(end)]);
+    return ends.some(([ours, theirs]) => !ours || metresBetween({ lon: ours[0], lat: ours[1] }, { lon: theirs[0], lat: theirs[1] }) > 1);
+  };
+  if (watch.route && watch === tracking.watch && isOutdated(tracking.walk)) {
+    // Another tab has stored its directions. Those of another device are not known.
+    const stored = await read("walk");
+    const { to, line, route } = stored?.journey_id === watch.journey_id && !isOutdated(stored) ? stored : await walkOf(watch);
+    if (watch === tracking.watch) {
+      await changeWalk({ to, line, route });
+    }
+  }
+}
+
 export async function refreshWatch() {
   const { walk } = tracking;
   if (!walk) {
     return;
   }
   const before = writes;
+  tracking.isUnconfirmed = (await outbox.waiting()).some(
+    ({ name, given }) => name === "watch_journey" && given.journey_id === walk.journey_id,
+  );
+  if (tracking.isUnconfirmed) {
+    announce();
+    return;
+  }
   try {
     const watch = await rpc("my_watch", { journey_id: walk.journey_id });
     if (walk.watchBy === "tracker") {
@@ -190,6 +216,7 @@ export async function refreshWatch() {
     }
     if (writes === before) {
       await takeWatch(watch);
+      await followRouteChange(watch);
     }
   } catch (error) {
     if (walk.journey_id !== tracking.walk?.journey_id) {
@@ -207,7 +234,7 @@ export async function refreshWatch() {
 
 /** @param {Walk | null} walk */
 function follow(walk) {
-  Object.assign(tracking, { walk, watch: null, failure: null, deliveredAt: 0, trackedAt: 0 });
+  Object.assign(tracking, { walk, watch: null, failure: null, isUnconfirmed: false, deliveredAt: 0, trackedAt: 0 });
   lastSent = null;
   if (ownWalk()) {
     listenToSensor();
@@ -240,6 +267,8 @@ export async function takeUp(walk, watch) {
   follow(walk);
   if (watch) {
     await takeWatch(watch);
+  } else {
+    refreshWatch();
   }
 }
 
@@ -311,7 +340,6 @@ export async function restoreWalk(walk) {
     return false;
   }
   await takeUp(walk);
-  refreshWatch();
   return true;
 }
 

@@ -43,7 +43,7 @@ export async function findWalks(from, to, { departure = null, signal } = {}) {
   } catch (error) {
     // Either the city has no steps, or every way there has some. In that case the route's summary says so.
     if (["SR170", "SR012"].includes(error.code)) {
-      return search();
+      return { ...(await search()), needsSteps: error.code === "SR012" };
     }
     throw error;
   }
@@ -123,12 +123,12 @@ function distantEnds({ start_distance_m, end_distance_m, start_obstacle, end_obs
   ].filter((sentence) => sentence !== false);
 }
 
-/** Return the sentences that a walker must see before she starts a route, the most serious first. @param {any} walk @returns {string[]} */
-function warnings(walk) {
+/** Return the sentences that a walker must see before she starts a route, the most serious first. @param {any} walk @param {any} answer @returns {string[]} */
+function warnings(walk, { needsSteps }) {
   const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
   const unknownMetres = walk.length_m * (1 - walk.covered_share);
   return [
-    preference("avoidSteps") && walk.steps.some(({ street }) => street === STEPS) && t("has_steps"),
+    preference("avoidSteps") && (needsSteps || walk.steps.some(({ street }) => street === STEPS)) && t("has_steps"),
     walk.forbidden_crossings > 0 && t("has_forbidden"),
     walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
     riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
@@ -146,7 +146,7 @@ function warnings(walk) {
  */
 export function facts(walk, answer) {
   const shortest = answer.features[0].properties;
-  const warned = [...warnings(walk), ...distantEnds(answer)];
+  const warned = [...warnings(walk, answer), ...distantEnds(answer)];
   const [gain, ...details] = walk === shortest ? [] : gains(walk, shortest);
   const isOnlyWalk = answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && walk.fast_road_m < FAST_M;
   if (isOnlyWalk) {

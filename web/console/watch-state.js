@@ -54,6 +54,9 @@ function positionState() {
 /** @returns {{text: string, isFine: boolean}} */
 export function watchState() {
   const { watch, failure } = tracking;
+  if (tracking.isUnconfirmed) {
+    return { text: t("state_unconfirmed"), isFine: false };
+  }
   if (failure) {
     // If the phone has a network, the server itself may be down, and then nothing watches the walk.
     const cutOff = navigator.onLine ? "state_unreachable" : "state_offline";

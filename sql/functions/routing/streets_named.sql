@@ -4,6 +4,7 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_unlit constant text := 'unlit streets';
+    v_steps constant text := core.street_name(null, 'steps');
     v_names constant text[] := array(select lower(btrim(n)) from unnest(p_names) as n);
     v_edge_ids bigint[];
     v_found text[];
@@ -12,7 +13,11 @@ begin
     select array_agg(e.edge_id), array_agg(distinct s.name)
     into v_edge_ids, v_found
     from core.road_edges as e
-    cross join lateral (select lower(btrim(core.street_name(coalesce(e.name, e.sidewalk_of), e.highway)))) as s (name)
+    cross join lateral (
+        values (lower(btrim(core.street_name(coalesce(e.name, e.sidewalk_of), e.highway))))
+        union all
+        select v_steps where e.highway = 'steps' and coalesce(e.name, e.sidewalk_of) is not null
+    ) as s (name)
     where e.city_id = any(p_city_ids) and (s.name = any(v_names) or not e.is_lit and v_unlit = any(v_names));
     v_missing := (select min(n) from unnest(p_names) as n where lower(btrim(n)) <> all(v_found || v_unlit));
     if v_missing is not null then
@@ -23,5 +28,5 @@ end
 $$;
 
 comment on function core.streets_named(integer[], text[]) is
-'Returns the edges of all streets with these names, including their sidewalks. Names match those in a walk''s steps, ignoring case and surrounding spaces. Raises SR170 for an unknown name. The special name "unlit streets" selects the ways that are tagged as not lit, and raises no error if there are none.';
+'Returns the edges of all streets with these names, including their sidewalks. Names match those in a walk''s steps, ignoring case and surrounding spaces. "the steps" includes the steps that have a name. Raises SR170 for an unknown name. The special name "unlit streets" selects the ways that are tagged as not lit, and raises no error if there are none.';
 grant execute on function core.streets_named(integer[], text[]) to saferoute_api;

@@ -3,15 +3,16 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
+    v_journey constant core.journeys := core.own_journey(p_user_id, p_journey_id);
     v_watch core.watches;
 begin
-    perform core.own_journey(p_user_id, p_journey_id);
     select w.* into v_watch from core.watches as w where w.journey_id = p_journey_id and w.user_id = p_user_id;
     if not found then
         perform core.fail('SR094', format('journey %s', p_journey_id));
     end if;
     return core.watch_summary(v_watch)::jsonb || jsonb_build_object(
         'geofences', core.geofences_of(v_watch),
+        'is_far', core.is_far_now(v_watch, v_journey),
         'told', core.told_at_end(v_watch),
         'events', (
             select json_agg(json_build_object(

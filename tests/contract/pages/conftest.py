@@ -111,3 +111,15 @@ async def phone(town: Town, page: Page) -> Phone:
     await page.set_viewport_size(SCREEN)
     await page.context.add_init_script(";".join((WITHOUT_WEBGL, RECORD_SIGNALS, PUSH_SERVICE)))
     return Phone(page, town.api.url)
+
+
+@pytest.fixture
+async def other(browser: Browser, town: Town, phone: Phone) -> AsyncIterator[Phone]:
+    """Yield a second browser of the same walker, which is set to Sydney's time zone."""
+    settings = {"locale": "en-GB", "timezone_id": "Australia/Sydney", "viewport": SCREEN}
+    async with await browser.new_context(**settings) as context:
+        await context.add_init_script(ONLY_2D)
+        page, mistakes = await context.new_page(), []
+        page.on("pageerror", lambda error: mistakes.append(str(error)))
+        yield Phone(page, town.api.url, phone.walker)
+    assert mistakes == []

@@ -12,6 +12,7 @@ from tests.support.walks import Walk
 
 START, HOME = (-77.034, 38.9), (-77.027, 38.907)
 SOS = "SOS: alert my contacts"
+TIMER = "Check on me in 20 minutes"
 
 
 def settle_in(town: Town, walker: Walk) -> str:

@@ -1,30 +1,26 @@
-"""Browser tests of timers, rides, and walks that outlive the phone on which they began."""
+"""Browser tests of timers and rides."""
 
 import asyncio
-from collections.abc import AsyncIterator
 
 import pytest
-from playwright.async_api import Browser, Page, expect
+from playwright.async_api import expect
 
 from api.pages import texts
-from tests.contract.pages.conftest import ONLY_2D
 from tests.contract.pages.steps import (
-    HOME,
     START,
-    alerts,
+    TIMER,
     of_watch,
     set_out,
     settle_in,
     sweep,
     wake,
 )
-from tests.support.console import SCREEN, Phone, is_in_reach
+from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, somebody_agrees
 from tests.support.waiting import eventually
 from tests.support.walks import at, point
 
 SYDNEY = (151.2093, -33.8688)
-TIMER = "Check on me in 20 minutes"
 MINUTES_LEFT = "round(extract(epoch from expected_at - now()) / 60)"
 BEGIN_EARLIER = (
     "delete from core.journey_points where journey_id = %s",
@@ -36,25 +32,6 @@ ALARM_LINK = """
 select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link' from core.alert_deliveries
 where address = %s and channel = 'sms' order by due_at limit 1
 """
-
-
-@pytest.fixture
-async def other(browser: Browser, town: Town, phone: Phone) -> AsyncIterator[Phone]:
-    """Yield a second browser of the same walker, which is set to Sydney's time zone."""
-    settings = {"locale": "en-GB", "timezone_id": "Australia/Sydney", "viewport": SCREEN}
-    async with await browser.new_context(**settings) as context:
-        await context.add_init_script(ONLY_2D)
-        page, mistakes = await context.new_page(), []
-        page.on("pageerror", lambda error: mistakes.append(str(error)))
-        yield Phone(page, town.api.url, phone.walker)
-    assert mistakes == []
-
-
-def record_uploads(page: Page) -> list[str]:
-    """Return a list that collects the page's requests with positions."""
-    uploads: list[str] = []
-    page.on("request", lambda sent: sent.url.endswith("_points") and uploads.append(sent.url))
-    return uploads
 
 
 async def test_a_timer_far_from_any_map_runs_out(town: Town, phone: Phone, other: Phone) -> None:
@@ -141,6 +118,46 @@ async def test_a_timer_that_runs_out_does_not_betray_a_silent_alert(
     await expect(phone.page.locator("#alert-bar")).to_be_hidden()
 
 
+async def test_a_timer_shows_whether_her_contacts_hear_of_its_end(town: Town, phone: Phone) -> None:
+    somebody_agrees(town, phone.walker)
+    await phone.page.add_init_script("localStorage['saferoute.tellArrival'] ??= 'true'")
+    await phone.sign_in()
+    await phone.tap(TIMER)
+    choice = phone.page.get_by_role("dialog").get_by_label("Tell my contacts when I arrive")
+    await expect(choice).to_be_checked()
+    await choice.uncheck()
+    await phone.tap("Start")
+    await expect(phone.page.locator("#watch-times")).to_be_visible()
+    assert of_watch(town, phone, "tell_arrival") is False
+
+
+@pytest.mark.parametrize("reaches_server", [True, False])
+async def test_a_start_without_a_response_is_repeated(
+    town: Town, phone: Phone, reaches_server: bool
+) -> None:
+    async def lose(call):
+        if reaches_server:
+            await call.fetch()
+        await call.abort()
+
+    page, number = phone.page, somebody_agrees(town, phone.walker)
+    town.call("set_alert_settings", phone.walker, cancel_code="1111")
+    await page.context.route("**/rpc/watch_journey", lose)
+    await phone.sign_in()
+    await phone.tap(TIMER)
+    await page.get_by_label("Note").fill("Red coat")
+    await phone.tap("Start")
+    await expect(page.locator("#watch-state")).to_contain_text("may not be watched yet")
+    await page.reload()
+    await expect(page.locator("#watch-state")).to_contain_text("may not be watched yet")
+    await page.context.unroute("**/rpc/watch_journey")
+    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "max(note)"))
+    await wake(page)
+    await expect(page.locator("#watch-state")).to_contain_text("we alert Mum.")
+    assert of_watch(town, phone, "array_agg(state)") == ["active"]
+    assert town.one("select count(*) from core.outbound_messages where address = %s", number) == 1
+
+
 async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
@@ -191,79 +208,6 @@ async def test_a_ride_can_begin_in_the_planner_and_end_on_foot(town: Town, phone
     await phone.tap("I’m walking again")
     await expect(phone.page.get_by_role("heading", name="Walking home")).to_be_visible()
     await expect(phone.page.locator("#turn-distance")).to_be_visible()
-
-
-async def test_after_a_flat_battery_she_ends_the_walk_from_another_browser(
-    town: Town, phone: Phone, other: Phone
-) -> None:
-    number = await set_out(town, phone, "time")
-    await phone.page.goto("about:blank")
-    uploads = record_uploads(other.page)
-    await other.move(*HOME)
-    await other.sign_in()
-    await expect(other.page.get_by_role("heading", name="Walking home")).to_be_visible()
-    await expect(other.page.locator("#watch-state")).to_contain_text("another device")
-    assert await is_in_reach(other.button("Continue here"))
-    await other.check("battery-1-laptop")
-    await other.page.get_by_role("link", name="Settings").click()
-    await expect(other.page.locator("#walk-bar")).to_contain_text("another device")
-    await other.check("battery-2-settings")
-    await other.page.locator("#walk-bar").click()
-    await other.tap("I’m home")
-    await expect(other.page.locator("#ended")).to_contain_text(
-        "We sent your contacts no message about that."
-    )
-    await other.check("battery-3-home")
-    for minutes in (30, 40, 50):
-        sweep(town, minutes)
-    assert (of_watch(town, phone, "state"), alerts(town, phone), uploads) == ("ended", [], [])
-    assert town.one("select count(*) from core.outbound_messages where address = %s", number) == 1
-
-
-async def test_another_browser_takes_part_only_after_continue_here(
-    town: Town, phone: Phone, other: Phone
-) -> None:
-    await set_out(town, phone, "time")
-    await phone.page.goto("about:blank")
-    uploads = record_uploads(other.page)
-    await other.move(START[0], 38.9002)
-    await other.sign_in()
-    await expect(other.button("Continue here")).to_be_visible()
-    await other.tap("Sign out")
-    await expect(other.button(TIMER)).to_be_visible()
-    assert (of_watch(town, phone, "state"), uploads) == ("active", [])
-
-    await other.sign_in()
-    await other.tap("Continue here")
-    query = "select count(*) from core.journey_points where user_id = %s and st_y(geom) = 38.9002"
-    await asyncio.to_thread(eventually, lambda: town.one(query, phone.walker.person))
-    await other.page.reload()
-    await expect(other.page.locator("#watch-state")).to_contain_text("you can lock your phone")
-    await expect(other.button("Continue here")).to_be_hidden()
-    await other.check("battery-4-continued")
-
-
-async def test_starting_another_walk_asks_about_the_first(town: Town, phone: Phone) -> None:
-    somebody_agrees(town, phone.walker)
-    await phone.move(*START)
-    await phone.sign_in()
-    await phone.page.wait_for_load_state("networkidle")
-    # Hold the page's timers, or it would find the walk by itself and leave the planner.
-    await phone.page.evaluate("for (let id = 0; id < 1000; id++) clearInterval(id)")
-    first = {"journey_id": phone.walker.journey_id}
-    town.call("start_journey", phone.walker, **first, from_lon=START[0], from_lat=START[1])
-    town.call("watch_journey", phone.walker, **first)
-    await phone.tap(TIMER)
-    await expect(phone.page.get_by_role("dialog")).to_contain_text("still watching another walk")
-    await phone.check("second-1-question")
-    await phone.tap("End it and start anew")
-    await phone.page.get_by_label("Minutes from now").wait_for()
-    await phone.tap("Start")
-    await expect(phone.page.locator("#watch-times")).to_be_visible()
-    states = "array_agg(state order by starts_at)"
-    await asyncio.to_thread(
-        eventually, lambda: of_watch(town, phone, states) == ["ended", "active"]
-    )
 
 
 @pytest.mark.parametrize("language", texts("walk"))

@@ -1,5 +1,5 @@
 -- A ride is watched by time and direction. The destination is 6 km east of the start.
-select plan(15);
+select plan(18);
 create temporary sequence walks;
 select tests.sign_up_zoe();
 select tests.name_contacts();
@@ -31,6 +31,8 @@ select tests.send(m, -800 - 600 * (m - 12), 600) from generate_series(17, 19) as
 select is(tests.sweep(19), 'late deviation', 'she is asked again if it goes on');
 select tests.send(20, -5000, 600);
 select is(tests.sweep(24, 29), 'alarm deviation', 'her contacts are alerted if she does not answer');
+select ok('ben alert_wrong_way' = any(tests.work()), 'they read of a ride, and not of a route');
+reset role;
 
 select tests.set_off(6000, tests.route(0, 0, 6000, 0), 120);
 select pg_temp.ride();
@@ -48,8 +50,10 @@ select api.start_journey(tests.id(n), -77.03, 38.9, -77.03, 38.95, now() - inter
 select is(api.watch_journey(tests.id(1), tell_arrival => true) ->> 'to_lat', '38.95', 'a watch names its destination');
 select throws_ok($$select api.set_ride(tests.id(1), null)$$, 'SR018', null, 'a ride needs a time');
 select api.set_ride(tests.id(1), now() + interval '10 minutes');
+select is(api.my_watch(tests.id(1)) ->> 'is_far', 'false', 'a rider need not be asked');
 select api.end_journey(tests.id(1), arrived => true);
 select is(api.my_watch(tests.id(1)) ->> 'told', 'arrived', 'a rider can be 5 km from her start after ten minutes');
 select api.watch_journey(tests.id(2), tell_arrival => true);
+select is(api.my_watch(tests.id(2)) ->> 'is_far', 'true', 'a walker''s other device can ask before it says that she is home');
 select api.end_journey(tests.id(2), arrived => true);
-select is(api.my_watch(tests.id(2)) ->> 'told', 'ended_away', 'a walker cannot');
+select is(api.my_watch(tests.id(2)) ->> 'told', 'ended_away', 'a walker cannot be that far');
