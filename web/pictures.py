@@ -88,11 +88,16 @@ class Scene:
         await page.get_by_role("radio").first.wait_for()
 
     async def navigate(self, page: Page) -> None:
-        """Start the walk, which shows the next turn and who would be alerted."""
+        """Start the walk, which shows the next turn, her heading and who would be alerted."""
         await self.walk(page)
+        # A browser without a screen has no wake lock, and the page would warn of that.
+        await page.evaluate("() => { navigator.wakeLock.request = async () => new EventTarget() }")
         await page.locator("#start").click()
         await page.get_by_label("No, keep the screen on").check()
         await page.get_by_role("dialog").get_by_role("button", name="Start").click()
+        await page.locator("#turn").wait_for()
+        for lon, lat in _places(self.way["geometry"]["coordinates"])[1:3]:
+            await page.context.set_geolocation({"longitude": lon, "latitude": lat})
         await page.get_by_text("Last position received").wait_for()
 
     async def sos(self, page: Page) -> None:

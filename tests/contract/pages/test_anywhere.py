@@ -76,6 +76,14 @@ async def test_a_timer_far_from_any_map_runs_out(town: Town, phone: Phone, other
     await expect(walker.page.locator("#help")).to_contain_text("Mum has closed your alert.")
     await walker.check("timer-7-closed")
 
+    sweep(town, 29)
+    await walker.page.reload()
+    await walker.tap("Change")
+    await walker.page.get_by_label("Minutes from now").fill("45")
+    await walker.tap("Done")
+    await expect(walker.page.get_by_role("dialog")).to_be_hidden()
+    assert of_watch(town, walker, MINUTES_LEFT) == 45
+
 
 async def test_a_timer_needs_no_position(town: Town, phone: Phone) -> None:
     somebody_agrees(town, phone.walker)
@@ -208,6 +216,7 @@ async def test_a_ride_can_begin_in_the_planner_and_end_on_foot(town: Town, phone
     await phone.tap("I’m walking again")
     await expect(phone.page.get_by_role("heading", name="Walking home")).to_be_visible()
     await expect(phone.page.locator("#turn-distance")).to_be_visible()
+    assert of_watch(town, phone, "destination_m is not null")
 
 
 @pytest.mark.parametrize("language", texts("walk"))
