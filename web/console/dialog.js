@@ -72,7 +72,14 @@ export function showForm(title, content, { label, action, dismiss = t("not_now")
     guarded(make("button", { type: "button", onclick: () => isBusy() || dialog.close() }, dismiss)),
   ];
   const heading = make("h2", { tabindex: "-1", autofocus: true }, title);
-  const form = make("form", { novalidate: true, onsubmit }, heading, content, trouble, make("div", { class: "stack" }, buttons));
+  const form = make(
+    "form",
+    { novalidate: true, onsubmit, oninput: () => say(trouble, "") },
+    heading,
+    content,
+    trouble,
+    make("div", { class: "stack" }, buttons),
+  );
   const dialog = make("dialog", { "aria-label": title, oncancel: (event) => isBusy() && event.preventDefault() }, form);
   document.body.append(dialog);
   dialog.showModal();

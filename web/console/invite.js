@@ -5,6 +5,9 @@ import { rpc } from "./call.js";
 import { withCallingCode } from "./phone.js";
 import { t } from "./words.js";
 
+/** The ids of invitations that got no response, by their contents. A retry with the same id counts as the same call. @type {Map<string, string>} */
+const unanswered = new Map();
+
 /**
  * Send an invitation, and resolve to the new contact.
  * @param {{name: string, from_name: string, language: string}} names
@@ -12,7 +15,13 @@ import { t } from "./words.js";
  */
 export async function invite(names, typed) {
   const address = await withCallingCode(typed);
-  return rpc("add_contact", { contact_id: crypto.randomUUID(), ...names, channel: address.includes("@") ? "email" : "sms", address });
+  const given = { ...names, channel: address.includes("@") ? "email" : "sms", address };
+  const key = JSON.stringify(given);
+  const contact_id = unanswered.get(key) ?? crypto.randomUUID();
+  unanswered.set(key, contact_id);
+  const contact = await rpc("add_contact", { contact_id, ...given });
+  unanswered.delete(key);
+  return contact;
 }
 
 /** Return the sentences that say whether a contact's invitation was sent. @param {any} contact */

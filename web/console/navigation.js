@@ -38,6 +38,7 @@ let guidedFix = null;
 let proposed = null;
 let isFollowing = true;
 let wasOffRoute = false;
+let shownDeadline = "";
 
 /** @param {string | null} text */
 function speak(text) {
@@ -91,6 +92,11 @@ function drawTurn(guide, walk) {
 function drawWatch(walk) {
   const { watch, failure } = tracking;
   const { text, isFine } = watchState();
+  if (watch && watch.expected_at !== shownDeadline) {
+    // A change has arrived even if its response was lost, so an error would now invite her to repeat it.
+    shownDeadline = watch.expected_at;
+    say(byId("way-trouble"), "");
+  }
   say(byId("way-to"), walkTitle(walk));
   say(byId("watch-state"), text);
   byId("watch-state").classList.toggle("fine", isFine);
@@ -185,7 +191,7 @@ async function toggleRide() {
     await endRide();
   } else {
     const form = { title: t("ride_title"), why: t("timer_why"), label: t("done"), minutes: USUAL_MINUTES, note: watch?.note ?? "" };
-    await askForTime(form, (minutes, note) => beginRide(minutes).then(() => setNote(note)));
+    await askForTime(form, (minutes, note) => setNote(note).then(() => beginRide(minutes)));
   }
   expand(false);
 }

@@ -1,6 +1,7 @@
 // @ts-check
 // The outbox: this browser's queue of unsent API calls, stored in IndexedDB. The pages and the service worker share it.
 
+import { now } from "./clock.js";
 import { rpcWithCode } from "./codes.js";
 import { withLock } from "./locks.js";
 import { createQueue } from "./queue.js";
@@ -8,6 +9,7 @@ import { person } from "./session.js";
 import { all, drop, put, read, write } from "./store.js";
 
 const RETRY_MS = 3000;
+const LEAST_DEADLINE_MS = 20000;
 
 /** @type {((id: string, answer: any) => void) | null} */
 let sosListener = null;
@@ -19,7 +21,9 @@ export function onSosSent(listener) {
 
 /** @param {string} name @param {any} given */
 async function rpc(name, given) {
-  const answer = await rpcWithCode(name, given);
+  // The server refuses a deadline that has passed in the queue. She is overdue then, so her watch must begin and ask her soon.
+  const isOverdue = Date.parse(given.expected_at) < now() + LEAST_DEADLINE_MS;
+  const answer = await rpcWithCode(name, isOverdue ? { ...given, expected_at: new Date(now() + LEAST_DEADLINE_MS).toISOString() } : given);
   if (name === "raise_sos") {
     sosListener?.(given.alert_id, answer);
   }

@@ -228,7 +228,13 @@ function leavePlanner() {
 
 async function start() {
   askForScreen();
-  const plan = { feature: answer.features[chosen], from: origin, to: chosenEnd(), minutes: plannedMinutes() };
+  const plan = {
+    feature: answer.features[chosen],
+    from: origin,
+    to: chosenEnd(),
+    minutes: plannedMinutes(),
+    hasOwnTime: ownMinutes !== null,
+  };
   const watchBy = (await mayStart()) && (preference("watchBy") ?? (await chooseWatch(t("start"))));
   if (watchBy) {
     await startWalk({ ...plan, watchBy, checkInEvery: inputById("check-in-every").value });

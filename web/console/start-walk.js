@@ -74,19 +74,28 @@ async function setUpWatch(journey_id, calls) {
  * @param {{lon: number, lat: number} | null} plan.from
  * @param {import("./tracking.js").Place | null} plan.to
  * @param {number} plan.minutes The time until she is asked whether she has arrived.
+ * @param {boolean} [plan.hasOwnTime]
  * @param {any} [plan.feature] The chosen route: a GeoJSON feature from the response of `safe_routes`.
  * @param {import("./tracking.js").WatchBy} [plan.watchBy]
  * @param {string} [plan.checkInEvery]
  * @param {boolean} [plan.isRide]
  * @param {string} [plan.note]
  */
-export async function startWalk({ from, to, minutes, feature, watchBy = "time", checkInEvery, isRide, note }) {
+export async function startWalk({ from, to, minutes, hasOwnTime, feature, watchBy = "time", checkInEvery, isRide, note }) {
   // Another tab or device may have started a walk while she was filling in the form.
   if (!(await endEarlierWalks())) {
     return;
   }
   const journey_id = crypto.randomUUID();
-  const walk = { journey_id, person: await person(), to, line: feature?.geometry.coordinates ?? [], route: feature?.properties, watchBy };
+  const walk = {
+    journey_id,
+    person: await person(),
+    to,
+    line: feature?.geometry.coordinates ?? [],
+    route: feature?.properties,
+    watchBy,
+    hasOwnTime,
+  };
   const { lon, lat } = from ?? NOWHERE;
   await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });
   const expected_at = inMinutes(minutes);

@@ -4,13 +4,11 @@
 import { showForm } from "./dialog.js";
 import { make, say } from "./dom.js";
 import { Refusal } from "./http.js";
-import { inMinutes } from "./watch-changes.js";
+import { inMinutes, MOST_MINUTES } from "./watch-changes.js";
 import { clock, t } from "./words.js";
 
 export const USUAL_MINUTES = 20;
 const STEP_MINUTES = 5;
-/** The server accepts deadlines of up to 24 hours. */
-const MOST_MINUTES = 1440;
 const NOTE_LENGTH = 200;
 
 /** @param {string} note */

@@ -28,6 +28,7 @@ import { read, remove, write } from "./store.js";
  * @property {boolean} [isElsewhere] Whether the walk belongs to another device. Such a walk is not stored.
  * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
  * @property {WatchBy} [watchBy]
+ * @property {boolean} [hasOwnTime] Whether she has chosen the deadline, which a new route then keeps.
  * @property {string} [link]
  * @property {boolean} [linkShowsRoute]
  */
@@ -64,7 +65,7 @@ export const tracking = {
   trackedAt: 0,
   /** The alert that she has just ended. The watch takes some seconds to follow. */
   endedAlertId: "",
-  /** The walk that has just ended. @type {{journey_id: string, isElsewhere?: boolean, hasArrived: boolean, at: number} | null} */
+  /** The walk that has just ended. @type {{journey_id: string, isElsewhere?: boolean, hasArrived: boolean, at: number, wasWatched: boolean} | null} */
   ended: null,
 };
 
@@ -222,9 +223,9 @@ export async function refreshWatch() {
     if (walk.journey_id !== tracking.walk?.journey_id) {
       return;
     }
-    // A 404 from our API means that the walk was deleted on another device, so end it here too.
+    // A 404 from our API means that the walk was deleted on another device, or that the server has refused its watch (SR094).
     if (error.status === 404 && error.code) {
-      await finish(false, now());
+      await finish(false, now(), error.code !== "SR094");
       return;
     }
     tracking.failure = error;
@@ -246,10 +247,10 @@ function follow(walk) {
 }
 
 /** @param {boolean} hasArrived @param {number} at */
-async function finish(hasArrived, at) {
+async function finish(hasArrived, at, wasWatched = true) {
   if (tracking.walk) {
     const { journey_id, isElsewhere } = tracking.walk;
-    tracking.ended = { journey_id, isElsewhere, hasArrived, at };
+    tracking.ended = { journey_id, isElsewhere, hasArrived, at, wasWatched };
     endedIds.add(journey_id);
     follow(null);
     if (!isElsewhere) {

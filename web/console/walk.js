@@ -55,8 +55,9 @@ async function drawEnded() {
   const isWaiting = (await outbox.waiting()).some(({ name }) => name === "end_journey");
   const { ended } = tracking;
   const outcome = ended ? t(ended.hasArrived ? "arrived_at" : "walk_ended", { time: clock(ended.at) }) : "";
-  say(byId("ended"), isWaiting ? t("end_not_sent") : outcome);
-  byId("ended").className = isWaiting ? "state" : "state fine";
+  const problem = isWaiting ? t("end_not_sent") : ended?.wasWatched === false ? t("never_watched") : "";
+  say(byId("ended"), problem || outcome);
+  byId("ended").className = problem ? "state" : "state fine";
   if (isWaiting) {
     setTimeout(drawEnded, 1000);
   } else if (ended) {

@@ -11,6 +11,8 @@ const MINUTE_MS = 60000;
 const SPARE_FACTOR = 1.25;
 const SPARE_MINUTES = 5;
 const EXTENSION_MINUTES = 10;
+/** The server accepts deadlines of up to 24 hours. */
+export const MOST_MINUTES = 1440;
 
 /** Return after how many minutes a walker on this route counts as late. @param {any} feature */
 export const minutesAllowed = (feature) => (feature.properties.duration_s / 60) * SPARE_FACTOR + SPARE_MINUTES;
@@ -36,10 +38,19 @@ export const checksOf = ({ watchBy, line }) => ({
 
 export const checkIn = () => changeWatch("check_in");
 
-/** @param {number} minutes From now. */
-export const moveDeadline = (minutes) => changeWatch("extend_watch", { expected_at: inMinutes(minutes) });
+/** Fetch the watch, because another device may have changed it since the last poll. */
+const currentWatch = () => rpc("my_watch", { journey_id: tracking.walk?.journey_id });
 
-export const extendWalk = () => moveDeadline(minutesLeft() + EXTENSION_MINUTES);
+/** @param {number} minutes From now. */
+export async function moveDeadline(minutes) {
+  await changeWatch("extend_watch", { expected_at: inMinutes(minutes) });
+  await changeWalk({ hasOwnTime: true });
+}
+
+export async function extendWalk() {
+  const minutes = Math.min(MOST_MINUTES, minutesLeft(await currentWatch()) + EXTENSION_MINUTES);
+  await changeWatch("extend_watch", { expected_at: inMinutes(minutes) });
+}
 
 /** @param {number} minutes The time until she expects to arrive. */
 export const beginRide = (minutes) => changeWatch("set_ride", { expected_at: inMinutes(minutes) });
@@ -52,24 +63,36 @@ export async function setNote(note) {
 }
 
 /**
- * Switch the walk to another route, and give the watch the new route and arrival deadline. This ends a ride.
+ * Switch the walk to another route, which ends a ride. A deadline that she has chosen for this destination stays. Any other allows for the
+ * new route, and on foot it never moves earlier.
  * @param {any} feature
  * @param {import("./tracking.js").Place} to
  */
 export async function replaceRoute(feature, to) {
-  const line = feature.geometry.coordinates;
-  await changeWatch("replace_route", { route: lineString(line), expected_at: inMinutes(minutesAllowed(feature)) });
-  await changeWalk({ line, route: feature.properties, to });
+  const { walk } = tracking;
+  const watch = await currentWatch();
+  const left = watch.is_riding || to !== walk?.to ? 0 : minutesLeft(watch);
+  const hasOwnTime = Boolean(walk?.hasOwnTime) && left > 0;
+  const minutes = hasOwnTime ? left : Math.max(left, minutesAllowed(feature));
+  await setChecks(watch, minutes, { line: feature.geometry.coordinates, route: feature.properties, to, hasOwnTime });
 }
 
 /** Change how the walk is watched, or drop its route. This ends a ride. @param {Partial<import("./tracking.js").Walk>} changes */
 export async function changeChecks(changes) {
+  const watch = await currentWatch();
+  await setChecks(watch, Math.max(minutesLeft(watch), SPARE_MINUTES), changes);
+}
+
+/** @param {any} watch @param {number} minutes @param {Partial<import("./tracking.js").Walk>} changes */
+async function setChecks({ check_in_every, tell_arrival }, minutes, changes) {
   const { walk } = tracking;
   if (walk) {
-    const watch = await rpc("my_watch", { journey_id: walk.journey_id });
-    const { check_in_every, tell_arrival } = watch;
-    const expected_at = inMinutes(Math.max(minutesLeft(watch), SPARE_MINUTES));
-    await changeWatch("watch_journey", { expected_at, check_in_every, tell_arrival, ...checksOf({ ...walk, ...changes }) });
+    await changeWatch("watch_journey", {
+      expected_at: inMinutes(minutes),
+      check_in_every,
+      tell_arrival,
+      ...checksOf({ ...walk, ...changes }),
+    });
     await changeWalk(changes);
   }
 }

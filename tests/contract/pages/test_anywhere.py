@@ -28,6 +28,16 @@ BEGIN_EARLIER = (
     "update core.watches set starts_at = starts_at - interval '10 min', heard_at = null,"
     " checked_in_at = null, located_at = null, last_position = null where journey_id = %s",
 )
+LET_QUEUED_DEADLINE_PASS = """() => new Promise(resolve => {
+  indexedDB.open("saferoute").onsuccess = opened => {
+    const change = opened.target.result.transaction("outbox", "readwrite");
+    change.oncomplete = resolve;
+    change.objectStore("outbox").openCursor().onsuccess = ({target: {result: call}}) => {
+      call.value.given.expected_at = new Date(Date.now() - 60000).toISOString();
+      call.update(call.value);
+    };
+  };
+})"""
 ALARM_LINK = """
 select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link' from core.alert_deliveries
 where address = %s and channel = 'sms' order by due_at limit 1
@@ -166,6 +176,24 @@ async def test_a_start_without_a_response_is_repeated(
     assert town.one("select count(*) from core.outbound_messages where address = %s", number) == 1
 
 
+async def test_a_timer_that_runs_out_before_it_is_confirmed_is_still_watched(
+    town: Town, phone: Phone
+) -> None:
+    page = phone.page
+    somebody_agrees(town, phone.walker)
+    await page.context.route("**/rpc/watch_journey", lambda call: call.abort())
+    await phone.sign_in()
+    await phone.tap(TIMER)
+    await page.get_by_label("Minutes from now").wait_for()
+    await phone.tap("Start")
+    await expect(page.locator("#watch-state")).to_contain_text("may not be watched yet")
+    await page.evaluate(LET_QUEUED_DEADLINE_PASS)
+    await page.context.unroute("**/rpc/watch_journey")
+    await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "count(*)"))
+    sweep(town, 1)
+    assert of_watch(town, phone, "state") == "late"
+
+
 async def test_a_taxi_drives_the_wrong_way(town: Town, phone: Phone) -> None:
     page = phone.page
     number = await set_out(town, phone, "screen")
@@ -217,6 +245,29 @@ async def test_a_ride_can_begin_in_the_planner_and_end_on_foot(town: Town, phone
     await expect(phone.page.get_by_role("heading", name="Walking home")).to_be_visible()
     await expect(phone.page.locator("#turn-distance")).to_be_visible()
     assert of_watch(town, phone, "destination_m is not null")
+    assert of_watch(town, phone, "deviation_m") is None, "she is watched by her arrival time alone"
+
+
+async def test_a_deadline_that_she_has_set_survives_a_new_route_and_an_outdated_page(
+    town: Town, phone: Phone
+) -> None:
+    await set_out(town, phone, "screen")
+    await phone.tap("Change")
+    await phone.page.get_by_label("Minutes from now").fill("5")
+    await phone.tap("Done")
+    await expect(phone.page.get_by_role("dialog")).to_be_hidden()
+    for lat in (38.905, 38.9051, 38.9052):
+        await phone.move(START[0] + 0.001, lat)
+    await phone.tap("New route")
+    await expect(phone.button("New route")).to_be_hidden()
+    assert of_watch(town, phone, MINUTES_LEFT) == 5
+
+    await phone.page.evaluate("for (let id = 0; id < 1000; id++) clearInterval(id)")
+    journey_id = str(of_watch(town, phone, "journey_id"))
+    town.call("extend_watch", phone.walker, journey_id=journey_id, expected_at=at(seconds=-5400))
+    async with phone.page.expect_response("**/rpc/extend_watch"):
+        await phone.tap("+10 min")
+    assert of_watch(town, phone, MINUTES_LEFT) == 100
 
 
 @pytest.mark.parametrize("language", texts("walk"))
