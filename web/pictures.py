@@ -34,6 +34,10 @@ from tests.support.console import SCREEN, keep_session
 
 PHONE, DESK = SCREEN, {"width": 1280, "height": 800}
 IMAGES = REPOSITORY / "docs" / "images"
+_WAKE_LOCK = """() => {
+  navigator.wakeLock.request = async () => Object.assign(new EventTarget(), {release() {}});
+}"""
+"""A stand-in for the lock that a browser without a screen refuses, of which the page would warn."""
 
 Shot = tuple[str, Callable[[Page], Awaitable[None]], dict[str, int], str]
 """A screenshot's name, the function that prepares the page, the viewport and the colour scheme."""
@@ -90,8 +94,7 @@ class Scene:
     async def navigate(self, page: Page) -> None:
         """Start the walk, which shows the next turn, her heading and who would be alerted."""
         await self.walk(page)
-        # A browser without a screen has no wake lock, and the page would warn of that.
-        await page.evaluate("() => { navigator.wakeLock.request = async () => new EventTarget() }")
+        await page.evaluate(_WAKE_LOCK)
         await page.locator("#start").click()
         await page.get_by_label("No, keep the screen on").check()
         await page.get_by_role("dialog").get_by_role("button", name="Start").click()
