@@ -66,9 +66,9 @@ def of_map(pbf_bytes: float, streets: float, *, has_risk: bool = False) -> Needs
     return Needs(
         "the map",
         memory=250e6 + 900 * streets + 2 * pbf_bytes,
-        tables=2200 * streets + 5.5 * pbf_bytes + 600 * rated,
+        tables=2450 * streets + 5.5 * pbf_bytes + 600 * rated,
         transient=4800 * streets + 12 * pbf_bytes + 1400 * rated,
-        cpu_s=5e-4 * streets + 5e-6 * pbf_bytes + 8e-5 * rated,
+        cpu_s=7e-4 * streets + 7e-6 * pbf_bytes + 8e-5 * rated,
     )
 
 

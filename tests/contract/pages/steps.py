@@ -37,6 +37,15 @@ async def set_out(town: Town, phone: Phone, watch_by: str) -> str:
     return number
 
 
+def set_out_earlier(town: Town, walker: Walk) -> None:
+    """Age the walk, because a position that is seconds old proves that she cannot be home yet."""
+    town.database.execute("delete from core.journey_points where user_id = %s", [walker.person])
+    town.database.execute(
+        "update core.journeys set started_at = started_at - interval '28 min' where user_id = %s",
+        [walker.person],
+    )
+
+
 async def assert_followed(town: Town, phone: Phone, lat: float) -> None:
     """Move the phone, and wait until the contacts of the open alert see it there."""
     await phone.move(START[0], lat)

@@ -11,6 +11,7 @@ from tests.contract.pages.steps import (
     assert_followed,
     of_watch,
     set_out,
+    set_out_earlier,
     sweep,
     wake,
 )
@@ -53,14 +54,7 @@ async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) ->
     )
     await set_out(town, phone, "time")
     await phone.page.goto("about:blank")
-    # The start's position is only seconds old, so it would prove that she cannot be home yet.
-    town.database.execute(
-        "delete from core.journey_points where user_id = %s", [phone.walker.person]
-    )
-    town.database.execute(
-        "update core.journeys set started_at = started_at - interval '28 min' where user_id = %s",
-        [phone.walker.person],
-    )
+    set_out_earlier(town, phone.walker)
     for later in minutes:
         sweep(town, later)
     await phone.page.goto(town.one(LINK, phone.walker.person, template))

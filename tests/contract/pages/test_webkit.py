@@ -17,7 +17,16 @@ from urllib.parse import unquote, urlsplit
 
 import pytest
 
-from tests.contract.pages.steps import HOME, SOS, START, alerts, of_watch, settle_in, sweep
+from tests.contract.pages.steps import (
+    HOME,
+    SOS,
+    START,
+    alerts,
+    of_watch,
+    set_out_earlier,
+    settle_in,
+    sweep,
+)
 from tests.support.served_town import PASSWORD, Town
 from tests.support.waiting import eventually
 from tests.support.webkit import WebKitPhone, webkit_phone
@@ -276,6 +285,7 @@ def test_from_the_warning_she_is_home_in_two_taps(town: Town, phone: WebKitPhone
     )
     set_out(town, phone, "time")
     phone.lock()
+    set_out_earlier(town, phone.walker)
     sweep(town, 28)
     link = (
         "select parameters ->> 'link' from core.outbound_messages"
