@@ -305,7 +305,7 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
         for _ in range(10):  # Each wait gives up after 30 s, and a million links can take longer.
             route_engine.wait_for_streets(server.profile)
         crowd = Crowd(server.port, forecast.mix(), ways(server), people)
-        scraping = asyncio.create_task(monitor.scrape(server.profile, crowd))
+        scraping = asyncio.create_task(monitor.scrape(monitor.metrics_urls(server), crowd))
         try:
             async with crowd:
                 programs = usage.roots(server.profile)
