@@ -21,6 +21,8 @@ When `RedisGoneError` is raised:
 import asyncio
 import contextlib
 import logging
+import random
+import time
 from collections import defaultdict
 from collections.abc import Awaitable, Iterable, Mapping
 from typing import Any, NoReturn
@@ -42,6 +44,7 @@ BUDGET_S = 0.05
 _CHECK_INTERVAL_S = 5
 _REPAIR_S = 0.1
 _PAUSE_S = 0.05
+_LONGEST_TLS_PAUSE_S = 2.0
 _NODE_TIMEOUT_S = 0.25  # Seconds to wait for a node's reply to a topology query.
 # The connection timeout with TLS, in seconds. It is longer than the one without TLS, because
 # handshakes that time out are retried, and the retries would overload a busy node.
@@ -280,6 +283,7 @@ class Redis(RedisCluster):
 
     async def _watch(self) -> None:
         """Check the cluster every few seconds, and immediately after a failed call."""
+        first_trouble = last_trouble = -float("inf")
         while True:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(_REPAIR_S if self._troubles else _CHECK_INTERVAL_S):
@@ -290,7 +294,16 @@ class Redis(RedisCluster):
             # Log the error and keep running, because only this loop reconnects after a failure.
             except Exception:
                 _log.exception("[redis.check_failed] Could not check Redis's nodes. Will retry.")
-            await asyncio.sleep(_PAUSE_S)
+            pause_s = _PAUSE_S
+            if self.tls and self._troubles:
+                # Each check that times out costs new handshakes. From all processes together, they
+                # can keep a slow node slow, so pause for a tenth of the time that trouble lasts.
+                if time.monotonic() - last_trouble > 2 * _CHECK_INTERVAL_S:
+                    first_trouble = time.monotonic()
+                last_trouble = time.monotonic()
+                longest_s = min(_LONGEST_TLS_PAUSE_S, (last_trouble - first_trouble) / 10)
+                pause_s += random.uniform(longest_s / 2, longest_s)  # noqa: S311
+            await asyncio.sleep(pause_s)
 
     async def _check_cluster(self) -> None:
         """Refresh the topology and ping every master."""
