@@ -35,6 +35,7 @@ from ops.deployment import stack_command as stack
 from ops.deployment.ha import command as ha
 from ops.deployment.install import command as install
 from ops.deployment.install import providers_job
+from ops.loading import areas
 from ops.loading.crimes import command as crime
 from ops.loading.crimes import incidents
 from ops.loading.crimes import names as crime_names
@@ -47,6 +48,7 @@ from ops.people import command as users
 from ops.plan import command as plan
 from ops.servers import pgbouncer as pooler
 from ops.shared import logins
+from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 
 OWN = frozenset(
@@ -91,7 +93,9 @@ demo_app = typer.Typer(help="A made-up city, and people who walk in it.")
 demo_app.callback(invoke_without_command=True)(demo.command)
 demo_app.command("walk")(demo_walk.walk)
 demo_app.command("analyze")(demo_analyze.analyze)
-import_app = typer.Typer(help="Load a map or a crime file.", no_args_is_help=True)
+import_app = typer.Typer(
+    help="Load a map, a crime file, or areas for analysts.", no_args_is_help=True
+)
 app.add_typer(import_app, name="import")
 app.add_typer(stack.app, name="stack")
 app.add_typer(ha.app, name="ha")
@@ -111,6 +115,7 @@ app.add_typer(api_keys.app, name="api-keys")
 import_app.command("osm")(osm.import_osm)
 app.add_typer(demo_app, name="demo")
 import_app.command("crime")(crime.import_crime)
+import_app.command("areas")(areas.import_areas)
 app.add_typer(crime_names.app, name="crime-names")
 app.add_typer(crime_precision.app, name="crime-precision")
 app.add_typer(cities.app, name="cities")
@@ -183,5 +188,5 @@ def main() -> None:
 
 
 def _exit_with_error(message: str) -> NoReturn:
-    print(f"saferoute: {message}", file=sys.stderr)
+    print(f"saferoute: {printable(message)}", file=sys.stderr)
     sys.exit(2)

@@ -14,8 +14,6 @@ from bench.report import Result, show
 
 HERE = Path(__file__).parent
 _MEASURED = HERE / "measured"
-BASELINE = "baseline"
-"""The name of the stored `limit` measurement of an earlier commit."""
 _KINDS = {"sos": "SOS", "position": "positions", "search": "searches", "read": "other reads"}
 
 
@@ -42,7 +40,7 @@ def publish() -> None:
     parts = {
         "limit": _of_limit,
         "busy_host/limit": _of_busy_host,
-        BASELINE: _of_baseline,
+        "slower_cpu/limit": _of_slower_cpu,
         "hold": _of_hold,
         "overload": _of_overload,
     }
@@ -58,17 +56,12 @@ def publish() -> None:
 
 
 def _of_limit(measured: Measured) -> list[Result]:
-    users, baseline = measured["limit"], load(BASELINE)
+    users = measured["limit"]
     step = next(step for step in measured["steps"] if step["users"] == users)
     lowest = min(each["limit"] for each in (measured, *measured["other_searches"]))
-    compared = []
-    if baseline:
-        against = f"commit {baseline['server']}", users / baseline["limit"], ">= 1.9"
-        compared = [Result("users against the baseline", users, "users", *against)]
     data = measured["data"]
     return [
         Result("users at the limit", users, "users", goal=">= 250000"),
-        *compared,
         Result(
             "users in the lowest search", lowest, "users", "the median", lowest / users, ">= 0.8"
         ),
@@ -95,8 +88,8 @@ def _of_busy_host(measured: Measured) -> list[Result]:
     return [Result("busy host: users at the limit", measured["limit"], "users")]
 
 
-def _of_baseline(measured: Measured) -> list[Result]:
-    return [Result(f"commit {measured['server']}: users at the limit", measured["limit"], "users")]
+def _of_slower_cpu(measured: Measured) -> list[Result]:
+    return [Result("slower CPU: users at the limit", measured["limit"], "users")]
 
 
 def _error(name: str, predicted: float, used: float) -> Result:
@@ -176,20 +169,19 @@ def _failed(step: dict[str, Any], kind: str = "") -> int:
 
 
 def _plot() -> None:
-    """Draw the p99 of each kind of call against the number of users, with the baseline."""
+    """Draw the p99 of each kind of call against the number of users."""
     figure = Figure(figsize=(8, 4.5), layout="constrained")
     axes = figure.subplots()
-    for part, style, suffix in (("limit", "o-", ""), (BASELINE, ".:", ", baseline")):
-        if measured := load(part):
-            steps = measured["steps"]
-            users = [step["users"] / 1000 for step in steps]
-            for nth, (kind, label) in enumerate(_KINDS.items()):
-                p99 = [step["calls"].get(kind, {}).get("p99_ms") for step in steps]
-                axes.plot(users, p99, style, color=f"C{(3, 0, 2, 7)[nth]}", label=label + suffix)
-            axes.axvline(measured["limit"] / 1000, color="black", linestyle=style[1:], linewidth=1)
+    if measured := load("limit"):
+        steps = measured["steps"]
+        users = [step["users"] / 1000 for step in steps]
+        for nth, (kind, label) in enumerate(_KINDS.items()):
+            p99 = [step["calls"].get(kind, {}).get("p99_ms") for step in steps]
+            axes.plot(users, p99, "o-", color=f"C{(3, 0, 2, 7)[nth]}", label=label)
+        axes.axvline(measured["limit"] / 1000, color="black", linewidth=1)
     axes.axhline(SOS_P99_MS, color="C3", linewidth=1, linestyle="--", label="SOS goal")
     axes.set(
-        yscale="log", xlabel="thousands of users (vertical lines: the limits)", ylabel="p99 in ms"
+        yscale="log", xlabel="thousands of users (vertical line: the limit)", ylabel="p99 in ms"
     )
     axes.yaxis.set_major_formatter("{x:g}")
     axes.set_title("One server in the busiest hour of New Year's Eve (made-up city and people)")

@@ -36,7 +36,7 @@ def _arguments() -> argparse.Namespace:
     described = "; ".join(f"{name}: {meaning}" for name, meaning in _PARTS.items())
     parser.add_argument("part", nargs="?", choices=_PARTS, help=described)
     parser.add_argument("--folder", type=Path, help=f"default: {FOLDER}, or {FOLDER}-COMMIT")
-    parser.add_argument("--commit", help="find the limit of an earlier commit, as the baseline")
+    parser.add_argument("--commit", help="print the limit of an earlier commit, and store nothing")
     parser.add_argument(
         "--users",
         type=int,
@@ -76,7 +76,7 @@ async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespa
             if not (most_users := measured["limit"]):
                 raise SystemExit("no step passed: see the failures above")
             if server.commit:
-                results.save(results.BASELINE, measured | {"server": server.commit}, code)
+                print(f"Commit {server.commit} carries {most_users:,} users.")
             else:
                 results.save("limit", measured, code)
                 planner.feed(measured | code)
@@ -102,7 +102,7 @@ def main() -> None:
     chosen = [part for part in ("limit", "overload", "hold") if given.part in (None, part)]
     if chosen or given.part == "data":
         uvloop.run(_measure(server, chosen, given))
-    if given.part not in ("data", "forecast"):
+    if given.part not in ("data", "forecast") and not given.commit:
         results.publish()
 
 

@@ -220,6 +220,23 @@ def remove_source(
         remove_regions_of(name)
 
 
+@app.command("remove-areas")
+def remove_areas(
+    name: Name,
+    layer: Annotated[str, Argument(help="As `import areas` named it.")],
+    dry_run: DryRun = False,
+) -> None:
+    """Remove a layer of wards or districts from a city. No crime is removed."""
+    with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
+        city_id = city_id_of(connection, name)
+        delete = "delete from core.areas where city_id = %s and layer = %s"
+        if not (removed := connection.execute(delete, [city_id, layer]).rowcount):
+            listed = "select distinct layer from core.areas where city_id = %s order by 1"
+            has = ", ".join(each for (each,) in connection.execute(listed, [city_id])) or "none"
+            raise OperatorError(f"{name} has no layer {layer!r}; its layers are: {has}")
+    typer.echo(f"Removed {removed:,} areas of {layer}{_DRY_RUN if dry_run else ''}.")
+
+
 def _remove_city(connection: psycopg.Connection, name: str, *, dry_run: bool, yes: bool) -> None:
     city_id = city_id_of(connection, name)
     [city] = upkeep.rows(connection, _LIST, {"name": name})

@@ -112,9 +112,9 @@ def explain(ids: Ids = None, as_json: console.AsJson = False) -> None:
         console.show(found, as_json)
         return
     for entry in found:
-        typer.echo(f"{entry['id']} {entry['explanation']}")
+        typer.echo(console.printable(f"{entry['id']} {entry['explanation']}"))
         if entry["command"]:
-            typer.echo(f"    {entry['command']}")
+            typer.echo(console.printable(f"    {entry['command']}"))
 
 
 @app.command()
@@ -149,7 +149,7 @@ def fix(
         for row in chosen:
             values = _values(changes or [], row)
             connection.execute(_FIX[row.kind], [row.number, Json(values)])
-            typer.echo(f"{row.id} {_explained(connection, row)['explanation']}")
+            typer.echo(console.printable(f"{row.id} {_explained(connection, row)['explanation']}"))
         if reason:
             for kind in _kinds(connection, points, crimes, reason):
                 fixed = _count(connection, _SWAP[kind], [reason])
@@ -195,7 +195,7 @@ def replay(
             f"{count} replayed, {entry['waiting']:,} still in quarantine{_dry_run_suffix(dry_run)}"
         )
     for found in stay:
-        typer.echo(f"{found['id']} stays in quarantine: {found['explanation']}")
+        typer.echo(console.printable(f"{found['id']} stays in quarantine: {found['explanation']}"))
 
 
 @app.command()

@@ -1,6 +1,7 @@
 """Table and JSON output for commands, and the shared options --json and --dry-run."""
 
 import json
+import re
 import sys
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -16,9 +17,15 @@ from rich.table import Table
 PIPE_WIDTH = 120
 """The width in characters that output aims for in a pipe or a file."""
 _UNLIMITED = 100_000
+_CONTROLS = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 
 DryRun = Annotated[bool, typer.Option("--dry-run", help="Say what would be done; change nothing.")]
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of a table.")]
+
+
+def printable(text: str) -> str:
+    """Spell out control characters, with which a file or a server could steer the terminal."""
+    return _CONTROLS.sub(lambda found: ascii(found[0]).strip("'"), text)
 
 
 def show(rows: Sequence[Mapping[str, Any]], as_json: bool, title: str | None = None) -> None:
@@ -50,13 +57,13 @@ def print_summary(
     title: str, figures: Mapping[str, int | str], rejected: Counter[str] | None
 ) -> None:
     """Print an import's summary: its figures, then the rejected rows by reason."""
-    table = Table(title=title, title_justify="left", show_header=False, box=None)
+    table = Table(title=printable(title), title_justify="left", show_header=False, box=None)
     for label, figure in figures.items():
-        table.add_row(label, _shown(figure))
+        table.add_row(printable(label), _shown(figure))
     if rejected is not None:
         table.add_row("rejected", _shown(rejected.total()))
         for reason, count in sorted(rejected.items(), key=lambda item: (-item[1], item[0])):
-            table.add_row(f"  {reason}", _shown(count))
+            table.add_row(printable(f"  {reason}"), _shown(count))
     print_table(table)
 
 
@@ -105,5 +112,5 @@ def _shown(value: Any) -> str:
         at = value.astimezone(UTC)
         return f"{at:%Y-%m-%d}" if at.time() == at.min.time() else f"{at:%Y-%m-%d %H:%M}"
     if isinstance(value, list):
-        return "; ".join(map(str, value))
-    return str(value)
+        return printable("; ".join(map(str, value)))
+    return printable(str(value))

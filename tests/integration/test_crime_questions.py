@@ -107,9 +107,11 @@ def test_a_system_that_only_esri_has_numbered_is_guessed(owner, tmp_path):
 
 
 @pytest.mark.parametrize(("offset", "clock"), [("+00", "%H%M"), ("Z", "%H:%M"), ("+00:00", "%H")])
-def test_an_offset_that_another_column_contradicts_is_noticed(owner, tmp_path, offset, clock):
+def test_an_offset_that_another_column_contradicts_is_ignored(owner, tmp_path, offset, clock):
     path = table(tmp_path, "Date,Clock,Offence", lambda n, at: f"{at}{offset},{at:{clock}},Theft")
-    assert "Clock has the same hours" in tried(owner, path).notes[-1]
+    corrected = tried(owner, path)
+    assert "Clock has the same hours" in corrected.notes[-1]
+    assert corrected.hours[21:] == [20, 20, 20]
     overruled = tried(owner, path, time_zone="America/Chicago")
     assert overruled.hours[21:] == [20, 20, 20]
     assert "were ignored" in overruled.notes[-1]
@@ -124,7 +126,9 @@ def test_an_offset_that_puts_crimes_at_dawn_is_noticed(owner, tmp_path, shift, i
         count=600,
         hours=(*range(24), *range(8, 24), *range(8, 24)),
     )
-    assert ("--time-zone America/Chicago" in tried(owner, path).notes[-1]) == is_noticed
+    summary = tried(owner, path)
+    assert ("--time-zone America/Chicago" in " ".join(summary.notes)) == is_noticed
+    assert summary.without_hour == (600 if is_noticed else 0)
 
 
 @pytest.mark.parametrize(

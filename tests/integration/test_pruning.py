@@ -73,3 +73,20 @@ def test_an_analysts_query_locks_only_the_partitions_of_the_requested_months(
     # pg_partman 5 names March 2016 "20160301", and 4.7 names it "2016_03".
     opened = {name.split("_p")[1].replace("_", "")[:6] for (name,) in shared_db.execute(_OPENED)}
     assert opened == months
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "analytics.crimes where month = '2016-03-01' and city = 'Test'",
+        "analytics.crimes_in(st_buffer(st_point(-77.01, 38.87), 0.01), '2016-03-02', '2016-03-20')",
+    ],
+)
+def test_an_analyst_reads_only_the_crimes_of_her_time_and_place(
+    shared_db: psycopg.Connection, source: str
+) -> None:
+    shared_db.execute("set role analyst")
+    shared_db.execute(f"select * from {source}")
+    opened = [name.split("_p")[1].replace("_", "") for (name,) in shared_db.execute(_OPENED)]
+    assert {name[:6] for name in opened} == {"201603"}
+    assert not [name for name in opened if name.endswith("9q8y")]

@@ -35,6 +35,7 @@ server might still deliver the e-mail, and our retry would be a duplicate.
 _HURRIED_REPLY_S = 30.0
 """The same timeout if another server can send a call for help. A duplicate is the lesser harm."""
 _NOT_AVAILABLE = 421
+_TRANSACTION_FAILED = 554
 _NOT_SIGNED_IN = (530, 534, 535, 538)
 _ACCOUNT_RETRY_S = 60
 _ENHANCED_CODE = re.compile(rb"[45]\.[0-9]{1,3}\.[0-9]{1,3}(?![.0-9])")
@@ -227,7 +228,8 @@ def _error(reply: tuple[int, bytes], *, is_about_us: bool) -> TryAgainError | Re
         if is_about_us:
             return _account_problem(reason, _SENDER)
         # A policy may concern only this recipient's domain, so it must not open the breaker.
-        if enhanced.startswith("5.7."):
+        # Amazon SES gives a bare 554 for a sender that is not verified or has no permission.
+        if enhanced.startswith("5.7.") or (code == _TRANSACTION_FAILED and not enhanced):
             return TakenLaterError(
                 f"{reason}, {_SENDER}", _ACCOUNT_RETRY_S, is_account_problem=True
             )

@@ -66,6 +66,7 @@ HEADLINES = {
         "overload of *SOS answered": "SOS calls answered at three times that load",
         "overload: SOS, p99": "their latency, p99",
         "busy host: users": "users on a busy host, partly during a nightly job",
+        "slower CPU: users": "users on a slower CPU, a 2.0 GHz Xeon",
         "error of the CPU forecast": "error of the CPU forecast of `saferoute plan`",
     },
     "scale_out": {
@@ -73,7 +74,7 @@ HEADLINES = {
         "calls of four stateless hosts": "calls of four hosts with an eighth of a core each",
     },
     "primary": {
-        "users whose writes": "users whose writes were sent to the primary alone, in a failed run",
+        "users whose writes": "users whose writes a primary on two cores carries",
         "SOS, p99": "SOS in that run, p99",
         "CPU: PostgreSQL": "CPU of the primary in that run",
     },

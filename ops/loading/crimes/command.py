@@ -17,6 +17,7 @@ from ops.loading.crimes.formats import FileError, FormatName, wanted
 from ops.loading.crimes.layers import Source
 from ops.loading.crimes.loading import Request, Summary, load
 from ops.loading.crimes.report import print_import
+from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 
 
@@ -72,7 +73,7 @@ def import_crime(
         str | None,
         Option(
             help="The zone of the file's times. The default is the city's. If all times end in a "
-            "UTC offset, this overrules it."
+            "UTC offset, this overrules it. It also confirms hours that look doubtful."
         ),
     ] = None,
     encoding: Annotated[
@@ -81,7 +82,9 @@ def import_crime(
     ] = None,
     keep_piles: Annotated[
         bool,
-        Option("--keep-piles", help="Load crimes on a point that looks like a placeholder."),
+        Option(
+            "--keep-piles", help="Load crimes on points that look like placeholders or a wide grid."
+        ),
     ] = False,
     dry_run: Annotated[bool, Option("--dry-run", help="Load and roll back.")] = False,
 ) -> None:
@@ -124,7 +127,7 @@ def import_files(files: Sequence[Path], request: Request) -> Summary:
     city, dry_run = request.city, request.dry_run
     found, left_out = crime_sources.find(files)
     for name in left_out:
-        echo(f"{name}: left out, it has no street crimes")
+        echo(printable(f"{name}: left out, it has no street crimes"))
     if len(found) == 1:
         summary = load(settings().owner_conninfo, found[0], request)
         failures: list[str] = []
@@ -145,10 +148,14 @@ def check_together(files: Sequence[Path], request: Request) -> None:
 
     A single file needs no such trial, because its import is one transaction.
     """
-    found, _ = crime_sources.find(files)
-    if len(found) > 1:
-        for file in found:
-            load(settings().owner_conninfo, file, replace(request, dry_run=True))
+    if len(crime_sources.find(files)[0]) > 1:
+        trial(files, request)
+
+
+def trial(files: Sequence[Path], request: Request) -> Summary:
+    """Return what an import of the files would do, without printing or writing anything."""
+    conninfo, dry = settings().owner_conninfo, replace(request, dry_run=True)
+    return _combine([(f.name, load(conninfo, f, dry)) for f in crime_sources.find(files)[0]])
 
 
 def _load_each(files: Sequence[Source], request: Request) -> tuple[Summary, list[str]]:
@@ -162,14 +169,14 @@ def _load_each(files: Sequence[Source], request: Request) -> tuple[Summary, list
         try:
             summary = load(settings().owner_conninfo, file, request, refreshes_risk=False)
         except FileError as error:
-            echo(str(error), err=True)
+            echo(printable(str(error)), err=True)
             failures.append(file.name)
         except OperatorError as error:  # Stop, because this error would affect every file.
             if summaries and not request.dry_run:
                 refresh_risk()
             raise OperatorError(f"{file.name}: {error}") from error
         else:
-            echo(f"{file.name}: {_one_line_summary(summary)}")
+            echo(printable(f"{file.name}: {_one_line_summary(summary)}"))
             summaries.append((file.name, summary))
     if not summaries:
         raise FileError(f"none of the {len(files)} files could be loaded")
@@ -184,6 +191,7 @@ def _one_line_summary(summary: Summary) -> str:
         "replaced": summary.replaced,
         "unchanged": summary.unchanged,
         "removed": summary.removed,
+        "left out": sum(summary.left_out.values()),
         "rejected": sum(summary.rejected.values()),
     }
     return ", ".join(f"{count:,} {what}" for what, count in counts.items() if count)
@@ -212,6 +220,7 @@ def _combine(summaries: Sequence[tuple[str, Summary]]) -> Summary:
         unchanged=sum(one.unchanged for one in every),
         removed=sum(one.removed for one in every),
         rejected=dict(rejected),
+        left_out=dict(sum((Counter(one.left_out) for one in every), Counter[str]())),
         outside_the_streets=sum(one.outside_the_streets for one in every),
         unknown_categories=dict(unknown),
         coverage=list(areas.values()),

@@ -21,7 +21,7 @@ from ops.loading.crimes.tables import LOOKED_AT, Row, find_header, table
 Source = layers.Source
 
 _PACKED = ((b"\x1f\x8b", gzip.open), (b"BZh", bz2.open), (b"\xfd7zXZ\0", lzma.open))
-_BROKEN = (EOFError, zlib.error, lzma.LZMAError, gzip.BadGzipFile, zipfile.BadZipFile)
+BROKEN = (EOFError, zlib.error, lzma.LZMAError, gzip.BadGzipFile, zipfile.BadZipFile)
 
 
 def size(path: Source) -> int:
@@ -46,7 +46,7 @@ def digest(path: Source) -> str:
             with part.open("rb") as stream:
                 while block := stream.read(1 << 20):
                     found.update(block)
-    except _BROKEN as error:
+    except BROKEN as error:
         raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
     return found.hexdigest()
 
@@ -65,7 +65,7 @@ def rows(
     """
     most = most_unpacked(size(path))
     try:
-        plain = _unpacked(stream)
+        plain = unpacked(stream)
         decoding = decoding or crime_text.Decoding()
         kind = layers.kind_of(plain.read(kinds.HEAD))
         plain.seek(0)
@@ -85,11 +85,12 @@ def rows(
         raise
     except FileError as error:
         raise FileError(f"{path.name} {error}") from error
-    except _BROKEN as error:
+    except BROKEN as error:
         raise FileError(f"{path.name} is cut off or damaged: {error}. Download it again") from error
 
 
-def _unpacked(stream: IO[bytes]) -> IO[bytes]:
+def unpacked(stream: IO[bytes]) -> IO[bytes]:
+    """Return the decompressed contents of a gzip, bzip2 or xz stream, or else the stream."""
     head = stream.read(6)
     stream.seek(0)
     for magic, unpack in _PACKED:

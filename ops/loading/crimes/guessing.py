@@ -25,6 +25,7 @@ from ops.loading.crimes.formats import (
 from ops.loading.crimes.samples import Column, Value, describe
 
 _T = TypeVar("_T")
+_WHOLE_DATE = re.compile(r"\d+\D\d+\D\d")
 _NOT_THE_START, _REPORTED, _NEUTRAL, _INCIDENT, _OCCURRED = range(5)
 
 
@@ -158,7 +159,7 @@ def _guess_time(found: _Guess, columns: Sequence[Column]) -> None:
     if len(dates) == 1 and whole:
         dates = _without_duplicates(whole, lambda value: (value.day, value.clock))
     parts = _date_parts(columns)
-    has_day = bool(dates) and dates[0].share(lambda value: len(value.day or "") > 7) > 0.5
+    has_day = bool(dates) and dates[0].share(lambda value: _WHOLE_DATE.match(value.day or "")) > 0.5
     if parts and (
         not dates
         or (len(parts) == 3 and (not has_day or _time_rank(parts[0]) > _time_rank(dates[0])))
@@ -272,6 +273,10 @@ def _guess_category(
         in_words = [column for column in named if column.share(lambda value: value.number) < 0.5]
         best = _top_ranked(in_words or named, by_name)
     names = [column.name for column in best]
+    if best and most < 0.3:
+        # Its heading may rule out the one column that has known kinds of crime.
+        known = (c for c in columns if recognised(c) - recognised(c, [WEAPONS]) > 0.5)
+        names += [column.name for column in known]
     if len(best) == 1:
         query = "select category from core.crime_categories where is_street_violence"
         violent = {category for (category,) in connection.execute(query)} - {WEAPONS}
@@ -287,12 +292,17 @@ def _guess_category(
 
 def _guess_id(found: _Guess, columns: Sequence[Column]) -> None:
     """Choose the first column of case numbers as the id. If there is none, leave the id unset."""
+    taken = {name for names in found.roles.values() for name in (names, *names.split("+"))}
+    facts = [c.values for c in columns if c.name in taken and c.name != found.roles["category"]]
     for column in _named(columns, headings.ID):
-        rows = len(column.values)
         # Skip columns of row numbers: the same number is a different crime in the next file.
         is_row_number = headings.ROW_NUMBER.search(column.words) or (
             column.values[0].number in (0, 1) and column.counts(0, 10**7)
         )
-        if not is_row_number and len({value.text for value in column.filled}) > 0.8 * rows:
+        numbers = {value.text for value in column.filled}
+        # A number may repeat more often if its rows agree in time and place, as those of victims.
+        incidents = {row for row in zip(column.values, *facts, strict=True) if row[0].text}
+        least = 0.3 if len(incidents) < 1.05 * len(numbers) else 0.8
+        if not is_row_number and len(numbers) > least * len(column.values):
             found.roles["id"] = column.name
             return

@@ -53,7 +53,7 @@ KIND = _any("type types tipo typ kind art nature class rodzaj soort primary", "c
 DESCRIPTION = _any("desc text", "descri")
 DETAIL = _any("sub secondary detail", "subcat subtyp subtip")
 NOT_A_CATEGORY = _any(
-    "loc place premis premise premises street block status weapon arma victim outcome id "
+    "loc place premis premise premises street block status weapon arma victim outcome "
     "arme waffe method means cause motive motivo movil medio meio",
     "locat addr neighbo district resol dispos lugar priorit priorid urgen weapon",
 )

@@ -107,7 +107,8 @@ def show(ids: Ids, as_json: console.AsJson = False) -> None:
         ]
         for key, value in {**row, **_nearby(row), "decisions": decisions}.items():
             text = "; ".join(value) if isinstance(value, list) else str(value or "")
-            typer.echo(f"{key + ':':15}{text}".rstrip().replace("\n", "\n" + " " * 15))
+            line = console.printable(f"{key + ':':15}{text}")
+            typer.echo(line.rstrip().replace("\n", "\n" + " " * 15))
         typer.echo()
 
 

@@ -1,4 +1,4 @@
-"""Read the points of GeoJSON files, shapefiles and GeoPackages as rows of text, with GDAL."""
+"""Read GeoJSON files, shapefiles and GeoPackages with GDAL."""
 
 import re
 import tempfile
@@ -61,6 +61,21 @@ def rows(
     the file states its coordinate system. They are empty for lines and polygons. Raises FileError
     if the file cannot be read.
     """
+    is_assumed = kind == SHAPEFILE and not decoding.encoding and ".cpg" not in companions(path)
+    with opened(path, stream, kind, most) as copy:
+        for number, fields in _points(copy, kind, decoding.encoding):
+            if is_assumed and (odd := [text for text in fields if not text.isascii()]):
+                decoding.assumed = (
+                    f"No .cpg file names the encoding: feature {number} has {odd[0][:60]!r}. "
+                    "If that is misspelt, import it again with --encoding"
+                )
+                is_assumed = False
+            yield number, fields
+
+
+@contextmanager
+def opened(path: Source, stream: IO[bytes], kind: str, most: int) -> Iterator[Path]:
+    """Yield a copy of the file for GDAL. Its errors within the block become a FileError."""
     with optional.imports():
         from pyogrio import errors
     if kind == SHAPEFILE and (missing := {".shx", ".dbf"} - companions(path).keys()):
@@ -68,22 +83,14 @@ def rows(
             f"is a shapefile without its {' and '.join(sorted(missing))} beside it: put all its "
             "files into one folder"
         )
-    is_assumed = kind == SHAPEFILE and not decoding.encoding and ".cpg" not in companions(path)
     with _copied(path, stream, kind, most) as copy:
         if kind == GEOJSON and _is_one_page(copy):
             raise FileError(
-                "says that it holds only a part of the portal's rows: download it with "
-                "`saferoute feeds add`"
+                "says that it holds only a part of the portal's rows: download all of them, for "
+                "crimes with `saferoute feeds add`"
             )
         try:
-            for number, fields in _features(copy, kind, decoding.encoding):
-                if is_assumed and (odd := [text for text in fields if not text.isascii()]):
-                    decoding.assumed = (
-                        f"No .cpg file names the encoding: feature {number} has {odd[0][:60]!r}. "
-                        "If that is misspelt, import it again with --encoding"
-                    )
-                    is_assumed = False
-                yield number, fields
+            yield copy
         except UnicodeDecodeError as error:
             raise FileError(
                 "has text that is not UTF-8: name its encoding, such as --encoding windows-1252"
@@ -132,7 +139,44 @@ def _copy(stream: IO[bytes], target: Path, most: int | None) -> None:
                 )
 
 
-def _features(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
+def layers_of(package: Path, shape: str) -> list[str]:
+    """Return the layers of a GeoPackage that may hold shapes of this kind, such as "Point"."""
+    import pyogrio
+
+    found = pyogrio.list_layers(package)
+    return [name for name, kind in found if kind and (shape in kind or kind == "Unknown")]
+
+
+def shapes(
+    path: Path, kind: str, encoding: str | None, layer: str | None, most: int
+) -> tuple[Any, dict[str, list[str]]]:
+    """Return all shapes of an `opened` file, and the text of each column for them.
+
+    They are in degrees if the file states its coordinate system. Raises FileError if there are
+    more than `most`.
+    """
+    import numpy as np
+    import shapely
+
+    found: Any = []
+    with _batches(path, kind, encoding, layer) as (names, to_degrees, batches):
+        columns: dict[str, list[str]] = {name: [] for name in names}
+        for drawn, values in batches:
+            found += list(drawn)
+            if len(found) > most:
+                raise FileError(f"has more than {most:,} shapes: import a part of them")
+            for name, column in zip(names, values, strict=True):
+                columns[name] += map(_text, column)
+    if to_degrees:
+        found = shapely.transform(found, lambda xy: np.column_stack(to_degrees.transform(*xy.T)))
+    return shapely.force_2d(found), columns
+
+
+@contextmanager
+def _batches(
+    path: Path, kind: str, encoding: str | None, layer: str | None
+) -> Iterator[tuple[list[str], Any, Iterator[tuple[Any, list[list[Any]]]]]]:
+    """Yield the columns' names, a transformer to degrees or None, and the shapes with values."""
     import pyogrio
     import pyproj
     import shapely
@@ -145,42 +189,50 @@ def _features(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
         options["DATE_AS_STRING"] = "YES"
     elif kind == SHAPEFILE:
         options["encoding"] = encoding
-    else:
-        layers = [name for name, shape in pyogrio.list_layers(path) if _may_be_points(shape)]
-        if len(layers) != 1:
-            raise FileError(
-                f"has {len(layers)} layers of points ({', '.join(layers) or 'none'}): "
-                "export the one with the crimes"
-            )
-        options["layer"] = layers[0]
     with (
         warnings.catch_warnings(action="ignore"),
-        pyogrio.open_arrow(dataset, use_pyarrow=True, **options) as (layer, batches),
+        pyogrio.open_arrow(dataset, layer=layer, use_pyarrow=True, **options) as (about, batches),
     ):
-        geometry = layer["geometry_name"] or "wkb_geometry"
+        geometry = about["geometry_name"] or "wkb_geometry"
         names = [name for name in batches.schema.names if name != geometry]
-        yield 0, _POSITION + [f"{n} (attribute)" if plain(n) in _POSITION else n for n in names]
         to_degrees = None
-        if layer["crs"] and not pyproj.CRS(layer["crs"]).is_engineering:
-            to_degrees = pyproj.Transformer.from_crs(layer["crs"], 4326, always_xy=True)
+        if about["crs"] and not pyproj.CRS(about["crs"]).is_engineering:
+            to_degrees = pyproj.Transformer.from_crs(about["crs"], 4326, always_xy=True)
+        read = (
+            (
+                shapely.from_wkb(batch[geometry].to_pylist(), on_invalid="ignore"),
+                [batch[name].to_pylist() for name in names],
+            )
+            for batch in batches
+        )
+        yield names, to_degrees, read
+
+
+def _points(path: Path, kind: str, encoding: str | None) -> Iterator[Row]:
+    import shapely
+
+    layer = None
+    if kind == GEOPACKAGE:
+        if len(found := layers_of(path, "Point")) != 1:
+            raise FileError(
+                f"has {len(found)} layers of points ({', '.join(found) or 'none'}): "
+                "export the one with the crimes"
+            )
+        [layer] = found
+    with _batches(path, kind, encoding, layer) as (names, to_degrees, batches):
+        yield 0, _POSITION + [f"{n} (attribute)" if plain(n) in _POSITION else n for n in names]
         number = 0
-        for batch in batches:
-            shapes = shapely.from_wkb(batch[geometry].to_pylist(), on_invalid="ignore")
+        for drawn, columns in batches:
             # Treat a multipoint with one member as a point. Other shapes get NaN coordinates.
-            shapes[shapely.get_num_geometries(shapes) != 1] = None
-            points = shapely.get_geometry(shapes, 0)
+            drawn[shapely.get_num_geometries(drawn) != 1] = None
+            points = shapely.get_geometry(drawn, 0)
             points[shapely.is_empty(points)] = None
             x, y = shapely.get_x(points), shapely.get_y(points)
             if to_degrees:
                 x, y = (values.round(9) for values in to_degrees.transform(x, y))
-            columns = [x.tolist(), y.tolist(), *(batch[name].to_pylist() for name in names)]
-            for values in zip(*columns, strict=True):
+            for values in zip(x.tolist(), y.tolist(), *columns, strict=True):
                 number += 1
                 yield number, [_text(value) for value in values]
-
-
-def _may_be_points(shape: str | None) -> bool:
-    return shape is not None and ("Point" in shape or shape == "Unknown")
 
 
 def _text(value: object) -> str:

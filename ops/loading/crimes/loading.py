@@ -48,7 +48,7 @@ REASONS = {
 _PAGE_SIZES = (1000, 2000)
 """The numbers of rows at which Socrata and ArcGIS end a download by default."""
 _SRID_HINT = (
-    ". If the coordinates are not degrees, add srid=EPSG-CODE to --map, "
+    "If the coordinates are not degrees, add srid=EPSG-CODE to --map, "
     "or leave out --map to have it guessed"
 )
 
@@ -91,6 +91,8 @@ class Summary:
     coverage: list[dict[str, Any]]
     examples: dict[str, dict[str, Any]] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
+    left_out: dict[str, int] = field(default_factory=dict)
+    """The number of rows that are no crimes or repeat another, by reason."""
     hours: list[int] = field(default_factory=list)
     """The number of crimes in each of the 24 hours of the day, in the city's time zone."""
     without_hour: int = 0
@@ -128,22 +130,27 @@ def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool 
         preparing = None if request.dry_run else in_background(conninfo, prepare)
         with connection.transaction(force_rollback=request.dry_run):
             summary = _import(connection, conninfo, path, request)
-            if sum(summary.rejected.values()) == summary.read:
-                reasons = ", ".join(f"{why}: {n:,}" for why, n in summary.reasons().items())
-                is_misplaced = summary.rejected.keys() & {"position", "outside"}
-                hint = _SRID_HINT if is_misplaced and request.mapping else ""
-                if "outside" in summary.rejected:
-                    hint = f". Check that --city names the city of these crimes{hint}"
-                raise FileError(
-                    f"{path.name} holds no row that can be loaded. "
-                    f"Rejected rows, by reason: {reasons}{hint}"
-                )
+            if not summary.loaded + summary.replaced + summary.unchanged:
+                raise FileError(f"{path.name} {_why_nothing(summary, request)}")
         if preparing is not None:
             # Ignore an error, because the refresh does any work that the preparation left undone.
             with bar("Preparing the map"):
                 preparing.exception()
             _refresh_statistics_and_risk(connection, conninfo, path.name, summary, refreshes_risk)
     return summary
+
+
+def _why_nothing(summary: Summary, request: Request) -> str:
+    sentences = ["holds no row that can be loaded"]
+    if summary.rejected or not summary.left_out:
+        reasons = ", ".join(f"{why}: {n:,}" for why, n in summary.reasons().items())
+        sentences.append(f"Rejected rows, by reason: {reasons}")
+    if "outside" in summary.rejected:
+        sentences.append("Check that --city names the city of these crimes")
+    if summary.rejected.keys() & {"position", "outside"} and request.mapping:
+        sentences.append(_SRID_HINT)
+    sentences += [note for note in summary.notes if "--keep-piles" in note or "no crimes" in note]
+    return ". ".join(sentences)
 
 
 def _analyze(connection: psycopg.Connection) -> None:

@@ -67,7 +67,8 @@ def list_names(
         categories = _categories(connection)
     console.show(rows, as_json)
     if rows and not everything and not as_json:
-        typer.echo(f"To give a name a category, run: {map_command(rows[0]['name'])}", err=True)
+        command = console.printable(map_command(rows[0]["name"]))
+        typer.echo(f"To give a name a category, run: {command}", err=True)
         typer.echo("Or ask a model about all of them: saferoute crime-names suggest", err=True)
         typer.echo(f"Categories: {', '.join(categories)}", err=True)
 

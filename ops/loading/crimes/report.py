@@ -9,9 +9,10 @@ from typer import echo
 
 from ops.loading.crimes.loading import Summary
 from ops.loading.crimes.names import map_command
-from ops.shared.console import print_summary
+from ops.shared.console import print_summary, printable
 
 _CHART_ROWS = 4
+_LEFT_OUT = {"no crime": "left out: no crimes", "repeat": "left out: further rows of a crime"}
 _BLOCKS = " ▁▂▃▄▅▆▇█"
 
 
@@ -50,6 +51,8 @@ def print_import(title: str, summary: Summary, *, is_whole: bool = True) -> None
         "removed": summary.removed,
         "outside the streets, kept": summary.outside_the_streets,
     }
+    for reason, count in sorted(summary.left_out.items()):
+        figures[_LEFT_OUT[reason]] = count
     for name, count in sorted(summary.unknown_categories.items()):
         figures[f"loaded as other: {name or '(no category)'}"] = count
     for area in summary.coverage:
@@ -60,11 +63,11 @@ def print_import(title: str, summary: Summary, *, is_whole: bool = True) -> None
         chart = hour_chart(summary.hours, summary.without_hour, _BLOCKS if is_unicode else " .#")
         echo("\n".join(chart))
     for note in summary.notes:
-        echo(note)
+        echo(printable(note))
     if summary.unknown_categories:
         echo("Some crime names are unknown and were loaded as `other`. To categorise them, run:")
     for name in sorted(summary.unknown_categories):
-        echo(f"  {map_command(name)}")
+        echo(printable(f"  {map_command(name)}"))
 
 
 def _covered(area: dict[str, Any]) -> str:

@@ -10,6 +10,7 @@ from ops.loading.city_names import stored_name
 from ops.loading.feeds import catalogue, maps, sources, web
 from ops.loading.feeds import refresh as feeds
 from ops.shared import upkeep
+from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 
 _CLASH = """
@@ -32,6 +33,12 @@ _OTHER_MAPS = """
 delete from core.feeds as f using core.cities as c
 where c.city_id = f.city_id and c.name = %s and f.content = 'map' and f.url <> %s
 """
+_OUTLINE = """
+insert into core.city_outlines (city_id, outline)
+select city_id, st_multi(st_collectionextract(st_geomfromwkb(%s, 4326), 3))
+from core.cities where name = %s
+on conflict (city_id) do update set outline = excluded.outline
+"""
 
 
 def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
@@ -49,7 +56,7 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
         url = maps.smallest_map(client, place)
         extract = maps.look(client, url)
         entry = catalogue.find(f"{name} {place.name}", place.box) if with_crimes else None
-        typer.echo(f"Place: {place.full_name}")
+        typer.echo(printable(f"Place: {place.full_name}"))
         typer.echo(f"Map: {maps.CREDIT}, {extract.url}, {extract.size / 1e6:,.1f} MB")
         typer.echo(f"  Licence: {maps.LICENCE}.")
         with upkeep.connect() as connection:
@@ -74,6 +81,8 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
                 ),
             )
             connection.execute(_OTHER_MAPS, [name, url])
+            if place.has_border:
+                connection.execute(_OUTLINE, [place.outline.wkb, name])
             has_crimes = any(feed.content == "crimes" for feed in feeds.stored(connection, name))
             again = f"saferoute feeds add {shlex.quote(name)}"
             try:
@@ -83,7 +92,8 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
                     typer.echo(f"If you know a data set of its crimes, run: {again} ADDRESS")
             except OperatorError as error:
                 typer.echo(
-                    f"{name} has its map, but no crimes: {error}. Then run: {again}", err=True
+                    printable(f"{name} has its map, but no crimes: {error}. Then run: {again}"),
+                    err=True,
                 )
     return name
 
@@ -124,7 +134,7 @@ def _show_size(client: web.Web, entry: catalogue.Entry, place: maps.Place) -> No
             offer = sources.look(client, entry.url, entry.where, place.box)
             typer.echo(f"  Size: {offer.size()}.")
     except OperatorError as error:
-        typer.echo(f"  Size: not known, because {error}.")
+        typer.echo(printable(f"  Size: not known, because {error}."))
         return
     if offer.rows:
         with upkeep.connect() as connection:

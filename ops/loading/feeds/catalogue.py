@@ -23,7 +23,9 @@ class Entry:
     facts: str
     columns: str | None = None
     where: str | None = None
+    time_zone: str | None = None
     licence: str | None = None
+    notice: str | None = None
     note: str | None = None
 
     def feed(self, city: str) -> Feed:
@@ -34,8 +36,10 @@ class Entry:
             source=self.source,
             mapping=self.columns,
             row_filter=self.where,
+            time_zone=self.time_zone,
             credit=self.credit,
             licence=self.licence,
+            notice=self.notice,
         )
 
     def __str__(self) -> str:

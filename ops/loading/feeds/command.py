@@ -16,7 +16,7 @@ from ops.loading.feeds import catalogue, sources, web
 from ops.loading.feeds import refresh as feeds
 from ops.loading.feeds.refresh import Feed
 from ops.shared import upkeep
-from ops.shared.console import AsJson, show
+from ops.shared.console import AsJson, printable, show
 from ops.shared.errors import OperatorError
 
 app = typer.Typer(help="Download crimes and maps, and keep them fresh.", no_args_is_help=True)
@@ -67,9 +67,10 @@ def add(
             mapping=mapping or feed.mapping,
             source=source or before.source,
             row_filter=before.row_filter if where is None else where or None,
-            time_zone=time_zone or before.time_zone,
+            time_zone=time_zone or before.time_zone or feed.time_zone,
             credit=credit or before.credit,
             licence=before.licence,
+            notice=before.notice or feed.notice,
         )
         if feed.source is None and (other := next(iter(others.values()), None)):
             raise OperatorError(
@@ -164,7 +165,7 @@ def check(city: OneCity = None) -> None:
             try:
                 typer.echo(f"ok      {entry.city}: {_examine(client, entry)}")
             except OperatorError as error:
-                typer.echo(f"FAILED  {entry.city}: {error}")
+                typer.echo(printable(f"FAILED  {entry.city}: {error}"))
                 failures += 1
     if failures:
         raise typer.Exit(1)

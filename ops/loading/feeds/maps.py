@@ -4,9 +4,11 @@ import hashlib
 import math
 import re
 from dataclasses import dataclass
+from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
+import httpx
 import psycopg
 import shapely
 from shapely.geometry import shape
@@ -36,6 +38,9 @@ class Place:
     full_name: str
     outline: Any
     importance: float
+    is_settlement: bool = False
+    has_border: bool = True
+    """Whether `outline` is the place's border, and not only a box around its centre."""
 
     @property
     def box(self) -> list[float]:
@@ -43,6 +48,12 @@ class Place:
         west, south, east, north = self.outline.bounds
         margin = _MARGIN_DEGREES
         return [west - margin, south - margin, east + margin, north + margin]
+
+    @property
+    def is_too_wide(self) -> bool:
+        """Whether the place is larger than a map may be, as a state is."""
+        west, south, east, north = self.box
+        return max(east - west, north - south) > MOST_DEGREES
 
 
 @dataclass(frozen=True)
@@ -68,21 +79,25 @@ def find_place(web: Web, name: str) -> Place:
         ) from error
     if not found:
         raise FeedError(f"no place is called {name}: check the spelling, or add the country")
-    best = found[0]
+    # A state or province is often as well known as the city of its name.
+    leading = [place for place in found if place.importance > found[0].importance - _CLEAR_LEAD]
+    if not (fitting := [place for place in leading if not place.is_too_wide]):
+        raise FeedError(f"{found[0].full_name} spans more than {MOST_DEGREES} degrees: name a city")
+    within = [place for place in fitting if place.outline.intersects(fitting[0].outline)]
+    best = next((place for place in within if place.is_settlement), fitting[0])
     # A city is often listed again, as a point or as a district of the same name.
-    others = [place for place in found if not place.outline.intersects(best.outline)]
-    if others and others[0].importance > best.importance - _CLEAR_LEAD:
+    others = [
+        p for p in found if not p.is_too_wide and not p.outline.intersects(fitting[0].outline)
+    ]
+    if others and others[0].importance > fitting[0].importance - _CLEAR_LEAD:
         names = "; ".join(place.full_name for place in (best, *others))
         raise FeedError(f"{name} may be several places, so add its region after a comma: {names}")
-    west, south, east, north = best.box
-    if max(east - west, north - south) > MOST_DEGREES:
-        raise FeedError(f"{best.full_name} spans more than {MOST_DEGREES} degrees: name a city")
     return best
 
 
 def _place(found: dict[str, Any]) -> Place:
     outline = shapely.make_valid(shape(found["geojson"]))
-    if not outline.area:
+    if not (has_border := outline.area > 0):
         south, north, west, east = map(float, found["boundingbox"])
         outline = shapely.box(west, south, east, north)
     # Leave out distant islands, such as those of Tokyo.
@@ -90,7 +105,11 @@ def _place(found: dict[str, Any]) -> Place:
     parts = shapely.get_parts(outline)
     main = min(parts, key=centre.distance)
     outline = shapely.union_all([part for part in parts if part.distance(main) < 0.1])
-    return Place(found["name"], found["display_name"], outline, float(found.get("importance") or 0))
+    importance = float(found.get("importance") or 0)
+    is_settlement = found.get("addresstype") in ("city", "town", "village", "municipality")
+    return Place(
+        found["name"], found["display_name"], outline, importance, is_settlement, has_border
+    )
 
 
 def smallest_map(web: Web, place: Place) -> str:
@@ -119,7 +138,7 @@ def look(web: Web, url: str) -> Extract:
     The address redirects to a dated file. The checksum is that of the dated file, because the two
     could otherwise be of different days.
     """
-    head = web.head(url)
+    head = _newest(web, url)
     if not head.url.path.endswith(".pbf"):
         raise FeedError(f"{url} no longer leads to a map: run `saferoute cities add` again")
 
@@ -130,6 +149,21 @@ def look(web: Web, url: str) -> Extract:
 
     md5 = web.get(f"{head.url}.md5", read=checksum)
     return Extract(str(head.url), int(head.headers.get("Content-Length", 0)), md5)
+
+
+def _newest(web: Web, url: str) -> httpx.Response:
+    """Ask for the newest file, or for one of the last days, because `-latest` can point to none."""
+    days = (date.today() - timedelta(age) for age in range(1, 4))
+    dated = (url.replace("-latest.", f"-{day:%y%m%d}.") for day in days)
+    missing = []
+    for address in dict.fromkeys((url, *dated)):
+        try:
+            return web.head(address)
+        except FeedError as error:
+            if error.status != httpx.codes.NOT_FOUND:
+                raise
+            missing.append(error)
+    raise missing[0]
 
 
 def guessed_bytes(extract: Extract, box: Box) -> float:

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import psycopg
 from psycopg.rows import class_row
+from psycopg.types.json import Jsonb
 from typer import echo
 
 from ops.loading import needs
@@ -30,7 +31,7 @@ from ops.shared.errors import OperatorError
 
 _FEEDS = """
 select c.name as city, f.url, f.content, f.source, f.mapping, f.row_filter, f.time_zone, f.credit,
-    f.licence, f.bounds, f.version, f.digest, f.size
+    f.licence, f.notice, f.bounds, f.version, f.digest, f.size
 from core.feeds as f inner join core.cities as c on c.city_id = f.city_id
 where (%(city)s::text is null or c.name = core.city_name(%(city)s))
     and (not %(due)s or core.is_feed_due(f, now()))
@@ -38,15 +39,16 @@ order by c.name, f.content desc, f.url
 """
 _SAVE = """
 insert into core.feeds as f (city_id, url, content, source, mapping, row_filter, time_zone, credit,
-    licence, bounds, version, digest, size)
+    licence, notice, bounds, version, digest, size)
 select c.city_id, %(url)s, %(content)s, %(source)s, %(mapping)s, %(row_filter)s, %(time_zone)s,
-    %(credit)s, %(licence)s, %(bounds)s, %(version)s, %(digest)s, %(size)s
+    %(credit)s, %(licence)s, %(notice)s, %(bounds)s, %(version)s, %(digest)s, %(size)s
 from core.cities as c where c.name = core.city_name(%(city)s)
 on conflict (city_id, content, url) do update set
     (source, mapping, row_filter, time_zone, credit, licence, bounds, version, digest, size) = (
         excluded.source, excluded.mapping, excluded.row_filter, excluded.time_zone, excluded.credit,
         excluded.licence, excluded.bounds, excluded.version, excluded.digest, excluded.size),
-    checked_at = now(), error = null, grown_at = case when %(grew)s then now() else f.grown_at end
+    notice = excluded.notice, checked_at = now(), error = null,
+    grown_at = case when %(grew)s then now() else f.grown_at end
 """
 _FAIL = """
 update core.feeds as f set checked_at = now(), error = %(error)s from core.cities as c
@@ -75,6 +77,7 @@ class Feed:
     version: str | None = None
     digest: str | None = None
     size: int | None = None
+    notice: str | None = None
 
 
 @contextmanager
@@ -130,7 +133,8 @@ def _crimes(
         source=feed.source,
         time_zone=feed.time_zone,
         is_counted=bool(offer.tables),
-        refuses_upheaval=feed.size is not None or feed.source is None,
+        # An upgrade that reads rows differently clears the digest, to let them be rewritten.
+        refuses_upheaval=feed.digest is not None or feed.source is None,
     )
     copy = Copy(feed.digest, folder, offer.tables)
     if changed := _changes_only(connection, feed, copy, request):
@@ -140,7 +144,9 @@ def _crimes(
     _check_needs(connection, feed, rows or 0, feed.size or 0)
     offer.tables = copy.tables()
     files, size = sources.fetch(web, feed.url, offer, folder)
-    _check(connection, feed, size, "rows" if offer.tables else "bytes", "feeds add")
+    has_restarted = bool(size) and _has_shrunk(connection, feed, size)
+    has_restarted = has_restarted and _is_sequel(connection, feed, files, request)
+    _check(connection, feed, size, "rows" if offer.tables else "bytes", "feeds add", has_restarted)
     if offer.tables and rows is None:
         _check_needs(connection, feed, size, feed.size or 0)
     digests = [crime_files.digest(file) for file in files]
@@ -176,6 +182,8 @@ def _changes_only(
     if changes is None or feed.size is None:
         return None
     size = feed.size + changes.added - changes.withdrawn
+    if _has_shrunk(connection, feed, size):
+        return None
     _check(connection, feed, size, "rows", "feeds add")
     if not changes.added and not changes.withdrawn:
         return feed, False
@@ -241,7 +249,32 @@ def _map(connection: psycopg.Connection, web: Web, feed: Feed, folder: Path) -> 
     return replace(feed, digest=extract.md5, size=size), True
 
 
-def _check(connection: psycopg.Connection, feed: Feed, size: int, unit: str, command: str) -> None:
+def _has_shrunk(connection: psycopg.Connection, feed: Feed, size: int) -> bool:
+    [(has_shrunk,)] = connection.execute("select core.has_feed_shrunk(%s, %s)", [feed.size, size])
+    return bool(has_shrunk)
+
+
+def _is_sequel(
+    connection: psycopg.Connection, feed: Feed, files: list[Path], request: Request
+) -> bool:
+    """Return whether the download begins where the stored crimes end, as on a new year."""
+    try:
+        summary = Jsonb(asdict(crimes.trial(files, request)))
+    except FileError:
+        return False
+    query = "select core.is_feed_sequel(%s, %s, %s)"
+    [(is_sequel,)] = connection.execute(query, [feed.city, feed.source, summary])
+    return bool(is_sequel)
+
+
+def _check(
+    connection: psycopg.Connection,
+    feed: Feed,
+    size: int,
+    unit: str,
+    command: str,
+    may_shrink: bool = False,
+) -> None:
     """Raise FeedError if the download is empty, much smaller than before, or no longer wanted."""
     if feed.size is not None and feed not in stored(connection, feed.city):
         raise FeedError(
@@ -250,8 +283,7 @@ def _check(connection: psycopg.Connection, feed: Feed, size: int, unit: str, com
         )
     if not size:
         raise FeedError(f"{feed.url} has no {unit}, so nothing was changed")
-    [(has_shrunk,)] = connection.execute("select core.has_feed_shrunk(%s, %s)", [feed.size, size])
-    if has_shrunk:
+    if not may_shrink and _has_shrunk(connection, feed, size):
         raise FeedError(
             f"{feed.url} has {size:,} {unit} instead of {feed.size:,}, so nothing was changed. "
             f"If that is right, run `saferoute {command}` again"

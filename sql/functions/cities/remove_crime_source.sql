@@ -20,6 +20,7 @@ begin
         -- Delete all of the source's rows in core.crime_key, including those of archived months, so that restoring such
         -- a month does not bring the source's crimes back.
         delete from core.crime_key as k where k.source = p_source;
+        delete from core.source_categories as s where s.source = p_source;
     else
         with removed as (
             delete from core.crime_data as d

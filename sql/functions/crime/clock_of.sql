@@ -3,7 +3,8 @@ language sql immutable parallel safe security invoker
 -- Do not declare this function STRICT, because PostgreSQL does not inline a strict function whose body is a CASE.
 as $$
 select case
-    when strpos(p_time, ':') > 2 and p_time not like '%:%:%:%' then ltrim(substr(p_time, strpos(p_time, ':') - 2), ' T')
+    -- A third colon is part of the date, unless it is that of an offset such as +00:00.
+    when strpos(p_time, ':') > 2 and (p_time not like '%:%:%:%' or p_time like '____-__-_____:%') then ltrim(substr(p_time, strpos(p_time, ':') - 2), ' T')
     when p_time ~ '^\d{4}-\d\d' then null
     else substring(core.usual_time(p_time) from '[^ T]*:.*')
 end

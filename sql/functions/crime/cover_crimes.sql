@@ -7,8 +7,11 @@ begin
     select
         f.source,
         p_city.city_id,
-        coalesce(p_given, core.reporting_area(f.source, p_city.utm_srid)),
-        case when p_given is null then 'hull' else 'given' end,
+        coalesce(p_given, case
+            when o.area_method = 'given' then o.area
+            else core.narrowed_coverage(p_city, f.source, st_union(array[o.area, core.reporting_area(f.source, p_city.utm_srid)]))
+        end),
+        case when p_given is null then coalesce(o.area_method, 'hull') else 'given' end,
         core.join_periods(f.periods, p_time_zone)
     from (
         select m.source, range_agg(tstzrange(m.since at time zone p_time_zone, m.until at time zone p_time_zone)) as periods
@@ -34,21 +37,18 @@ begin
         where m.rows >= m.usual_rows / 100
         group by m.source
     ) as f
+    left join core.crime_coverage as o on o.source = f.source and o.city_id = p_city.city_id
     on conflict (source, city_id) do update set
-        area = case
-            when excluded.area_method = 'given' then excluded.area
-            when v.area_method = 'given' then v.area
-            else st_multi(st_union(v.area, excluded.area))
-        end,
-        area_method = least(v.area_method, excluded.area_method),
+        area = excluded.area,
+        area_method = excluded.area_method,
         covered_period = core.join_periods(v.covered_period + excluded.covered_period, p_time_zone)
-        -- Skip the update if the coverage would not change. Ignore growth of less than about 100 square metres (1e-8
-        -- square degrees), which comes from rounding errors in the union of the areas.
+        -- Skip the update if the coverage would not change. Ignore a difference of less than about 100 square metres
+        -- (1e-8 square degrees), which comes from rounding errors in the union of the areas.
         where not v.covered_period @> excluded.covered_period
             or (excluded.area_method = 'given' and not st_orderingequals(v.area, excluded.area))
-            or (v.area_method = 'hull' and st_area(st_difference(excluded.area, v.area)) > 1e-8);
+            or (v.area_method = 'hull' and st_area(st_symdifference(excluded.area, v.area)) > 1e-8);
 end
 $$;
 
 comment on function core.cover_crimes(core.cities, geometry, text) is
-'Adds the area and the months of the imported file to the recorded coverage of its crime sources. The area is p_given, which the operator supplied, or else the hull of the file''s crimes (see core.reporting_area). An area that the operator supplied is kept until they supply a different area.';
+'Adds the area and the months of the imported file to the recorded coverage of its crime sources. The area is p_given, which the operator supplied, or else the hull of the file''s crimes (see core.reporting_area and core.narrowed_coverage). An area that the operator supplied is kept until they supply a different area.';

@@ -3,10 +3,11 @@ language sql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 with file as (
-    select f.examples, f.notes from core.crime_files as f where f.city_id = (p_city).city_id order by f.read_at desc limit 1
+    select f.examples, f.notes, f.left_out from core.crime_files as f where f.city_id = (p_city).city_id order by f.read_at desc limit 1
 )
 select jsonb_build_object(
-    'read', count(*) filter (where c.action <> 'removed'),
+    'read', count(*) filter (where c.action <> 'removed') + coalesce((select sum(r.value::bigint) from file as f, jsonb_each_text(f.left_out) as r), 0),
+    'left_out', coalesce((select f.left_out from file as f), '{}'),
     'loaded', count(*) filter (where c.action = 'loaded'),
     'replaced', count(*) filter (where c.action = 'replaced'),
     'unchanged', count(*) filter (where c.action = 'unchanged'),
@@ -61,4 +62,4 @@ from core.crime_candidates as c
 $$;
 
 comment on function core.crime_import_summary(core.cities) is
-'Returns the summary of an import as JSON. It counts the rows by action and the rejected rows by reason, with the first example of each reason ({"time": {"line": 12, "value": "Date is ''2019-W10''"}}). It also counts the crimes in each local hour, those without an hour, and those outside the city''s walkable bounds. Finally it lists notes on how the file was read, the crime names that map to no category, and each source''s coverage.';
+'Returns the summary of an import as JSON. It counts the rows by action and the left-out and rejected rows by reason, with the first example of each reason ({"time": {"line": 12, "value": "Date is ''2019-W10''"}}). It also counts the crimes in each local hour, those without an hour, and those outside the city''s walkable bounds. Finally it lists notes on how the file was read, the crime names that map to no category, and each source''s coverage.';

@@ -42,9 +42,9 @@ begin
             having count(*) > 0.9 * (select count(*) from shifted) and count(distinct f.field) > 2
             order by f.place limit 1
         ) as witness,
-        -- Crimes are rarest from 3:00 to 7:00. The margin of 30 keeps chance in a small file from raising a doubt.
-        (select count(*) from shifted as s where extract(hour from s.converted) between 3 and 6)
-        > 30 + 1.5 * (select count(*) from shifted as s where extract(hour from s.as_written) between 3 and 6) as is_dawn_busy
+        -- Crimes are rarest from 3:00 to 7:00. If the written hours are not, the other column is in UTC too.
+        (select count(*) from shifted as s where extract(hour from s.as_written) between 3 and 6)
+        <= (select count(*) from shifted as s where extract(hour from s.converted) between 3 and 6) as is_dawn_quiet
     into v_found;
 
     if not v_found.has_offsets then
@@ -52,16 +52,15 @@ begin
     elsif p_time_zone is not null then
         columns := p_columns || jsonb_build_object('local_time', v_time);
         note := format('The UTC offsets in %s were ignored, and its times were read as those of %s.', p_header[v_time], p_time_zone);
-    elsif not p_columns ? 'time_of_day' and (v_found.witness is not null or v_found.is_dawn_busy) then
+    elsif not p_columns ? 'time_of_day' and v_found.witness is not null and v_found.is_dawn_quiet then
+        columns := p_columns || jsonb_build_object('local_time', v_time);
         note := format(
-            'The UTC offset in %s may be wrong: %s. If these are local times, import the file again with --time-zone %s',
-            p_header[v_time],
-            coalesce(v_found.witness || ' has the same hours without an offset', 'it puts many crimes at dawn, when they are usually rarest'),
-            v_zone
+            'The UTC offsets in %s were ignored, because %s has the same hours without one. If both are in UTC, add --time-zone UTC',
+            p_header[v_time], v_found.witness
         );
     end if;
 end
 $$;
 
 comment on function core.judge_offsets(integer, text[], jsonb, text) is
-'Checks the UTC offsets in the first 2,000 times of core.crime_staging, because some publishers label local times as UTC. Returns a note if another column or the daily pattern contradicts them. If nearly all times have an offset and the operator gave p_time_zone, the returned columns have the role local_time, which makes core.parse_crimes ignore the offsets.';
+'Checks the UTC offsets in the first 2,000 times of core.crime_staging, because some publishers label local times as UTC. If nearly all times have an offset, and the operator gave p_time_zone or another column contradicts the offsets, it returns a note, and columns with the role local_time, which makes core.parse_crimes ignore the offsets.';

@@ -21,6 +21,11 @@ begin
         '|(menschen)?raub(?=\M|ue?berf|delikt|mord|tat)|brandstiftung|sachbeschae?digung|betrug|fae?lschung|rauschgift'
         '|betae?ubungsmittel|drogen|waffen|messer(?=angriff)|sexual(?=delikt|straftat))',
         ' \1 ', 'g');
+    -- Drop the count of convictions, so that "4th degree, 1st or 2nd offense" is not read as the first degree.
+    v_name := regexp_replace(
+        v_name, '\m(1st|2nd|first|second)([^[:alnum:]]+(2nd|3rd|second|third|subsequent|or|and))*[^[:alnum:]]+(offen[cs]e|off|conviction|violation|count|time)s?\M',
+        '', 'g');
+    v_name := regexp_replace(v_name, '\mother th[ae]n\M', 'not', 'g');
     -- Join negations such as "non-aggravated" and "no weapon" into one word, or they would match their opposite.
     return regexp_replace(
         v_name, '\m(non|not|no|without|except|excpt|excluding|excl|sin|sem|sans|ohne|excepto|exceto|sauf|hors)[^[:alnum:]]+(?=[[:alpha:]])',

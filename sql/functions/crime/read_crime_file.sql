@@ -20,6 +20,9 @@ begin
     v_file.read_at := clock_timestamp();
     v_file.notes := '{}';
     v_file.examples := '{}';
+    v_file.drops_hours := false;
+    v_file.merges_repeats := false;
+    v_file.left_out := '{}';
 
     v_file.is_day_first := coalesce(
         p_load.is_day_first, core.is_day_first(v_reported),
@@ -65,7 +68,10 @@ begin
         has_hours = excluded.has_hours,
         empty_clocks = excluded.empty_clocks,
         notes = excluded.notes,
-        examples = excluded.examples;
+        examples = excluded.examples,
+        placeholders = excluded.placeholders,
+        drops_hours = excluded.drops_hours,
+        merges_repeats = excluded.merges_repeats;
     return v_file;
 end
 $$;

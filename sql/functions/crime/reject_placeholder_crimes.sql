@@ -44,6 +44,7 @@ begin
         select c.published_category, k.is_street_violence, count(*) as crimes, count(*) filter (where c.action = 'rejected') as rejected
         from core.crime_candidates as c
         inner join core.crime_categories as k on k.category = c.category
+        where coalesce(c.reason, '') not in ('no crime', 'repeat')
         group by c.published_category, k.is_street_violence
     )
     select v_notes || array(
@@ -61,7 +62,7 @@ begin
         )
     ) into v_notes;
 
-    update core.crime_files as f set notes = f.notes || v_notes, placeholders = v_placeholders
+    update core.crime_files as f set notes = f.notes || v_notes, placeholders = coalesce(f.placeholders, '[]') || v_placeholders
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest;
 end
 $$;

@@ -41,6 +41,10 @@ begin
     order by c.occurred_at;
     set local plan_cache_mode = 'force_custom_plan';
 
+    insert into core.source_categories (source, category)
+    select distinct c.source, c.category from core.crime_candidates as c where c.action in ('loaded', 'replaced', 'unchanged')
+    on conflict do nothing;
+
     update core.crime_key as k set occurred_at = c.occurred_at, cell = c.cell, published_at = c.published_at
     from core.crime_candidates as c
     where c.action in ('loaded', 'replaced', 'unchanged') and k.source = c.source and k.source_id = c.source_id

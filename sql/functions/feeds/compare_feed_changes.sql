@@ -35,6 +35,7 @@ begin
     perform set_config('datestyle', case when v_file.is_day_first then 'ISO, DMY' else 'ISO, MDY' end, true);
     perform core.parse_crimes(v_city, v_load, v_file, p_tolerates_bad_times => true);
     analyze core.crime_candidates;
+    perform core.mark_non_crimes();
     update core.crime_candidates as c set action = 'rejected', reason = 'pile'
     from jsonb_to_recordset(v_file.placeholders) as p (lon float8, lat float8, category text)
     where c.action = 'loaded' and st_x(c.geom) = p.lon and st_y(c.geom) = p.lat and c.category = coalesce(p.category, c.category);
@@ -47,9 +48,10 @@ begin
     ) then
         return null;
     end if;
-    if not core.withdraw_feed_rows(v_load, p_withdrawn, p_added) then
+    if not core.withdraw_feed_rows(v_load, p_withdrawn, p_added, v_file.merges_repeats) then
         return null;
     end if;
+    perform core.drop_crime_hours(v_city.time_zone) where v_file.drops_hours;
 
     v_file.file_digest := p_file_digest;
     v_file.read_at := clock_timestamp();
@@ -59,6 +61,7 @@ begin
     insert into core.crime_files select v_file.*;
     perform core.match_crimes();
     perform core.keep_missing_crimes(v_load);
+    perform core.leave_out_rows(v_load);
     return v_load;
 end
 $$;

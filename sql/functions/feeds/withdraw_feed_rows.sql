@@ -1,4 +1,5 @@
-create or replace function core.withdraw_feed_rows(p_load core.crime_loads, p_withdrawn bigint, p_added bigint) returns boolean
+create or replace function core.withdraw_feed_rows(p_load core.crime_loads, p_withdrawn bigint, p_added bigint, p_merges_repeats boolean)
+returns boolean
 language plpgsql volatile strict security invoker
 set search_path = core, public, pg_temp
 set work_mem = '64MB'
@@ -19,18 +20,24 @@ begin
     -- A source_id is a stem (id@month#) and a running number, which core.parse_crimes has also given to withdrawn rows.
     with parsed as materialized (
         select
-            c.line_number, c.source, c.source_id, c.action, s.stem,
+            c.line_number, c.source, c.source_id, c.action, s.stem, s.incident,
+            c.action = 'loaded' and row_number() over (
+                partition by c.source, s.incident, c.line_number > p_withdrawn order by length(c.source_id), c.source_id
+            ) > 1 as is_repeat,
             s.stem || count(*) filter (where c.line_number > p_withdrawn) over (
                 partition by c.source, s.stem order by length(c.source_id), c.source_id
             ) as new_id
-        from core.crime_candidates as c cross join lateral (select rtrim(c.source_id, '0123456789')) as s (stem)
-        where c.action = 'loaded' or c.reason = 'pile'
+        from core.crime_candidates as c
+        cross join lateral (
+            select rtrim(c.source_id, '0123456789'), case when p_merges_repeats then core.incident_of(c) else c.line_number::text end
+        ) as s (stem, incident)
+        where c.action = 'loaded' or c.reason in ('pile', 'no crime')
     ),
     stems as materialized (
         select
             p.source, p.stem, count(*) as rows,
-            count(*) filter (where p.action = 'loaded' and p.line_number - p_withdrawn not between 1 and p_added) as old_rows,
-            array_agg(p.new_id) filter (where p.action = 'loaded' and p.line_number > p_withdrawn) as new_ids
+            count(distinct p.incident) filter (where p.action = 'loaded' and p.line_number - p_withdrawn not between 1 and p_added) as old_rows,
+            array_agg(p.new_id) filter (where p.action = 'loaded' and p.line_number > p_withdrawn and not p.is_repeat) as new_ids
         from parsed as p
         group by p.source, p.stem
     ),
@@ -42,9 +49,12 @@ begin
         from stems as s
     ),
     renumbered as (
-        update core.crime_candidates as c set source_id = p.new_id
+        update core.crime_candidates as c set
+            source_id = p.new_id,
+            action = case when p.is_repeat then 'rejected' else c.action end,
+            reason = case when p.is_repeat then 'repeat' else c.reason end
         from parsed as p
-        where p.line_number = c.line_number and p.new_id <> p.source_id
+        where p.line_number = c.line_number and (p.new_id <> p.source_id or p.is_repeat)
     ),
     missing as (
         insert into core.crime_candidates (source, source_id, published_at, action, stood_at, stood_in)
@@ -58,5 +68,5 @@ begin
 end
 $$;
 
-comment on function core.withdraw_feed_rows(core.crime_loads, bigint, bigint) is
-'Takes the withdrawn rows of core.compare_feed_changes out of core.crime_candidates, and marks the stored crimes that no row replaces as removed. Returns false if the stored crimes are not those of the feed''s earlier rows, for example because rows in other months share their id.';
+comment on function core.withdraw_feed_rows(core.crime_loads, bigint, bigint, boolean) is
+'Takes the withdrawn rows of core.compare_feed_changes out of core.crime_candidates, marks repeats as core.mark_repeated_crimes does if p_merges_repeats is true, and marks the stored crimes that no row replaces as removed. Returns false if the stored crimes are not those of the feed''s earlier rows, for example because rows in other months share their id.';

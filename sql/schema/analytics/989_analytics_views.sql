@@ -170,7 +170,8 @@ select
     null::date as last_month,
     null::integer as missing_months,
     c.imported_at as loaded_at,
-    st_multi(c.walkable_bounds)::geometry (multipolygon, 4326) as geom
+    st_multi(c.walkable_bounds)::geometry (multipolygon, 4326) as geom,
+    '© OpenStreetMap contributors (ODbL 1.0)' as credit
 from core.cities as c
 union all
 select
@@ -188,7 +189,11 @@ select
         select max(l.loaded_at) from core.crime_loads as l
         where l.source = v.source and l.city_id = v.city_id
     ),
-    v.area
+    v.area,
+    (
+        select max(concat(f.credit, ' (' || f.licence || ')', '. ' || f.notice)) from core.feeds as f
+        where f.city_id = v.city_id and starts_with(v.source || '/', f.source || '/')
+    )
 from core.crime_coverage as v
 inner join core.cities as c on v.city_id = c.city_id
 cross join
@@ -207,6 +212,7 @@ comment on column analytics.sources.last_month is 'First day of the last month o
 comment on column analytics.sources.missing_months is 'The number of months between first_month and last_month that were not published or not loaded.';
 comment on column analytics.sources.loaded_at is 'When the source was last loaded.';
 comment on column analytics.sources.geom is 'The area that the source covers, EPSG:4326.';
+comment on column analytics.sources.credit is 'The credit, licence and notice to publish with figures from this source; null for crimes from a file.';
 
 create or replace view analytics.data_as_of as
 select

@@ -15,6 +15,7 @@ create table if not exists core.feeds (
     checked_at timestamptz not null default now(),
     grown_at timestamptz not null default now(),
     error text,
+    notice text,
     primary key (city_id, content, url),
     check ((content = 'map') = (bounds is not null))
 );
@@ -30,4 +31,5 @@ comment on column core.feeds.size is 'The size of the last good download: rows f
 comment on column core.feeds.checked_at is 'When the last refresh ended, whether or not it succeeded.';
 comment on column core.feeds.grown_at is 'When a refresh last brought new crimes or a new map.';
 comment on column core.feeds.error is 'Why the last refresh failed; null if it succeeded.';
-grant select (content, source, credit, licence) on core.feeds to saferoute_api;
+comment on column core.feeds.notice is 'The text that the publisher requires wherever its data are shown.';
+grant select (content, source, credit, licence, notice) on core.feeds to saferoute_api;

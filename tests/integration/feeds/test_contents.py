@@ -136,6 +136,55 @@ def test_the_changes_of_a_feed_give_the_crimes_of_a_whole_import(
     assert set(found) < set(db.execute(CRIMES))
 
 
+def test_the_changes_of_a_list_of_victims_count_each_crime_once(db, portal, run, monkeypatch):
+    monkeypatch.setattr(months, "FEW_ROWS", 0)
+    monkeypatch.setattr(months, "period", lambda _: 1)
+
+    def victim(n, age, **fields):
+        at = f"{date.today() - timedelta(days=2 + n % 20)} {ROWS[n % 120]['occurred'][11:]}"
+        return ROWS[n % 120] | {"case_number": f"C{n}", "occurred": at, "age": age} | fields
+
+    portal.rows = [victim(n, age) for n in range(120) for age in range(20, 21 + n % 3)]
+    portal.page = 1000
+    run("cities", "add", "Town")
+    assert len(db.execute(CRIMES).fetchall()) == 120
+
+    del portal.rows[1]
+    portal.rows += [victim(5, 70), victim(200, 30), victim(200, 31), victim(7, 20, offence="Arson")]
+    portal.rows += [victim(201, 9, offence="Missing person")]
+    portal.edition += 1
+    assert "changes only" in run("feeds", "refresh")
+    found = db.execute(CRIMES).fetchall()
+    assert len(found) == 122
+    monkeypatch.setattr(months, "period", lambda _: 2)
+    assert "changes only" not in run("feeds", "refresh")
+    assert db.execute(CRIMES).fetchall() == found
+
+
+def test_a_table_that_restarts_with_the_year_is_imported(db, portal, run):
+    run("cities", "add", "Town")
+    portal.rows = [
+        row | {"case_number": f"N{n}", "occurred": row["occurred"].replace("2024-05", "2025-01")}
+        for n, row in enumerate(portal.rows[:30])
+    ]
+    portal.edition += 1
+    run("feeds", "refresh")
+    assert len(db.execute(CRIMES).fetchall()) == 150
+
+
+def test_after_an_upgrade_a_refresh_may_correct_every_crime(db, portal, run):
+    run("cities", "add", "Town")
+    before = db.execute(CRIMES).fetchall()
+    db.execute(
+        "update core.feeds set time_zone = 'UTC', version = null, digest = null,"
+        " notice = 'No <warranty>.' where content = 'crimes'"
+    )
+    run("feeds", "refresh")
+    assert not set(before) & set(db.execute(CRIMES))
+    [(credits,)] = db.execute("select core.crime_credits()")
+    assert credits.endswith("<summary>Town &amp; Police</summary>No &lt;warranty>.</details>")
+
+
 @pytest.mark.servers
 @pytest.mark.parametrize("kind", ["arcgis", "socrata", "carto", "opendatasoft"])
 def test_a_refresh_of_washington_equals_a_whole_import(db, portal, run, tmp_path, kind):

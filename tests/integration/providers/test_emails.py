@@ -127,7 +127,7 @@ def test_a_7bit_server_gets_7bit_content(stand_ins, channels) -> None:
     [
         ({"name": "broken"}, TryAgainError, "smtp: 451"),
         ({"name": "too_many"}, TryAgainError, "smtp: 450"),
-        ({"name": "refuse"}, RefusedError, "smtp: 554"),
+        ({"name": "refuse", "text": "5.6.0 Bad content"}, RefusedError, "smtp: 554 5.6.0"),
         ({"name": "refuse", "service": "email_rcpt"}, RefusedError, "smtp: 550"),
         (
             {"name": "refuse", "service": "email_rcpt", "text": "5.1.1 User unknown"},
@@ -156,6 +156,7 @@ def test_the_reply_code_decides_whether_to_retry(
         ("email_rcpt", 530, "Authentication required", "correct the user, the password"),
         ("email_sender", 553, "Sender rejected", "check SAFEROUTE_MAIL_FROM"),
         ("email", 550, "5.7.26 Unauthenticated sender", "SPF and DKIM"),
+        ("email", 554, "Message rejected: Email address is not verified.", "SAFEROUTE_MAIL_FROM"),
     ],
 )
 def test_a_problem_of_our_account_is_retried_and_names_the_remedy(

@@ -1,0 +1,27 @@
+create or replace function core.require_coverage(p_area geometry, p_name text, p_period tstzrange) returns text[]
+language plpgsql stable strict parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- A source's period begins and ends with a crime, which need not be on the very first or last day.
+    v_needed constant tstzrange := tstzrange(lower(p_period) + interval '2 days', upper(p_period) - interval '2 days');
+    v_found record;
+begin
+    select
+        coalesce(st_area(st_union(s.part) filter (where s.period @> v_needed)), 0) / st_area(p_area) as whole_time,
+        -- A source that begins or ends within the period would look like a change.
+        coalesce(st_area(st_union(s.part) filter (where s.period && v_needed and not s.period @> v_needed)), 0) / st_area(p_area) as part_time,
+        array_agg(s.source) filter (where s.period @> v_needed) as sources
+    into v_found
+    from core.area_sources(p_area) as s;
+    if v_found.whole_time < 0.5 or v_found.part_time > 0.05 then
+        raise exception using errcode = 'invalid_parameter_value',
+            message = format('The crime data do not cover the %s for the whole time from %s to %s', p_name, lower(p_period)::date, upper(p_period)::date),
+            hint = 'Compare fewer months, or choose another area. The view sources shows what is covered.';
+    end if;
+    return v_found.sources;
+end
+$$;
+
+comment on function core.require_coverage(geometry, text, tstzrange) is
+'Returns the sources that cover an area (EPSG:4326) throughout a period. Raises an error that calls the area p_name if they cover under half of it, or if another source covers it for a part of the period.';

@@ -1,0 +1,42 @@
+create or replace function core.mark_repeated_crimes(p_load core.crime_loads) returns void
+language plpgsql volatile strict security invoker
+set search_path = core, public, pg_temp
+set enable_nestloop = 'off' -- The statistics lack the imported rows, so the planner may expect one row.
+set work_mem = '64MB'
+as $$
+declare
+    v_least bigint;
+    v_most bigint;
+    v_marked bigint;
+begin
+    -- Some publishers use an id twice by mistake, so a few repeats show nothing about what a row is.
+    select greatest(10, count(*) / 20), count(*) filter (where c.source_id not like '%#1') into v_least, v_most
+    from core.crime_candidates as c where c.action = 'loaded';
+    if v_most < v_least then
+        return;
+    end if;
+    with repeats as materialized (
+        select n.line_number
+        from (
+            select c.line_number, row_number() over (
+                partition by c.source, core.incident_of(c) collate "C" order by length(c.source_id), c.source_id
+            ) as nth
+            from core.crime_candidates as c
+            where c.action = 'loaded'
+        ) as n
+        where n.nth > 1
+    )
+    update core.crime_candidates as c set action = 'rejected', reason = 'repeat'
+    from repeats as r
+    where r.line_number = c.line_number and (select count(*) from repeats) >= v_least;
+    get diagnostics v_marked = row_count;
+    update core.crime_files as f set merges_repeats = true, notes = f.notes || format(
+        '%s rows repeat the %s, time, place and kind of another, as in a list of victims. Each of these crimes counts once',
+        v_marked, p_load.header[(p_load.columns ->> 'id')::integer]
+    )
+    where v_marked > 0 and f.city_id = p_load.city_id and f.file_digest = p_load.file_digest;
+end
+$$;
+
+comment on function core.mark_repeated_crimes(core.crime_loads) is
+'Marks the further rows of each incident (core.incident_of) in core.crime_candidates for core.leave_out_rows, if they are at least 5 % of the file.';

@@ -1,0 +1,82 @@
+create or replace view analytics.crimes as
+select
+    format('%s %s %s', c.city_id, m.month, p.nth) as id,
+    c.name as city,
+    m.month,
+    p.occurred_at,
+    p.occurred_at at time zone c.time_zone as local_time,
+    p.time_precision,
+    p.category,
+    k.offence_class,
+    p.geom::geometry (point, 4326) as geom
+from core.cities as c
+cross join analytics.crime_months() as m (month)
+cross join lateral analytics.crimes_of_city(c.name, m.month) with ordinality as p (occurred_at, time_precision, category, geom, nth)
+left join core.crime_categories as k on p.category = k.category;
+comment on view analytics.crimes is 'Each police-reported crime, exactly as precise as crimes_near shows it to everybody. Hidden crimes, people''s own reports, and crimes more than 5 km from a city''s streets are left out. Filters on month and city read only those partitions. All other filters are applied afterwards, so use the function crimes_in for a polygon.';
+comment on column analytics.crimes.id is 'A unique key. It changes when crimes are imported.';
+comment on column analytics.crimes.city is 'The imported city, or the smallest if there are several.';
+comment on column analytics.crimes.month is 'First day of the month, in the city''s time zone.';
+comment on column analytics.crimes.occurred_at is 'When the crime happened, or the start of its day or month.';
+comment on column analytics.crimes.local_time is 'The same moment on the city''s clocks.';
+comment on column analytics.crimes.time_precision is 'One of exact, day and month. Count by hour only the exact ones.';
+comment on column analytics.crimes.category is 'One of core.crime_categories, the same for all publishers.';
+comment on column analytics.crimes.offence_class is 'One of violence, robbery, property, vehicle, disorder and other.';
+comment on column analytics.crimes.geom is 'The position, EPSG:4326. For some categories it is on a grid of 100 m or 1 km.';
+
+create or replace view analytics.areas as
+select
+    a.area_id as id,
+    c.name as city,
+    a.layer,
+    a.name as area,
+    a.geom
+from core.areas as a
+inner join core.cities as c on a.city_id = c.city_id;
+comment on view analytics.areas is 'The wards, districts and other areas that an operator has loaded with `saferoute import areas`.';
+comment on column analytics.areas.id is 'A unique key. It changes when the layer is imported again.';
+comment on column analytics.areas.city is 'The imported city.';
+comment on column analytics.areas.layer is 'The set to which the area belongs, such as wards.';
+comment on column analytics.areas.area is 'The name of the area.';
+comment on column analytics.areas.geom is 'The area, EPSG:4326.';
+
+create or replace view analytics.crimes_by_area_month as
+select
+    format('%s %s %s', a.id, m.month, n.category) as id,
+    a.city,
+    a.layer,
+    a.area,
+    m.month,
+    n.category,
+    case when w.why_empty is null then n.crimes end as crimes,
+    m.covered_share,
+    m.covered_days,
+    w.why_empty,
+    a.geom
+from analytics.areas as a
+cross join lateral analytics.area_months(a.id) as m
+cross join lateral analytics.crimes_of_area(a.id, m.month) as n
+cross join
+    lateral (
+        select
+            case
+                when m.covered_share < 0.1 then 'No source covers this area in this month.'
+                when n.crimes > 0 then null
+                when n.category = any(m.hidden) then 'This category is hidden.'
+                when n.category <> all(m.shown) then 'No source here publishes this category.'
+            end
+    ) as w (why_empty);
+comment on view analytics.crimes_by_area_month is 'The rows of the view crimes, counted by area, month and category. It has a row for every month from the first of the city''s data to the last. A zero means that nothing was reported, and null that there are no data. Filters on city, layer, area and month read only those crimes.';
+comment on column analytics.crimes_by_area_month.id is 'A unique key made of area, month and category.';
+comment on column analytics.crimes_by_area_month.city is 'The imported city.';
+comment on column analytics.crimes_by_area_month.layer is 'The set to which the area belongs. Do not add up different layers.';
+comment on column analytics.crimes_by_area_month.area is 'The name of the area.';
+comment on column analytics.crimes_by_area_month.month is 'First day of the month, in the city''s time zone.';
+comment on column analytics.crimes_by_area_month.category is 'One of core.crime_categories, the same for all publishers.';
+comment on column analytics.crimes_by_area_month.crimes is 'The number of crimes; null if there are no data.';
+comment on column analytics.crimes_by_area_month.covered_share is 'The share of the area that a source covers in this month, from 0 to 1. Below 0.1, crimes is null.';
+comment on column analytics.crimes_by_area_month.covered_days is 'The days of the month that a source covers. The newest month is often incomplete.';
+comment on column analytics.crimes_by_area_month.why_empty is 'The reason why crimes is null; null if it has a value.';
+comment on column analytics.crimes_by_area_month.geom is 'The area, EPSG:4326.';
+
+grant select on analytics.crimes, analytics.areas, analytics.crimes_by_area_month to analyst;
