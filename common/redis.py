@@ -21,7 +21,6 @@ When `RedisGoneError` is raised:
 import asyncio
 import contextlib
 import logging
-import random
 import time
 from collections import defaultdict
 from collections.abc import Awaitable, Iterable, Mapping
@@ -34,7 +33,7 @@ from redis.backoff import NoBackoff
 
 from common import redis_patience, tls
 from common.deadline import Deadline
-from common.redis_failures import CHECK_ERRORS, FAILURES, describe, is_stale, means_gone
+from common.redis_failures import CHECK_ERRORS, FAILURES, Backoff, describe, is_stale, means_gone
 from common.redis_memory import FullNodes
 from common.redis_nodes import OnlyNode, TlsConnection, ask_importing, close_idle, redirect_target
 from common.settings import Settings
@@ -44,7 +43,6 @@ BUDGET_S = 0.05
 _CHECK_INTERVAL_S = 5
 _REPAIR_S = 0.1
 _PAUSE_S = 0.05
-_LONGEST_TLS_PAUSE_S = 2.0
 _NODE_TIMEOUT_S = 0.25  # Seconds to wait for a node's reply to a topology query.
 # The connection timeout with TLS, in seconds. It is longer than the one without TLS, because
 # handshakes that time out are retried, and the retries would overload a busy node.
@@ -283,7 +281,7 @@ class Redis(RedisCluster):
 
     async def _watch(self) -> None:
         """Check the cluster every few seconds, and immediately after a failed call."""
-        first_trouble = last_trouble = -float("inf")
+        backoff = Backoff()
         while True:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(_REPAIR_S if self._troubles else _CHECK_INTERVAL_S):
@@ -294,16 +292,8 @@ class Redis(RedisCluster):
             # Log the error and keep running, because only this loop reconnects after a failure.
             except Exception:
                 _log.exception("[redis.check_failed] Could not check Redis's nodes. Will retry.")
-            pause_s = _PAUSE_S
-            if self.tls and self._troubles:
-                # Each check that times out costs new handshakes. From all processes together, they
-                # can keep a slow node slow, so pause for a tenth of the time that trouble lasts.
-                if time.monotonic() - last_trouble > 2 * _CHECK_INTERVAL_S:
-                    first_trouble = time.monotonic()
-                last_trouble = time.monotonic()
-                longest_s = min(_LONGEST_TLS_PAUSE_S, (last_trouble - first_trouble) / 10)
-                pause_s += random.uniform(longest_s / 2, longest_s)  # noqa: S311
-            await asyncio.sleep(pause_s)
+            extra_s = backoff.pause_s(time.monotonic()) if self.tls and self._troubles else 0
+            await asyncio.sleep(_PAUSE_S + extra_s)
 
     async def _check_cluster(self) -> None:
         """Refresh the topology and ping every master."""

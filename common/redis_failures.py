@@ -1,5 +1,8 @@
 """Classification and descriptions of Redis's errors."""
 
+import math
+import random
+
 from redis import exceptions
 
 from common import tls
@@ -50,3 +53,26 @@ def describe(error: BaseException) -> str:
         case exceptions.OutOfMemoryError():
             return "the server is full (raise its maxmemory)"
     return str(error)
+
+
+class Backoff:
+    """The pauses between checks of nodes with TLS, which grow while the trouble lasts.
+
+    Each check that times out costs new handshakes. Those of all processes together can keep a slow
+    node slow.
+    """
+
+    LONGEST_S = 2.0
+    CALM_S = 10.0
+    """Trouble is new after this long without any, so that a flapping node keeps its long pauses."""
+
+    def __init__(self) -> None:
+        self._first = self._last = -math.inf
+
+    def pause_s(self, now: float) -> float:
+        """Note a failed check, and return up to a tenth of the time since the trouble began."""
+        if now - self._last > self.CALM_S:
+            self._first = now
+        self._last = now
+        longest_s = min(self.LONGEST_S, (now - self._first) / 10)
+        return random.uniform(longest_s / 2, longest_s)  # noqa: S311
