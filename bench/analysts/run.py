@@ -65,7 +65,7 @@ _PLAIN = _JOIN.format(
 _QUERIES = {
     "crimes_by_area_month": "select area, sum(crimes) from analytics.crimes_by_area_month"
     f" where {_MONTHS} group by 1 order by 1",
-    "crimes_in": _JOIN.format("analytics.crimes_in(a.geom, {}, {})".format(*_YEAR), "true"),
+    "crimes_in": _JOIN.format("analytics.crimes_in(a.geom, '2025-01-01', '2026-01-01')", "true"),
     "a join with crimes": _JOIN.format("analytics.crimes as c", _INSIDE + _MONTHS),
 }
 _CIRCLE = "st_buffer(st_point(%s, %s, 4326)::geography, %s)::geometry"
@@ -150,7 +150,7 @@ def placebos(db: psycopg.Connection, owner: str, seed: int) -> list[Result]:
 def _plot(db: psycopg.Connection, area: Circle, control: Circle, day: date, title: str) -> None:
     figure = Figure(figsize=(7, 3.2), layout="constrained")
     axes = figure.subplots()
-    period = [f"{day.replace(year=day.year + years)} America/New_York" for years in (-1, 1)]
+    period = [day.replace(year=day.year + years) for years in (-1, 1)]
     for label, circle in (("lit", area), ("control", control)):
         axes.plot(*zip(*db.execute(_MONTHLY, [*circle, *period]), strict=True), ".-", label=label)
     axes.axvline(day, color="black", linestyle=":", label="made-up new lamps")  # type: ignore[arg-type]
@@ -165,7 +165,7 @@ def main() -> None:
     """Run both parts, or one."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", choices=("wards", "placebos"))
-    parser.add_argument("--seed", type=int, default=2, help="of the made-up interventions")
+    parser.add_argument("--seed", type=int, default=1, help="of the made-up interventions")
     given = parser.parse_args()
     with bench_server() as server, psycopg.connect(server.conninfo(), autocommit=True) as db:
         results = [] if given.only == "placebos" else wards(db)

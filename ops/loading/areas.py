@@ -19,6 +19,7 @@ _NAME = re.compile(r"name|\b(label|nom|nombre|nome|naam|bezeichnung)\b|nm$")
 _UNIT = re.compile(
     r"ward|district|distrit|neighbo|borough|barrio|bairro|bezirk|quartier|precinct|beat|zone|tract"
 )
+_PERSON = re.compile(r"\b(rep|representative|member|councill?or|ald|alderman|alderperson)\b")
 _KINDS = "GeoJSON, a shapefile or a GeoPackage"
 
 
@@ -65,7 +66,7 @@ def import_areas(
         column = _name_column(found, name)
     except FileError as error:
         raise FileError(f"{source.name} {error}") from None
-    names = found.columns[column] if column else [found.layer]
+    names = list(map(printable, found.columns[column] if column else [found.layer]))
     store = "select * from core.store_areas(%s, %s, %s::text[]::geometry[])"
     shapes = [f"SRID=4326;{shape.wkb_hex}" for shape in found.shapes]
     with upkeep.connect() as connection, connection.transaction(force_rollback=dry_run):
@@ -75,6 +76,7 @@ def import_areas(
             raise OperatorError(error.diag.message_primary or str(error)) from error
     figures = {
         "areas": stored["areas"],
+        "joined to an area of the same name": len(names) - stored["areas"],
         "areas replaced": stored["replaced"],
         "beyond the streets, kept": stored["outside"],
         "left out, as they are no polygons": found.left_out,
@@ -182,6 +184,8 @@ def _rank(column: str, texts: list[str]) -> int:
     words = headings.words(column)
     # An area may have several rows, as for its islands, but a column of regions repeats more.
     if len(set(texts)) <= 0.7 * len(texts) or headings.ROW_NUMBER.search(words):
+        return 0
+    if _PERSON.search(words):
         return 0
     is_in_words = sum(any(map(str.isalpha, text)) for text in texts) > len(texts) / 2
     is_named = bool(_NAME.search(words))

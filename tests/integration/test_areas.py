@@ -111,35 +111,45 @@ def test_an_unclear_file_asks_and_keeps_the_stored_areas(run, shared_db, tmp_pat
     assert shared_db.execute(AREAS).fetchall() == before
 
 
+def test_wards_are_not_named_after_their_councillors(run, shared_db, tmp_path):
+    run("import", "areas", save(tmp_path / "w.geojson", ward=["1", "2\x1b"], REP_NAME=["A", "B"]))
+    assert [area for _, area, _ in shared_db.execute(AREAS)] == ["1", "2\\x1b"]
+
+
 def test_parts_of_one_ward_are_joined_and_a_crossed_outline_is_mended(run, shared_db, tmp_path):
     crossed = shapely.Polygon([(-77.09, 38.81), (-77.07, 38.83), (-77.07, 38.81), (-77.09, 38.83)])
     path = save(tmp_path / "w.geojson", [*WARDS.values(), crossed], ward=["1", "1", "2"])
-    run("import", "areas", path, "--name", "Ward")
+    assert "same name" in run("import", "areas", path, "--name", "Ward")
     found = shared_db.execute("select area, st_numgeometries(geom) from analytics.areas order by 1")
     assert found.fetchall() == [("1", 2), ("2", 2)]
 
 
 @pytest.mark.xdist_group("washington")
 def test_counts_in_washington_equal_those_of_the_file(washington_db, tmp_path):
-    path = save(tmp_path / "wards.geojson")
+    wards = {
+        "Süd": shapely.Polygon([(-77.02, 38.837), (-76.96, 38.84), (-76.9913, 38.8807)]),
+        "=Nord": shapely.Point(-77.0229, 38.9501).buffer(0.0159),
+    }
+    path = save(tmp_path / "wards.geojson", list(wards.values()))
     assert not saferoute_here(
         "import", "areas", path, **owners_environment(washington_db)
     ).returncode
     due = Counter()
     with gzip.open(shared("data/crime/washington-dc-mpd-2012-2017.csv.gz"), "rt") as file:
         for row in csv.DictReader(file):
-            if row["OFFENSE"] == "ROBBERY":
+            if row["OFFENSE"] == "ROBBERY" and re.search("/201[3-6] ", row["START_DATE"]):
                 at = GRID.transform(float(row["XBLOCK"]), float(row["YBLOCK"]), direction="INVERSE")
-                due.update(name for name, ward in WARDS.items() if ward.covers(shapely.Point(at)))
+                due.update(name for name, ward in wards.items() if ward.covers(shapely.Point(at)))
     washington_db.execute("set role analyst; set search_path = analytics, public")
     assert min(due.values()) > 500
+    years = "month between '2013-01-01' and '2016-12-01' and"
     for query in (
-        "select area, count(*) from areas as a, crimes_in(a.geom) where category = 'robbery'",
-        "select area, sum(crimes) from crimes_by_area_month where category = 'robbery'",
-        "select area, count(*) from areas as a join crimes as c on st_covers(a.geom, c.geom)"
-        " where category = 'robbery'",
+        "select area, count(*) from areas a, crimes_in(a.geom, '2013-01-01', '2017-01-01') where",
+        f"select area, sum(crimes) from crimes_by_area_month where {years}",
+        f"select area, count(*) from areas a, crimes c where st_covers(a.geom, c.geom) and {years}",
     ):
-        assert dict(washington_db.execute(f"{query} group by 1").fetchall()) == due
+        counts = washington_db.execute(f"{query} category = 'robbery' group by 1")
+        assert dict(counts.fetchall()) == due
 
 
 def test_the_queries_of_the_manual_run_in_the_demo_city(demo_db):

@@ -75,8 +75,9 @@ def in_utc(at):
         lambda at: f"{in_utc(at):%F %R}",
         lambda at: f"{at}+00:00",
         lambda at: f"{at:%F %I:%M}",
+        lambda at: f"{at:%F} {7 if at.hour < 15 else 19}:00",
     ],
-    ids=["midnight", "noon", "one hour", "one in UTC", "unmarked UTC", "false UTC", "no PM"],
+    ids=["midnight", "noon", "one hour", "in UTC", "bare UTC", "false UTC", "no PM", "shifts"],
 )
 def test_doubtful_hours_do_not_rate_streets(tried, written):
     summary = tried([row | {"Date": written(row["Date"])} for row in crimes()])
@@ -89,6 +90,28 @@ def test_usual_hours_stay_and_the_operator_can_settle_doubtful_ones(tried):
     rows = [row | {"Date": f"{in_utc(row['Date']):%F %R}"} for row in crimes()]
     assert any("--time-zone UTC" in note for note in tried(rows).notes)
     assert tried(rows, time_zone="UTC").hours == pytest.approx(right.hours, abs=1)
+
+
+def test_a_time_zone_does_not_confirm_hours_without_pm(tried):
+    rows = [row | {"Date": f"{row['Date']:%F %I:%M}"} for row in crimes()]
+    summary = tried(rows, time_zone="America/Chicago")
+    assert summary.without_hour == 900
+    assert any("without AM or PM" in note for note in summary.notes)
+
+
+def test_dates_that_stand_for_months_are_stored_as_months(owner, write, shared_db):
+    rows = [row | {"Date": f"2023-{row['Date']:%m}-01T00:00:00.000"} for row in crimes(120)]
+    load(owner, write(rows), Request("Louis", source="months"), refreshes_risk=False)
+    found = "select distinct time_precision from core.crime_data where source = 'months'"
+    assert shared_db.execute(found).fetchall() == [("month",)]
+
+
+def test_violence_that_was_moved_to_the_centres_of_districts_is_rejected(tried):
+    rows = crimes()
+    for row in rows[1::3]:
+        row.update({k: round(row[k] // 0.0173 * 0.0173, 6) for k in ("lon", "lat")})
+    summary = tried(rows)
+    assert (summary.loaded, summary.rejected) == (600, {"pile": 300})
 
 
 def test_positions_with_two_decimals_are_rejected(tried):
@@ -110,7 +133,7 @@ def test_the_victims_of_a_crime_count_once_also_if_they_were_stored(owner, write
     def stored(rows):
         summary = load(owner, write(rows), Request("Louis", source="one"), refreshes_risk=False)
         assert summary.read == len(rows)
-        return shared_db.execute("select count(*) from core.crime_key").fetchone()[0]
+        return len(shared_db.execute("select from core.crime_key where source = 'one'").fetchall())
 
     rows = crimes(300)
     few = [row | {"Age": age} for n, row in enumerate(rows) for age in range(1 + (n < 5))]
@@ -129,6 +152,8 @@ def test_the_victims_of_a_crime_count_once_also_if_they_were_stored(owner, write
         ("Non-Criminal", False),
         ("RECOVERED OUT OF TOWN STOLEN VEHICLE (NO OFFENSE)", False),
         ("INJURED PERSON- PUBLIC PROPERTY (OTHER THEN FIREARM) (NO OFFENSE)", False),
+        ("ROBBERY ALARM", False),
+        ("FOUND IN POSSESSION OF FIREARM", True),
         ("LEAVING SCENE OF ACCIDENT", True),
         ("ASSAULT ON MEDICAL STAFF", True),
         ("THEFT OF LOST PROPERTY", True),
@@ -148,6 +173,7 @@ def test_rows_that_are_no_crimes_are_left_out(tried, name, is_crime):
         ("DOMESTIC ASSAULT - 4TH DEGREE - 1ST OR 2ND OFFENSE", "assault"),
         ("Assault 3rd degree, second offense", "assault"),
         ("ASSAULT 2ND DEGREE - 1ST OFFENSE", "armed assault"),
+        ("INCEST", "sexual offence"),
         ("ASSAULT (OTHER THAN FIREARM)", "assault"),
     ],
 )
@@ -182,6 +208,12 @@ def test_a_column_of_case_numbers_is_offered_for_repeated_rows(tried):
     victims = [row for row in crimes(60) for _ in range(2)]
     rows = [row | {"Report": row["Case No"], "Case No": f"V{n}"} for n, row in enumerate(victims)]
     assert any("id=Report" in note for note in tried(rows, **MAP).notes)
+
+
+def test_repeated_rows_without_a_common_id_are_pointed_out(tried):
+    rows = [r | {"Case No": f"{r['Case No']}-V{n}"} for r in crimes(60) for n in range(2)]
+    assert any("count several times" in note for note in tried(rows, **MAP).notes)
+    assert not any("count several times" in note for note in tried(rows[::2], **MAP).notes)
 
 
 @pytest.mark.usefixtures("owner")

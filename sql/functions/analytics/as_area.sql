@@ -13,6 +13,8 @@ begin
     elsif not exists (select from core.cities as c where core.public_reach(c) && v_area) then
         raise exception using errcode = 'invalid_parameter_value', message = format('The %s lies in no imported city', p_name),
             hint = 'Check its SRID, and that longitude comes before latitude.';
+    elsif not (select st_covers(st_union(core.public_reach(c)), v_area) from core.cities as c where core.public_reach(c) && v_area) then
+        raise warning 'A part of the % lies more than 5 km from the imported streets, and its crimes are left out', p_name;
     end if;
     return v_area;
 end

@@ -11,13 +11,18 @@ begin
         coalesce(st_area(st_union(s.part) filter (where s.period @> v_needed)), 0) / st_area(p_area) as whole_time,
         -- A source that begins or ends within the period would look like a change.
         coalesce(st_area(st_union(s.part) filter (where s.period && v_needed and not s.period @> v_needed)), 0) / st_area(p_area) as part_time,
+        string_agg(s.source, ', ' order by s.source) filter (where s.period && v_needed and not s.period @> v_needed) as partial,
         array_agg(s.source) filter (where s.period @> v_needed) as sources
     into v_found
     from core.area_sources(p_area) as s;
-    if v_found.whole_time < 0.5 or v_found.part_time > 0.05 then
+    if v_found.whole_time < 0.5 then
         raise exception using errcode = 'invalid_parameter_value',
             message = format('The crime data do not cover the %s for the whole time from %s to %s', p_name, lower(p_period)::date, upper(p_period)::date),
             hint = 'Compare fewer months, or choose another area. The view sources shows what is covered.';
+    elsif v_found.part_time > 0.05 then
+        raise exception using errcode = 'invalid_parameter_value',
+            message = format('The source %s covers the %s for only a part of the time, which would look like a change', v_found.partial, p_name),
+            hint = 'Compare only months that all sources cover. The view sources shows them.';
     end if;
     return v_found.sources;
 end

@@ -63,7 +63,13 @@ begin
             from case_numbers as n
         ) as a (role, place, finding)
         group by a.finding
-        order by a.finding
+        union all
+        select 'Many rows have the minute, place and kind of another, but no column shows that they are one crime. '
+            || 'If the file has a row for each victim or charge, remove the repeats, or these crimes count several times'
+        from sample as s
+        where s.action = 'loaded' and s.time_precision = 'exact' and not exists (select from case_numbers)
+        having count(distinct s.incident) between 20 and 0.9 * count(*)
+        order by 1
     );
 end
 $$;

@@ -4,13 +4,20 @@ set search_path = core, public, pg_temp
 set work_mem = '64MB'
 as $$
 with places as materialized (
-    select st_x(c.geom) as lon, st_y(c.geom) as lat, count(*) as crimes
-    from core.crime_candidates as c
+    select st_x(c.geom) as lon, st_y(c.geom) as lat, count(*) as crimes, count(*) filter (where k.is_street_violence) as violent
+    from core.crime_candidates as c inner join core.crime_categories as k on k.category = c.category
     where c.action = 'loaded'
     group by 1, 2
 ),
 
-totals as materialized (select count(*) as places, sum(p.crimes) as crimes from places as p),
+-- Some publishers move only the violent crimes, which weigh most in the risk. So these are also judged alone.
+parts as not materialized (
+    select 'all' as part, p.lon, p.lat, p.crimes from places as p
+    union all
+    select 'violence', p.lon, p.lat, p.violent from places as p where p.violent > 0
+),
+
+totals as materialized (select p.part, count(*) as places, sum(p.crimes) as crimes from parts as p group by p.part),
 
 -- Two decimals of a degree are a grid of about 1 km. Some publishers round only a part of their rows.
 rounded as materialized (
@@ -20,25 +27,25 @@ rounded as materialized (
 
 -- These are the points of any other wide grid, or the centres of districts.
 lonely as materialized (
-    select a.lon, a.lat, a.crimes
+    select a.lon, a.lat, count(*) over (partition by a.part) >= 8 and sum(a.crimes) over (partition by a.part) >= 0.9 * a.total as is_coarse
     from (
-        select p.*, st_clusterdbscan(st_transform(st_point(p.lon, p.lat, 4326), p_utm_srid), 400, 2) over () as neighbours
-        from places as p
-        where (select t.places <= 10000 and t.crimes >= 3 * t.places from totals as t)
+        select p.*, t.crimes as total,
+            st_clusterdbscan(st_transform(st_point(p.lon, p.lat, 4326), p_utm_srid), 400, 2) over (partition by p.part) as neighbours
+        from parts as p inner join totals as t on t.part = p.part
+        where t.places <= 10000 and t.crimes >= 3 * t.places
     ) as a
     where a.neighbours is null
 )
 
-select r.* from rounded as r
+select r.lon, r.lat, r.crimes from rounded as r
 where (
-    select count(*) >= 8 and sum(o.crimes) >= (select greatest(20, t.crimes / 10) from totals as t)
-        and sum(o.crimes) >= least(3 * count(*), (select t.crimes / 2 from totals as t))
-    from rounded as o
+    select count(*) >= 8 and sum(o.crimes) >= greatest(20, t.crimes / 10) and sum(o.crimes) >= least(3 * count(*), t.crimes / 2)
+    from rounded as o inner join totals as t on t.part = 'all'
+    group by t.crimes
 )
 union
-select l.* from lonely as l
-where (select count(*) >= 8 and sum(o.crimes) >= (select 0.9 * t.crimes from totals as t) from lonely as o)
+select p.lon, p.lat, p.crimes from places as p inner join lonely as l on l.lon = p.lon and l.lat = p.lat where l.is_coarse
 $$;
 
 comment on function core.coarse_places(integer) is
-'Returns the positions in core.crime_candidates that are too coarse to rate streets. These are the ones with two decimals, if half of the rows have such or a tenth pile up on them, and the ones with no other within 400 m, if nine tenths of the rows lie on such.';
+'Returns the positions in core.crime_candidates that are too coarse to rate streets. These are the ones with two decimals, if half of the rows have such or a tenth pile up on them, and the ones with no other within 400 m, if nine tenths of all rows, or of the violent ones, lie on such.';

@@ -34,7 +34,7 @@ begin
     analyze core.crime_candidates;
     v_note := core.mark_non_crimes();
     perform core.mark_repeated_crimes(v_load);
-    perform core.judge_crime_hours(v_city, v_load, p_time_zone is not null);
+    perform core.judge_crime_times(v_city, v_load, p_time_zone is not null);
     update core.crime_files as f set notes = f.notes || array_remove(array[v_note], null) || core.better_columns(v_load)
     where f.city_id = p_city_id and f.file_digest = p_file_digest;
     perform core.reject_coarse_crimes(v_city, v_load) where not p_keeps_piles;

@@ -20,7 +20,6 @@ begin
     v_file.read_at := clock_timestamp();
     v_file.notes := '{}';
     v_file.examples := '{}';
-    v_file.drops_hours := false;
     v_file.merges_repeats := false;
     v_file.left_out := '{}';
 
@@ -70,7 +69,7 @@ begin
         notes = excluded.notes,
         examples = excluded.examples,
         placeholders = excluded.placeholders,
-        drops_hours = excluded.drops_hours,
+        time_unit = excluded.time_unit,
         merges_repeats = excluded.merges_repeats;
     return v_file;
 end

@@ -17,7 +17,7 @@ begin
         when invalid_datetime_format or datetime_field_overflow or invalid_time_zone_displacement_value or invalid_parameter_value then
             perform core.parse_crimes(p_city, p_load, v_file, p_tolerates_bad_times => true);
     end;
-    perform core.drop_crime_hours(p_city.time_zone) where v_file.drops_hours;
+    perform core.coarsen_crime_times(v_file.time_unit, p_city.time_zone);
 
     -- When rejected rows are replayed, keep rejecting those that lay on a placeholder point (reason "pile", see
     -- core.crime_piles) until an operator fixes them. A replay has too few rows to detect such a point again.

@@ -51,7 +51,7 @@ begin
     if not core.withdraw_feed_rows(v_load, p_withdrawn, p_added, v_file.merges_repeats) then
         return null;
     end if;
-    perform core.drop_crime_hours(v_city.time_zone) where v_file.drops_hours;
+    perform core.coarsen_crime_times(v_file.time_unit, v_city.time_zone);
 
     v_file.file_digest := p_file_digest;
     v_file.read_at := clock_timestamp();

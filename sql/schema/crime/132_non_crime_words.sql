@@ -9,6 +9,8 @@ comment on column core.non_crime_words.is_crime is 'If this is true, the row is 
 insert into core.non_crime_words (words) values
 ('accident'),
 ('alarm burglar'),
+('alarm burglary'),
+('alarm robbery'),
 ('ambulance'),
 ('assist citizen'),
 ('assist sick'),

@@ -1,11 +1,13 @@
 -- Analysts see the crimes that crimes_near shows, can count them in their own areas, and can compare two areas.
-select plan(20);
+select plan(22);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Town', 'America/New_York', 32618, st_makeenvelope(-77.1, 38.8, -77.0, 38.9, 4326));
 select tests.add_coverage('Town', 'police', '{[2016-01-01 05:00Z, 2016-07-01 04:00Z), [2016-08-01 04:00Z, 2016-08-11 04:00Z)}');
 select core.make_period('core.crime_data', m, '{dqcj}') from generate_series(timestamptz '2016-01-01 00:00Z', '2016-08-01 00:00Z', '1 month') as m;
-insert into core.source_categories select 'police', unnest('{robbery,theft,homicide,sexual offence}'::text[]);
+insert into core.source_categories select
+    'police',
+    unnest('{robbery,theft,homicide,sexual offence}'::text[]);
 insert into core.crime_precision values ('*', 'homicide', 'hidden');
 select core.store_areas('wards', '{West,East,Beyond}', array[
     st_makeenvelope(-77.1, 38.8, -77.05, 38.9, 4326), st_makeenvelope(-77.05, 38.8, -77.0, 38.9, 4326), st_makeenvelope(-77.0, 38.8, -76.98, 38.9, 4326)
@@ -27,7 +29,10 @@ select pg_temp.add(n + m % 2, 'theft', make_timestamptz(2016, m, 15, 12, 0, 0), 
 from generate_series(1, 6) as m, lateral (values (-77.07, case when m < 4 then 40 else 20 end), (-77.02, case when m < 4 then 40 else 50 end)) as w (lon, n);
 
 create temporary table public_crimes as
-select f #>> '{properties,category}' as category, (f #>> '{properties,occurred_at}')::timestamptz as at, f #>> '{properties,time_precision}' as precision,
+select
+    f #>> '{properties,category}' as category,
+    (f #>> '{properties,occurred_at}')::timestamptz as at,
+    f #>> '{properties,time_precision}' as precision,
     f -> 'geometry' as geom
 from jsonb_array_elements(api.crimes_near(-77.06, 38.87, 5000)::jsonb -> 'features') as f
 where f #>> '{properties,reported_by}' = 'police';
@@ -46,9 +51,15 @@ select bag_eq(
     'the view has the police''s crimes exactly as crimes_near shows them'
 );
 select is((select count(*) - count(distinct id) from crimes), 0::bigint, 'its key is unique');
-select is((select month from crimes where local_time = '2016-01-31 23:30'), '2016-01-01', 'months are local');
+select is((
+    select month from crimes
+    where local_time = '2016-01-31 23:30'
+), '2016-01-01', 'months are local');
 select is(
-    array(select category from crimes_of_city('Town', '2016-01-01') where occurred_at between '2016-01-20' and '2016-01-21'),
+    array(
+        select category from crimes_of_city('Town', '2016-01-01')
+        where occurred_at between '2016-01-20' and '2016-01-21'
+    ),
     '{sexual offence,robbery}', 'the order of the rows does not reveal a coarsened time'
 );
 select is_empty($$select line from pg_temp.explained() as line where line ~ 'crime_data'$$, 'nor does EXPLAIN ANALYZE');
@@ -58,6 +69,9 @@ select is_empty(
 select is(
     (select count(*) from crimes_in(st_transform(st_buffer(st_point(-77.0601, 38.87031, 4326), 0.00001), 26985), '2016-01-01', '2016-02-02')),
     2::bigint, 'a polygon in any SRID finds the exact crimes, but none of twelve hidden ones'
+);
+select is(
+    (select count(*) from crimes_in(pg_temp.ward('West'), '2016-02-01', '2016-02-02')), 0::bigint, 'its days are those of the city, not of the session'
 );
 select throws_like($$select from crimes_in(st_point(-77.06, 38.87, 4326))$$, '%no polygon%', 'a point is no area');
 select throws_like($$select from crimes_in(st_flipcoordinates(pg_temp.ward('West')))$$, '%no imported city%', 'swapped coordinates do not give zero');
@@ -89,6 +103,12 @@ select throws_like(
     $$select before_and_after(pg_temp.ward('West'), pg_temp.ward('East'), '2016-04-01', 3, '{homicide}')$$, '%no public data%', 'a hidden category is refused'
 );
 reset role;
+
+update core.crime_coverage set area = st_multi(st_expand(area, 1));
+select cmp_ok(
+    (select st_ymax(part) from core.area_sources(st_makeenvelope(-77.1, 38.8, -77, 39.1, 4326))), '<', 38.95::float8,
+    'a place whose crimes are not public does not count as covered'
+);
 
 insert into core.cities (name, time_zone, utm_srid, walkable_bounds)
 values ('Quarter', 'America/New_York', 32618, st_makeenvelope(-77.03, 38.86, -77.01, 38.88, 4326));

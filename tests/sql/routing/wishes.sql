@@ -84,9 +84,11 @@ select is(
     tests.error_detail($$select pg_temp.ask(null, null, null, '{High Street,Park Road}')$$, 'SR012'),
     'The only way there is along a street to avoid.', 'the error says that only an avoided street leads there'
 );
-update core.road_edges set highway = 'steps' where name = 'Park Road';
+update core.road_edges set highway = 'steps'
+where name = 'Park Road';
 select is(pg_temp.streets(pg_temp.ask(null, '{12}', null, '{the steps}')), 'High Street 580', 'steps are avoided even if they have a name');
-update core.road_edges set highway = 'residential' where name = 'Park Road';
+update core.road_edges set highway = 'residential'
+where name = 'Park Road';
 
 -- Avoiding unlit streets.
 select is(

@@ -1,10 +1,12 @@
-create or replace function core.judge_crime_hours(p_city core.cities, p_load core.crime_loads, p_is_zone_given boolean) returns void
+create or replace function core.judge_crime_times(p_city core.cities, p_load core.crime_loads, p_is_zone_given boolean) returns void
 language plpgsql volatile strict security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
     v_column constant text := p_load.header[coalesce(p_load.columns ->> 'time_of_day', p_load.columns ->> 'time')::integer];
     v_found record;
+    v_firsts record;
+    v_unit text := 'day';
     v_note text;
 begin
     with counts as materialized (
@@ -33,11 +35,16 @@ begin
 
     select
         (select sum(c.crimes) from counts as c) as crimes,
-        -- One hour in UTC is two local hours in the course of a year.
+        -- One hour in UTC is two local hours in the course of a year. Three hours may be the starts of police shifts.
+        greatest(
+            (select sum(h.crimes) from (select sum(c.crimes) as crimes from counts as c group by c.hour order by 1 desc limit 3) as h),
+            (select sum(h.crimes) from (select sum(c.crimes) as crimes from counts as c group by c.utc_hour order by 1 desc limit 3) as h)
+        ) as in_few_hours,
         (
-            select max(h.crimes)
-            from (select sum(c.crimes) as crimes from counts as c group by grouping sets ((c.hour), (c.utc_hour))) as h
-        ) as in_one_hour,
+            select array_agg(distinct c.hour) = array(select generate_series(1, 12))
+                or array_agg(distinct c.utc_hour) = array(select generate_series(1, 12)::float8)
+            from counts as c
+        ) as lacks_pm,
         (select sum(j.crimes) from judged as j) as judged,
         (
             select min(p.crimes) from periods as p
@@ -48,10 +55,22 @@ begin
     into v_found
     from (select p.* from periods as p order by p.crimes, p.first_hour limit 1) as q;
 
-    if v_found.crimes >= 100 and v_found.in_one_hour >= 0.9 * v_found.crimes then
+    select count(distinct d.day) as days, bool_and(date_part('doy', d.day) = 1) as of_years into v_firsts
+    from core.crime_candidates as c cross join lateral (select c.occurred_at at time zone p_city.time_zone) as d (day)
+    where c.action = 'loaded' and v_found.crimes is null
+    having count(*) >= 100 and bool_and(c.time_precision = 'day' and date_part('day', d.day) = 1);
+
+    if v_firsts.of_years then
+        v_note := 'Every date is 1 January. If the file gives only years, do not import it, because all its crimes count for that day';
+    elsif v_firsts.days > 1 then
+        v_unit := 'month';
+        v_note := 'Every date is the first of a month: they are read as months';
+    elsif v_found.crimes >= 100 and v_found.lacks_pm then
+        v_note := format('The hours in %s are not used, because they run from 1 to 12 without AM or PM. Export the file again with 24 hours', v_column);
+    elsif v_found.crimes >= 100 and v_found.in_few_hours >= 0.9 * v_found.crimes then
         v_note := format(
-            '%s has the same hour on %s of %s rows: they are read as dates, and their hour is not known',
-            v_column, v_found.in_one_hour, v_found.crimes
+            '%s has at most three different hours on %s of %s rows: they are read as dates, and their hour is not known',
+            v_column, v_found.in_few_hours, v_found.crimes
         );
     -- The margin of 30 keeps chance in a small file from raising a doubt.
     elsif not p_is_zone_given and v_found.at_dawn > greatest(0.1 * v_found.judged, 30 + 1.5 * v_found.in_quietest) then
@@ -63,11 +82,11 @@ begin
     else
         return;
     end if;
-    perform core.drop_crime_hours(p_city.time_zone);
-    update core.crime_files as f set drops_hours = true, notes = f.notes || v_note
+    perform core.coarsen_crime_times(v_unit, p_city.time_zone);
+    update core.crime_files as f set time_unit = v_unit, notes = f.notes || v_note
     where f.city_id = p_load.city_id and f.file_digest = p_load.file_digest;
 end
 $$;
 
-comment on function core.judge_crime_hours(core.cities, core.crime_loads, boolean) is
-'Drops the hours of core.crime_candidates, with a note, if nine in ten are the same, or if the quietest time of day is clearly not the early morning. An operator who names the time zone overrules the second check.';
+comment on function core.judge_crime_times(core.cities, core.crime_loads, boolean) is
+'Drops the hours of core.crime_candidates, with a note, if nine in ten lie in three hours, if they lack AM and PM, or if the quietest time of day is clearly not the early morning. An operator who names the time zone overrules the last check. Drops the days if each is the first of a month.';
