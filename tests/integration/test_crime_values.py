@@ -123,6 +123,13 @@ def test_positions_with_two_decimals_are_rejected(tried):
     assert tried(rows, keeps_piles=True).loaded == 900
 
 
+def test_a_few_rounded_rows_are_rejected_if_they_are_much_of_the_violence(tried):
+    rows = crimes()
+    for row in rows[1::12]:
+        row.update(lon=round(row["lon"] // 0.02 * 0.02, 2), lat=round(row["lat"], 2))
+    assert tried(rows).rejected == {"pile": 75}
+
+
 def test_a_file_on_a_wide_grid_is_refused(tried):
     rows = [r | {k: round(r[k] // 0.007 * 0.007, 6) for k in ("lon", "lat")} for r in crimes()]
     with pytest.raises(OperatorError, match=r"too coarse to rate streets.*--keep-piles"):
@@ -153,6 +160,7 @@ def test_the_victims_of_a_crime_count_once_also_if_they_were_stored(owner, write
         ("RECOVERED OUT OF TOWN STOLEN VEHICLE (NO OFFENSE)", False),
         ("INJURED PERSON- PUBLIC PROPERTY (OTHER THEN FIREARM) (NO OFFENSE)", False),
         ("ROBBERY ALARM", False),
+        ("SHOOTING - ACCIDENTAL SELF INFLICTED", False),
         ("FOUND IN POSSESSION OF FIREARM", True),
         ("LEAVING SCENE OF ACCIDENT", True),
         ("ASSAULT ON MEDICAL STAFF", True),

@@ -1,5 +1,5 @@
 create or replace function analytics.area_months(p_area_id integer)
-returns table (month date, covered_share real, covered_days integer, shown text[], hidden text[])
+returns table (month date, covered_share real, covered_days integer, sources integer, shown text[], hidden text[])
 language sql stable strict parallel safe security definer
 set search_path = core, public, pg_temp
 rows 36
@@ -39,7 +39,7 @@ combinations as materialized (
     cross join lateral core.shown_categories(o.names) as k
 )
 
-select m.month, round((c.size / st_area(a.geom))::numeric, 2)::real, m.days, c.shown, c.hidden
+select m.month, round((c.size / st_area(a.geom))::numeric, 2)::real, m.days, cardinality(m.sources), c.shown, c.hidden
 from months as m
 inner join combinations as c on c.sources = m.sources
 cross join area as a

@@ -21,8 +21,11 @@ totals as materialized (select p.part, count(*) as places, sum(p.crimes) as crim
 
 -- Two decimals of a degree are a grid of about 1 km. Some publishers round only a part of their rows.
 rounded as materialized (
-    select p.* from places as p
+    select p.lon, p.lat,
+        count(*) over w >= 8 and sum(p.crimes) over w >= greatest(20, t.crimes / 10, least(3 * count(*) over w, t.crimes / 2)) as is_coarse
+    from parts as p inner join totals as t on t.part = p.part
     where abs(p.lon * 100 - round(p.lon * 100)) < 0.001 and abs(p.lat * 100 - round(p.lat * 100)) < 0.001
+    window w as (partition by p.part)
 ),
 
 -- These are the points of any other wide grid, or the centres of districts.
@@ -37,15 +40,9 @@ lonely as materialized (
     where a.neighbours is null
 )
 
-select r.lon, r.lat, r.crimes from rounded as r
-where (
-    select count(*) >= 8 and sum(o.crimes) >= greatest(20, t.crimes / 10) and sum(o.crimes) >= least(3 * count(*), t.crimes / 2)
-    from rounded as o inner join totals as t on t.part = 'all'
-    group by t.crimes
-)
-union
-select p.lon, p.lat, p.crimes from places as p inner join lonely as l on l.lon = p.lon and l.lat = p.lat where l.is_coarse
+select p.lon, p.lat, p.crimes from places as p
+where (p.lon, p.lat) in (select c.lon, c.lat from (table rounded union all table lonely) as c where c.is_coarse)
 $$;
 
 comment on function core.coarse_places(integer) is
-'Returns the positions in core.crime_candidates that are too coarse to rate streets. These are the ones with two decimals, if half of the rows have such or a tenth pile up on them, and the ones with no other within 400 m, if nine tenths of all rows, or of the violent ones, lie on such.';
+'Returns the positions in core.crime_candidates that are too coarse to rate streets. These are the ones with two decimals, if half of the rows have such or a tenth pile up on them, and the ones with no other within 400 m, if nine tenths of the rows lie on such. Both shares are taken of all rows, and of the violent ones alone.';

@@ -51,6 +51,7 @@ select
     case when w.why_empty is null then n.crimes end as crimes,
     m.covered_share,
     m.covered_days,
+    m.sources,
     w.why_empty,
     a.geom
 from analytics.areas as a
@@ -76,6 +77,7 @@ comment on column analytics.crimes_by_area_month.category is 'One of core.crime_
 comment on column analytics.crimes_by_area_month.crimes is 'The number of crimes; null if there are no data.';
 comment on column analytics.crimes_by_area_month.covered_share is 'The share of the area that a source covers in this month, from 0 to 1. Below 0.1, crimes is null.';
 comment on column analytics.crimes_by_area_month.covered_days is 'The days of the month that a source covers. The newest month is often incomplete.';
+comment on column analytics.crimes_by_area_month.sources is 'The number of sources that cover the area in this month. A further source looks like a rise in crime.';
 comment on column analytics.crimes_by_area_month.why_empty is 'The reason why crimes is null; null if it has a value.';
 comment on column analytics.crimes_by_area_month.geom is 'The area, EPSG:4326.';
 

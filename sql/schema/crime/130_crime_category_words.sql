@@ -17,6 +17,7 @@ insert into core.crime_category_words (words, category) values
 ('alarm robbery', null),
 ('assist sick', null),
 ('found weapon', null),
+('inflicted self', null),
 ('lost weapon', null),
 ('no crime', null),
 ('no offence', null),

@@ -26,6 +26,7 @@ insert into core.non_crime_words (words) values
 ('deceased'),
 ('found property'),
 ('found weapon'),
+('inflicted self'),
 ('information only'),
 ('injured person'),
 ('inquiry'),

@@ -84,8 +84,8 @@ select results_eq(
     'a ward has counts only of the categories that are published and shown'
 );
 select results_eq(
-    $$select crimes::integer, covered_days from crimes_by_area_month where area = 'East' and category = 'robbery' and month >= '2016-06-01' order by month$$,
-    $$values (0, 30), (null, 0), (0, 10)$$, 'a month without data is not a month without crimes'
+    $$select crimes::integer, covered_days, sources from crimes_by_area_month where area = 'East' and category = 'robbery' and month >= '2016-06-01' order by month$$,
+    $$values (0, 30, 1), (null, 0, 0), (0, 10, 1)$$, 'a month without data is not a month without crimes'
 );
 select is_empty($$select from crimes_by_area_month where area = 'Beyond' and crimes is not null$$, 'nor is a ward without data');
 
