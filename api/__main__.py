@@ -7,13 +7,15 @@ import uvicorn
 import uvloop
 from starlette.types import ASGIApp
 
-from api import alarm_lane
 from api.app import Application
 from api.http.connection import Connection
 from api.http.process import AdminServer, allow_files, check_connections, check_ports
 from api.http.server import HttpServer
-from common import logs, providers_file, tls
+from api.shared import alarm_lane
+from common.providers import providers_file
+from common.security import tls
 from common.settings import Settings, settings
+from common.system import logs
 
 
 def _traced(application: Application, otlp_endpoint: str | None) -> ASGIApp:

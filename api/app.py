@@ -6,30 +6,30 @@ from collections.abc import AsyncIterator
 from starlette.applications import Starlette
 from starlette.types import Receive, Scope, Send
 
-from api.accounts.endpoints import Auth
 from api.backend import Backend
-from api.callbacks import Callbacks
-from api.errors import RequestError
-from api.gateway_callbacks import GatewayCallbacks
+from api.endpoints.accounts.endpoints import Auth
+from api.endpoints.callbacks.gateways import GatewayCallbacks
+from api.endpoints.callbacks.telegram import TelegramCallbacks
+from api.endpoints.callbacks.twilio import Callbacks
+from api.endpoints.osrm import Osrm
+from api.endpoints.outside.endpoint import OutsideRoutes
+from api.endpoints.outside.engines import Outside
+from api.endpoints.pages.console import pages
+from api.endpoints.pages.manual import manual
+from api.endpoints.push_key import public_push_key
+from api.endpoints.reports import Reports
+from api.endpoints.tiles import Tiles
+from api.endpoints.trackers import endpoint as trackers
 from api.http import cors
 from api.http.routing import Web
 from api.http.traffic import Traffic
-from api.live import events
-from api.manual import manual
 from api.monitoring.admin import Admin
 from api.monitoring.sign_in import SignIn
 from api.openapi.endpoint import Description
 from api.openapi.page import page
-from api.osrm import Osrm
-from api.outside.endpoint import OutsideRoutes
-from api.outside.engines import Outside
-from api.pages import pages
-from api.push_key import public_push_key
-from api.reports import Reports
 from api.rpc.endpoint import PREFIX, SUPABASE_PREFIX
-from api.telegram import TelegramCallbacks
-from api.tiles import Tiles
-from api.trackers import endpoint as trackers
+from api.shared.errors import RequestError
+from api.streams import events
 from common.settings import Settings
 
 

@@ -11,18 +11,18 @@ from api.callers.overload import Overload
 from api.callers.signing import Signing
 from api.callers.stored_keys import StoredKeys
 from api.callers.tokens import Tokens
+from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
-from api.errors import RequestError
 from api.http.request_log import RequestLog
-from api.live.fan_out import FanOut
-from api.redis_pipeline import RedisPipeline
-from api.route_engine import RouteEngine
 from api.rpc.call import Dispatcher
-from api.rpc.catalogue import Catalogue
 from api.rpc.endpoint import Rpc
 from api.rpc.group_commit import GroupCommit
 from api.rpc.publications import Publications
-from common.redis import Redis
+from api.rpc.route_engine import RouteEngine
+from api.shared.errors import RequestError
+from api.shared.redis_pipeline import RedisPipeline
+from api.streams.fan_out import FanOut
+from common.redis.client import Redis
 from common.settings import Settings
 
 

@@ -12,8 +12,8 @@ from typing import Any, cast
 
 import redis
 
-from api.accounts.sessions import Sessions
-from common.redis import Redis
+from api.endpoints.accounts.sessions import Sessions
+from common.redis.client import Redis
 from ops.servers.redis_cluster import OPTIONS
 from ops.servers.sizing import Machine
 from tests.support.plain_redis import connect, plain_redis

@@ -10,7 +10,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from common.places import FILES
+from common.system.paths import FILES
 
 FOLDER = FILES / "languages"
 Texts = dict[str, Any]

@@ -1,4 +1,4 @@
-"""Run `common.hierarchy.node_order` in a subprocess, because it holds the GIL for seconds."""
+"""Run `hierarchy.node_order` in a subprocess, because it holds the GIL for seconds."""
 
 import io
 import subprocess
@@ -9,8 +9,8 @@ from contextlib import contextmanager, suppress
 import numpy as np
 from numpy.typing import NDArray
 
-from common import processor
-from common.places import REPOSITORY
+from common.graphs import processor
+from common.system.paths import REPOSITORY
 
 Numbers = NDArray[np.int64]
 
@@ -57,7 +57,7 @@ def computing(
 def main() -> None:
     """Read a network from standard input, and write its node order to standard output."""
     # Import here, so that the parent process does not load RoutingKit.
-    from common.hierarchy import node_order
+    from common.graphs.hierarchy import node_order
 
     network = np.load(io.BytesIO(sys.stdin.buffer.read()))
     names = ("source", "target", "x", "y")

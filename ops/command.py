@@ -7,7 +7,7 @@ from typing import Annotated, NoReturn
 import psycopg
 import typer
 
-from common.tls import TlsError
+from common.security.tls import TlsError
 from ops.ai import command as ai
 from ops.cli import cities, partitions
 from ops.cli.command_groups import GroupedByTask

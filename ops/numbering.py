@@ -7,7 +7,7 @@ It writes the rows of `sql/schema/messages/225_numbering_plans.sql` from the met
 import phonenumbers
 from phonenumbers import PhoneMetadata
 
-from common.places import FILES
+from common.system.paths import FILES
 
 FILE = FILES / "sql" / "schema" / "messages" / "225_numbering_plans.sql"
 _BEGIN = "insert into core.numbering_plans (calling_code, numbers, trunk, trunk_becomes) values\n"

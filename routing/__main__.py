@@ -16,8 +16,9 @@ import sys
 import uvloop
 from prometheus_client import Gauge, start_http_server
 
-from common import logs, processor
+from common.graphs import processor
 from common.settings import Settings, settings
+from common.system import logs
 from routing.keeper import Keeper
 from routing.searchers import fork
 from routing.server import Server

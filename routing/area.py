@@ -6,8 +6,8 @@ nothing. If the best path still avoids that node, it is the best in the whole ci
 
 import numpy as np
 
-from common.hierarchy import NEVER, Numbers, Path
-from common.portable_search import PortableSearch
+from common.graphs.hierarchy import NEVER, Numbers, Path
+from common.graphs.portable_search import PortableSearch
 from routing.network import Network, arcs
 
 

@@ -8,7 +8,7 @@ from hashlib import sha256
 import numpy as np
 import orjson
 
-from common.hierarchy import Numbers
+from common.graphs.hierarchy import Numbers
 
 _MOST_CACHED = 32
 

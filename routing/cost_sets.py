@@ -6,7 +6,7 @@ With a cost set, a search takes microseconds, but computing one takes a second i
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from common.hierarchy import Weights
+from common.graphs.hierarchy import Weights
 from routing.network import Network
 
 _BYTES_PER_ARC, _BYTES_PER_NODE = 12, 30

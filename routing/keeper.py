@@ -16,9 +16,9 @@ from functools import partial
 import orjson
 import psycopg
 
-from common import heap
-from common.memory import total_memory
 from common.settings import Settings
+from common.system import heap
+from common.system.memory import total_memory
 from routing import reader, searchers
 from routing.cost_sets import Key
 from routing.engine import Engine

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 import numpy as np
 from numpy.typing import NDArray
 
-from common.hierarchy import NEVER, Hierarchy, Numbers
+from common.graphs.hierarchy import NEVER, Hierarchy, Numbers
 from routing.closures import Closed, Closures
 
 Floats = NDArray[np.float64]

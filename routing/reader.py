@@ -6,8 +6,8 @@ import numpy as np
 import psycopg
 from numpy.typing import NDArray
 
-from common import processor
-from common.hierarchy import Hierarchy, Numbers
+from common.graphs import processor
+from common.graphs.hierarchy import Hierarchy, Numbers
 from common.node_order import computing
 from routing.closures import Closures, Schedule
 from routing.cost_sets import Key

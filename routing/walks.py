@@ -6,7 +6,7 @@ longer than the search itself.
 
 from collections.abc import Callable
 
-from common.hierarchy import Path
+from common.graphs.hierarchy import Path
 from routing.network import Network
 
 Piece = tuple[int, float, float]

@@ -22,8 +22,8 @@ from typing import Any
 from PIL import Image
 from playwright.async_api import Browser, Page, async_playwright
 
-from common.places import REPOSITORY
 from common.settings import settings
+from common.system.paths import REPOSITORY
 from ops.cli.demo.people import Mail, Person
 from ops.cli.demo.walk import _meet, _places
 from ops.deployment.local.profile import find_profile

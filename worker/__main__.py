@@ -13,10 +13,14 @@ import psycopg
 from celery.apps.beat import Beat
 from celery.exceptions import CPendingDeprecationWarning
 
-from common import logs, providers_file, tls
+from common.providers import providers_file
+from common.security import tls
 from common.settings import settings
-from worker import database, health, metrics, telemetry
+from common.system import logs
 from worker.app import QUEUES, app, transport_options
+from worker.channels import telemetry
+from worker.monitoring import health, metrics
+from worker.runtime import database
 
 
 def main(words: list[str]) -> int | None:

@@ -19,13 +19,13 @@ from celery.worker.state import maybe_shutdown
 from kombu import Connection, Exchange
 from kombu import Queue as KombuQueue
 
-from common import logs
-from common.places import HOME
 from common.settings import Settings, settings
-from worker import schedule
+from common.system import logs
+from common.system.paths import HOME
+from worker.runtime import schedule
 
 # Our subclass of kombu's pgmq transport, which is used for the broker URL pgmq://.
-PGMQ = "worker.broker:Transport"
+PGMQ = "worker.runtime.broker:Transport"
 _LOG = logging.getLogger("saferoute.worker")
 
 
@@ -79,8 +79,13 @@ class Consumer(CeleryConsumer):
 
 def application(values: Settings) -> Celery:
     """Create the Celery application for these settings."""
-    tasks = ["worker.tasks", "worker.report_tasks", "worker.replies", "worker.offers"]
-    tasks += ["worker.self_test", "worker.concern_mail"]
+    tasks = [
+        "worker.jobs.tasks",
+        "worker.reports.tasks",
+        "worker.jobs.replies",
+        "worker.jobs.offers",
+    ]
+    tasks += ["worker.jobs.self_test", "worker.jobs.concern_mail"]
     tasks += ["worker.analyses.writing", "worker.analyses.overnight"]
     app = Celery("saferoute", include=tasks)
     is_ours = values.is_broker_postgresql

@@ -17,7 +17,7 @@ from common.settings import settings
 from worker.analyses.spending import UnpaidError, paid
 from worker.models import Ask, Provider, RefusedError, TryAgainError, UnusableAnswerError
 from worker.models.providers import lacking, provider
-from worker.outside.outbound import Service, turn
+from worker.outside.breakers import Service, turn
 
 FEATURE = "crime_names"
 """The feature name under which these model calls appear in `core.ai_budgets` and `saferoute ai

@@ -11,11 +11,12 @@ from api.callers import sessions
 from api.callers.api_keys import HEADER, ApiKeys
 from api.callers.limits import Limits
 from api.callers.overload import Overload
-from api.callers.tokens import ANONYMOUS, Caller, Tokens, invalid
-from api.errors import Headers, RequestError
-from api.rpc.catalogue import Catalogue
-from common.redis import Redis, RedisGoneError
-from common.redis_patience import patiently
+from api.callers.tokens import ANONYMOUS, Tokens, invalid
+from api.catalogue.cache import Catalogue
+from api.shared.caller import Caller
+from api.shared.errors import Headers, RequestError
+from common.redis.client import Redis, RedisGoneError
+from common.redis.patience import patiently
 
 
 class Admission:

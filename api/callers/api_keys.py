@@ -14,10 +14,10 @@ from hashlib import sha256
 import asyncpg
 import orjson
 
-from api.callers.tokens import Caller
+from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
-from api.errors import RequestError, unavailable
-from api.rpc.catalogue import Catalogue
+from api.shared.caller import Caller
+from api.shared.errors import RequestError, unavailable
 
 HEADER = b"x-api-key"
 ROLE = "integrator"

@@ -20,8 +20,8 @@ import jwt
 import orjson
 
 from api.callers.stored_keys import StoredKeys
-from common.addresses import key_address
-from common.issuers import OidcIssuer
+from common.settings.addresses import key_address
+from common.settings.issuers import OidcIssuer
 
 APART = 10.0
 """The minimum number of seconds between two fetches from one issuer."""

@@ -28,13 +28,13 @@ from limits.storage import MemoryStorage
 from limits.strategies import MovingWindowRateLimiter, SlidingWindowCounterRateLimiter
 from redis.exceptions import NoScriptError
 
-from api.callers.policies import Policy
-from api.callers.tokens import Caller
-from api.errors import Headers, RequestError
-from api.redis_pipeline import RedisPipeline
-from api.rpc.catalogue import Catalogue
-from common.redis import Redis, RedisGoneError
-from common.redis_patience import patiently
+from api.catalogue.cache import Catalogue
+from api.catalogue.policies import Policy
+from api.shared.caller import Caller
+from api.shared.errors import Headers, RequestError
+from api.shared.redis_pipeline import RedisPipeline
+from common.redis.client import Redis, RedisGoneError
+from common.redis.patience import patiently
 
 logger = logging.getLogger("saferoute.api")
 

@@ -17,7 +17,7 @@ from collections.abc import Callable
 
 from prometheus_client import Counter
 
-from api.errors import OverloadedError
+from api.shared.errors import OverloadedError
 
 _TOLERATED_S = {
     **dict.fromkeys(("routes", "tiles", "analyses", "documents"), 0.01),

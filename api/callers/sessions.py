@@ -1,4 +1,4 @@
-"""Read a caller's sessions from Redis. `api.accounts.sessions` begins, renews and ends them."""
+"""Read a caller's sessions from Redis. `api.endpoints.accounts.sessions` writes them."""
 
 import time
 from datetime import UTC, datetime
@@ -6,9 +6,9 @@ from typing import Any
 
 import orjson
 
-from api.callers.tokens import Caller
-from common.redis import Redis, RedisGoneError
-from common.redis_keys import sessions_key
+from api.shared.caller import Caller
+from common.redis.client import Redis, RedisGoneError
+from common.redis.keys import sessions_key
 
 IDLE = 30 * 24 * 3600
 """Seconds after which a session that is not refreshed ends."""

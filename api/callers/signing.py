@@ -7,9 +7,9 @@ import uuid
 import jwt
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
-from common import signing_keys
+from common.security import signing_keys
+from common.security.signing_keys import ALGORITHM, TOKEN_LIFETIME, SigningKey
 from common.settings import Settings
-from common.signing_keys import ALGORITHM, TOKEN_LIFETIME, SigningKey
 
 ROLE = "authenticated"
 AUDIENCE = "saferoute"

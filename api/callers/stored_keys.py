@@ -9,7 +9,7 @@ import asyncpg
 import orjson
 
 from api.database.servers import Servers
-from api.errors import RequestError
+from api.shared.errors import RequestError
 
 _TIMEOUT_S = 2.0
 

@@ -22,10 +22,11 @@ from jwt.utils import base64url_decode
 from api.callers.key_sets import ALGORITHMS, KeySet, NoKeysError
 from api.callers.signing import ROLE, Signing
 from api.callers.stored_keys import StoredKeys
-from api.errors import RequestError, unavailable
-from common.issuers import canonical, merged
+from api.shared.caller import Caller
+from api.shared.errors import RequestError, unavailable
+from common.security.signing_keys import ALGORITHM
 from common.settings import Settings
-from common.signing_keys import ALGORITHM
+from common.settings.issuers import canonical, merged
 
 ANONYMOUS_ROLE = "web_anon"
 CLOCK_SKEW = 30.0
@@ -34,33 +35,6 @@ CLOCK_SKEW = 30.0
 # upload needs a signature check.
 _CACHE_SIZE = 25_000
 _RECHECK = 300.0  # seconds until a cached token is verified again, in case its key was revoked
-
-
-@dataclass(frozen=True, slots=True)
-class Caller:
-    """The database role that a request runs as, and the caller's identity."""
-
-    role: str
-    claims: str
-    """JSON text for `request.jwt.claims`."""
-    is_known: bool
-    """Whether the role came from a token or an API key, rather than being the anonymous default."""
-    valid_until: float
-    """Unix time until which the token needs no new verification."""
-    user_id: str | None = None
-    """The person's UUID as text, or None for anonymous callers and API keys."""
-    api_key_id: str | None = None
-    """The calling API key's UUID as text."""
-    scopes: frozenset[str] | None = None
-    """The endpoint classes that the caller may use, or None for all."""
-    is_urgent_only: bool = False
-    """Whether the token was verified with a key that could not be refreshed for longer than
-    `key_sets.TRUSTED`. Only urgent requests accept such a token.
-    """
-    is_expired: bool = False
-    """Whether the token has expired, and was accepted only because the endpoint allows that."""
-    session_id: str | None = None
-    """The session that the token belongs to, if we issued it."""
 
 
 ANONYMOUS = Caller(ANONYMOUS_ROLE, f'{{"role":"{ANONYMOUS_ROLE}"}}', False, float("inf"))

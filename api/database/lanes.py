@@ -6,8 +6,8 @@ import asyncio
 import time
 from collections import deque
 
-from api.errors import RequestError, unavailable
-from api.metrics import POOL_WAITS
+from api.shared.errors import RequestError, unavailable
+from api.shared.metrics import POOL_WAITS
 
 RESERVED = 8
 """One in this many connections, and at least one, is reserved for priority calls."""

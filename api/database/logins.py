@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from common import tls
+from common.security import tls
 from common.settings import Settings
 
 APPLICATION = "saferoute_api"

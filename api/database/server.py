@@ -9,7 +9,6 @@ from typing import Any, Literal
 
 import asyncpg
 
-from api.alarm_lane import LaneSettings, raise_backend_priority
 from api.database import logins
 from api.database.consistency import Position
 from api.database.lanes import Lanes
@@ -21,8 +20,9 @@ from api.database.states import (
     ServerGoneError,
     State,
 )
-from api.errors import unavailable
-from common import tls
+from api.shared.alarm_lane import LaneSettings, raise_backend_priority
+from api.shared.errors import unavailable
+from common.security import tls
 from common.settings import Settings
 
 _LOST = (  # These errors mean that the connection was lost during the statement.

@@ -20,8 +20,8 @@ from api.database.monitor import UNREACHABLE
 from api.database.outages import LATEST, PATIENCE, Outages
 from api.database.server import Server
 from api.database.states import STATES, ReadCancelledError, Report, ServerGoneError
-from api.errors import unavailable
-from api.metrics import READS, REPLICA_WAITS, WRITE_WAITS
+from api.shared.errors import unavailable
+from api.shared.metrics import READS, REPLICA_WAITS, WRITE_WAITS
 from common.settings import Settings
 
 _LOOK_EVERY = 0.5  # seconds between two polls of a server

@@ -2,7 +2,7 @@
 
 from hashlib import sha256
 
-from api.errors import Headers
+from api.shared.errors import Headers
 
 _HEADERS_OF_304 = ("cache-control", "content-location", "date", "etag", "expires", "vary")
 """The headers that a 304 response repeats (RFC 9110, 15.4.5)."""

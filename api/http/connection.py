@@ -18,9 +18,9 @@ import httptools
 from uvicorn.protocols.http.flow_control import HIGH_WATER_LIMIT
 from uvicorn.protocols.http.httptools_impl import STATUS_LINE, HttpToolsProtocol
 
-from api.errors import RequestError, unavailable
 from api.http.cycle import Cycle
 from api.http.traffic import BODY_S, HEAD_S, KEEP_ALIVE_S, LINGER_S, RATE, WRITE_S, Traffic
+from api.shared.errors import RequestError, unavailable
 
 URL_LIMIT = 8 * 1024
 """The maximum length of the URL in the request line, in bytes."""

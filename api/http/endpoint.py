@@ -6,9 +6,9 @@ from abc import ABC, abstractmethod
 
 from starlette.types import Receive, Scope, Send
 
-from api.errors import Headers, OverloadedError, RequestError, mistake
 from api.http.request_log import Call, RequestLog, error_location
 from api.http.trace import REQUEST_ID
+from api.shared.errors import Headers, OverloadedError, RequestError, mistake
 
 Answer = tuple[int, Headers, bytes]
 """A response's status, headers and body."""

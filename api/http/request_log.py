@@ -11,7 +11,7 @@ from prometheus_client import Histogram
 from starlette.types import Scope
 
 from api.http.trace import Trace
-from api.metrics import DURATIONS, ERRORS, IN_FLIGHT, SOS_DATABASE_ERRORS
+from api.shared.metrics import DURATIONS, ERRORS, IN_FLIGHT, SOS_DATABASE_ERRORS
 
 UNKNOWN = "unknown"
 """The metrics label for requests to functions that do not exist. Using the requested name instead

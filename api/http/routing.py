@@ -13,10 +13,10 @@ from starlette.responses import Response
 from starlette.routing import BaseRoute, Route
 from starlette.types import Message, Receive, Scope, Send
 
-from api.errors import Headers, OverloadedError, RequestError, mistake, no_such_path
+from api.catalogue.cache import Catalogue
 from api.http.request_log import RequestLog, error_location
 from api.http.trace import REQUEST_ID
-from api.rpc.catalogue import Catalogue
+from api.shared.errors import Headers, OverloadedError, RequestError, mistake, no_such_path
 
 
 class Web:

@@ -11,8 +11,8 @@ from types import FrameType
 
 import uvicorn
 
-from api.errors import unavailable
 from api.http.traffic import Traffic
+from api.shared.errors import unavailable
 
 END_S = 10
 """How many seconds running requests get to finish after the server stops accepting connections."""

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 from uvicorn.server import ServerState
 
-from api.errors import RequestError
+from api.shared.errors import RequestError
 
 HEAD_S = 10
 """The timeout for receiving a request's line and headers, in seconds. For a connection's first

@@ -8,8 +8,9 @@ import uvloop
 from api.http.process import AdminServer, allow_files, check_connections, check_ports
 from api.live.gateway import Gateway
 from api.monitoring.admin import Admin
-from common import logs, tls
+from common.security import tls
 from common.settings import Settings, settings
+from common.system import logs
 
 
 async def _serve(known: Settings) -> None:

@@ -15,13 +15,13 @@ from picows import (
 
 from api.backend import Backend
 from api.callers.tokens import invalid
-from api.errors import RequestError, no_such_path, unavailable
-from api.live import codes
-from api.live.connection import FRAME_LIMIT, Connection
-from api.live.logs import Quiet
-from api.live.metrics import CONNECTIONS
-from api.live.points import Points
-from common import tls
+from api.shared.errors import RequestError, no_such_path, unavailable
+from api.streams import codes
+from api.streams.connection import FRAME_LIMIT, Connection
+from api.streams.logs import Quiet
+from api.streams.metrics import CONNECTIONS
+from api.streams.points import Points
+from common.security import tls
 from common.settings import Settings
 
 PATH = "/live"

@@ -15,12 +15,12 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
+from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
 from api.monitoring.sign_in import SignIn
 from api.monitoring.states import Clients, States
-from api.route_engine import RouteEngine
-from api.rpc.catalogue import Catalogue
-from common.redis import Redis
+from api.rpc.route_engine import RouteEngine
+from common.redis.client import Redis
 
 
 class Admin:

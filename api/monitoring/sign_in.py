@@ -8,7 +8,7 @@ from prometheus_client.registry import Collector
 
 from api.callers.signing import Signing
 from api.database.servers import Servers
-from common.redis import Redis
+from common.redis.client import Redis
 from common.settings import Settings
 
 

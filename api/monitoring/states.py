@@ -8,10 +8,10 @@ from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.metrics_core import Metric
 from prometheus_client.registry import Collector
 
+from api.catalogue.cache import Catalogue
 from api.database.servers import Servers
 from api.database.states import STATES
-from api.rpc.catalogue import Catalogue
-from common.redis import Redis
+from common.redis.client import Redis
 
 
 class Clients(Protocol):

@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING, Any
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from api.database.servers import Servers
+from api.endpoints.trackers.endpoint import PATHS as TRACKER_PATHS
 from api.rpc.endpoint import PREFIX
-from api.trackers.endpoint import PATHS as TRACKER_PATHS
-from common import tracing
+from common.system import tracing
 
 if TYPE_CHECKING:
-    from common.spans import Tracer
+    from common.system.spans import Tracer
 
 _PARENT = b"traceparent"
 

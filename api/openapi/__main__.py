@@ -8,12 +8,12 @@ from pathlib import Path
 import asyncpg
 import orjson
 
+from api.catalogue.cache import SCHEMA
 from api.database import logins
 from api.openapi.document import document
-from api.openapi.functions import QUERY, described
-from api.rpc.catalogue import SCHEMA
-from common.places import REPOSITORY
+from api.schemas.functions import QUERY, described
 from common.settings import settings
+from common.system.paths import REPOSITORY
 
 FILE = REPOSITORY / "docs" / "reference" / "openapi.json"
 

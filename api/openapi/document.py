@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from api.openapi.answers import ARGUMENTS, COMPONENTS, ERRORS, PATHS, SUBJECTS
-from api.openapi.functions import Column, Described, Parameter
-from api.openapi.shapes import SCHEMAS
-from api.openapi.types import Schema, default_of, nullable, schema_of
-from api.rpc.lists import columns_of
+from api.catalogue.lists import columns_of
+from api.schemas.answers import ARGUMENTS, COMPONENTS, ERRORS, PATHS, SUBJECTS
+from api.schemas.functions import Column, Described, Parameter
+from api.schemas.shapes import SCHEMAS
+from api.schemas.types import Schema, default_of, nullable, schema_of
 
 VERSION = "3.1.1"
 _ABOUT = """

@@ -12,12 +12,12 @@ from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
 from api.callers.admission import Admission
+from api.catalogue.cache import Catalogue, Contents
 from api.database.servers import Servers
-from api.errors import RequestError
 from api.http.caching import is_known, tag_of
 from api.openapi.document import document
-from api.openapi.functions import QUERY, described
-from api.rpc.catalogue import Catalogue, Contents
+from api.schemas.functions import QUERY, described
+from api.shared.errors import RequestError
 
 MEDIA_TYPE = "application/openapi+json"
 _ACCEPTED_TYPES = (MEDIA_TYPE, "application/json", "application/*", "*/*")

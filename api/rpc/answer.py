@@ -1,11 +1,11 @@
 """The last stage of a request: build the HTTP response from the call's result."""
 
-from api.errors import NOSNIFF, PRIVATE, Headers, RequestError
-from api.metrics import REPLAYS
+from api.catalogue.functions import Function
+from api.catalogue.overrides import own_headers, own_status
 from api.rpc.call import Result
-from api.rpc.functions import Function
-from api.rpc.overrides import own_headers, own_status
 from api.rpc.shape import Shape
+from api.shared.errors import NOSNIFF, PRIVATE, Headers, RequestError
+from api.shared.metrics import REPLAYS
 
 _VARY = (b"vary", b"Accept, Prefer, Range")
 _ONE_VALUE = (b"content-range", b"0-0/*")

@@ -11,8 +11,8 @@ from urllib.parse import parse_qsl
 import orjson
 from starlette.types import Receive
 
-from api.errors import RequestError
-from api.rpc.catalogue import Contents
+from api.catalogue.cache import Contents
+from api.shared.errors import RequestError
 
 BODY_LIMIT = 2 * 1024 * 1024
 """The maximum body size in bytes, compressed or not. 5,000 points take about 0.6 MB."""

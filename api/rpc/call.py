@@ -12,20 +12,20 @@ from typing import Any, NamedTuple
 import asyncpg
 import orjson
 
-from api.callers.tokens import Caller
+from api.catalogue.cache import SCHEMA, Catalogue
+from api.catalogue.functions import Endpoint
 from api.database.consistency import Position
 from api.database.logins import APPLICATION
 from api.database.servers import Servers
 from api.http.trace import Trace
-from api.route_engine import RouteEngine
 from api.rpc.body import JSON_TYPE, is_too_deep
-from api.rpc.catalogue import SCHEMA, Catalogue
-from api.rpc.functions import Endpoint
 from api.rpc.group_commit import GroupCommit
 from api.rpc.hints import not_found
 from api.rpc.plan import Plan, plan
 from api.rpc.publications import Publications
 from api.rpc.read import Asked
+from api.rpc.route_engine import RouteEngine
+from api.shared.caller import Caller
 
 # These statements are incomplete on purpose. `Dispatcher` appends the last argument,
 # `Plan.arguments`, and the closing parenthesis.

@@ -10,27 +10,27 @@ from http.cookies import CookieError, SimpleCookie
 import orjson
 from starlette.types import Receive, Scope
 
-from api.batches import BODY_LIMIT
 from api.callers.admission import Admission
 from api.callers.api_keys import HEADER
-from api.callers.tokens import Caller
+from api.catalogue.cache import Catalogue, Contents
+from api.catalogue.functions import Endpoint, Function
 from api.database import consistency
+from api.database.batches import BODY_LIMIT
 from api.database.consistency import Position
 from api.database.servers import Servers
-from api.errors import Headers, RequestError, no_such_path
 from api.http.caching import revalidated
 from api.http.endpoint import Answer, BareEndpoint
 from api.http.request_log import Call as Running
 from api.http.request_log import RequestLog
 from api.rpc.answer import answer
 from api.rpc.call import Call, Dispatcher, Result
-from api.rpc.catalogue import Catalogue, Contents
-from api.rpc.functions import Endpoint, Function
 from api.rpc.group_commit import RECORD_POINTS
 from api.rpc.hints import not_found
 from api.rpc.plan import Plan, check_rows, plan, texts
 from api.rpc.read import Asked, read
 from api.rpc.shape import WHOLE, Shape
+from api.shared.caller import Caller
+from api.shared.errors import Headers, RequestError, no_such_path
 
 PREFIX = "/rpc/"
 SUPABASE_PREFIX = "/rest/v1"

@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 import asyncpg
 
-from api.batches import BODY_LIMIT, Batches
-from api.callers.tokens import Caller
+from api.catalogue.functions import Function
+from api.database.batches import BODY_LIMIT, Batches
 from api.database.servers import Servers
-from api.rpc.functions import Function
 from api.rpc.publications import Publications
+from api.shared.caller import Caller
 
 RECORD_POINTS = "record_points"
 """The function whose small calls are batched."""

@@ -2,11 +2,11 @@
 
 from difflib import get_close_matches
 
-from api.errors import RequestError
+from api.catalogue.cache import Contents
+from api.catalogue.functions import Function
 from api.rpc.body import JSON_TYPE
-from api.rpc.catalogue import Contents
-from api.rpc.functions import Function
 from api.rpc.read import Asked
+from api.shared.errors import RequestError
 
 _MIN_SIMILARITY = 0.6
 # Compare at most this many names and characters, so that a typo cannot block the event loop.

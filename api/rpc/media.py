@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from api.errors import JSON, RequestError
+from api.shared.errors import JSON, RequestError
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,15 +7,15 @@ from typing import Any, NamedTuple
 
 import orjson
 
-from api.errors import RequestError
+from api.catalogue.cache import Contents
+from api.catalogue.functions import Endpoint, Function
+from api.catalogue.sql import literal, quoted
 from api.rpc import query
 from api.rpc.body import JSON_TYPE, is_too_deep, parsed
-from api.rpc.catalogue import Contents
-from api.rpc.functions import Endpoint, Function
 from api.rpc.preferences import Preferences
 from api.rpc.read import Asked
 from api.rpc.shape import Shape
-from api.rpc.sql import literal, quoted
+from api.shared.errors import RequestError
 
 _LOST_PLUS = re.compile(r"(?<=:\d\d)(\.\d+)? (?=\d\d(:?\d\d)?$)")
 _ONE_VALUE = "pgrst_scalar"

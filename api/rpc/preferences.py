@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from api.errors import RequestError
+from api.shared.errors import RequestError
 
 _VALUES = {
     "handling": ("strict", "lenient"),

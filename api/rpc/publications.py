@@ -19,10 +19,10 @@ import hiredis
 import orjson
 from redis.exceptions import NoScriptError, RedisError
 
-from api.metrics import PUBLICATIONS
-from api.redis_pipeline import RedisPipeline
-from common.redis import Redis, RedisGoneError
-from common.redis_keys import last_key
+from api.shared.metrics import PUBLICATIONS
+from api.shared.redis_pipeline import RedisPipeline
+from common.redis.client import Redis, RedisGoneError
+from common.redis.keys import last_key
 
 KEPT_S = 600
 """The TTL of a journey's newest position in Redis, in seconds. It must exceed the lag of any

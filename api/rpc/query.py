@@ -9,8 +9,8 @@ import re
 from collections.abc import Callable
 from typing import NoReturn, TypeVar
 
-from api.errors import RequestError
-from api.rpc.sql import literal, quoted
+from api.catalogue.sql import literal, quoted
+from api.shared.errors import RequestError
 
 _Found = TypeVar("_Found")
 # The maximum nesting depth of filters such as and(or(...)). It is far below the recursion limits of

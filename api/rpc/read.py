@@ -10,7 +10,8 @@ from urllib.parse import parse_qsl
 import orjson
 from starlette.types import Receive
 
-from api.errors import RequestError
+from api.catalogue.cache import Contents
+from api.catalogue.functions import Endpoint
 from api.rpc.body import (
     FORM,
     JSON_HINT,
@@ -24,10 +25,9 @@ from api.rpc.body import (
     unacceptable,
     whole_body,
 )
-from api.rpc.catalogue import Contents
-from api.rpc.functions import Endpoint
 from api.rpc.query import is_filter, names
 from api.rpc.shape import WHOLE, Shape, is_of_shape, shape
+from api.shared.errors import RequestError
 
 _WHOLE_TYPES = (b"text/plain", b"text/xml", b"application/octet-stream")
 """Content types whose whole body is passed to a function's single unnamed parameter."""

@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from api.errors import RequestError
 from api.rpc.media import AS_JSON, Media, media
 from api.rpc.preferences import NO_PREFERENCES, Preferences, preferences
+from api.shared.errors import RequestError
 
 _RANGE = re.compile(rb"(\d{1,18})-(\d{0,18})")
 _LOGIC = ("and", "or", "not.and", "not.or")

@@ -18,7 +18,7 @@ from genai_prices import calc_price
 
 from bench.ai.platform import AT, Platform, headers
 from bench.report import Result
-from common.redis import Redis
+from common.redis.client import Redis
 from common.settings import Settings
 from worker.analyses import instructions
 from worker.models import Ask

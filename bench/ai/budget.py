@@ -25,10 +25,10 @@ from bench.harness.servers import settings_for
 from bench.report import Result
 from common.settings import settings
 from ops.database.schema import sources
-from worker import database
 from worker.analyses.spending import spend
-from worker.channels import TryAgainError
 from worker.models import Usage
+from worker.outside.errors import TryAgainError
+from worker.runtime import database
 
 RACES, PROCESSES = 20, 16
 BUDGET = 0.1

@@ -1,6 +1,6 @@
 """Checks that four processes use a provider's quota of 60 calls a minute without exceeding it.
 
-They call as fast as `worker.outside.outbound` allows. The provider is a local server that records
+They call as fast as `worker.outside.breakers` allows. The provider is a local server that records
 when each call arrives. `python -m bench.ai.quota` prints the result of `run`.
 """
 
@@ -20,9 +20,9 @@ from bench.harness.servers import settings_for
 from ops.database.schema import sources
 from tests.support.http_server import respond, serve_http
 from tests.support.threads import run_together
-from worker.channels import HeldBackError
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import Outgoing
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import HeldBackError
+from worker.outside.http import Outgoing
 
 QUOTA, WINDOW_S = 60, 60.0
 PROCESSES, THREADS = 4, 4

@@ -5,13 +5,13 @@ from typing import cast
 
 import psycopg
 
-from api.accounts.passwords import Passwords
-from api.accounts.sessions import Sessions
 from api.callers.signing import Signing
+from api.endpoints.accounts.passwords import Passwords
+from api.endpoints.accounts.sessions import Sessions
 from bench.capacity.data import PERSON
 from bench.capacity.server import OneServer
 from bench.sessions import DEVICE, Batch
-from common.redis import Redis
+from common.redis.client import Redis
 from common.settings import settings
 from ops.shared import logins
 

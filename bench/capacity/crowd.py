@@ -24,7 +24,7 @@ from bench.capacity.client import LOST, TLS, Client, Record, Response
 from bench.capacity.forecast import SOS_A_SECOND, TILES_A_SECOND, Mix
 from bench.capacity.people import Person, Walk, Watcher
 from bench.capacity.ways import Way
-from common.signing_keys import TOKEN_LIFETIME
+from common.security.signing_keys import TOKEN_LIFETIME
 
 _POST = (
     b"POST %b HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"

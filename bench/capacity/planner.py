@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 from bench.capacity import forecast
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 SCHEMA = REPOSITORY / "sql" / "schema" / "planning"
 

@@ -18,7 +18,7 @@ from typing import Any
 
 import psycopg
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.ha import history
 from tests.ha.history import ACKNOWLEDGED, UNKNOWN, History
 from tests.ha.scene import Scene

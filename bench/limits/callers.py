@@ -15,10 +15,10 @@ from typing import Any
 import uvloop
 from prometheus_client import REGISTRY
 
-from api.errors import RequestError
-from api.redis_pipeline import RedisPipeline
+from api.shared.errors import RequestError
+from api.shared.redis_pipeline import RedisPipeline
 from bench.limits.cost import limits_of, person, row
-from common.redis import Redis
+from common.redis.client import Redis
 from common.settings import settings
 
 AMOUNT, WINDOW = 100, 2

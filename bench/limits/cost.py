@@ -17,11 +17,11 @@ from limits.aio.storage import RedisClusterStorage
 from limits.aio.strategies import SlidingWindowCounterRateLimiter
 
 from api.callers.limits import Limits
-from api.callers.policies import by_class
-from api.callers.tokens import Caller
-from api.redis_pipeline import RedisPipeline
-from api.rpc.catalogue import Catalogue, Contents
-from common.redis import Redis, RedisGoneError
+from api.catalogue.cache import Catalogue, Contents
+from api.catalogue.policies import by_class
+from api.shared.caller import Caller
+from api.shared.redis_pipeline import RedisPipeline
+from common.redis.client import Redis, RedisGoneError
 from common.settings import Settings
 
 STOCK = "the library's counter"

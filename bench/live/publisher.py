@@ -11,9 +11,9 @@ from datetime import UTC, datetime
 
 import uvloop
 
-from api.redis_pipeline import RedisPipeline
 from api.rpc.publications import Publications
-from common.redis import Redis
+from api.shared.redis_pipeline import RedisPipeline
+from common.redis.client import Redis
 from common.settings import settings
 
 

@@ -14,9 +14,9 @@ import asyncpg
 import orjson
 
 from api.backend import Backend
-from api.callers.tokens import Caller
-from api.errors import RequestError
 from api.http.trace import Trace
+from api.shared.caller import Caller
+from api.shared.errors import RequestError
 from bench.capacity.forecast import SOS_A_SECOND
 from bench.primary.data import Town, Walk
 from ops.servers import alarm_calls

@@ -15,9 +15,9 @@ import psutil
 import psycopg
 import uvloop
 
-from api.alarm_lane import LaneSettings
 from api.backend import Backend
-from api.metrics import GROUP_SIZES
+from api.shared.alarm_lane import LaneSettings
+from api.shared.metrics import GROUP_SIZES
 from bench.alerts.platform import percentile, stand_ins
 from bench.capacity.forecast import SCENARIO
 from bench.cluster import BenchServer, bench_server

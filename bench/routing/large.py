@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from common.hierarchy import Hierarchy, Weights, node_order
+from common.graphs.hierarchy import Hierarchy, Weights, node_order
 from routing.network import Network, arcs
 
 COPIES = 10

@@ -1,4 +1,4 @@
-"""Compare the speed of `common.portable_search` with that of RoutingKit and pgRouting.
+"""Compare the speed of `common.graphs.portable_search` with that of RoutingKit and pgRouting.
 
 The portable search is the fallback for older processors. Run `python -m bench.routing.portable`,
 which uses the largest city in the configured database.
@@ -12,7 +12,7 @@ from unittest.mock import patch
 
 import psycopg
 
-from common import processor
+from common.graphs import processor
 from common.settings import settings
 from routing import reader
 from routing.engine import UNKNOWN, Engine

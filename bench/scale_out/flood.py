@@ -16,8 +16,8 @@ import psycopg
 
 from bench.plan.platform import platform
 from bench.report import Result
-from common import priority
 from common.settings import Settings
+from common.system import priority
 from tests.ha.people import LAT, LON, settle, token
 
 ROUNDS, CALLS, CONNECTIONS = 3, 40, 400

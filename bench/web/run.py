@@ -20,7 +20,7 @@ import httpx
 import psycopg
 from playwright.async_api import Browser, Page, async_playwright, expect
 
-from api.pages import CONSOLE
+from api.endpoints.pages.console import CONSOLE
 from bench.cluster import bench_server
 from bench.harness.servers import bench_redis
 from bench.report import Result, write_result

@@ -8,8 +8,8 @@ import psycopg
 import typer
 from psycopg.conninfo import conninfo_to_dict
 
-from common.addresses import host_and_port
 from common.settings import settings
+from common.settings.addresses import host_and_port
 from ops.database.backups import beside
 from ops.deployment import replicas
 from ops.shared.errors import OperatorError

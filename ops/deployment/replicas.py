@@ -4,8 +4,8 @@ from typing import Annotated
 
 import typer
 
-from common.addresses import host_and_port
 from common.settings import settings
+from common.settings.addresses import host_and_port
 from ops.deployment.ha import replicas as members
 from ops.deployment.local import replicas as local_replicas
 from ops.servers import replica_status

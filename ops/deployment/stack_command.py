@@ -12,8 +12,8 @@ import typer
 from rich.console import Console
 from typer.core import TyperCommand
 
-from common.places import FILES, IS_CLONE
 from common.settings import environment_file, settings
+from common.system.paths import FILES, IS_CLONE
 from ops.database.backups import archiving, beside, pgbackrest
 from ops.database.backups import health as backup_health
 from ops.database.backups.recovery import find_way

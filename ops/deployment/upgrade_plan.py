@@ -5,8 +5,8 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
-from common.places import FILES, REPOSITORY
 from common.settings import settings
+from common.system.paths import FILES, REPOSITORY
 from ops.deployment.target import Kind
 from ops.servers.systemd import Systemd
 

@@ -13,7 +13,7 @@ from pathlib import Path
 import psycopg
 from typer import echo
 
-from common.memory import free_memory, total_memory
+from common.system.memory import free_memory, total_memory
 from ops.shared import priority
 from ops.shared.errors import OperatorError
 

@@ -13,7 +13,7 @@ import psycopg
 import typer
 from psycopg.rows import dict_row
 
-from common.redis import RedisGoneError
+from common.redis.client import RedisGoneError
 from ops.people import deletions, erasure, sessions
 from ops.people.export import export as write_export
 from ops.shared import console, upkeep

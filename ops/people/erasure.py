@@ -7,7 +7,7 @@ import psycopg
 from psycopg import sql
 from psycopg.types.json import Jsonb
 
-from common.redis import RedisGoneError
+from common.redis.client import RedisGoneError
 from ops.database.partitions import archive, repartition
 from ops.people import archives as person_archives
 from ops.people import proof, sessions

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import typer
 
-from common import signing_keys
+from common.security import signing_keys
 from common.settings import settings
 from ops.shared import console
 from ops.shared.errors import OperatorError

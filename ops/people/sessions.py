@@ -7,8 +7,8 @@ from uuid import UUID
 
 from tenacity import AsyncRetrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
-from common.redis import Redis, RedisGoneError
-from common.redis_keys import last_key, sessions_key
+from common.redis.client import Redis, RedisGoneError
+from common.redis.keys import last_key, sessions_key
 from common.settings import settings
 
 _PATIENCE_S = 5

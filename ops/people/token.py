@@ -7,7 +7,7 @@ from typing import Annotated
 import psycopg
 import typer
 
-from common import own_tokens
+from common.security import own_tokens
 from common.settings import Settings, settings
 from ops.shared import upkeep
 from ops.shared.errors import OperatorError

@@ -4,7 +4,7 @@ import os
 import subprocess
 from pathlib import Path
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 UNKNOWN = "unknown"
 

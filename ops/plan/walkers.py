@@ -19,8 +19,8 @@ from typing import Any
 import httpx
 import psycopg
 
+from common.providers.retry_after import wait_s
 from common.settings import settings
-from common.waits import wait_s
 from ops.loading.first_route import City
 from ops.people import erasure, token
 from ops.shared import upkeep

@@ -5,7 +5,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 
-from common.process_settings import LANE_POOL
+from common.settings.processes import LANE_POOL
 from ops.shared.errors import OperatorError
 
 MOST = 32

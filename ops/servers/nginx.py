@@ -13,7 +13,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from common.places import FILES
+from common.system.paths import FILES
 from ops.servers import private, programs, templates
 from ops.servers.alarm_calls import BUILT_IN, AlarmCalls
 from ops.servers.identity import Identity

@@ -11,9 +11,9 @@ from typing import Annotated
 
 import typer
 
-from common.addresses import host_and_port
-from common.places import FILES
 from common.settings import Settings, settings
+from common.settings.addresses import host_and_port
+from common.system.paths import FILES
 from ops.servers import private, templates
 from ops.servers.postgres import postgres_user
 from ops.shared.errors import OperatorError

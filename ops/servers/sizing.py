@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from common.memory import total_memory
+from common.system.memory import total_memory
 
 _MB = 2**20
 _PLATFORM_MB = 1024

@@ -18,7 +18,7 @@ from xmlrpc.client import Fault, ServerProxy
 
 from supervisor.xmlrpc import Faults, SupervisorTransport
 
-from common.places import FILES
+from common.system.paths import FILES
 from ops.servers import programs, templates
 from ops.servers.waiting import wait
 from ops.shared.errors import OperatorError

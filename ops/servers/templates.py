@@ -4,7 +4,7 @@ from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from common.places import FILES
+from common.system.paths import FILES
 
 
 def header(advice: str) -> str:

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import psycopg
 
-from common.priority import is_backend_of, set_niceness
+from common.system.priority import is_backend_of, set_niceness
 
 NICENESS = 10
 """This gives a tenth of the usual weight. With less, the process would hold PostgreSQL's internal

@@ -9,7 +9,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.analytics.conftest import PASSWORD
 from tests.support.postgres import Primary
 

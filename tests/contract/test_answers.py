@@ -145,7 +145,7 @@ def test_every_function_is_described_and_called(
     description: Description, answers: Answers, city_database: psycopg.Connection
 ) -> None:
     """If this test fails for a new API function, add its response schema to
-    api/openapi/*_answers.py and a call to story.py.
+    api/schemas/*_answers.py and a call to story.py.
     """
     rows = city_database.execute(
         "select proname, prorettype = 'void'::regtype from pg_proc"

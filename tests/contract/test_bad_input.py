@@ -18,7 +18,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common import signing_keys
+from common.security import signing_keys
 from tests.support import small_city
 from tests.support.answers import INJECTIONS, assert_error
 from tests.support.fuzzing import fuzz

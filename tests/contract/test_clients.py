@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from postgrest import APIError, CountMethod, SyncPostgrestClient
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.support.serving import Api, bearer
 
 

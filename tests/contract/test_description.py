@@ -6,7 +6,7 @@ import pytest
 from openapi_spec_validator import validate
 
 from api.openapi.__main__ import FILE, text
-from api.openapi.functions import QUERY
+from api.schemas.functions import QUERY
 from tests.support.answers import WALKER, assert_error
 from tests.support.serving import bearer
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.support.answers import WALKER
 from tests.support.node import node_modules
 from tests.support.serving import Api, bearer

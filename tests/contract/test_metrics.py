@@ -5,7 +5,7 @@ import re
 import httpx
 from prometheus_client.parser import text_string_to_metric_families
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.support.metrics import answered, samples
 from tests.support.serving import Api
 

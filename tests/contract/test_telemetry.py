@@ -48,7 +48,7 @@ def test_a_request_produces_a_span_with_child_spans_for_its_sql(
 
 
 def test_without_a_collector_the_tracing_modules_are_not_imported() -> None:
-    program = "import sys, json, api.__main__, worker.tasks; print(json.dumps([*sys.modules]))"
+    program = "import sys, json, api.__main__, worker.jobs.tasks; print(json.dumps([*sys.modules]))"
     output = subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, check=True
     ).stdout

@@ -17,7 +17,7 @@ from pathlib import Path
 
 import httpx
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.deployment.ha import namespaces
 from ops.deployment.ha.cluster import Cluster
 from ops.deployment.ha.inventory import Host, Inventory

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import httpx
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.support.ports import free_port
 from tests.support.redis_cluster import TestCluster
 

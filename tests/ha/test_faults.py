@@ -22,7 +22,7 @@ from tests.ha.faults import ETCD, POSTGRES, REDIS
 from tests.ha.scene import Scene
 from tests.ha.watchdog import watchdog
 from tests.support.waiting import wait_for
-from worker import masters
+from worker.jobs import masters
 
 pytestmark = pytest.mark.servers
 

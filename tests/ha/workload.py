@@ -15,7 +15,7 @@ from pathlib import Path
 
 import psycopg
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.ha.history import History, Reader
 
 KINDS = ("watch", "sos", "points", "journeys", "reads", "direct")

@@ -16,7 +16,7 @@ from zipfile import ZipFile
 import httpx
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.install.conftest import Provider
 from tests.support import named_town
 from tests.support.ports import free_port
@@ -114,7 +114,9 @@ def test_the_installed_wheel_plans_a_walk(wheel: Path, provider: Provider, tmp_p
         "SAFEROUTE_ADMIN_URL": provider.url(user=server.user, password=server.password),
         "SAFEROUTE_REDIS_URL": provider.redis_url,
     }
-    where = "import saferoute_client as c, common.places as p; print(c.__file__); print(p.FILES)"
+    where = (
+        "import saferoute_client as c, common.system.paths as p; print(c.__file__); print(p.FILES)"
+    )
     for path in run(programs / "python", "-c", where, cwd=tmp_path, env=environment).splitlines():
         assert Path(path).is_relative_to(tmp_path)
 

@@ -8,7 +8,7 @@ import psycopg
 import pytest
 from phonenumbers import PhoneMetadata, PhoneNumberFormat
 
-from api.accounts import addresses
+from api.endpoints.accounts import addresses
 from ops import numbering
 
 NO_TRUNK = {"1", "57"}

@@ -13,7 +13,7 @@ import pyproj
 import pytest
 import shapely
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.shared import shared
 

@@ -9,8 +9,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from common.places import REPOSITORY
 from common.settings import Settings
+from common.system.paths import REPOSITORY
 from ops.deployment.checklist import configuration, runner
 from ops.deployment.install.findings import Finding
 from tests.support.command import owners_environment, saferoute_here

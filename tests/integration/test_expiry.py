@@ -11,10 +11,10 @@ import psycopg
 import pytest
 import redis
 
-from api.accounts import sessions
-from api.redis_pipeline import RedisPipeline
+from api.endpoints.accounts import sessions
 from api.rpc import publications
-from common.redis_keys import last_key, sessions_key
+from api.shared.redis_pipeline import RedisPipeline
+from common.redis.keys import last_key, sessions_key
 from common.settings import Settings, settings
 from ops.deployment.checklist import configuration
 from ops.people import expiry
@@ -23,7 +23,7 @@ from tests.support.people import ANNA, BERT, POINTS_A_DAY, Town, assert_refused,
 from tests.support.redis_cluster import TestCluster, client_of
 from tests.support.upkeep import POINTS, day, make_day, state
 from tests.support.waiting import wait_for
-from worker import redis_files
+from worker.jobs import redis_files
 
 pytestmark = pytest.mark.xdist_group("people")
 

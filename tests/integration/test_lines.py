@@ -7,8 +7,8 @@ from collections.abc import AsyncIterator
 import pytest
 from redis.exceptions import ResponseError
 
-from api.redis_pipeline import RedisPipeline
-from common.redis import RedisGoneError
+from api.shared.redis_pipeline import RedisPipeline
+from common.redis.client import RedisGoneError
 from tests.support.migration import growing
 from tests.support.redis_cluster import TestCluster, client_of, wait_until_up
 
@@ -18,8 +18,8 @@ def unhurried(monkeypatch: pytest.MonkeyPatch) -> None:
     """Raise the 50 ms timeout for tests about matching replies, since a busy machine
     may exceed it.
     """
-    monkeypatch.setattr("common.redis.BUDGET_S", 5)
-    monkeypatch.setattr("api.redis_pipeline.BUDGET_S", 5)
+    monkeypatch.setattr("common.redis.client.BUDGET_S", 5)
+    monkeypatch.setattr("api.shared.redis_pipeline.BUDGET_S", 5)
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from typing import Any
 import psycopg
 
 from common import languages
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.database.schema.language_rows import scripts
 from ops.database.schema.reply_conflicts import words
 from tests.support.postgres import conninfo

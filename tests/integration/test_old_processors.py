@@ -10,7 +10,7 @@ import sys
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.database.schema import sources
 from routing import reader
 from routing.engine import Engine

@@ -17,9 +17,9 @@ from tests.support.http_server import respond, serve_http
 from tests.support.outbound import as_worker, forget_calls
 from tests.support.postgres import Primary
 from tests.support.threads import in_background
-from worker.channels import HeldBackError, TakenLaterError, TryAgainError
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import Outgoing
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import HeldBackError, TakenLaterError, TryAgainError
+from worker.outside.http import Outgoing
 
 PROCESSES = 8
 ASK = "select tasks.begin_outbound('gemini', %s, false, '9 s', '0', %s, %s, 1, %s)"

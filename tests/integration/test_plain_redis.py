@@ -10,28 +10,28 @@ from uuid import uuid4
 import pytest
 from redis.asyncio.cluster import ClusterNode
 
-from api.accounts.sessions import NotASessionError, Sessions
-from api.live.subscriber import Subscriber
+from api.endpoints.accounts.sessions import NotASessionError, Sessions
 from api.monitoring.sign_in import SignIn
-from api.redis_pipeline import RedisPipeline
+from api.shared.redis_pipeline import RedisPipeline
+from api.streams.subscriber import Subscriber
 from bench.sessions import fill
-from common.redis import Redis, RedisGoneError
-from common.redis_patience import patiently
+from common.redis.client import Redis, RedisGoneError
+from common.redis.patience import patiently
 from common.settings import Settings
 from tests.support.plain_redis import PASSWORD, connect, plain_redis
 from tests.support.ports import free_port
 from tests.support.redis_cluster import wait_until_up
 from tests.support.waiting import PATIENCE_S
-from worker import masters
+from worker.jobs import masters
 
 
 @pytest.fixture(autouse=True)
 def unhurried(monkeypatch):
     """Raise the timeouts, since a busy machine may exceed them."""
     for name in (
-        "common.redis.BUDGET_S",
-        "common.redis._NODE_TIMEOUT_S",
-        "api.redis_pipeline.BUDGET_S",
+        "common.redis.client.BUDGET_S",
+        "common.redis.client._NODE_TIMEOUT_S",
+        "api.shared.redis_pipeline.BUDGET_S",
     ):
         monkeypatch.setattr(name, 5)
 
@@ -153,13 +153,13 @@ async def test_two_servers_without_cluster_mode_are_not_used(tmp_path):
 
 
 async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp_path, monkeypatch):
-    monkeypatch.setattr("api.accounts.sessions.RETRY_WITHIN", -1)
+    monkeypatch.setattr("api.endpoints.accounts.sessions.RETRY_WITHIN", -1)
     with plain_redis(tmp_path) as port, connect(port) as direct:
         async with client_at(port) as client:
             sessions, pid = Sessions(client, b"secret"), direct.info()["process_id"]
             _, first = await sessions.begin(str(uuid4()), "phone")
             with monkeypatch.context() as hurried:
-                hurried.setattr("common.redis.BUDGET_S", 0.05)
+                hurried.setattr("common.redis.client.BUDGET_S", 0.05)
                 with paused(pid), pytest.raises(RedisGoneError):
                     await sessions.refresh(first)
             await wait_until_up(client)
@@ -175,8 +175,8 @@ async def test_attempts_that_are_refused_during_a_long_stall_are_not_counted(tmp
         async with client_at(port) as client:
             pid = direct.info()["process_id"]
             with monkeypatch.context() as hurried:
-                hurried.setattr("common.redis.BUDGET_S", 0.05)
-                hurried.setattr("common.redis_patience._PATIENCE_S", 0.05)
+                hurried.setattr("common.redis.client.BUDGET_S", 0.05)
+                hurried.setattr("common.redis.patience._PATIENCE_S", 0.05)
                 with paused(pid):
                     for _ in range(3):
                         with pytest.raises(RedisGoneError), patiently():
@@ -191,8 +191,8 @@ async def test_a_short_stall_does_not_cause_a_storm_of_new_connections(tmp_path,
         async with client_at(port) as client:
             pipeline, before = RedisPipeline(client), direct.info()
             with monkeypatch.context() as hurried:
-                hurried.setattr("common.redis.BUDGET_S", 0.05)
-                hurried.setattr("api.redis_pipeline.BUDGET_S", 0.05)
+                hurried.setattr("common.redis.client.BUDGET_S", 0.05)
+                hurried.setattr("api.shared.redis_pipeline.BUDGET_S", 0.05)
                 with paused(before["process_id"]):
                     client.look_again()
                     async with asyncio.timeout(PATIENCE_S):
@@ -217,7 +217,7 @@ async def test_the_rebalancing_job_does_not_report_a_slow_redis(tmp_path, monkey
         return await execute(*args, **options)
 
     monkeypatch.setattr(ClusterNode, "execute_command", delayed)
-    monkeypatch.setattr("common.redis.BUDGET_S", 0.05)
+    monkeypatch.setattr("common.redis.client.BUDGET_S", 0.05)
     with plain_redis(tmp_path) as port:
         await masters.spread(Settings(redis_hosts=f"127.0.0.1:{port}", redis_password=PASSWORD))
     assert "unavailable" not in caplog.text

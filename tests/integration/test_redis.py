@@ -8,9 +8,9 @@ from contextlib import asynccontextmanager
 import pytest
 from redis.exceptions import ResponseError
 
-from api.live.subscriber import Subscriber
-from api.redis_pipeline import RedisPipeline
-from common.redis import BUDGET_S, Redis, RedisGoneError
+from api.shared.redis_pipeline import RedisPipeline
+from api.streams.subscriber import Subscriber
+from common.redis.client import BUDGET_S, Redis, RedisGoneError
 from ops.servers.redis_cluster import OPTIONS
 from tests.support.migration import Migration, growing
 from tests.support.redis_cluster import TestCluster, client_of, wait_until_up
@@ -30,8 +30,8 @@ async def client(redis_cluster: TestCluster) -> AsyncIterator[Redis]:
 @pytest.fixture
 def unhurried(monkeypatch: pytest.MonkeyPatch) -> None:
     """Raise the timeout for tests that are not about timing, since a busy machine may exceed it."""
-    monkeypatch.setattr("common.redis.BUDGET_S", 5)
-    monkeypatch.setattr("common.redis._NODE_TIMEOUT_S", 5)
+    monkeypatch.setattr("common.redis.client.BUDGET_S", 5)
+    monkeypatch.setattr("common.redis.client._NODE_TIMEOUT_S", 5)
 
 
 @asynccontextmanager

@@ -10,8 +10,8 @@ import psycopg
 import pytest
 from psycopg.conninfo import make_conninfo
 
-from common.places import REPOSITORY
 from common.settings import settings
+from common.system.paths import REPOSITORY
 from ops.database.backups import beside
 from tests.migration.dump import schema_text
 from tests.support import people

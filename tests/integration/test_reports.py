@@ -15,7 +15,7 @@ import psycopg
 import pytest
 
 from tests.support.queries import call_as
-from worker import reports
+from worker.reports import rendering
 
 WALKER = "0192f0c1-0000-4000-8000-000000000001"
 JOURNEY = "0192f0c1-0000-7000-8000-000000000001"
@@ -107,7 +107,7 @@ class Page(HTMLParser):
 
 
 def test_the_page_shows_the_walk_on_its_streets(walked: psycopg.Connection) -> None:
-    page = Page(reports.page(facts_of(walked, "journey_report")))
+    page = Page(rendering.page(facts_of(walked, "journey_report")))
     assert "Gridton" in page.text
     # Times are in the walk's time zone (Lisbon), not the server's.
     local = walked.execute(
@@ -140,7 +140,7 @@ def test_no_mark_hides_another(walked: psycopg.Connection) -> None:
     """The stay, the alert and the gap in positions all happened at the bench, so their marks would
     overlap if they were not moved apart.
     """
-    page = Page(reports.page(facts_of(walked, "journey_report")))
+    page = Page(rendering.page(facts_of(walked, "journey_report")))
     places = [
         tuple(map(float, re.findall(r"-?[\d.]+", attributes["transform"] or "")))
         for name, attributes in page.tags
@@ -152,7 +152,7 @@ def test_no_mark_hides_another(walked: psycopg.Connection) -> None:
 
 
 def test_user_text_is_escaped_and_the_page_loads_nothing(walked: psycopg.Connection) -> None:
-    page = Page(reports.page(facts_of(walked, "journey_report")))
+    page = Page(rendering.page(facts_of(walked, "journey_report")))
     assert HOSTILE in page.text
     assert "<b>Mum</b>" in page.text
     assert "DRILL: Alert" in page.text
@@ -163,7 +163,7 @@ def test_user_text_is_escaped_and_the_page_loads_nothing(walked: psycopg.Connect
 
 
 def test_the_track_comes_back_from_the_gpx_as_it_was_recorded(walked: psycopg.Connection) -> None:
-    xml = reports.gpx(facts_of(walked, "gpx"))
+    xml = rendering.gpx(facts_of(walked, "gpx"))
     read = gpxpy.parse(xml)
     assert 'version="1.1"' in xml
     assert 'xmlns="http://www.topografix.com/GPX/1/1"' in xml
@@ -186,7 +186,7 @@ def test_the_times_of_a_gpx_are_utc_whatever_zone_the_database_has(
     walked: psycopg.Connection,
 ) -> None:
     walked.execute("set time zone 'Asia/Kolkata'")
-    xml = reports.gpx(facts_of(walked, "gpx"))
+    xml = rendering.gpx(facts_of(walked, "gpx"))
     times = re.findall("<time>(.*?)</time>", xml)
     assert len(times) > len(WALK)
     assert [time for time in times if not time.endswith("Z")] == []
@@ -201,7 +201,9 @@ def test_a_delayed_sos_is_shown_at_the_time_when_it_was_pressed(
         [BEGAN + timedelta(seconds=400), BEGAN + timedelta(seconds=400, minutes=65)],
     )
     facts = facts_of(walked, "journey_report")
-    assert "Alert: SOS (drill), reached us only 1 h 05 min later" in Page(reports.page(facts)).text
+    assert (
+        "Alert: SOS (drill), reached us only 1 h 05 min later" in Page(rendering.page(facts)).text
+    )
     [alert] = [each for each in facts["happenings"] if each["what"] == "alert"]
     assert datetime.fromisoformat(alert["at"]) == BEGAN + timedelta(seconds=400)
 
@@ -212,7 +214,7 @@ def test_an_alert_cancelled_under_duress_looks_cancelled(walked: psycopg.Connect
             shown_state = 'cancelled', shown_ended_at = raised_at + interval '1 minute'"""
     )
     walked.execute("update core.alert_deliveries set sent_at = now(), state = 'delivered'")
-    page = Page(reports.page(facts_of(walked, "journey_report")))
+    page = Page(rendering.page(facts_of(walked, "journey_report")))
     assert "Cancelled." in page.text
     assert "Acknowledged at" not in page.text
     assert "delivered" not in page.text
@@ -229,6 +231,6 @@ def test_a_walk_without_movement_or_outside_every_city_has_a_report(
     db.autocommit = True
     db.execute("select tests.add_streets()")
     record(db, walk)
-    page = Page(reports.page(facts_of(db, "journey_report")))
+    page = Page(rendering.page(facts_of(db, "journey_report")))
     assert page.classes("path").count("track") == 1
     assert "not known" in page.text

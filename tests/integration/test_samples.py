@@ -8,7 +8,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 SAMPLE = re.compile(r'^\[//\]: # "response of (\w+)"\n\n```json\n(.*?)^```', re.S | re.M)
 ELISION = re.compile(r"(,\s*)?\.\.\.(?=[\]}])")

@@ -8,8 +8,8 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from api.live.subscriber import Subscriber
-from common.redis import Redis
+from api.streams.subscriber import Subscriber
+from common.redis.client import Redis
 from tests.support.redis_cluster import TestCluster, client_of, wait_until_up
 
 CHANNEL = b"channel"

@@ -7,7 +7,7 @@ import httpx
 import psycopg
 import pytest
 
-from common import signing_keys
+from common.security import signing_keys
 from tests.fixtures.twilio import TOKEN
 from tests.life_cycle.phone import PUBLIC_URL
 from tests.life_cycle.town import Town

@@ -1,8 +1,9 @@
 """No endpoint escapes the properties unnoticed."""
 
 from api.app import Application
-from api.live import events, gateway
-from api.trackers import endpoint as trackers
+from api.endpoints.trackers import endpoint as trackers
+from api.live import gateway
+from api.streams import events
 from common.settings import Settings
 from tests.life_cycle.calls import CALLS
 from tests.life_cycle.exemptions import EXEMPT

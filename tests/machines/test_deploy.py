@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.deployment.ha import inventory, namespaces
 from ops.deployment.ha.cluster import Cluster, is_whole
 from ops.deployment.ha.inventory import Host

@@ -19,7 +19,7 @@ from uuid import uuid4
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.servers import sizing
 from tests.machines.machine import Machine, copies
 from tests.matrix.chroot import CACHE, Chroot, chroot, mirror

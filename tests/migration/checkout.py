@@ -13,7 +13,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.database.schema import migrations
 from ops.database.schema import sources as schema
 from ops.database.schema.upgrade import PATIENT, Patience, bring_up_to_date

@@ -7,7 +7,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.database.schema import sources
 from tests.migration.checkout import Checkout
 from tests.migration.releases import DATABASE

@@ -21,7 +21,7 @@ from uuid import uuid4
 import psycopg
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.servers.postgres import Server, run
 from tests.migration.dump import psql
 from tests.support import named_town

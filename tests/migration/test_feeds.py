@@ -4,7 +4,7 @@ from dataclasses import asdict, replace
 
 import psycopg
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.loading.feeds import catalogue, refresh
 from tests.support import small_city
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.support.command import saferoute
 from tests.support.stack import Stack
 from tests.support.tutorials import assert_shows, run

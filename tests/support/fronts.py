@@ -12,10 +12,10 @@ import uvicorn
 import uvloop
 from starlette.types import Receive, Scope, Send
 
-from api.errors import RequestError
 from api.http.connection import Connection
 from api.http.server import HttpServer
 from api.http.traffic import Traffic
+from api.shared.errors import RequestError
 from tests.support.waiting import PATIENCE_S
 
 STATUSES = {"SR034": 431, "SR035": 408, "SR036": 400, "SR037": 414}

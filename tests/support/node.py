@@ -5,7 +5,7 @@ import os
 import subprocess
 from pathlib import Path
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 
 def node_modules() -> Path:

@@ -12,7 +12,7 @@ import pytest
 from common.settings import settings
 from ops.database.schema import sources
 from tests.support.postgres import Primary
-from worker import database
+from worker.runtime import database
 
 
 def workers_environment(primary: Primary, dbname: str) -> dict[str, str]:

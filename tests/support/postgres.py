@@ -20,7 +20,7 @@ from psycopg import sql
 from pytest_postgresql.executors import NoopExecutor
 from pytest_postgresql.janitor import DatabaseJanitor
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.database.schema import sources
 from ops.servers.postgres import Server
 from tests.support.ports import free_port

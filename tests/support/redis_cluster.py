@@ -13,7 +13,7 @@ from pathlib import Path
 
 from redis.crc import key_slot
 
-from common.redis import Redis
+from common.redis.client import Redis
 from common.settings import Settings
 from ops.servers import redis_cluster
 from ops.servers.identity import Identity

@@ -16,8 +16,8 @@ import httpx
 import jwt
 import psycopg
 
-from api import redis_pipeline
-from common import redis
+from api.shared import redis_pipeline
+from common.redis import client as redis
 from ops.database.schema import sources
 from tests.support.forked import Forked, main_of
 from tests.support.ports import free_port

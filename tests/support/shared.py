@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 

@@ -3,7 +3,7 @@
 import subprocess
 from tempfile import TemporaryDirectory
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 
 def source_files(*folders: str) -> list[str]:

@@ -5,7 +5,7 @@ import re
 import subprocess
 from pathlib import Path
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 
 def blocks(tutorial: str, language: str) -> list[str]:

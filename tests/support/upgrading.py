@@ -8,7 +8,7 @@ from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.migration.releases import code_of
 
 TRAFFIC = Path(__file__).with_name("upgrade_traffic.py")

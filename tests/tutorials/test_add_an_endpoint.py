@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from jsonschema import validate
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.sql import test_pgtap
 from tests.support.postgres import Primary
 from tests.support.serving import SECRET, database_to_serve, serve

@@ -1,6 +1,6 @@
 import pytest
 
-from api.accounts import addresses
+from api.endpoints.accounts import addresses
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 
 from api.callers import api_keys
 from api.callers.api_keys import ApiKeys
-from api.errors import RequestError
+from api.shared.errors import RequestError
 
 KEY = b"sr_key"
 

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from api import batches, gate
+from api.database import batches, gate
 
 
 class Store:

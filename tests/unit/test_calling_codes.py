@@ -6,7 +6,7 @@ import re
 
 import phonenumbers
 
-from api.web_files import FOLDER
+from api.endpoints.pages.files import FOLDER
 
 
 def test_calling_codes_match_libphonenumber() -> None:

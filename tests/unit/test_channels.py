@@ -4,7 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from worker.channels import Channels, Message, RefusedError, Sent
+from worker.channels import Channels, Message, Sent
+from worker.outside.errors import RefusedError
 
 SMS = Message("sms", "+442079460000", "en", "", "Hello", "key", datetime.now(UTC))
 

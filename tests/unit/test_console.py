@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from api.pages import CONSOLE, texts
-from api.web_files import FOLDER
+from api.endpoints.pages.console import CONSOLE, texts
+from api.endpoints.pages.files import FOLDER
 
 VENDOR = FOLDER / "vendor"
 

@@ -5,7 +5,7 @@ import sys
 
 import osmium
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.loading.feeds.cutting import cut
 from tests.support.osm_text import multipolygon, node, way, write_text
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.migration import releases
 from tests.support import shared
 

@@ -3,7 +3,7 @@
 import asyncpg
 import pytest
 
-from api.rpc.refusals import refusal
+from api.catalogue.refusals import refusal
 
 
 def answer(code: str, function: str = "errfinish", **fields: str) -> dict[str, str | None]:

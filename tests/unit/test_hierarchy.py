@@ -5,8 +5,8 @@ import pytest
 from scipy.sparse import coo_array
 from scipy.sparse.csgraph import dijkstra
 
-from common import processor
-from common.hierarchy import NEVER, Hierarchy, Weights, node_order
+from common.graphs import processor
+from common.graphs.hierarchy import NEVER, Hierarchy, Weights, node_order
 
 NODES, LINKS = 120, 260
 
@@ -38,7 +38,7 @@ def test_routingkit_and_scipy_agree_on_searches_with_several_starts_and_ends(
     """The cases include a first search radius that is too small, a start with no cost, and a sum of
     costs that overflows.
     """
-    monkeypatch.setattr("common.portable_search._FIRST_RADIUS", 1)
+    monkeypatch.setattr("common.graphs.portable_search._FIRST_RADIUS", 1)
     (tails, heads, fast), (*_, portable) = map(random_network, ("routingkit", "scipy"))
     dice = np.random.default_rng(highest)
     costs = dice.integers(1, highest, len(tails))

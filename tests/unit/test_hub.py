@@ -3,8 +3,8 @@
 import json
 from uuid import UUID
 
-from api.live.hub import NOT_YET, Hub, Subscription, Topic
 from api.rpc.publications import channel
+from api.streams.hub import NOT_YET, Hub, Subscription, Topic
 
 ID = UUID("00000000-0000-4000-8000-000000000001")
 PERSON, WALK = f"user:{ID}", f"journey:{ID}"

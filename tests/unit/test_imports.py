@@ -6,13 +6,14 @@ Every import counts, including those inside functions and under `if TYPE_CHECKIN
 import ast
 from collections.abc import Iterator
 from graphlib import CycleError, TopologicalSorter
+from importlib.util import find_spec
 from inspect import getsource
 from pathlib import Path
 from pkgutil import resolve_name
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 PACKAGES = {
     **dict.fromkeys(("api", "common", "ops", "routing", "worker"), REPOSITORY),
@@ -26,11 +27,15 @@ MAY_IMPORT = {
     "saferoute_client": set(),
     "worker": {"common"},
 }
-OPS_LAYERS = (
-    *("shared", "servers", "database", "people", "loading", "deployment"),
-    *("ai", "plan", "numbering", "cli", "command"),
-)
-"""The entries of ops/, from the bottom up. Each may import only those before it."""
+LAYERS = {
+    "api": "shared schemas database catalogue http callers rpc streams backend endpoints openapi"
+    " monitoring live app __main__",
+    "common": "system languages settings security redis providers graphs node_order",
+    "ops": "shared servers database people loading deployment ai plan numbering cli command",
+    "worker": "runtime app outside channels models analyses reports jobs monitoring crime_names"
+    " __main__",
+}
+"""The entries of each package, from the bottom up. Each may import only those before it."""
 
 
 @pytest.fixture(scope="module")
@@ -75,8 +80,10 @@ def test_packages_import_only_what_they_may(graph: dict[str, set[str]]) -> None:
     assert not forbidden
 
 
-def test_no_import_in_ops_points_upward(graph: dict[str, set[str]]) -> None:
-    layer = {name: OPS_LAYERS.index(name.split(".")[1]) for name in graph if name[:4] == "ops."}
+@pytest.mark.parametrize("package", LAYERS)
+def test_no_import_points_upward(graph: dict[str, set[str]], package: str) -> None:
+    order = LAYERS[package].split()
+    layer = {n: order.index(n.split(".")[1]) for n in graph if n.startswith(f"{package}.")}
     imported = {module: graph[module] & layer.keys() for module in layer}
     assert not [(low, high) for low in layer for high in imported[low] if layer[high] > layer[low]]
     # Within a layer, the folders must not form a cycle either.
@@ -87,11 +94,13 @@ def test_no_import_in_ops_points_upward(graph: dict[str, set[str]]) -> None:
     folders.prepare()
 
 
-def test_the_released_programs_of_ops_keep_their_names() -> None:
+def test_the_released_programs_keep_their_names() -> None:
     """Installed scripts, supervisord's configuration and running workers contain these names."""
     assert callable(resolve_name("ops.command:main"))
-    for name in ("ops.ai.stand_in", "ops.numbering"):
+    for name in ("ops.ai.stand_in", "ops.numbering", "common.node_order", "worker.crime_names"):
         assert 'if __name__ == "__main__":' in getsource(resolve_name(name))
+    for package in ("api", "api.live", "api.openapi", "routing", "worker"):
+        assert find_spec(f"{package}.__main__")
 
 
 def package_of(module: str) -> str:

@@ -7,10 +7,10 @@ from typing import Any
 import asyncpg
 import pytest
 
-from api import batches
-from api.callers.tokens import Caller
-from api.errors import RequestError, unavailable
+from api.database import batches
 from api.rpc.group_commit import GroupCommit
+from api.shared.caller import Caller
+from api.shared.errors import RequestError, unavailable
 
 CALLER = Caller("authenticated", "{}", True, float("inf"), "00000000-0000-4000-8000-000000000001")
 

@@ -13,8 +13,9 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from api.callers import key_sets
-from api.callers.tokens import Caller, Tokens
-from api.errors import RequestError
+from api.callers.tokens import Tokens
+from api.shared.caller import Caller
+from api.shared.errors import RequestError
 from common.settings import Settings
 from tests.support.http_server import respond, serve_http
 

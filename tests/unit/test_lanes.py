@@ -4,7 +4,7 @@ import pytest
 
 from api.database import lanes
 from api.database.lanes import Lanes
-from api.errors import RequestError
+from api.shared.errors import RequestError
 
 
 def fill(queue: Lanes, count: int, is_priority: bool = False) -> None:

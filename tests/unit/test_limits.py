@@ -6,7 +6,7 @@ import pytest
 from pydantic import ValidationError
 
 from api.callers.limits import LocalCounts, network, wait
-from api.callers.policies import Policy
+from api.catalogue.policies import Policy
 from common.settings import Settings
 
 

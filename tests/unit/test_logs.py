@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from common.logs import EVENT, REDACTED, redacted
+from common.system.logs import EVENT, REDACTED, redacted
 
 TOKEN = "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIwMTkyIn0.c2lnbmF0dXJlLW9mLXRoZS10b2tlbg"
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from common.places import REPOSITORY
 from common.settings import Settings
+from common.system.paths import REPOSITORY
 from ops.command import app
 from tests.support.command import get_command
 from tests.support.tutorials import blocks

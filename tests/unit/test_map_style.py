@@ -3,7 +3,7 @@
 import httpx
 from starlette.applications import Starlette
 
-from api.pages import pages
+from api.endpoints.pages.console import pages
 
 
 async def test_the_content_security_policy_allows_the_style_host_only_on_pages_with_a_map() -> None:

@@ -4,7 +4,7 @@ import math
 
 import pytest
 
-from common.memory import free_memory, total_memory
+from common.system.memory import free_memory, total_memory
 
 MACHINE = {"proc/meminfo": "MemTotal: 9000 kB\nMemAvailable: 8000 kB\n"}
 VERSION_1 = {

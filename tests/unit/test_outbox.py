@@ -7,8 +7,9 @@ from uuid import uuid4
 import pytest
 
 from common.settings import Settings
-from worker.channels import Message, RefusedError, TryAgainError
+from worker.channels import Message
 from worker.channels.clients import channels_of
+from worker.outside.errors import RefusedError, TryAgainError
 
 
 def message(channel: str = "sms") -> Message:

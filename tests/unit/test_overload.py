@@ -7,7 +7,7 @@ import time
 import pytest
 
 from api.callers.overload import Overload
-from api.errors import RequestError
+from api.shared.errors import RequestError
 
 CLASSES = ("routes", "tiles", "reads", "ingest", "trackers", "writes", "sign_in", "sos")
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 SCRIPT = REPOSITORY / "deploy" / "local" / "packages.sh"
 PYTHON = ["python3", "python3-venv"]

@@ -4,7 +4,7 @@ import threading
 import pytest
 from argon2 import PasswordHasher
 
-from api.accounts.passwords import Passwords, TooManyHashesError, weakness
+from api.endpoints.accounts.passwords import Passwords, TooManyHashesError, weakness
 
 PASSWORD = "correct horse battery"
 

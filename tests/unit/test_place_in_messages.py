@@ -1,6 +1,6 @@
 """Tests how text messages and voice calls describe the walker's location."""
 
-from worker import phrases
+from worker.channels import phrases
 
 ALERT = {
     "raised_at": "2026-12-18T20:12:00-05:00",

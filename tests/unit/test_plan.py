@@ -2,7 +2,7 @@
 
 import uuid
 
-from api.rpc.functions import Endpoint, Function
+from api.catalogue.functions import Endpoint, Function
 from api.rpc.plan import plan
 from api.rpc.read import Asked
 

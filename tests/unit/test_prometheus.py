@@ -11,7 +11,7 @@ import pytest
 from prometheus_client import REGISTRY
 
 from api.http.request_log import RequestLog
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 FOLDER = REPOSITORY / "deploy" / "prometheus"
 DASHBOARD = REPOSITORY / "deploy" / "analytics" / "grafana" / "dashboards" / "operators.json"

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 
 HOW_TO = REPOSITORY / "docs/how-to"
 

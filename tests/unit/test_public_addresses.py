@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from worker.channels import RefusedError, TryAgainError
 from worker.outside import public_addresses
-from worker.outside.outgoing import Outgoing
+from worker.outside.errors import RefusedError, TryAgainError
+from worker.outside.http import Outgoing
 
 OURS = [
     *("127.0.0.1", "127.8.8.8", "10.0.0.1", "172.16.0.1", "192.168.1.1", "169.254.169.254"),

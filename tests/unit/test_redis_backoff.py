@@ -1,6 +1,6 @@
 """Checks of Redis nodes with TLS slow down during long trouble, but not during a failover."""
 
-from common.redis_failures import Backoff
+from common.redis.failures import Backoff
 
 
 def checks(backoff, since, until):

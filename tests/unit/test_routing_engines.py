@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from api.database.servers import Servers
-from api.errors import unavailable
-from api.outside.dialects import Engine, Trip
-from api.outside.outbound import NoAnswerError, Outbound, Service
-from api.outside.outgoing import Json, Outgoing
+from api.endpoints.outside.breakers import NoAnswerError, Outbound, Service
+from api.endpoints.outside.formats import Engine, Trip
+from api.endpoints.outside.http import Json, Outgoing
+from api.shared.errors import unavailable
 from tests.support.routing_stand_in import KnownWalk, StandIn, standing_in
 
 TRIP = Trip(-8.64, 41.15, -8.63, 41.15)

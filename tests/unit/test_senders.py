@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from common import providers_file
-from common.senders import Sender, senders
+from common.providers import providers_file
+from common.providers.senders import Sender, senders
 from common.settings import Settings
 
 TWILIO = {

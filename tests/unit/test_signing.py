@@ -8,10 +8,10 @@ import pytest
 from api.callers import signing
 from api.callers.signing import Signing
 from api.callers.tokens import CLOCK_SKEW, Tokens
-from api.errors import RequestError
-from common import signing_keys
+from api.shared.errors import RequestError
+from common.security import signing_keys
+from common.security.signing_keys import PUBLISHED_BEFORE, TOKEN_LIFETIME
 from common.settings import Settings
-from common.signing_keys import PUBLISHED_BEFORE, TOKEN_LIFETIME
 
 PERSON = "0192f0c1-0000-7000-8000-000000000001"
 SESSION = "0192f0c1-0000-7000-8000-000000000002"

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from common.memory import memory_limits
+from common.system.memory import memory_limits
 from ops.deployment.ha import files, inventory, place
 from ops.servers.sizing import Machine
 from ops.shared.errors import OperatorError

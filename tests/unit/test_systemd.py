@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from common.places import REPOSITORY
 from common.settings import settings
+from common.system.paths import REPOSITORY
 from ops.deployment.ha import cluster as clusters
 from ops.deployment.ha import place, units
 from ops.deployment.ha.cluster import Cluster

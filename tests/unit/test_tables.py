@@ -2,7 +2,7 @@
 
 import sys
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.plan import shown
 from ops.shared import console
 

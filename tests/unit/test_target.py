@@ -16,9 +16,10 @@ from pathlib import Path
 import pytest
 from typer.main import get_command
 
-from common import languages, signing_keys
-from common.places import REPOSITORY
+from common import languages
+from common.security import signing_keys
 from common.settings import settings
+from common.system.paths import REPOSITORY
 from ops.command import OWN, READS, app, main
 from ops.deployment import target
 from ops.deployment.checklist import operation

@@ -8,7 +8,7 @@ import pytest
 from cryptography import x509
 from pydantic import ValidationError
 
-from common import tls
+from common.security import tls
 from common.settings import Settings
 from ops.deployment.ha import certificates
 from ops.deployment.ha.certificates import Certificate

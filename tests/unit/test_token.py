@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from api.callers.tokens import Tokens
-from common import signing_keys
+from common.security import signing_keys
 from common.settings import Settings
 from ops.people.token import sign
 from ops.shared.errors import OperatorError

@@ -10,8 +10,9 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 
 from api.callers import tokens
-from api.callers.tokens import ANONYMOUS, Caller, Tokens
-from api.errors import RequestError
+from api.callers.tokens import ANONYMOUS, Tokens
+from api.shared.caller import Caller
+from api.shared.errors import RequestError
 from common.settings import Settings
 from tests.support.http_server import respond, serve_http
 

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from api.trackers.formats import read
+from api.endpoints.trackers.formats import read
 from tests.support import tracker_apps as apps
 
 KEY = "k" * 43

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.twilio import is_signed
+from common.providers.twilio import is_signed
 from tests.fixtures.webhooks import signature
 
 URL = "https://mycompany.com/myapp.php?foo=1&bar=2"

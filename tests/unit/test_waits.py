@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.waits import seconds, wait_s
+from common.providers.retry_after import seconds, wait_s
 
 SENT = "Wed, 21 Oct 2026 07:28:00 GMT"
 

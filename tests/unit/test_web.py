@@ -16,11 +16,11 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from api.errors import OverloadedError, RequestError
+from api.catalogue.cache import Catalogue
+from api.endpoints.pages.console import FOLDER, NAMES
 from api.http.request_log import RequestLog
 from api.http.routing import Web
-from api.pages import FOLDER, NAMES
-from api.rpc.catalogue import Catalogue
+from api.shared.errors import OverloadedError, RequestError
 
 _NO_CATALOGUE = cast(Catalogue, None)  # These routes call no SQL function.
 

@@ -8,7 +8,7 @@ import pytest
 from ops.servers.supervision import Program, Supervisor, configuration
 from tests.support.shadowing import write_shadowing_packages
 from tests.support.waiting import wait_for
-from worker.command import saferoute
+from worker.runtime.command import saferoute
 
 
 def test_a_worker_runs_our_command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -12,7 +12,6 @@ from typing import Any
 from psycopg.types.json import Jsonb
 
 from common.settings import settings
-from worker import database
 from worker.analyses import instructions
 from worker.analyses.spending import Reservation, spend
 from worker.analyses.writing import FEATURE, note, our_provider, put_back, service_of
@@ -27,7 +26,8 @@ from worker.models import (
     UnknownEndError,
     UnusableAnswerError,
 )
-from worker.outside.outbound import turn
+from worker.outside.breakers import turn
+from worker.runtime import database
 
 _TEXTS = 1000
 """The maximum number of texts to queue per city and night. At 25 texts per model call, this is 40

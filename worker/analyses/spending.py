@@ -15,9 +15,9 @@ from genai_prices import Usage as Tokens
 from genai_prices import calc_price
 
 from common.settings import settings
-from worker import database
-from worker.channels import HeldBackError, RefusedError, TryAgainError
 from worker.models import Answer, Ask, Provider, UnknownEndError, UnusableAnswerError, Usage
+from worker.outside.errors import HeldBackError, RefusedError, TryAgainError
+from worker.runtime import database
 
 _LOG = logging.getLogger("saferoute.worker")
 _LISTED = {"gemini": "google", "openai": "openai", "stand-in": "google"}

@@ -18,11 +18,9 @@ from celery import signals
 from psycopg.types.json import Jsonb
 
 from common.settings import settings
-from worker import database
 from worker.analyses import instructions
 from worker.analyses.spending import UnpaidError, paid
 from worker.app import app
-from worker.channels import HeldBackError
 from worker.models import (
     AccountError,
     Answer,
@@ -33,7 +31,9 @@ from worker.models import (
     UnusableAnswerError,
 )
 from worker.models.providers import provider
-from worker.outside.outbound import Service, turn
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import HeldBackError
+from worker.runtime import database
 
 FEATURE = "analysis"
 """The feature name under which these model calls appear in `core.ai_budgets` and `saferoute ai

@@ -6,11 +6,10 @@ from functools import cache, partial
 
 from celery import signals
 
-from common.providers_file import providers_file
-from common.senders import Sender, senders
+from common.providers.providers_file import providers_file
+from common.providers.senders import Sender, senders
 from common.settings import Settings, settings
-from worker import telemetry
-from worker.channels import Channels, Client
+from worker.channels import Channels, Client, telemetry
 from worker.channels.failover import Failover, Provider
 from worker.channels.fcm import Fcm, key_file_problem
 from worker.channels.gateway import GatewaySms
@@ -23,7 +22,7 @@ from worker.channels.twilio import Account, lacking
 from worker.channels.voice import Voice
 from worker.channels.web_push import WebPush
 from worker.channels.webhook import Webhook
-from worker.outside.outgoing import Outgoing
+from worker.outside.http import Outgoing
 
 MESSENGERS: dict[str, type[Ntfy | Telegram]] = {"ntfy": Ntfy, "telegram": Telegram}
 """The clients of the channels that contacts connect themselves."""

@@ -11,18 +11,16 @@ from functools import cached_property
 
 import psycopg
 
-from common.senders import Sender
-from worker import database, telemetry
-from worker.channels import (
+from common.providers.senders import Sender
+from worker.channels import Client, Message, Sent, telemetry
+from worker.outside.errors import (
     BlockedError,
-    Client,
     HeldBackError,
-    Message,
     RefusedError,
-    Sent,
     TryAgainError,
     UnavailableError,
 )
+from worker.runtime import database
 
 _LOG = logging.getLogger("saferoute.worker")
 

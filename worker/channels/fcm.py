@@ -11,12 +11,13 @@ from datetime import UTC, datetime
 from http import HTTPStatus
 from typing import Any
 
-from common.firebase import KeyFileError, read_account
+from common.providers.firebase import KeyFileError, read_account
 from common.settings import Settings
-from worker.channels import Message, RefusedError, Sent, TakenLaterError, TryAgainError
+from worker.channels import Message, Sent
 from worker.channels.web_push import notification_content
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import RefusedError, TakenLaterError, TryAgainError
+from worker.outside.http import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "fcm"
 _SERVICE = Service(PROVIDER)

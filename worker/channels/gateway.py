@@ -6,20 +6,13 @@ import math
 import re
 from typing import Any
 
-from common.gateways import Gateway, filled, matches, placeholders_in, values_at
-from worker.channels import (
-    HURRIED_S,
-    BlockedError,
-    Message,
-    RefusedError,
-    Sent,
-    TryAgainError,
-    UnavailableError,
-)
+from common.providers.gateways import Gateway, filled, matches, placeholders_in, values_at
+from worker.channels import HURRIED_S, Message, Sent
 from worker.channels.sms import valid_s
 from worker.channels.sms_parts import is_gsm
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import Answer, Outgoing
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import BlockedError, RefusedError, TryAgainError, UnavailableError
+from worker.outside.http import Answer, Outgoing
 
 _LOG = logging.getLogger("saferoute.worker")
 _SEND_S = 5.5

@@ -12,19 +12,13 @@ from urllib.parse import urlsplit
 
 import idna
 
-from common import smtp
-from common.providers_file import MailServer
+from common.providers import smtp
+from common.providers.providers_file import MailServer
 from common.settings import Settings
-from worker.channels import (
-    Message,
-    RefusedError,
-    Sent,
-    TakenLaterError,
-    TryAgainError,
-    UnavailableError,
-)
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import CONNECT_S
+from worker.channels import Message, Sent
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import RefusedError, TakenLaterError, TryAgainError, UnavailableError
+from worker.outside.http import CONNECT_S
 
 PROVIDER = "smtp"
 _LOG = logging.getLogger("saferoute.worker")

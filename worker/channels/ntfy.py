@@ -6,9 +6,10 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from common.settings import Settings
-from worker.channels import Message, RefusedError, Sent, TryAgainError
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
+from worker.channels import Message, Sent
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import RefusedError, TryAgainError
+from worker.outside.http import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "ntfy"
 _SERVICE = Service(PROVIDER)

@@ -18,7 +18,8 @@ from uuid import UUID
 import psycopg
 from celery import signals
 
-from worker import database, telemetry
+from worker.channels import telemetry
+from worker.runtime import database
 
 _PROMPT = ("sms", "voice")
 """The channels that are sent at once, within their first lease. Every other one counts as slow."""

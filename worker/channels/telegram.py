@@ -3,11 +3,12 @@
 import logging
 from typing import Any
 
-from common import telegram
+from common.providers import telegram
 from common.settings import Settings
-from worker.channels import Message, RefusedError, Sent, TakenLaterError, TryAgainError
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
+from worker.channels import Message, Sent
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import RefusedError, TakenLaterError, TryAgainError
+from worker.outside.http import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "telegram"
 _SERVICE = Service.of_quota(PROVIDER, 30, 1)

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from worker import phrases
+from worker.channels import phrases
 
 _NAME = re.compile(r"\{([a-z_]+)\}")
 _LINE_OF_ONE = re.compile(r"^[^{}\n]*\{([a-z_]+)\}[^{}\n]*\n", re.MULTILINE)
@@ -37,7 +37,7 @@ def shown(
 ) -> dict[str, str]:
     """Convert a message's parameters from SQL to display text, or to speech text if `is_spoken`.
 
-    `position` and `time` are derived with `worker.phrases`, and `note` defaults to empty. Every
+    `position` and `time` are derived with `phrases`, and `note` defaults to empty. Every
     value becomes one line without control characters, because some go into an e-mail's subject.
     """
     found = {"position": phrases.where(parameters, language), "note": ""}

@@ -13,22 +13,21 @@ from email.utils import parsedate_to_datetime
 from typing import Any
 from urllib.parse import quote
 
-from common import twilio_codes
+from common.providers import twilio_codes
+from common.providers.twilio import REPEATED
 from common.settings import Settings
-from common.twilio import REPEATED
-from worker.channels import (
-    HURRIED_S,
+from worker.channels import HURRIED_S, Message
+from worker.channels.sms_parts import parts_of
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import (
     BlockedError,
     HeldBackError,
-    Message,
     RefusedError,
     TakenLaterError,
     TryAgainError,
     UnavailableError,
 )
-from worker.channels.sms_parts import parts_of
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
+from worker.outside.http import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "twilio"
 _LOG = logging.getLogger("saferoute.worker")

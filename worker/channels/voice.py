@@ -5,7 +5,7 @@ key.
 from typing import Any
 from xml.etree import ElementTree
 
-from common import twilio as twiml_of
+from common.providers import twilio as twiml_of
 from worker.channels import Message, Sent
 from worker.channels.twilio import PROVIDER, Account
 

@@ -11,11 +11,12 @@ from py_vapid import Vapid02
 from pywebpush import WebPusher, WebPushException
 
 from common.settings import Settings
-from worker.channels import Message, RefusedError, Sent
+from worker.channels import Message, Sent
 from worker.channels.shortening import shortened
 from worker.channels.webhook import host_of, raise_unless_taken
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import RefusedError
+from worker.outside.http import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "web_push"
 _SERVICE = Service(PROVIDER)

@@ -6,9 +6,10 @@ import json
 import time
 from urllib.parse import urlsplit
 
-from worker.channels import Message, RefusedError, Sent, TakenLaterError, TryAgainError
-from worker.outside.outbound import Service, turn
-from worker.outside.outgoing import TOTAL_S, Answer, Outgoing
+from worker.channels import Message, Sent
+from worker.outside.breakers import Service, turn
+from worker.outside.errors import RefusedError, TakenLaterError, TryAgainError
+from worker.outside.http import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "webhook"
 SELF_TEST_RECEIVER = "saferoute:self-test"

@@ -1,14 +1,14 @@
 """One small interface to all providers of language models.
 
 A provider makes a single attempt. The caller handles retries, rate limits
-(`worker.outside.outbound`) and costs (`worker.analyses.spending`).
+(`worker.outside.breakers`) and costs (`worker.analyses.spending`).
 """
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
-from worker.channels import RefusedError, TryAgainError
+from worker.outside.errors import RefusedError, TryAgainError
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,8 +14,8 @@ from typing import Any, TypeVar
 
 import httpx
 
-from worker.channels import RefusedError, TryAgainError
 from worker.models import AccountError, Ask, UnknownEndError, UnusableAnswerError, Usage
+from worker.outside.errors import RefusedError, TryAgainError
 
 _CONNECT_S = 3.0
 _ENVELOPE_TOKENS = 64

@@ -7,12 +7,12 @@ from urllib.parse import urlsplit
 import httpx
 from pydantic import BaseModel, Field, NonNegativeInt, ValidationError
 
-from common.providers import OPENAI_URL
+from common.providers.retry_after import wait_s
 from common.settings import Settings
-from common.waits import wait_s
-from worker.channels import RefusedError
+from common.settings.providers import OPENAI_URL
 from worker.models import Answer, Ask, UnknownEndError, UnusableAnswerError, Usage
 from worker.models.calls import Calls, most_input_tokens, most_usage, parsed, reason_of
+from worker.outside.errors import RefusedError
 
 _OLD_LIMIT, _NEW_LIMIT = "max_tokens", "max_completion_tokens"
 

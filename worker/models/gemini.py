@@ -10,12 +10,12 @@ from google import genai
 from google.genai import errors, types
 from pydantic import AliasPath, BaseModel, Field
 
-from common.providers import GEMINI_URL
+from common.providers.retry_after import details, wait_s
 from common.settings import Settings
-from common.waits import details, wait_s
-from worker.channels import RefusedError, TryAgainError
+from common.settings.providers import GEMINI_URL
 from worker.models import Answer, Ask, UnknownEndError, UnusableAnswerError, Usage
 from worker.models.calls import Calls, most_input_tokens, most_usage, parsed, reason_of
+from worker.outside.errors import RefusedError, TryAgainError
 
 _STAND_IN_URL = "http://127.0.0.1:18102"
 _MODELS = ("gemini-3.5-flash-lite", "gemini-3.8-flash")

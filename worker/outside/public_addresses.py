@@ -7,7 +7,7 @@ from functools import partial
 from ipaddress import IPv4Address, IPv6Address, IPv6Network, ip_address
 from urllib.parse import urlsplit
 
-from worker.channels import RefusedError, TryAgainError
+from worker.outside.errors import RefusedError, TryAgainError
 
 _NOT_PUBLIC = "the recipient's URL is not on the public internet"
 # DNS lookups of users' URLs have their own threads, so that a hanging name server cannot delay

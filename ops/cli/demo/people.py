@@ -9,7 +9,7 @@ from typing import Any, Self
 
 import httpx
 
-from common.senders import senders
+from common.providers.senders import senders
 from common.settings import Settings, settings
 from ops.shared.errors import OperatorError
 

@@ -7,8 +7,8 @@ from typing import Any
 import psycopg
 import typer
 
-from common.places import REPOSITORY
 from common.settings import settings
+from common.system.paths import REPOSITORY
 from ops.cli.reference import commands, database, environment, performance
 
 MANUAL = REPOSITORY / "docs"

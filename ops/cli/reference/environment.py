@@ -10,7 +10,7 @@ from ops.cli.reference.markdown import table
 _HEAD = """\
 # Settings: environment variables
 
-`saferoute reference` generates this page from `common/settings.py`.
+`saferoute reference` generates this page from `common/settings/__init__.py`.
 
 Processes read their settings when they start, so [restart them](../how-to/roll.md) after a change.
 A setting that is not in the environment is read from the file that `SAFEROUTE_ENV_FILE` names. By

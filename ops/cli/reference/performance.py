@@ -7,7 +7,7 @@ from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.cli.reference.markdown import table
 
 Entry = Mapping[str, Any]

@@ -5,8 +5,8 @@ import shutil
 from dataclasses import dataclass
 from pathlib import Path
 
-from common.places import FILES
 from common.settings import settings
+from common.system.paths import FILES
 from ops.database.backups.destination import Destination
 from ops.database.backups.pgbackrest import STANZA
 from ops.servers import private, sizing, templates

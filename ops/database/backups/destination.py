@@ -14,7 +14,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from common.places import FILES
+from common.system.paths import FILES
 from ops.servers import private, programs
 from ops.shared.errors import OperatorError
 

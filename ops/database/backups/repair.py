@@ -9,8 +9,8 @@ from psycopg import sql
 from psycopg.conninfo import make_conninfo
 from tenacity import retry, retry_if_exception_type, stop_after_attempt, wait_random
 
-from common.addresses import host_and_port
 from common.settings import settings
+from common.settings.addresses import host_and_port
 from ops.database.backups import beside, carry_over, dropped
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError

@@ -18,8 +18,8 @@ from typing import IO
 
 import psycopg
 
-from common.places import HOME
 from common.settings import settings
+from common.system.paths import HOME
 from ops.database.partitions import client_programs
 from ops.shared.errors import OperatorError
 

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.database.schema import migrations, sources
 from ops.database.schema.statements import is_column, made, parts, statements
 from ops.shared.errors import OperatorError

@@ -20,7 +20,7 @@ from functools import cached_property
 from itertools import pairwise
 from pathlib import Path
 
-from common.places import FILES
+from common.system.paths import FILES
 from ops.database.schema.statements import Statement, statements
 from ops.shared.errors import OperatorError
 

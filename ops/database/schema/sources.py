@@ -16,7 +16,7 @@ from pathlib import Path
 import psycopg
 from psycopg import sql
 
-from common.places import FILES
+from common.system.paths import FILES
 from ops.database.schema import drift, language_rows, migrations, queues
 from ops.database.schema.migrations import Migration
 from ops.database.schema.statements import all_made

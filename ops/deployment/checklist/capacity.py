@@ -9,8 +9,8 @@ from typing import Any
 from redis.asyncio.cluster import ClusterNode
 from redis.exceptions import RedisError
 
-from common.redis import Redis
-from common.redis_failures import describe
+from common.redis.client import Redis
+from common.redis.failures import describe
 from common.settings import Settings, environment_file
 from ops.database.backups import beside, pgbackrest
 from ops.database.backups import health as backup_health

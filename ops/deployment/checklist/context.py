@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 import psycopg
 
-from common import signing_keys
+from common.security import signing_keys
 from common.settings import Settings, environment_file
 from ops.deployment.install.findings import Level
 from ops.deployment.local import environment

@@ -16,11 +16,11 @@ import httpx
 from py_vapid import Vapid02
 from pydantic import SecretStr
 
-from common import firebase, smtp, telegram
-from common.gateways import Gateway
-from common.providers import GEMINI_URL, OPENAI_URL
-from common.providers_file import MailServer, ProvidersFileError, providers_file
+from common.providers import firebase, smtp, telegram
+from common.providers.gateways import Gateway
+from common.providers.providers_file import MailServer, ProvidersFileError, providers_file
 from common.settings import Settings
+from common.settings.providers import GEMINI_URL, OPENAI_URL
 from ops.deployment.checklist.context import TIMEOUT_S, Verdicts
 from ops.deployment.install.findings import Level
 

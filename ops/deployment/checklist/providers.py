@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from common.providers_file import ProvidersFile, ProvidersFileError, providers_file
+from common.providers.providers_file import ProvidersFile, ProvidersFileError, providers_file
 from common.settings import Settings
 from ops.deployment.checklist import probes
 from ops.deployment.checklist.context import Verdicts

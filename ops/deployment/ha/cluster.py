@@ -10,8 +10,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
-from common.places import REPOSITORY
 from common.settings import environment_file
+from common.system.paths import REPOSITORY
 from ops.deployment.ha import files, identities, inventory, namespaces, place
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.patroni import Member, Patroni

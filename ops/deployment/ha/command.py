@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 from rich.table import Table
 
-from common import signing_keys
+from common.security import signing_keys
 from ops.deployment.ha import cluster, files, identities, inventory, place, secrets, startup, units
 from ops.deployment.ha.cluster import Cluster
 from ops.shared import public_address

@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from common.places import FILES
+from common.system.paths import FILES
 from ops.database.backups import archiving
 from ops.deployment.ha import identities
 from ops.deployment.ha import inventory as ports

@@ -17,8 +17,8 @@ from pydantic import (
     model_validator,
 )
 
-from common.places import FILES
 from common.settings import Settings
+from common.system.paths import FILES
 from ops.servers.counts import Budget, Counts, fitting
 from ops.servers.processes import Ports, Process, on_ports
 from ops.servers.sizing import Machine

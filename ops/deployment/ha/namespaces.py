@@ -10,7 +10,7 @@ import subprocess
 from contextlib import suppress
 from ipaddress import IPv4Network
 
-from common.places import FILES
+from common.system.paths import FILES
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.servers.programs import run
 from ops.shared.errors import OperatorError

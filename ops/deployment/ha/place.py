@@ -8,7 +8,7 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.servers.postgres import bin_directory
 
 

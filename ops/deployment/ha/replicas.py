@@ -4,8 +4,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from common.places import HOME
 from common.settings import environment_file, settings
+from common.system.paths import HOME
 from ops.deployment.ha.patroni import Member, Patroni
 from ops.servers.identity import Identity
 from ops.servers.replica_status import ServerStatus

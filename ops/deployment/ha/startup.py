@@ -12,9 +12,9 @@ from pathlib import Path
 
 import psycopg
 
-from common import signing_keys
-from common.places import FILES, REPOSITORY
+from common.security import signing_keys
 from common.settings import settings
+from common.system.paths import FILES, REPOSITORY
 from ops.database.backups.pgbackrest import Repository
 from ops.database.schema import installation, sources
 from ops.deployment.ha import checks, files, identities, inventory, namespaces, place

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from pathlib import Path
 
-from common.places import FILES
-from common.priority import URGENT
+from common.system.paths import FILES
+from common.system.priority import URGENT
 from ops.deployment.ha.files import TEMPLATES, folders, text
 from ops.deployment.ha.inventory import Host, Inventory
 from ops.deployment.ha.place import File, Place

@@ -12,11 +12,11 @@ import psycopg
 from redis import exceptions
 from redis.asyncio.cluster import ClusterNode
 
-from common import processor
-from common.redis import BUDGET_S, Redis
-from common.redis_failures import describe
+from common.graphs import processor
+from common.redis.client import BUDGET_S, Redis
+from common.redis.failures import describe
+from common.security.tls import TlsError
 from common.settings import Settings
-from common.tls import TlsError
 from ops.database.partitions import client_programs
 from ops.deployment.install import needs
 from ops.deployment.install.findings import Finding

@@ -9,9 +9,9 @@ import psycopg
 import typer
 from psycopg import sql
 
-from common import signing_keys, tls
-from common.places import HOME
+from common.security import signing_keys, tls
 from common.settings import Settings, environment_file, settings
+from common.system.paths import HOME
 from ops.database.schema import command as migrate
 from ops.database.schema import sources
 from ops.deployment.install import addresses, checks, configuration, needs, server

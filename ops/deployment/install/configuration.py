@@ -12,8 +12,8 @@ from dotenv import dotenv_values
 from dotenv.parser import parse_stream
 from pydantic import ValidationError
 
-from common.own_servers import RedisUrl, SslMode
 from common.settings import Settings, settings
+from common.settings.own_servers import RedisUrl, SslMode
 from ops.deployment.install import needs
 from ops.servers import private
 from ops.shared import settings_file

@@ -13,9 +13,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from common import signing_keys
-from common.places import FILES, REPOSITORY, STATE
+from common.security import signing_keys
 from common.settings import Settings, environment_file, settings
+from common.system.paths import FILES, REPOSITORY, STATE
 from ops.database.backups import archiving, destination
 from ops.database.backups.destination import Destination
 from ops.deployment.local import environment, public, scaling

@@ -4,7 +4,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-from common.places import FILES, HOME, IS_CLONE
+from common.system.paths import FILES, HOME, IS_CLONE
 from ops.database.backups import archiving, destination
 from ops.deployment.local.profile import Profile
 from ops.servers import nginx, postgres, redis_cluster, supervision

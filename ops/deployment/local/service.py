@@ -15,8 +15,8 @@ from typing import NoReturn
 
 import typer
 
-from common.places import FILES, IS_CLONE, REPOSITORY
 from common.settings import environment_file
+from common.system.paths import FILES, IS_CLONE, REPOSITORY
 from ops.deployment.local import environment, public
 from ops.servers import private, programs, templates
 from ops.servers.postgres import SYSTEM_STATE

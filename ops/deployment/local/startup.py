@@ -9,8 +9,8 @@ from functools import partial
 import psycopg
 import typer
 
-from common import priority
 from common.settings import environment_file, settings
+from common.system import priority
 from ops.database.schema import installation
 from ops.deployment.local import backups, databases, environment, interruptions, scaling, unfinished
 from ops.deployment.local.profile import Profile, find_profile

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from typer import Context, Option
 
-from common.places import STATE
+from common.system.paths import STATE
 from ops.loading.crimes import command as crime
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import crimes as demo_crimes

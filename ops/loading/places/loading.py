@@ -11,7 +11,7 @@ import tzfpy
 from psycopg.rows import dict_row
 from rich.progress import Progress
 
-from common import heap
+from common.system import heap
 from ops.loading.osm_files import not_whole, open_map
 from ops.loading.places import access
 from ops.loading.places import tags as osm_tags

@@ -17,8 +17,9 @@ import tzfpy
 from psycopg.rows import class_row
 from typer import Argument, Option, echo
 
-from common import heap, node_order
+from common import node_order
 from common.settings import settings
+from common.system import heap
 from ops.database.partitions.regions import fill_after_import, remove_regions_of
 from ops.loading import needs
 from ops.loading.city_names import stored_name

@@ -8,7 +8,7 @@ from typing import cast
 
 import numpy as np
 
-from common import heap
+from common.system import heap
 from ops.loading.osm_files import not_whole, open_map
 from ops.loading.streets import estates, squares
 from ops.loading.streets.arrays import (

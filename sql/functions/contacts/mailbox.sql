@@ -42,5 +42,5 @@ end
 $$;
 
 comment on function core.mailbox(text) is
-'Normalises an e-mail address to lower case with a Unicode domain, so that xn--mnchen-3ya.example becomes münchen.example. Returns null if the address is malformed. Sign-up applies the same rules in api/accounts/addresses.py.';
+'Normalises an e-mail address to lower case with a Unicode domain, so that xn--mnchen-3ya.example becomes münchen.example. Returns null if the address is malformed. Sign-up applies the same rules in api/endpoints/accounts/addresses.py.';
 grant execute on function core.mailbox(text) to saferoute_api;

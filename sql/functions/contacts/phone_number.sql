@@ -61,5 +61,5 @@ end
 $$;
 
 comment on function core.phone_number(text) is
-'Normalises a phone number to E.164, from any usual notation with a country code, such as +44 (0)20..., 0044 20... or tel:+44-20.... Returns null if the country code is missing, the number is impossible, or there is other text around it. Sign-up applies the same rules in api/accounts/addresses.py, because it rate-limits by number before it queries the database.';
+'Normalises a phone number to E.164, from any usual notation with a country code, such as +44 (0)20..., 0044 20... or tel:+44-20.... Returns null if the country code is missing, the number is impossible, or there is other text around it. Sign-up applies the same rules in api/endpoints/accounts/addresses.py, because it rate-limits by number before it queries the database.';
 grant execute on function core.phone_number(text) to saferoute_api;

@@ -7,7 +7,7 @@ import httpx
 import psycopg
 import pytest
 
-from common import signing_keys
+from common.security import signing_keys
 from tests.contract.accounts.person import Person
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster

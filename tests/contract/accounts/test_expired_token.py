@@ -8,7 +8,7 @@ import httpx
 import jwt
 import pytest
 
-from common import signing_keys
+from common.security import signing_keys
 from tests.contract.accounts.person import Person, signed
 from tests.support.answers import assert_error
 

@@ -8,7 +8,7 @@ import httpx
 import pytest
 import redis
 
-from common.redis_keys import last_key
+from common.redis.keys import last_key
 from tests.contract.accounts.person import OTHER_PASSWORD, PASSWORD, Person, signed
 from tests.support.answers import assert_error
 from tests.support.redis_cluster import TestCluster

@@ -7,7 +7,7 @@ from pathlib import Path
 import httpx
 import jwt
 
-from common import signing_keys
+from common.security import signing_keys
 from tests.contract.accounts.person import OTHER_PASSWORD, Person, other, signed
 from tests.support.answers import assert_error
 from tests.support.waiting import eventually

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 import httpx
 import pytest
 
-from common.priority import URGENT
+from common.system.priority import URGENT
 from ops.servers import alarm_calls
 from tests.contract.gateway.conftest import client
 from tests.support.nginx import running_gateway

@@ -10,7 +10,7 @@ from ops.servers.nginx import TEMPLATE
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
 from tests.support.waiting import eventually
-from worker import refusals
+from worker.monitoring import refusals
 
 ORIGIN = {"Origin": "https://app.example"}
 STRICT = {"calls_per_s": 1, "burst": 1}

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from playwright.async_api import Browser, Page, async_playwright, expect
 
-from common import signing_keys
+from common.security import signing_keys
 from tests.support import named_town
 from tests.support.console import SCREEN, WITHOUT_WEBGL, Phone
 from tests.support.postgres import Primary

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from api.pages import texts
+from api.endpoints.pages.console import texts
 from tests.contract.pages.steps import (
     START,
     TIMER,

@@ -8,7 +8,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.support.served_town import Town
 
 NO_PATH = "PGRST125"

@@ -12,8 +12,8 @@ import httpx
 import pytest
 from websockets.asyncio.client import connect
 
-from common.redis import Redis
-from common.redis_nodes import TlsConnection
+from common.redis.client import Redis
+from common.redis.nodes import TlsConnection
 from common.settings import Settings
 from tests.contract.live.conftest import NOTIFY
 from tests.contract.tls.conftest import Town

@@ -9,7 +9,7 @@ import httpx
 import psycopg
 import pytest
 
-from common.places import REPOSITORY
+from common.system.paths import REPOSITORY
 from tests.contract.tls.conftest import NAME, Town
 from tests.support.serving import Api
 from tests.support.waiting import eventually

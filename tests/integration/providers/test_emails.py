@@ -9,8 +9,9 @@ import pytest
 from tests.fixtures.smtp import PASSWORD, USER
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.providers.messages import MAILBOX, a_message, settings_of
-from worker.channels import RefusedError, Sent, TryAgainError
+from worker.channels import Sent
 from worker.channels.clients import channels_of
+from worker.outside.errors import RefusedError, TryAgainError
 
 
 def test_an_email_arrives_as_it_was_written(stand_ins, channels) -> None:

@@ -7,7 +7,8 @@ import pytest
 from wcwidth import iter_graphemes
 
 from tests.integration.providers.messages import a_browser, a_hook, a_message, to
-from worker.channels import RefusedError, Sent, TryAgainError
+from worker.channels import Sent
+from worker.outside.errors import RefusedError, TryAgainError
 
 
 def test_a_webhook_gets_signed_json(stand_ins, channels) -> None:

@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from tests.integration.providers.messages import a_message, settings_of
-from worker.channels import RefusedError, TryAgainError
 from worker.channels.clients import channels_of
+from worker.outside.errors import RefusedError, TryAgainError
 
 EVENT = {
     "type": "alert",

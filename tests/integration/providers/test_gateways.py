@@ -12,15 +12,9 @@ from tests.fixtures.stand_ins import StandIns
 from tests.integration.providers.messages import MAILBOX, PHONE, a_message, settings_of
 from tests.support.http_server import respond, serve_http
 from tests.support.ports import free_port
-from worker.channels import (
-    BlockedError,
-    Channels,
-    RefusedError,
-    Sent,
-    TryAgainError,
-    UnavailableError,
-)
+from worker.channels import Channels, Sent
 from worker.channels.clients import channels_of
+from worker.outside.errors import BlockedError, RefusedError, TryAgainError, UnavailableError
 
 NO_TWILIO = {"twilio_account_sid": None, "twilio_auth_token": None, "twilio_number": None}
 US = "+12025550123"

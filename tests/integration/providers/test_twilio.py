@@ -12,8 +12,9 @@ import pytest
 
 from tests.fixtures.twilio import NUMBER
 from tests.integration.providers.messages import PHONE, PUBLIC, a_message, settings_of
-from worker.channels import BlockedError, Message, RefusedError, Sent, TryAgainError
+from worker.channels import Message, Sent
 from worker.channels.clients import channels_of
+from worker.outside.errors import BlockedError, RefusedError, TryAgainError
 
 RETRIES = "#rc=5&rp=all"
 CODES, CALLS, SERVICE = "+15005550007", "+15005550008", "MG" + "5afe" * 8

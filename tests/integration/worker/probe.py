@@ -3,9 +3,9 @@
 import sys
 import time
 
-from worker import database
 from worker.__main__ import main
 from worker.app import app
+from worker.runtime import database
 
 
 @app.task(name="probe")

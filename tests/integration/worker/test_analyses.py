@@ -25,9 +25,9 @@ from tests.support.outbound import as_worker, forget_calls
 from tests.support.postgres import Primary
 from tests.support.queries import call_as
 from tests.support.small_city import SOUTH, STEP, WEST, Row, build, commit_crimes
-from worker import database
 from worker.analyses import instructions, overnight
 from worker.analyses import writing as analyses
+from worker.runtime import database
 
 WALK = json.dumps({"type": "LineString", "coordinates": [[WEST, SOUTH], [WEST + 4 * STEP, SOUTH]]})
 MANUAL = Path(__file__).parents[3] / "docs/how-to/look-after-spending.md"

@@ -3,7 +3,7 @@
 from psycopg_pool import ConnectionPool
 
 from tests.support.postgres import conninfo
-from worker import database
+from worker.runtime import database
 
 
 def test_no_task_fails_on_a_connection_that_a_switchover_has_closed(db, monkeypatch):

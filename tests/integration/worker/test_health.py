@@ -12,8 +12,8 @@ from tests.fixtures import vonage
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.ports import free_port
-from worker import database
 from worker.__main__ import main
+from worker.runtime import database
 
 
 @pytest.fixture
@@ -26,7 +26,7 @@ def check(
 
     # Do not let the command configure logging, because that would replace pytest's logging setup
     # for the whole process.
-    monkeypatch.setattr("common.logs.configure", lambda: None)
+    monkeypatch.setattr("common.system.logs.configure", lambda: None)
 
     def run() -> tuple[int, str]:
         settings.cache_clear()

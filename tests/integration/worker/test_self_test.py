@@ -8,7 +8,7 @@ from typing import Any
 import httpx
 import pytest
 
-from common import own_tokens, signing_keys
+from common.security import own_tokens, signing_keys
 from common.settings import Settings
 from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until

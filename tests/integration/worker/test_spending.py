@@ -16,11 +16,12 @@ from common.settings import settings
 from ops.database.schema import sources
 from tests.support.command import owners_environment
 from tests.support.postgres import Primary, conninfo
-from worker import database, metrics
 from worker.analyses import spending
 from worker.analyses.spending import spend
-from worker.channels import RefusedError, TryAgainError
 from worker.models import Usage
+from worker.monitoring import metrics
+from worker.outside.errors import RefusedError, TryAgainError
+from worker.runtime import database
 
 JUNE = datetime.fromisoformat("2026-06-15T12:00:00+00:00")
 

@@ -119,8 +119,8 @@ def test_broken_tracing_holds_up_neither_an_sos_nor_a_stop(workers, primary, rec
 def test_without_the_extra_tracing_is_off_with_a_warning():
     program = (
         "import sys; sys.modules['opentelemetry'] = None\n"
-        "import api.monitoring.telemetry, worker.telemetry, common.tracing\n"
-        "assert common.tracing.start('test', 'http://127.0.0.1:4318') is None"
+        "import api.monitoring.telemetry, worker.channels.telemetry, common.system.tracing\n"
+        "assert common.system.tracing.start('test', 'http://127.0.0.1:4318') is None"
     )
     done = subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, check=True

@@ -1,0 +1,1 @@
+"""What the API knows of the database's functions, errors and limits."""

@@ -1,0 +1,1 @@
+"""The routes other than `/rpc` and the OpenAPI document."""

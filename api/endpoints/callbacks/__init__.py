@@ -1,0 +1,1 @@
+"""`/callbacks`: receipts and replies from the providers of messages."""

@@ -1,0 +1,1 @@
+"""The web pages, their files, and the manual."""

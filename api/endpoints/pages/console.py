@@ -1,0 +1,139 @@
+"""Serve the web console, and the pages that links in our text messages and e-mails lead to.
+
+The HTML of `/contact`, `/alert`, `/watch` and `/check-in` is the same for everyone. A link's token
+comes after the `#`, a part of the URL that browsers do not send. So the token appears in no log or
+Referer, and an app that fetches a link preview triggers no action. The page's script sends the
+token in a header or a request body. Each of these pages is a single response: `web/skeleton.html`
+with its content, script and texts.
+
+`/walk`, `/contacts`, `/report`, `/settings`, `/safety` and `/operate` are the console. Each is
+rendered into `web/console.html` with its texts, and loads its files from `/web/`.
+"""
+
+import json
+import re
+from base64 import b64encode
+from hashlib import sha256
+from urllib.parse import urlsplit
+
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from starlette.requests import Request
+from starlette.responses import HTMLResponse, Response
+from starlette.routing import Route
+
+from api.endpoints.pages.files import FOLDER, WebFiles
+from common import languages
+
+NAMES = ("contact", "alert", "watch", "check-in")
+CONSOLE = ("walk", "contacts", "report", "settings", "safety", "operate")
+_WITH_MAP = ("alert", "watch", "walk", "report", "operate")
+_OPERATE = {
+    "title": "Operate",
+    "without_script": "This page needs JavaScript. Or run `saferoute status` on the server.",
+}
+"""The operators' page is only in English. Its other texts are in its scripts."""
+
+_CSP = (
+    "default-src 'none'; script-src {script}; style-src {style}; connect-src 'self'{outside}; "
+    "img-src 'self' data: blob:{outside}; worker-src 'self'; manifest-src 'self'; "
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+)
+
+
+def pages(
+    map_style_url: str | None = None,
+    map_style_origins: str = "",
+    push_key: str = "",
+    *,
+    terms_url: str | None = None,
+    privacy_url: str | None = None,
+) -> list[Route]:
+    """Read the files and return the routes. Pages with a map may load the operator's map style."""
+    outside = ""
+    if map_style_url:
+        style = urlsplit(map_style_url)
+        origins = [f"{style.scheme}://{style.netloc}", *map_style_origins.replace(",", " ").split()]
+        outside = "".join(f" {origin}" for origin in origins)
+    files = WebFiles()
+    templates = Environment(
+        loader=FileSystemLoader(FOLDER), autoescape=True, undefined=StrictUndefined
+    )
+    templates.policies["json.dumps_kwargs"] = {"ensure_ascii": False}
+    templates.globals.update(file=files.address, modules=files.modules, push_key=push_key)
+    templates.globals.update(policies={"terms": terms_url, "privacy": privacy_url})
+    templates.globals.update(languages=languages.read("language"))
+    return [
+        *(_page(name, _render(templates, name), outside) for name in (*NAMES, *CONSOLE)),
+        _service_worker(files),
+        files.route(),
+    ]
+
+
+def _page(name: str, page: str, outside: str) -> Route:
+    headers = {
+        "content-security-policy": _policy(page, outside if name in _WITH_MAP else ""),
+        "referrer-policy": "no-referrer",
+        "x-content-type-options": "nosniff",
+        "x-frame-options": "DENY",
+        "cache-control": "no-cache",
+    }
+
+    async def answer(_request: Request) -> Response:
+        return HTMLResponse(page, headers=headers)
+
+    return Route(f"/{name}", answer)
+
+
+def _render(templates: Environment, name: str) -> str:
+    """Render the page `name` with its texts in all its languages."""
+    words = texts(name)
+    # The notice for browsers without JavaScript must be in the HTML, so take it out of the texts
+    # that the script gets.
+    alone = {language: page_words.pop("without_script") for language, page_words in words.items()}
+    page = templates.get_template(f"{name}.html")
+    return page.render(name=name, texts=words, en=words["en"], alone=alone)
+
+
+def texts(name: str) -> dict[str, dict[str, str]]:
+    """Return a page's texts by language, including those that it shares with other pages."""
+    found = languages.read("pages")
+    if name == "operate":
+        found = {"en": found["en"] | {name: _OPERATE}}
+    return {
+        code: each["shared"] | (each["console"] if name in CONSOLE else {}) | each[name]
+        for code, each in found.items()
+    }
+
+
+def _policy(page: str, outside: str) -> str:
+    """Return a Content-Security-Policy that lets the page run only our code, and connect only to
+    this server and to the origins in `outside`.
+    """
+    script, style = _csp_sources(page, "script"), _csp_sources(page, "style")
+    return _CSP.format(script=script, style=style, outside=outside)
+
+
+def _csp_sources(page: str, tag: str) -> str:
+    """Return the CSP sources for `script` or `style` elements: our own origin, plus the hash of the
+    page's inline element if it has such an element.
+    """
+    inline = re.findall(f"<{tag}>(.*?)</{tag}>", page, re.DOTALL)
+    if not inline:
+        return "'self'"
+    (content,) = inline
+    digest = b64encode(sha256(content.encode()).digest()).decode()
+    # 'unsafe-inline' is a fallback for old browsers. Those that support hashes ignore it.
+    return f"'self' 'sha256-{digest}' 'unsafe-inline'"
+
+
+def _service_worker(files: WebFiles) -> Route:
+    """Return the service worker's route. It is at the root so that its scope covers all pages."""
+    kept = [*(f"/{name}" for name in CONSOLE), files.address("look.css"), *files.of("console")]
+    worker = files.address("console/worker.js")
+    script = f'import {{ serve }} from "{worker}";\nserve({json.dumps(kept)});\n'
+
+    async def answer(_request: Request) -> Response:
+        headers = {"cache-control": "no-cache", "x-content-type-options": "nosniff"}
+        return Response(script, headers=headers, media_type="text/javascript")
+
+    return Route("/service-worker.js", answer)

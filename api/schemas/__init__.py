@@ -1,0 +1,1 @@
+"""JSON Schemas of requests and responses, for the OpenAPI document and for paged lists."""

@@ -1,0 +1,250 @@
+"""Response schemas for alerts and emergency contacts."""
+
+from typing import Any
+
+from api.schemas.shapes import (
+    FLAG,
+    ID,
+    LAT,
+    LON,
+    TEXT,
+    TIME,
+    WHOLE,
+    list_of,
+    nullables,
+    one_of,
+    record,
+    ref,
+    with_more,
+)
+from api.schemas.types import Schema, nullable
+
+_METRES: Schema = {"type": "number"}
+_POINT: Schema = {**list_of({"type": "number"}), "description": "Longitude and latitude."}
+_ALERT: dict[str, Any] = {
+    "alert_id": ID,
+    "joined_alert_id": nullable(ID),
+    "cause": TEXT,
+    "journey_id": nullable(ID),
+    "state": TEXT,
+    "told": {"type": "integer", "description": "How many contacts are notified."},
+    "raised_at": TIME,
+    "received_at": TIME,
+    "told_from": nullable(TIME),
+    **nullables(TIME, "acknowledged_at", "ended_at"),
+    "lon": nullable(LON),
+    "lat": nullable(LAT),
+    "accuracy_m": nullable(_METRES),
+    "position_at": nullable(TIME),
+    "time_zone": nullable(TEXT),
+    "position_from": nullable(TEXT),
+    "message": nullable(TEXT),
+    "silent": FLAG,
+    "drill": FLAG,
+    "left_out": nullable(list_of(TEXT)),
+    "news": WHOLE,
+}
+_EVENT_FIELDS = {
+    "seq": WHOLE,
+    "topic": TEXT,
+    "event": TEXT,
+    "at": TIME,
+}
+
+COMPONENTS: dict[str, Schema] = {
+    "Alert": record(**_ALERT),
+    "ToldAlert": record(
+        alert_id=ID,
+        from_name=nullable(TEXT),
+        from_phone=nullable(TEXT),
+        language=nullable(TEXT),
+        journey_id=nullable(ID),
+        cause=TEXT,
+        state=TEXT,
+        duress=FLAG,
+        drill=FLAG,
+        raised_at=TIME,
+        received_at=TIME,
+        acknowledged_at=nullable(TIME),
+        acknowledged_by_you=FLAG,
+        closed_by_you=FLAG,
+        news=WHOLE,
+        concern=nullable(TEXT),
+        other_alarm_open=FLAG,
+        other_alarm=nullable(one_of("duress", "sos", "watch")),
+        only_start=FLAG,
+        ended_by=nullable(one_of("walker", "contact", "operator")),
+        ended_by_name=nullable(TEXT),
+        ended_at=nullable(TIME),
+        lon=nullable(LON),
+        lat=nullable(LAT),
+        accuracy_m=nullable(_METRES),
+        position_at=nullable(TIME),
+        place=nullable(TEXT),
+        emergency_number=nullable(TEXT),
+        time_zone=nullable(TEXT),
+        message=nullable(TEXT),
+        messages=list_of(record(at=TIME, text=TEXT)),
+        battery_pct=nullable({"type": "number"}),
+        walk=nullable(
+            record(
+                started_at=TIME,
+                **nullables(_POINT, "start", "destination"),
+                route=nullable(list_of(_POINT)),
+            )
+        ),
+        walk_note=nullable(TEXT),
+        path=list_of(record(lon=LON, lat=LAT, at=nullable(TIME))),
+    ),
+    "AlertStatus": record(
+        **_ALERT,
+        closed_by=nullable(TEXT),
+        recipients=list_of(
+            record(
+                contact_id=nullable(ID),
+                name=nullable(TEXT),
+                deliveries=list_of(
+                    record(
+                        channel=TEXT,
+                        tier=WHOLE,
+                        state=TEXT,
+                        due_at=TIME,
+                        attempts=WHOLE,
+                        **nullables(TIME, "sent_at", "delivered_at", "read_at", "acknowledged_at"),
+                        error=nullable(TEXT),
+                    )
+                ),
+            )
+        ),
+    ),
+    "AlertNews": with_more(
+        record(
+            type={"const": "alert"},
+            **_EVENT_FIELDS,
+            alert_id=ID,
+            drill=FLAG,
+            cause=TEXT,
+            raised_at=TIME,
+            received_at=TIME,
+        ),
+        lon=LON,
+        lat=LAT,
+        accuracy_m=_METRES,
+        journey_id=ID,
+        position_at=TIME,
+        time_zone=TEXT,
+        message=TEXT,
+        silent=FLAG,
+        told=WHOLE,
+        told_from=TIME,
+        from_name=nullable(TEXT),
+        contact_id=nullable(ID),
+        ended_by=nullable(TEXT),
+        ended_by_name=nullable(TEXT),
+    ),
+    "WatchNews": with_more(
+        record(type={"const": "watch"}, **_EVENT_FIELDS, journey_id=ID),
+        reason=TEXT,
+        act_before=TIME,
+    ),
+    "ContactNews": record(type={"const": "contact"}, **_EVENT_FIELDS, contact_id=ID, name=TEXT),
+    "AlertSettings": record(countdown_s=WHOLE, has_code=FLAG, reset_due_at=nullable(TIME)),
+    "Contact": record(
+        contact_id=ID,
+        name=TEXT,
+        from_name=TEXT,
+        channel=one_of("sms", "email"),
+        address=TEXT,
+        language=TEXT,
+        priority=WHOLE,
+        state=one_of("invited", "accepted", "declined", "withdrawn"),
+        invited_at=nullable(TIME),
+        answered_at=nullable(TIME),
+        has_provider=nullable(FLAG),
+        texts_blocked=FLAG,
+        text_start_to=nullable(TEXT),
+        is_asked_again=FLAG,
+    ),
+    "Invitation": record(
+        from_name=TEXT,
+        state=one_of("invited", "accepted", "declined", "withdrawn"),
+        language=TEXT,
+        statement=TEXT,
+        messengers=list_of(
+            record(
+                channel=TEXT, state=one_of("offered", "waiting", "connected"), url=nullable(TEXT)
+            )
+        ),
+        wording_version=WHOLE,
+        text_start_to=nullable(TEXT),
+        is_asked_again=FLAG,
+    ),
+}
+
+_WARNING: dict[str, Schema] = {
+    "state": one_of("warned", "watching", "paused", "alarm", "ended"),
+    "reason": nullable(TEXT),
+    "due_at": nullable(TIME),
+    "time_zone": nullable(TEXT),
+    "emergency_number": nullable(TEXT),
+    "has_contacts": FLAG,
+    "needs_code": FLAG,
+    "can_end": FLAG,
+    "is_far": FLAG,
+}
+
+SUBJECTS: dict[str, dict[str, Schema]] = {
+    "Calls for help": {
+        "raise_sos": ref("Alert"),
+        "raise_drill": ref("Alert"),
+        "cancel_sos": ref("Alert"),
+        "resolve_alert": {"anyOf": [ref("Alert"), ref("ToldAlert")]},
+        "acknowledge_alert": ref("ToldAlert"),
+        "acknowledge_by_link": ref("ToldAlert"),
+        "resolve_by_link": ref("ToldAlert"),
+        "end_all_alerts": record(ended=WHOLE),
+        "record_alert_points": record(received=WHOLE),
+        "alert_by_link": ref("ToldAlert"),
+        "alert_status": {"anyOf": [ref("AlertStatus"), ref("ToldAlert")]},
+        "alerts_since": record(
+            alerts=list_of({"anyOf": [ref("AlertNews"), ref("WatchNews"), ref("ContactNews")]}),
+            last_seq=WHOLE,
+        ),
+        "who_can_see_me": record(
+            shares=list_of(ref("Share")),
+            sessions=nullable(list_of(ref("Session"))),
+            alerts=list_of(
+                record(
+                    alert_id=ID,
+                    journey_id=nullable(ID),
+                    cause=TEXT,
+                    drill=FLAG,
+                    contacts=list_of(record(contact_id=ID, name=TEXT)),
+                )
+            ),
+        ),
+        "warning_by_link": record(**_WARNING),
+        "record_points_by_link": record(received=WHOLE),
+        "check_in_by_link": record(
+            result=one_of("checked_in", "walk_ended", "alarm_raised"), **_WARNING
+        ),
+        "my_alert_settings": ref("AlertSettings"),
+        "set_alert_settings": ref("AlertSettings"),
+    },
+    "Emergency contacts": {
+        "my_contacts": list_of(ref("Contact")),
+        "add_contact": ref("Contact"),
+        "update_contact": ref("Contact"),
+        "reorder_contacts": list_of(ref("Contact")),
+        "resend_contact_invitation": ref("Contact"),
+        "verify_contact": ref("Contact"),
+        "remove_contact": {},
+        "contact_invitation": ref("Invitation"),
+        "accept_contact": ref("Invitation"),
+        "decline_contact": ref("Invitation"),
+        "withdraw_contact": ref("Invitation"),
+        "connect_contact": ref("Invitation"),
+        "connect_messenger": ref("Invitation"),
+        "disconnect_messenger": ref("Invitation"),
+    },
+}

@@ -1,0 +1,91 @@
+"""Schemas for arguments that their SQL type does not describe well enough.
+
+Examples are JSON values, enumerations, and arguments for which null means "off". The `ARGUMENTS` of
+an `_answers` module take precedence over these.
+"""
+
+from api.schemas.shapes import (
+    FLAG,
+    ID,
+    LAT,
+    LON,
+    NUMBER,
+    SPAN,
+    TEXT,
+    TIME,
+    geometry,
+    list_of,
+    one_of,
+    record,
+    ref,
+    with_more,
+)
+from api.schemas.types import Schema, nullable
+
+_ROUTE = {
+    "anyOf": [ref("LineString"), {**TEXT, "description": "An encoded polyline, or GeoJSON text."}]
+}
+_CHANNEL = one_of("sms", "email")
+_PAGE = {"limit": {"type": "integer", "minimum": 1, "maximum": 100}}
+_POSITION = {**list_of(NUMBER), "minItems": 2, "maxItems": 2, "description": "[lon, lat]"}
+_REPORT_ROUTES = list_of(with_more(record(route=_ROUTE), at=TIME))
+
+COMPONENTS: dict[str, Schema] = {
+    "LineString": geometry("LineString"),
+    "Polygon": geometry("Polygon"),
+    "Point": with_more(
+        record(recorded_at=TIME, lon=LON, lat=LAT),
+        speed_mps=nullable(NUMBER),
+        accuracy_m=nullable(NUMBER),
+        battery_pct=nullable(NUMBER),
+    ),
+}
+
+ARGUMENTS: dict[str, dict[str, Schema]] = {
+    "add_contact": {"channel": _CHANNEL},
+    "add_geofence": {
+        "kind": one_of("arrive", "leave", "enter", "risk"),
+        "area": {"anyOf": [ref("Polygon"), {**TEXT, "description": "GeoJSON text."}]},
+    },
+    "analyze_route": {"route": _ROUTE},
+    "decide_incidents": {"state": one_of("accepted", "refused")},
+    "my_alerts": _PAGE,
+    "my_journeys": _PAGE,
+    "reachable_safely": {"minutes": {**NUMBER, "minimum": 1, "maximum": 60}},
+    "record_points": {"points": {**list_of(ref("Point")), "minItems": 1, "maxItems": 5000}},
+    "reorder_contacts": {"contact_ids": {**list_of(ID), "maxItems": 10}},
+    "report_incident": {
+        "kind": one_of(
+            *("harassment", "followed", "threatened", "attacked", "robbed"),
+            *("lights_out", "way_blocked", "way_unsafe", "loose_dog"),
+        )
+    },
+    "request_report": {
+        "kind": one_of("journey_report", "gpx", "export", "route_safety"),
+        "parameters": {
+            "type": "object",
+            "description": "journey_id for journey_report and gpx, routes for route_safety.",
+            "properties": {
+                "journey_id": ID,
+                "routes": {**_REPORT_ROUTES, "minItems": 1, "maxItems": 500},
+                "with_walks": FLAG,
+            },
+            "additionalProperties": False,
+        },
+    },
+    "route_safety": {"route": _ROUTE},
+    "safe_routes": {
+        "aversions": {**list_of(NUMBER), "maxItems": 5},
+        "via": {**list_of(_POSITION), "maxItems": 8},
+        "avoid": {**list_of(TEXT), "maxItems": 20},
+    },
+    "share_journey": {"precision": one_of("exact", "street", "area")},
+    "update_contact": {"channel": _CHANNEL},
+    "watch_journey": {
+        "route": _ROUTE,
+        "silence_after": nullable(SPAN),
+        "still_after": nullable(SPAN),
+        "deviation_m": nullable(NUMBER),
+        "battery_floor": nullable(NUMBER),
+    },
+}

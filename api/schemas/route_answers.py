@@ -1,0 +1,295 @@
+"""Response schemas for routes, risk and crimes."""
+
+from typing import Any
+
+from api.schemas.shapes import (
+    BOUNDS,
+    FLAG,
+    ID,
+    LAT,
+    LOCAL,
+    LON,
+    METRES,
+    NUMBER,
+    SECONDS,
+    SHARE,
+    TEXT,
+    TIME,
+    WHOLE,
+    by_name,
+    feature,
+    geometry,
+    list_of,
+    nullables,
+    one_of,
+    record,
+    ref,
+    with_more,
+)
+from api.schemas.types import Schema, nullable
+
+_DATA = nullables(TIME, "data_from", "data_until")
+"""The period of the crime data that a response is based on."""
+_ISOLATION: dict[str, Any] = {
+    "isolated_m": METRES,
+    "isolated_stretches": list_of(ref("IsolatedStretch")),
+}
+_TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
+_FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
+_ANALYSIS: dict[str, Any] = {
+    "analysis_id": ID,
+    "state": one_of("writing", "ready", "figures"),
+    "notice": nullable(TEXT),
+    "language": TEXT,
+    "hours": TEXT,
+    "is_dark": nullable(FLAG),
+    **_DATA,
+    "stretches": list_of(
+        record(
+            from_m=METRES,
+            to_m=METRES,
+            risk=nullable(SHARE),
+            covered_share=SHARE,
+            isolated_m=nullable(METRES),
+            isolation_reason=nullable(TEXT),
+            text=nullable(TEXT),
+            findings=list_of(_FINDING),
+            figures=nullable(by_name(record(crimes=WHOLE, timed=WHOLE, then=WHOLE))),
+            written_by=nullable(
+                record(
+                    model=TEXT,
+                    provider=TEXT,
+                    is_stand_in=FLAG,
+                    at=TIME,
+                    is_about_older_data=FLAG,
+                    data_until=nullable(TIME),
+                )
+            ),
+        )
+    ),
+}
+
+COMPONENTS: dict[str, Schema] = {
+    "IsolatedStretch": record(
+        from_m=METRES,
+        to_m=METRES,
+        isolated_m=METRES,
+        street=nullable(TEXT),
+        reason=one_of(
+            *("woods", "park", "cemetery", "industrial", "tunnel", "unlit", "no sidewalk"),
+            *("service road", "away from streets", "far from houses"),
+        ),
+        lon=LON,
+        lat=LAT,
+    ),
+    "Route": feature(
+        geometry("LineString"),
+        with_more(
+            record(
+                label=nullable(TEXT),
+                warning=nullable(TEXT),
+                aversion=NUMBER,
+                aversions=list_of(NUMBER),
+                best_for=NUMBER,
+                length_m=METRES,
+                duration_s=SECONDS,
+                exposure={"type": "number", "description": "Metres, weighted by risk."},
+                risk=nullable(SHARE),
+                length_diff_m=nullable(METRES),
+                exposure_diff=nullable(NUMBER),
+                proven_optimal=FLAG,
+                covered_share=SHARE,
+                lit_m=METRES,
+                unlit_m=METRES,
+                light_unknown_m=METRES,
+                **_ISOLATION,
+                **_TRAFFIC,
+                forbidden_crossings=nullable(WHOLE),
+                method=TEXT,
+                steps=list_of(
+                    record(
+                        instruction=TEXT,
+                        street=nullable(TEXT),
+                        metres=METRES,
+                        risk=nullable(SHARE),
+                        isolated_m=METRES,
+                        **_TRAFFIC,
+                    )
+                ),
+                risky_stretches=list_of(
+                    record(
+                        from_m=METRES,
+                        to_m=METRES,
+                        risk=SHARE,
+                        incidents=by_name(WHOLE),
+                    )
+                ),
+            ),
+            guidance=ref("OsrmRoute"),
+        ),
+    ),
+    "Routes": with_more(
+        record(
+            type={"const": "FeatureCollection"},
+            city=TEXT,
+            time_zone=TEXT,
+            local_time=LOCAL,
+            weekday=TEXT,
+            hour={"type": "integer", "minimum": 0, "maximum": 23},
+            is_dark=FLAG,
+            **_DATA,
+            walking_speed_mps=NUMBER,
+            start_distance_m=METRES,
+            end_distance_m=METRES,
+            start_obstacle=nullable(TEXT),
+            end_obstacle=nullable(TEXT),
+            notice=nullable(TEXT),
+            max_detour=nullable(NUMBER),
+            much_safer_walk=nullable(
+                record(
+                    aversion=NUMBER,
+                    length_m=METRES,
+                    duration_s=SECONDS,
+                    exposure=NUMBER,
+                    isolated_m=METRES,
+                )
+            ),
+            features=list_of(ref("Route")),
+        ),
+        waypoints=list_of(ref("OsrmWaypoint")),
+    ),
+    "Departure": record(
+        depart_at=TIME,
+        local_time=LOCAL,
+        length_m=METRES,
+        duration_s=SECONDS,
+        exposure=NUMBER,
+        isolated_m=METRES,
+        is_dark=FLAG,
+        covered_share=nullable(SHARE),
+    ),
+    "Departures": record(
+        city=TEXT,
+        time_zone=TEXT,
+        best=nullable(ref("Departure")),
+        notice=nullable(TEXT),
+        departures=list_of(ref("Departure")),
+    ),
+    "Reach": record(
+        type={"const": "FeatureCollection"},
+        city=TEXT,
+        local_time=LOCAL,
+        is_dark=FLAG,
+        minutes=NUMBER,
+        listed_minutes=NUMBER,
+        start_distance_m=METRES,
+        **_DATA,
+        features=list_of(
+            {
+                "anyOf": [
+                    feature(
+                        {"anyOf": [geometry("Polygon"), geometry("MultiPolygon")]},
+                        record(
+                            kind={"const": "area"},
+                            streets_m=METRES,
+                            covered_share=nullable(SHARE),
+                        ),
+                    ),
+                    feature(
+                        geometry("MultiLineString"),
+                        record(
+                            kind={"const": "street"},
+                            street=nullable(TEXT),
+                            metres=METRES,
+                            minutes=NUMBER,
+                            risk=nullable(SHARE),
+                            isolated_m=METRES,
+                            lit_m=METRES,
+                            unlit_m=METRES,
+                            light_unknown_m=METRES,
+                        ),
+                    ),
+                ]
+            }
+        ),
+    ),
+    "Safety": record(
+        score=nullable({"type": "number", "minimum": 0, "maximum": 100}),
+        risk=nullable(SHARE),
+        exposure=nullable(NUMBER),
+        covered_share=SHARE,
+        length_m=METRES,
+        **_ISOLATION,
+        fast_road_m=nullable(METRES),
+        notice=nullable(TEXT),
+        city=TEXT,
+        local_time=LOCAL,
+        is_dark=FLAG,
+        **_DATA,
+        method=TEXT,
+        segments=list_of(
+            record(
+                from_m=METRES,
+                to_m=METRES,
+                risk=nullable(SHARE),
+                covered_share=SHARE,
+                isolated_m=METRES,
+                isolation_reason=nullable(TEXT),
+                geometry=geometry("LineString"),
+            )
+        ),
+    ),
+    "Risk": record(
+        risk=nullable(SHARE),
+        is_known=FLAG,
+        city_mean_risk=nullable(SHARE),
+        street=nullable(TEXT),
+        distance_m=nullable(METRES),
+        city=TEXT,
+        local_time=LOCAL,
+        **_DATA,
+    ),
+    "Crimes": record(
+        type={"const": "FeatureCollection"},
+        city=nullable(TEXT),
+        radius_m=METRES,
+        since=nullable(TIME),
+        until=nullable(TIME),
+        **_DATA,
+        is_covered=nullable(FLAG),
+        is_complete=FLAG,
+        features=list_of(
+            feature(
+                geometry("Point"),
+                record(
+                    distance_m=METRES,
+                    category=TEXT,
+                    offence_class=nullable(TEXT),
+                    occurred_at=TIME,
+                    time_precision=TEXT,
+                    reported_by=one_of("people", "police"),
+                ),
+            )
+        ),
+    ),
+    "City": record(
+        name=TEXT,
+        display_name=TEXT,
+        country=nullable(TEXT),
+        emergency_number=nullable(TEXT),
+        bounds=BOUNDS,
+        centre=list_of(NUMBER),
+        time_zone=TEXT,
+        **_DATA,
+    ),
+    "Street": record(
+        name=TEXT,
+        city=TEXT,
+        lon=LON,
+        lat=LAT,
+        bounds=BOUNDS,
+        length_m=METRES,
+        distance_m=nullable(METRES),
+    ),
+    "Analysis": record(**_ANALYSIS),
+}

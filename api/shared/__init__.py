@@ -1,0 +1,1 @@
+"""Errors, metrics and other parts that every layer of the API uses."""

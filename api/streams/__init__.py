@@ -1,0 +1,1 @@
+"""Delivery of live messages to watchers, over WebSockets and event streams."""

@@ -1,0 +1,1 @@
+"""Shortest paths in memory, for the route engine and the import."""

@@ -1,0 +1,1 @@
+"""The Redis client, its failures, and the keys that several programs share."""

@@ -1,0 +1,395 @@
+"""The Redis client, for a Redis Cluster or a single server without cluster mode.
+
+redis-py recovers inside the failing call: it retries, asks every node for the topology, and on
+CLUSTERDOWN closes all connections and sleeps 250 ms. Our `Redis` class fails the call instead and
+recovers in the background. After a failure it pings the masters, and skips an unresponsive one
+until it replies or is replaced. Detecting a hung master takes about 100 ms. Until then, each call
+to it times out after 50 ms. Afterwards, such calls fail at once. Calls to other masters are
+unaffected.
+
+Every command has the timeout `BUDGET_S`, including scripts from `register_script`. Pipelines and
+pub/sub do not, so write multi-step operations as one Lua script whose keys share a hash tag.
+Requests that cannot do without Redis wait longer: see `common.redis.patience`.
+
+When `RedisGoneError` is raised:
+
+- rate limits are counted within this process until Redis is back;
+- sign-in, refresh and the sending of codes fail closed, with 503;
+- SOS is unaffected, because it never waits for Redis.
+"""
+
+import asyncio
+import contextlib
+import logging
+import time
+from collections import defaultdict
+from collections.abc import Awaitable, Iterable, Mapping
+from typing import Any, NoReturn
+
+from redis import exceptions
+from redis.asyncio.cluster import ClusterNode, RedisCluster
+from redis.asyncio.retry import Retry
+from redis.backoff import NoBackoff
+
+from common.redis import patience
+from common.redis.deadline import Deadline
+from common.redis.failures import CHECK_ERRORS, FAILURES, Backoff, describe, is_stale, means_gone
+from common.redis.memory import FullNodes
+from common.redis.nodes import OnlyNode, TlsConnection, ask_importing, close_idle, redirect_target
+from common.security import tls
+from common.settings import Settings
+
+BUDGET_S = 0.05
+"""The total timeout of one Redis command, in seconds."""
+_CHECK_INTERVAL_S = 5
+_REPAIR_S = 0.1
+_PAUSE_S = 0.05
+_NODE_TIMEOUT_S = 0.25  # Seconds to wait for a node's reply to a topology query.
+# The connection timeout with TLS, in seconds. It is longer than the one without TLS, because
+# handshakes that time out are retried, and the retries would overload a busy node.
+_TLS_TIMEOUT_S = 1.0
+_CONNECTIONS = 32
+"""The maximum number of concurrent commands from this process to one node. Further commands wait in
+a queue, and the wait counts towards their timeout.
+"""
+_WARM = 8
+
+_CLUSTER = "cluster"
+
+_log = logging.getLogger(__name__)
+
+
+class RedisGoneError(Exception):
+    """Redis is unavailable: slow, unreachable, failing over, full, or not yet discovered."""
+
+
+class Redis(RedisCluster):
+    """The client for the configured Redis. Create one per process, and close it with `aclose`."""
+
+    def __init__(self, settings: Settings) -> None:
+        """Configure the client. Call `warm` to connect."""
+        url = settings.parsed_redis_url
+        password = url.password if url else settings.redis_password
+        self.tls = tls.for_redis(settings)
+        """The TLS context for code that opens its own connections, or None without TLS."""
+        self.connect_timeout = _TLS_TIMEOUT_S if self.tls else _NODE_TIMEOUT_S
+        """The connection timeout in seconds."""
+        super().__init__(
+            startup_nodes=[ClusterNode(host, port) for host, port in settings.redis_nodes],
+            username=url.username if url else None,
+            password=password.get_secret_value() if password else None,
+            require_full_coverage=False,
+            dynamic_startup_nodes=False,
+            reinitialize_steps=0,
+            max_connections=2 * _CONNECTIONS,
+            retry=Retry(NoBackoff(), 0),
+            # Disable redis-py's timeout, which creates an asyncio task for every command. We use
+            # the cheaper `Deadline` instead.
+            socket_timeout=None,
+            socket_connect_timeout=self.connect_timeout,
+            protocol=2,
+            driver_info=None,
+        )
+        if url and url.db:  # Set the database here: RedisCluster rejects a `db` argument.
+            self.connection_kwargs["db"] = url.db
+        configured = self.nodes_manager.startup_nodes
+        if len(configured) == 1:
+            [node] = configured.values()
+            configured[node.name] = OnlyNode(node.host, node.port, **self.connection_kwargs)
+        for node in configured.values():
+            node.connection_kwargs["socket_timeout"] = _NODE_TIMEOUT_S
+            if self.tls is not None:
+                node.connection_class, node.connection_kwargs["tls"] = TlsConnection, self.tls
+        if self.tls is not None:  # Nodes that are discovered later need TLS too.
+            self.connection_kwargs |= {"connection_class": TlsConnection, "tls": self.tls}
+        self._semaphores: defaultdict[str, asyncio.Semaphore] = defaultdict(
+            lambda: asyncio.Semaphore(_CONNECTIONS)
+        )
+        self._troubles: dict[str, str] = {}
+        self.full = FullNodes()
+        """The masters that are full. They are not in `troubles`, because reads still work."""
+        self._is_known = False
+        self._needs_reconnect: set[str] = set()
+        self._check_requested = asyncio.Event()
+        self.topology = 0
+        """A counter that increases whenever the assignment of slots may have changed."""
+        self._watcher: asyncio.Task[None] | None = None
+
+    @property
+    def troubles(self) -> dict[str, str]:
+        """A description of each current problem. The key is the name of an unavailable master, or
+        `cluster` if the topology could not be read.
+        """
+        return dict(self._troubles)
+
+    @property
+    def is_standalone(self) -> bool:
+        """Whether the server runs without cluster mode. False until the server's first reply."""
+        nodes = self.nodes_manager.startup_nodes.values()
+        return any(isinstance(node, OnlyNode) and node.is_standalone for node in nodes)
+
+    @property
+    def is_up(self) -> bool:
+        """Whether all masters were reachable at the last check."""
+        return self._is_known and not self._troubles
+
+    async def warm(self) -> bool:
+        """Load the topology and open connections. Return whether all masters are up.
+
+        This also starts the background monitor, which picks up nodes that appear later.
+        """
+        await self._check_cluster()
+        self._watcher = asyncio.create_task(self._watch())
+        return self.is_up
+
+    async def aclose(self) -> None:
+        """Close every connection."""
+        if self._watcher is not None:
+            self._watcher.cancel()
+            await asyncio.wait([self._watcher])
+        # Clear the flag, because redis-py's `aclose` closes no connections while it is set.
+        self._initialize = False
+        await super().aclose()
+
+    def look_again(self) -> None:
+        """Make the background monitor check the cluster now. Call this after a failure on a Redis
+        connection that this client does not manage.
+        """
+        self._check_requested.set()
+
+    def master(self, key: str | bytes) -> ClusterNode | None:
+        """Return the master node that holds `key`, or None if it is unknown or unavailable."""
+        nodes = self.nodes_manager.slots_cache.get(self.keyslot(key))
+        return nodes[0] if nodes and nodes[0].name not in self._troubles else None
+
+    async def initialize(self, *args: Any, **options: Any) -> "Redis":
+        """Initialize the client, unless the topology is already known.
+
+        redis-py calls this method again after each failure. Initializing again each time would
+        delay the next command.
+        """
+        if self._is_known:
+            self._initialize = False
+        else:
+            await super().initialize(*args, **options)
+        return self
+
+    def pipeline(self, *_args: Any, **_options: Any) -> NoReturn:
+        """Refuse pipelines, because the timeout does not cover them."""
+        raise NotImplementedError("several steps are one script: see register_script")
+
+    async def execute_command(self, *args: Any, **options: Any) -> Any:
+        """Run a command on the master that holds its key.
+
+        Raises RedisGoneError if that master does not reply within `BUDGET_S`, or at once if it is
+        known to be down.
+        """
+        if not self._is_known:
+            raise RedisGoneError(self._troubles.get(_CLUSTER, "the connection is not open yet"))
+        if "target_nodes" in options or args[0] in self.command_flags:
+            return await self._within_budget(None, super().execute_command(*args, **options))
+        slot = await self._determine_slot(*args)
+        try:
+            return await self._ask(slot, args, options)
+        except exceptions.MovedError as moved:
+            await self.nodes_manager.move_slot(moved)
+            self.topology += 1
+            self._check_requested.set()
+        try:
+            return await self._ask(slot, args, options)
+        except exceptions.MovedError as moved:
+            raise RedisGoneError("a failover is in progress") from moved
+
+    async def _execute_pipeline_by_slot(  # type: ignore[override]
+        self, command: str, slots_to_args: Mapping[int, Iterable[Any]]
+    ) -> list[Any]:
+        """Run a multi-key command (`delete`, `unlink`, `exists` or `touch`) once per hash slot.
+
+        redis-py would use a pipeline for this, but this client refuses pipelines.
+        """
+        return [await self.execute_command(command, *args) for args in slots_to_args.values()]
+
+    async def _ask(self, slot: int, args: tuple[Any, ...], options: dict[str, Any]) -> Any:
+        nodes = self.nodes_manager.slots_cache.get(slot)
+        if not nodes:
+            self._check_requested.set()
+            raise RedisGoneError("no node of the cluster serves this key")
+        node = nodes[0]
+        self._refuse_if_gone(node)
+        try:
+            return await self._within_budget(node, self._run_limited(node, args, options))
+        # Re-raise MovedError here, or the next clause would catch it: it is a subclass of AskError
+        # in redis-py.
+        except exceptions.MovedError:
+            raise
+        except exceptions.AskError as ask:
+            importer = redirect_target(self.nodes_manager, ask)
+        self._refuse_if_gone(importer)
+        try:
+            answer = self._run_limited(importer, args, options, is_asking=True)
+            return await self._within_budget(importer, answer)
+        except exceptions.MovedError:
+            raise
+        except exceptions.AskError as ask:
+            raise RedisGoneError("the key is moving to another node") from ask
+
+    async def _run_limited(
+        self,
+        node: ClusterNode,
+        args: tuple[Any, ...],
+        options: dict[str, Any],
+        *,
+        is_asking: bool = False,
+    ) -> Any:
+        async with self._semaphores[node.name]:
+            # Check again, because the node may have failed while this command was queued.
+            self._refuse_if_gone(node)
+            if patience.extra_s():
+                # A stalled node would run the command later, although its request was refused.
+                await node.execute_command("PING")
+            if is_asking:
+                return await ask_importing(node, args, options)
+            return await node.execute_command(*args, **options)
+
+    async def _within_budget(self, node: ClusterNode | None, answer: Awaitable[Any]) -> Any:
+        try:
+            with Deadline(BUDGET_S + patience.extra_s()):
+                return await answer
+        except exceptions.AskError:
+            raise
+        except FAILURES as error:
+            if isinstance(error, exceptions.ResponseError) and not means_gone(error):
+                raise
+            if node is not None and is_stale(error):
+                self._needs_reconnect.add(node.name)
+            self._check_requested.set()
+            raise RedisGoneError(describe(error)) from error
+
+    def _refuse_if_gone(self, node: ClusterNode) -> None:
+        if self._troubles and node.name in self._troubles and not patience.extra_s():
+            raise RedisGoneError(self._troubles[node.name])
+
+    def _record_trouble(self, name: str, reason: str) -> None:
+        if self._troubles.get(name) != reason:
+            _log.warning(
+                "[redis.unavailable] Redis (%s) is unavailable: %s. Will retry.", name, reason
+            )
+        self._troubles[name] = reason
+
+    def _clear_trouble(self, name: str) -> None:
+        if self._troubles.pop(name, None) is not None:
+            _log.info("[redis.recovered] Redis (%s) is available again.", name)
+
+    async def _watch(self) -> None:
+        """Check the cluster every few seconds, and immediately after a failed call."""
+        backoff = Backoff()
+        while True:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(_REPAIR_S if self._troubles else _CHECK_INTERVAL_S):
+                    await self._check_requested.wait()
+            self._check_requested.clear()
+            try:
+                await self._check_cluster()
+            # Log the error and keep running, because only this loop reconnects after a failure.
+            except Exception:
+                _log.exception("[redis.check_failed] Could not check Redis's nodes. Will retry.")
+            extra_s = backoff.pause_s(time.monotonic()) if self.tls and self._troubles else 0
+            await asyncio.sleep(_PAUSE_S + extra_s)
+
+    async def _check_cluster(self) -> None:
+        """Refresh the topology and ping every master."""
+        try:
+            await self._refresh_topology()
+        except CHECK_ERRORS as error:
+            self._record_trouble(_CLUSTER, describe(error.__cause__ or error))
+        else:
+            self._clear_trouble(_CLUSTER)
+        masters = self.get_primaries()
+        for name in self._troubles.keys() - {_CLUSTER, *(node.name for node in masters)}:
+            # This node is no longer a master, so its problem no longer matters.
+            self._clear_trouble(name)
+        self.full.keep_only([node.name for node in masters])
+        await asyncio.gather(*(self._probe(node) for node in masters))
+        self._is_known = bool(masters)
+
+    async def _refresh_topology(self) -> None:
+        """Query which master owns which slots, and reload redis-py's slot map if that has changed.
+
+        We avoid needless reloads, because redis-py reconnects to the nodes during a reload.
+        """
+        shards = await self._ask_for_shards()
+        if self._is_known and all(self._knows(*shard) for shard in shards):
+            return
+        async with asyncio.timeout(8 * _NODE_TIMEOUT_S):
+            if self._is_known:
+                await self.nodes_manager.initialize()
+                self._keep_connections()
+            else:
+                await self.initialize()
+            self.topology += 1
+
+    def _keep_connections(self) -> None:
+        """Stop redis-py from reopening all connections, including healthy ones, after a reload.
+
+        redis-py reopens them to reset their READONLY mode, which we never use.
+        """
+        for node in self.get_nodes():
+            for connection in node._connections:
+                connection.reset_should_reconnect()  # type: ignore[no-untyped-call]
+
+    async def _ask_for_shards(self) -> list[Any]:
+        """Return CLUSTER SLOTS from the first node that replies, trying healthy nodes first."""
+        nodes = sorted(
+            self.nodes_manager.startup_nodes.values(), key=lambda node: node.name in self._troubles
+        )
+        failures: list[Exception] = []
+        for node in nodes:
+            try:
+                shards: list[Any] = await node.execute_command("CLUSTER SLOTS")
+            except CHECK_ERRORS as error:
+                failures.append(error)
+            else:
+                if shards:
+                    return shards
+        raise failures[0] if failures else exceptions.ClusterError("the cluster is not set up")
+
+    def _knows(self, first: int, last: int, master: list[Any], *_replicas: Any) -> bool:
+        address = master[0].decode(), master[1]
+        owners = [self.nodes_manager.slots_cache.get(slot) for slot in (first, last)]
+        return all(nodes and (nodes[0].host, nodes[0].port) == address for nodes in owners)
+
+    async def _probe(self, node: ClusterNode) -> None:
+        """Ping a master, and record whether it is available and whether it is full.
+
+        If the master has failed before, or this is the first check, fill its pool first.
+        """
+        try:
+            if node.name in {*self._troubles, *self._needs_reconnect} or not self._is_known:
+                await self._fill_pool(node)
+            with Deadline(BUDGET_S + patience.extra_s()):
+                await node.execute_command("PING")
+        except CHECK_ERRORS as error:
+            if is_stale(error):
+                self._needs_reconnect.add(node.name)
+            self._record_trouble(node.name, describe(error))
+            return
+        self._clear_trouble(node.name)
+        # Ignore a failure, because a hosted Redis may refuse INFO.
+        with contextlib.suppress(*CHECK_ERRORS), Deadline(BUDGET_S):
+            self.full.record(node.name, await node.execute_command("INFO", "memory"))
+
+    async def _fill_pool(self, node: ClusterNode) -> None:
+        """Open connections to a master until it has `_WARM`, and replace them if they are stale.
+
+        A master that was only slow keeps its connections. New TLS handshakes from every process
+        would keep it slow.
+        """
+        if node.name in self._needs_reconnect:
+            await close_idle(node)
+        async with asyncio.timeout(self.connect_timeout + patience.extra_s()):
+            # Ping once first, so that a dead node costs only one attempt. Without a reply, the
+            # other connections count as stale.
+            self._needs_reconnect.add(node.name)
+            await node.execute_command("PING")
+            self._needs_reconnect.discard(node.name)
+            await asyncio.gather(*(node.execute_command("PING") for _ in range(_WARM)))

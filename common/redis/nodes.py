@@ -1,0 +1,106 @@
+"""Connections to single Redis servers, for the client in `common.redis.client`."""
+
+import asyncio
+import ssl
+from typing import Any
+
+from redis import exceptions
+from redis.asyncio.cluster import ClusterNode, NodesManager, PipelineCommand
+from redis.asyncio.connection import Connection
+from redis.cluster import PRIMARY
+from redis.crc import REDIS_CLUSTER_HASH_SLOTS
+
+
+class TlsConnection(Connection):
+    """A TLS connection with our own SSL context.
+
+    redis-py's own class would load the system's certificate authorities for each connection, which
+    takes 15 ms, and would trust them in addition to ours.
+    """
+
+    def __init__(self, *, tls: ssl.SSLContext, **options: Any) -> None:
+        """Use the SSL context `tls`, and pass `options` on to redis-py's `Connection`."""
+        super().__init__(**options)
+        self._tls = tls
+
+    def _connection_arguments(self) -> dict[str, Any]:
+        return {**super()._connection_arguments(), "ssl": self._tls}
+
+    async def disconnect(self, *args: Any, **options: Any) -> None:
+        """Close the socket at once. TLS's closing handshake would wait 30 s for a hung node."""
+        if self._writer is not None and not self._writer.is_closing():
+            self._writer.transport.abort()
+        await super().disconnect(*args, **options)
+
+
+class OnlyNode(ClusterNode):
+    """The node class for when only one Redis address is configured.
+
+    That server may run without cluster mode. If so, this class presents it as a cluster of one
+    master that owns every slot. The client, `api.shared.redis_pipeline` and
+    `api.streams.subscriber` then need no separate code for standalone servers.
+    """
+
+    is_standalone = False
+    """Whether the server has turned out to run without cluster mode."""
+
+    async def execute_command(self, *args: Any, **options: Any) -> Any:
+        """Run a command. If the server has no cluster mode, emulate the reply to CLUSTER SLOTS."""
+        if args[0] != "CLUSTER SLOTS":
+            return await super().execute_command(*args, **options)
+        if not self.is_standalone:
+            try:
+                return await super().execute_command(*args, **options)
+            except exceptions.ResponseError:
+                # Use INFO to find out whether cluster mode is off. The error text is unreliable:
+                # providers word it differently, and a real cluster may also refuse CLUSTER SLOTS
+                # because of an ACL.
+                if (await super().execute_command("INFO", "cluster")).get("cluster_enabled"):
+                    raise
+                self.is_standalone = True
+        return [[0, REDIS_CLUSTER_HASH_SLOTS - 1, [self.host.encode(), self.port]]]
+
+
+def greeting(node: ClusterNode) -> list[tuple[Any, ...]]:
+    """Return the AUTH and SELECT commands that a raw connection to this node must send first."""
+    options = node.connection_kwargs
+    login = [options[key] for key in ("username", "password") if options.get(key)]
+    commands: list[tuple[Any, ...]] = [("AUTH", *login)] if options.get("password") else []
+    if options.get("db"):
+        commands.append(("SELECT", options["db"]))
+    return commands
+
+
+def redirect_target(manager: NodesManager, ask: exceptions.AskError) -> ClusterNode:
+    """Return the node that an ASK redirect names, without changing the slot map."""
+    node = manager.get_node(host=ask.host, port=ask.port)
+    # Add the node to redis-py's cache if it is missing, as it is while it owns no slots.
+    if node is None:
+        node = ClusterNode(ask.host, ask.port, PRIMARY, **manager.connection_kwargs)
+        manager.set_nodes(manager.nodes_cache, {node.name: node})
+    return node
+
+
+async def ask_importing(node: ClusterNode, args: tuple[Any, ...], options: dict[str, Any]) -> Any:
+    """Run a command on a node that is still importing the key's slot from another node.
+
+    Such a node accepts the command only directly after ASKING on the same connection, so both are
+    sent in one pipeline.
+    """
+    command = PipelineCommand(1, *args, **options)
+    await node.execute_pipeline([PipelineCommand(0, "ASKING"), command])
+    if isinstance(command.result, Exception):
+        raise command.result
+    return command.result
+
+
+async def close_idle(node: ClusterNode) -> None:
+    """Remove a node's idle connections from its pool, and close them.
+
+    redis-py's `disconnect_free_connections` leaves them in the pool, so it can close one that a
+    command has just taken.
+    """
+    idle = list(node._free)
+    node._free.clear()
+    node._connections[:] = [each for each in node._connections if each not in idle]
+    await asyncio.gather(*(each.disconnect() for each in idle), return_exceptions=True)

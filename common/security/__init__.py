@@ -1,0 +1,1 @@
+"""TLS, and the keys that sign our tokens."""

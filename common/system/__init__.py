@@ -1,0 +1,1 @@
+"""The machine and the process: paths, memory, priorities, logs and traces."""

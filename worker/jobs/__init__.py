@@ -1,0 +1,1 @@
+"""The tasks that send messages, watch walks and keep the platform in order."""

@@ -1,0 +1,1 @@
+"""The workers' metrics and health check."""
