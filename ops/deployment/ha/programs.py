@@ -11,6 +11,18 @@ from ops.servers.supervision import Program
 ROUTING_FOLDER = "/run/saferoute-routing"
 """The folder of the route engine's socket on a real host."""
 
+_OWN_SESSION = (
+    *("/usr/bin/python3", "-ISc"),
+    "import os, sys; os.setpgid(0, os.getpgid(os.getppid())); os.setsid(); "
+    "os.execv(sys.argv[1], sys.argv[1:])",
+)
+"""A prefix that gives a program on a simulated host its own share of the CPU, as a unit has.
+
+Linux shares the CPU between sessions, and each PostgreSQL backend is one. In supervisord's session,
+a Redis node on a busy machine waits so long that the others take it for dead. `setsid` would fork,
+because supervisord's children lead a process group.
+"""
+
 
 def programs(inventory: Inventory, host: Host, place: Place) -> tuple[Program, ...]:
     """Return a host's programs in start order."""
@@ -47,7 +59,8 @@ def _guard(place: Place) -> tuple[str, ...]:
 
 def _redis(place: Place, number: int) -> Program:
     command = ("/usr/bin/redis-server", f"{place.etc}/redis-{number}.conf")
-    return Program(f"redis-{number}", command, "redis")
+    prefix = _OWN_SESSION if place.is_simulated else ()
+    return Program(f"redis-{number}", (*prefix, *command), "redis")
 
 
 def _platform_programs(inventory: Inventory, host: Host, place: Place) -> Iterator[Program]:
