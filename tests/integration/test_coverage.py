@@ -7,7 +7,8 @@ import psycopg
 import pytest
 
 from ops.database import risk
-from ops.loading.crimes.loading import Request, Summary, load
+from ops.loading.crimes.loading import Request, load
+from ops.loading.crimes.summary import Summary
 from tests.support.postgres import owners_conninfo
 from tests.support.small_city import SIDE, SOUTH, STEP, WEST, build
 

@@ -11,7 +11,8 @@ import pytest
 
 from ops.database.schema import sources
 from ops.loading.crimes.formats import FormatName
-from ops.loading.crimes.loading import Request, Summary, load
+from ops.loading.crimes.loading import Request, load
+from ops.loading.crimes.summary import Summary
 from ops.shared.errors import OperatorError
 from tests.support.command import owners_environment, saferoute
 from tests.support.postgres import owners_conninfo

@@ -8,7 +8,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.loading.crimes.loading import Request, Summary, load
+from ops.loading.crimes.loading import Request, load
+from ops.loading.crimes.summary import Summary
 from tests.support.postgres import conninfo
 
 HEADER = "Ref,When,Offence,Lon,Lat"

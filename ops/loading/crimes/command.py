@@ -15,8 +15,9 @@ from ops.database.risk import refresh_risk
 from ops.loading.crimes import sources as crime_sources
 from ops.loading.crimes.formats import FileError, FormatName, wanted
 from ops.loading.crimes.layers import Source
-from ops.loading.crimes.loading import Request, Summary, load
+from ops.loading.crimes.loading import Request, load
 from ops.loading.crimes.report import print_import
+from ops.loading.crimes.summary import Summary
 from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 

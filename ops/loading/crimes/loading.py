@@ -5,11 +5,10 @@ which are new, replaced or removed (`core.compare_crime_file`, `core.store_crime
 """
 
 import json
-from collections import Counter
 from collections.abc import Sequence
 from concurrent.futures import wait
 from contextlib import closing
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -20,31 +19,23 @@ from psycopg.types.json import Json, Jsonb
 from ops.database import risk
 from ops.loading import needs
 from ops.loading.crimes import files as crime_files
-from ops.loading.crimes import guessing
+from ops.loading.crimes import guessing, staging
 from ops.loading.crimes.formats import (
     FileError,
     Format,
     FormatName,
     UnknownFormatError,
-    choose,
     mapped,
     wanted,
 )
 from ops.loading.crimes.layers import Source
+from ops.loading.crimes.summary import Summary
 from ops.loading.crimes.text import Decoding
 from ops.loading.importing import importing, in_background
-from ops.shared import priority, upkeep
+from ops.shared import priority
 from ops.shared.errors import OperatorError
-from ops.shared.progress import bar, progress
+from ops.shared.progress import bar
 
-REASONS = {
-    "fields": "more or fewer fields than the header",
-    "time": "no time that can be read",
-    "future": "later than tomorrow",
-    "position": "no position that can be read",
-    "outside": "more than 300 km from the city",
-    "pile": "on a point that stands for a secret or unknown place",
-}
 _PAGE_SIZES = (1000, 2000)
 """The numbers of rows at which Socrata and ArcGIS end a download by default."""
 _SRID_HINT = (
@@ -74,46 +65,6 @@ class Request:
     """Whether the caller knows that the file has all the publisher's rows, and that they fit."""
     refuses_upheaval: bool = False
     """Whether to load nothing if the file would change many of the stored crimes."""
-
-
-@dataclass(frozen=True)
-class Summary:
-    """The outcome of importing a file, as `core.crime_import_summary` returns it."""
-
-    read: int
-    loaded: int
-    replaced: int
-    unchanged: int
-    removed: int
-    rejected: dict[str, int]
-    outside_the_streets: int
-    unknown_categories: dict[str, int]
-    coverage: list[dict[str, Any]]
-    examples: dict[str, dict[str, Any]] = field(default_factory=dict)
-    notes: list[str] = field(default_factory=list)
-    left_out: dict[str, int] = field(default_factory=dict)
-    """The number of rows that are no crimes or repeat another, by reason."""
-    hours: list[int] = field(default_factory=list)
-    """The number of crimes in each of the 24 hours of the day, in the city's time zone."""
-    without_hour: int = 0
-    newest: str | None = None
-    """The date of the newest crime in the file, in ISO 8601."""
-    publisher: str | None = None
-    mapping: str | None = None
-    """The value of `--map`, as given or guessed. It is None for a known format."""
-
-    def reasons(self, *, with_lines: bool = True) -> Counter[str]:
-        """Count the rejected rows by reason.
-
-        Each key is the reason in words, followed by the first line that was rejected for it.
-        """
-        words: Counter[str] = Counter()
-        for reason, count in self.rejected.items():
-            first = self.examples.get(reason)
-            line = f"line {first['line']}: " if first and with_lines else ""
-            example = f" ({line}{first['value']})" if first else ""
-            words[REASONS[reason] + example] = count
-        return words
 
 
 def load(conninfo: str, path: Source, request: Request, *, refreshes_risk: bool = True) -> Summary:
@@ -208,7 +159,7 @@ def _import(
         decoding = Decoding(request.encoding)
         formats, guessed = _formats(connection, city_id, path, request)
         _check_kind(connection, formats[0].kind)
-        header, chosen = _stage(connection, path, formats, decoding)
+        header, chosen = staging.stage(connection, path, formats, decoding)
         if crime_files.digest(path) != digest:
             raise FileError(
                 f"{path.name} changed while it was read, and nothing was loaded: "
@@ -231,7 +182,7 @@ def _import(
             how = [request.time_zone, request.is_day_first, request.keeps_piles]
             read = _value(connection, compare, values + how)
         if not request.dry_run:
-            make_months(connection, conninfo)
+            staging.make_months(connection, conninfo)
         with bar("Loading"):
             given = None if area is None else Json(area)
             summary = _value(connection, store, [read, given, request.dry_run])
@@ -309,67 +260,6 @@ def _formats(
             raise FileError(f"{path.name} {error}") from None
         return [mapped(mapping, source)], mapping
     return formats, None
-
-
-def make_months(connection: psycopg.Connection, conninfo: str) -> None:
-    """Create the monthly partitions that the rows need, each in its own transaction.
-
-    If the import's transaction created them, its locks would block other maintenance until the
-    import ends.
-    """
-    months = connection.execute("select month, prefixes from core.missing_crime_periods()")
-    missing = months.fetchall()
-    if not missing:
-        return
-    make = "select core.make_period('core.crime_data', %s, %s)"
-    with importing(conninfo) as maker, bar("Creating monthly partitions", len(missing)) as made:
-        for month in missing:
-            name = f"{month[0]:%Y-%m}"
-            try:
-                upkeep.patiently(
-                    maker,
-                    f"the partition for the crimes of {name} could not be created",
-                    partial(maker.execute, make, month),
-                )
-            except psycopg.errors.DuplicateTable as error:
-                raise OperatorError(
-                    f"the partition with the crimes of {name} is detached: run `saferoute "
-                    f"partitions restore crime_data {name}`, then import again"
-                ) from error
-            made(1)
-
-
-def _stage(
-    connection: psycopg.Connection, path: Source, formats: Sequence[Format], decoding: Decoding
-) -> tuple[list[str], Format]:
-    """Copy the file's rows into core.crime_staging, and return its header and format."""
-    statement = "copy core.crime_staging (line_number, fields) from stdin"
-    with (
-        path.open("rb") as stream,
-        closing(crime_files.rows(path, stream, formats, decoding)) as rows,
-        progress() as bars,
-    ):
-        reading = bars.add_task("Reading bytes", total=crime_files.size(path))
-        _, header = next(rows)
-        chosen = choose(formats, header)
-        added = [] if chosen.kind is None else [chosen.kind]
-        with connection.cursor() as cursor, cursor.copy(statement) as copy:
-            for count, (line_number, fields) in enumerate(rows):
-                copy.write_row((line_number, array_literal(fields + added)))
-                if count % 1000 == 0:
-                    bars.update(reading, completed=stream.tell())
-    return header, chosen
-
-
-def array_literal(fields: list[str]) -> str:
-    """Format a PostgreSQL array literal by hand, because psycopg's adapter is slow.
-
-    The adapter took 1.2 s of the 1.7 s needed to copy 45,808 rows.
-    """
-    whole = "".join(fields)
-    if "\\" in whole or '"' in whole:
-        fields = [field.replace("\\", "\\\\").replace('"', '\\"') for field in fields]
-    return '{"' + '","'.join(fields) + '"}'
 
 
 def _read_json(path: Path) -> Any:

@@ -7,8 +7,8 @@ from typing import Any
 
 from typer import echo
 
-from ops.loading.crimes.loading import Summary
 from ops.loading.crimes.names import map_command
+from ops.loading.crimes.summary import Summary
 from ops.shared.console import print_summary, printable
 
 _CHART_ROWS = 4

@@ -6,14 +6,15 @@ from common.settings import settings
 from ops.database import risk
 from ops.database.partitions.regions import fill_after_import
 from ops.loading.crimes.formats import wanted
-from ops.loading.crimes.loading import Request, Summary, array_literal, make_months
+from ops.loading.crimes.loading import Request
 from ops.loading.crimes.report import print_import
+from ops.loading.crimes.staging import COPY, array_literal, make_months
+from ops.loading.crimes.summary import Summary
 from ops.loading.feeds.copies import Changes
 from ops.loading.importing import importing
 from ops.shared import priority
 from ops.shared.progress import bar
 
-_STAGE = "copy core.crime_staging (line_number, fields) from stdin"
 _COMPARE = "select core.compare_feed_changes(%s, %s, %s, %s, %s, %s)::text"
 _STORE = "select core.store_feed_changes(%s::core.crime_loads)"
 
@@ -45,7 +46,7 @@ def _compare(connection: psycopg.Connection, changes: Changes, request: Request)
         [(city_id,)] = connection.execute("select core.begin_crime_import(%s)", [request.city])
     kind = wanted(request.format_name, request.mapping, request.source)[0].kind
     with bar("Comparing"):
-        with connection.cursor() as cursor, cursor.copy(_STAGE) as copy:
+        with connection.cursor() as cursor, cursor.copy(COPY) as copy:
             for number, fields in enumerate(changes.rows(), 1):
                 copy.write_row((number, array_literal([*fields, kind] if kind else fields)))
         files = [changes.whole_digest, changes.digest]

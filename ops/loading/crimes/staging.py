@@ -1,0 +1,81 @@
+"""Copy crime rows into `core.crime_staging`, and create the partitions that they need."""
+
+from collections.abc import Sequence
+from contextlib import closing
+from functools import partial
+
+import psycopg
+
+from ops.loading.crimes import files as crime_files
+from ops.loading.crimes.formats import (
+    Format,
+    choose,
+)
+from ops.loading.crimes.layers import Source
+from ops.loading.crimes.text import Decoding
+from ops.loading.importing import importing
+from ops.shared import upkeep
+from ops.shared.errors import OperatorError
+from ops.shared.progress import bar, progress
+
+COPY = "copy core.crime_staging (line_number, fields) from stdin"
+
+
+def stage(
+    connection: psycopg.Connection, path: Source, formats: Sequence[Format], decoding: Decoding
+) -> tuple[list[str], Format]:
+    """Copy the file's rows into core.crime_staging, and return its header and format."""
+    with (
+        path.open("rb") as stream,
+        closing(crime_files.rows(path, stream, formats, decoding)) as rows,
+        progress() as bars,
+    ):
+        reading = bars.add_task("Reading bytes", total=crime_files.size(path))
+        _, header = next(rows)
+        chosen = choose(formats, header)
+        added = [] if chosen.kind is None else [chosen.kind]
+        with connection.cursor() as cursor, cursor.copy(COPY) as copy:
+            for count, (line_number, fields) in enumerate(rows):
+                copy.write_row((line_number, array_literal(fields + added)))
+                if count % 1000 == 0:
+                    bars.update(reading, completed=stream.tell())
+    return header, chosen
+
+
+def array_literal(fields: list[str]) -> str:
+    """Format a PostgreSQL array literal by hand, because psycopg's adapter is slow.
+
+    The adapter took 1.2 s of the 1.7 s needed to copy 45,808 rows.
+    """
+    whole = "".join(fields)
+    if "\\" in whole or '"' in whole:
+        fields = [field.replace("\\", "\\\\").replace('"', '\\"') for field in fields]
+    return '{"' + '","'.join(fields) + '"}'
+
+
+def make_months(connection: psycopg.Connection, conninfo: str) -> None:
+    """Create the monthly partitions that the rows need, each in its own transaction.
+
+    If the import's transaction created them, its locks would block other maintenance until the
+    import ends.
+    """
+    months = connection.execute("select month, prefixes from core.missing_crime_periods()")
+    missing = months.fetchall()
+    if not missing:
+        return
+    make = "select core.make_period('core.crime_data', %s, %s)"
+    with importing(conninfo) as maker, bar("Creating monthly partitions", len(missing)) as made:
+        for month in missing:
+            name = f"{month[0]:%Y-%m}"
+            try:
+                upkeep.patiently(
+                    maker,
+                    f"the partition for the crimes of {name} could not be created",
+                    partial(maker.execute, make, month),
+                )
+            except psycopg.errors.DuplicateTable as error:
+                raise OperatorError(
+                    f"the partition with the crimes of {name} is detached: run `saferoute "
+                    f"partitions restore crime_data {name}`, then import again"
+                ) from error
+            made(1)
