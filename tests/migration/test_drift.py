@@ -1,4 +1,4 @@
-"""The schema comparison in test_released.py notices every kind of drift."""
+"""The schema comparison in released/test_contents.py notices every kind of drift."""
 
 from collections.abc import Iterator
 

@@ -1,0 +1,76 @@
+"""A migrated release, and the snapshot of its rows from before the migration."""
+
+from dataclasses import dataclass
+
+import psycopg
+import pytest
+
+from tests.support.postgres import Primary
+
+CHANGED = {
+    # Columns that a migration changes on purpose.
+    "core.crime_coverage": {"covered_period", "area"},
+    # Risk at the edge of the crime data's area becomes unknown, which changes the scale of all risk
+    # values.
+    "core.city_risk": {"categories", "coverage_digest", "reference_density", "refreshed_at"},
+    "core.edge_risk": {"is_covered"},
+    # These sums are calculated again, from that risk and in another order.
+    "core.city_cells": {"streets_m", "known_share", "risks", "as_of"},
+    "core.owed_kinds": {"description"},
+    "core.plan_limits": {"meaning", "remedy"},
+    "core.risk_factors": {"all_factors", "street_factors", "mean_risk"},
+    "core.road_links": {"all_density", "street_density"},
+    # Sensitive crimes move from their exact position to a grid point. Another test checks that the
+    # total is right.
+    "core.recent_crimes": {"band", "x_m", "y_m", "crimes"},
+    # A sidewalk gets the lighting of its street.
+    "core.road_edges": {"is_lit"},
+    # Opening hours that may have been misread become unknown.
+    "core.places": {"open_minutes"},
+    # A phone number that was stored with an extra zero after the country code is corrected.
+    "core.contacts": {"address"},
+    "core.contact_consents": {"address_digest"},
+    # These flags become rows of core.owed_messages, and a count in core.alert_settings.
+    "core.alerts": {"next_tier_at", "follow_up", "wrong_codes", "repeats"},
+}
+TABLES = """
+select format('%s.%s', c.relnamespace::regnamespace, c.relname),
+    array(select a.attname::text from pg_attribute as a
+        where a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped order by a.attnum)
+from pg_class as c
+where c.relkind in ('r', 'p') and not c.relispartition
+    and c.relnamespace::regnamespace::text in ('core', 'partman')
+order by 1
+"""
+Tables = dict[str, tuple[list[str], set[str]]]
+
+
+@dataclass(frozen=True)
+class Upgrade:
+    """A server whose database has been migrated, and the rows that it had before."""
+
+    name: str
+    primary: Primary
+    before: Tables
+    rerun: set[str]
+    """The digests of the files of sql/ that the migration had to run."""
+
+
+def only(*names: str) -> pytest.MarkDecorator:
+    """Run a test on these databases instead of all."""
+    return pytest.mark.parametrize("upgrade", names, indirect=True)
+
+
+def rows_of(connection: psycopg.Connection) -> Tables:
+    """Return each table's columns, and its rows as text."""
+    return {
+        table: (columns, table_rows(connection, table, columns))
+        for table, columns in connection.execute(TABLES).fetchall()
+    }
+
+
+def table_rows(connection: psycopg.Connection, table: str, columns: list[str]) -> set[str]:
+    """Return a table's rows as text, without the columns that a migration changes on purpose."""
+    kept = [f'"{name}"' for name in columns if name not in CHANGED.get(table, set())]
+    query = f"select row({', '.join(kept)})::text from {table}"
+    return {row for (row,) in connection.execute(query).fetchall()}
