@@ -6,6 +6,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from ops.shared import upkeep
 from tests.support.command import owners_environment
 from tests.support.people import Town, town_of
 from tests.support.redis_cluster import TestCluster
@@ -33,3 +34,16 @@ def town(
 def where(shared_db: psycopg.Connection) -> dict[str, str]:
     """The environment with which commands reach the file's shared database."""
     return owners_environment(shared_db)
+
+
+@pytest.fixture
+def owner(environment: dict[str, str]) -> Iterator[psycopg.Connection]:
+    """The owner's connection, which holds the maintenance lock."""
+    with upkeep.exclusive() as connection:
+        yield connection
+
+
+@pytest.fixture
+def points(owner: psycopg.Connection) -> upkeep.PartitionSet:
+    """The partition set of positions."""
+    return upkeep.find_set(owner, "journey_points")

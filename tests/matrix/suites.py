@@ -15,8 +15,8 @@ from tests.support.source_files import source_files
 REPOSITORY = Path(__file__).resolve().parents[2]
 MAINTENANCE = (
     *("adoption", "archive", "chaos", "erasure", "health", "partitions", "partman_tools"),
-    *("pruning", "quarantine", "regions", "retention", "retired_crimes", "standby"),
-    "without_maintenance",
+    *("pruning", "quarantine", "regions", "restored_partitions", "retention", "retired_crimes"),
+    *("standby", "without_maintenance"),
 )
 _CLONE = "srv/saferoute"
 _VENV = "/srv/venv"
