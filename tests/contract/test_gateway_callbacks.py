@@ -8,7 +8,7 @@ import httpx
 import psycopg
 import pytest
 
-from tests.contract.test_callbacks import Alert
+from tests.contract.sent_alert import Alert
 from tests.fixtures import vonage
 from tests.support.answers import assert_error
 from tests.support.postgres import Primary, wait_for_replay

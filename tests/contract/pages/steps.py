@@ -2,8 +2,9 @@
 
 import asyncio
 import uuid
+from collections.abc import Callable
 
-from playwright.async_api import Page, expect
+from playwright.async_api import Page, Response, expect
 
 from tests.support.console import Phone
 from tests.support.served_town import Town, somebody_agrees
@@ -93,3 +94,11 @@ def change_watch(town: Town, walker: Walk, event: str, reason: str | None = None
         " from core.watches as w where user_id = %s"
     )
     town.one(query, event, reason, walker.person)
+
+
+def position_at(lon: float) -> Callable[[Response], bool]:
+    """Return a predicate for the response to the upload of a position with this longitude."""
+    return lambda sent: (
+        sent.url.endswith("/record_points")
+        and any(abs(point["lon"] - lon) < 1e-5 for point in sent.request.post_data_json["points"])
+    )

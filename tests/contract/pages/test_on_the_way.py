@@ -1,0 +1,99 @@
+"""Browser tests of what a walker does on the way: rerouting, sharing and finding help nearby."""
+
+import re
+from collections.abc import Iterator
+
+import pytest
+from playwright.async_api import expect
+
+from tests.contract.pages.steps import of_watch, position_at, set_out
+from tests.support.console import SCREEN, Phone
+from tests.support.served_town import Town
+
+
+async def test_rerouting_replaces_the_route_that_the_server_monitors(
+    town: Town, phone: Phone
+) -> None:
+    await set_out(town, phone, "screen")
+    line = of_watch(town, phone, "st_astext(route)")
+    far = "select st_distance(%s::geography, st_point(%s, %s)::geography)"
+    corners = ((-77.034, 38.907), (-77.027, 38.9), (-77.031, 38.904))
+    lon, lat = max(corners, key=lambda corner: town.one(far, line, *corner))
+    for step in (0, 0.0002):
+        # Wait for this very position, or the browser may report the two moves as one.
+        async with phone.page.expect_response(position_at(lon + step)):
+            await phone.move(lon + step, lat)
+    await expect(phone.page.locator("#turn")).to_contain_text("You have left the route")
+    await phone.check("detour-1-off-route")
+    await phone.tap("New route")
+    await expect(phone.page.locator("#turn-distance")).to_be_visible()
+    assert town.one(far, of_watch(town, phone, "st_astext(route)"), lon + 0.0002, lat) < 20
+
+
+async def test_a_friend_sees_the_route_only_if_the_walker_shares_it(
+    town: Town, phone: Phone
+) -> None:
+    page = phone.page
+    await set_out(town, phone, "time")
+    async with await page.context.browser.new_page(viewport=SCREEN) as friend:
+        await phone.tap("Share")
+        await friend.goto(
+            await page.get_by_label("after your walk").filter(visible=True).input_value()
+        )
+        await expect(friend.locator("#place")).to_contain_text("1st Street")
+        await expect(friend.get_by_role("heading", name="Destination")).to_be_hidden()
+
+        await phone.tap("More")
+        await page.get_by_label("Show my route and destination").check()
+        await phone.tap("Share")
+        link = page.get_by_label("your route and your destination")
+        await expect(link).to_be_visible()
+        await friend.goto(await link.input_value())
+        await expect(friend.locator("#destination")).to_contain_text("8th Street")
+        await expect(friend.locator(".mark-to")).to_be_visible()
+        await expect(friend.get_by_text("Blue is the planned route.")).to_be_visible()
+        await Phone(friend, phone.url).check("share-2-friend")
+    await page.get_by_role("link", name="Contacts").click()
+    await expect(page.locator("#links").get_by_text("also shows your route")).to_have_count(1)
+
+
+@pytest.fixture
+def help_places(town: Town) -> Iterator[None]:
+    """Add a pharmacy that is always open, a police station without hours, and a closed shop."""
+    town.database.execute(
+        """insert into core.places (city_id, kind, help_kind, name, geom, open_minutes)
+        select c.city_id, p.kind, p.kind, p.name, st_point(p.lon, 38.902, 4326), p.minutes
+        from core.cities as c, (values
+            ('pharmacy', 'Owl <b>', -77.031, array['{[0,10080)}'::int4multirange]),
+            ('police', null, -77.033, null),
+            ('shop', 'Closed', -77.034, array['{}'::int4multirange])
+        ) as p (kind, name, lon, minutes)"""
+    )
+    yield
+    town.database.execute("delete from core.places where help_kind is not null")
+
+
+@pytest.mark.usefixtures("help_places")
+async def test_help_nearby_leads_to_an_open_place(town: Town, phone: Phone) -> None:
+    page = phone.page
+    await set_out(town, phone, "time")
+    # She has had no new position for five minutes, as under an arcade.
+    await page.evaluate("""async () => {
+        navigator.geolocation.getCurrentPosition = (_, fail) => fail({code: 2});
+        const url = performance.getEntries().find(({name}) => name.includes("/position.js")).name;
+        (await import(url)).lastFix().at -= 300000;
+    }""")
+    await phone.tap("Help nearby")
+    places = page.locator("#nearby-list").get_by_role("link")
+    expected = [r"^Owl <b>\d+ min · \d+\smPharmacyAlways open$", r"^Police.*Hours unknown$"]
+    await expect(places).to_have_text([re.compile(text) for text in expected])
+    await phone.check("nearby-1-list")
+    await places.first.click()
+    await expect(page.locator("#turn")).to_contain_text("Walk to Owl <b> instead?")
+    await phone.check("nearby-2-question")
+    await phone.tap("New route")
+    await expect(page.get_by_role("heading", name="Walking to Owl <b>")).to_be_visible()
+    assert of_watch(town, phone, "st_x(st_transform(destination_m, 4326))") == pytest.approx(
+        -77.031
+    )
+    assert of_watch(town, phone, "deviation_m") is None
