@@ -262,6 +262,23 @@ async def test_she_can_call_for_help_while_another_answer_hangs(town: Town, phon
     await expect(phone.page.get_by_role("heading")).to_have_text("We are alerting your contacts")
 
 
+async def test_i_am_home_does_not_end_an_sos_that_has_overtaken_it(town: Town, phone: Phone):
+    page, held = phone.page, []
+    await fall_asleep(town, phone, "arrival_due", 28)
+    await page.route(
+        "**/check_in_by_link",
+        lambda route: route.continue_() if held else held.append(route),
+    )
+    await phone.tap("I’m home")
+    await phone.tap("I need help")
+    await expect(page.get_by_role("heading")).to_have_text("We are alerting your contacts")
+    assert of_watch(town, phone, "state") != "ended"
+    async with page.expect_response("**/check_in_by_link"):
+        await held[0].continue_()
+    assert (of_watch(town, phone, "state"), alerts(town, phone)) == ("ended", ["active"])
+    await expect(page.get_by_role("heading")).to_have_text("We are alerting your contacts")
+
+
 async def test_another_tab_of_her_phone_follows_the_sos_too(town: Town, phone: Phone):
     somebody_agrees(town, phone.walker)
     await phone.move(*START)
