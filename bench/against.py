@@ -1,6 +1,9 @@
-"""Run a benchmark alternately at an earlier commit and at HEAD, and print each figure's ratio.
+"""Run a benchmark in turns at another commit and at HEAD, and print each figure's ratio.
 
-python -m bench.against 6ff6b81 alerts -- --chaos 0
+python -m bench.against COMMIT alerts -- --chaos 0
+
+Each commit runs its own copy of the benchmark in a temporary clone, so check that the method is the
+same in both. Uncommitted changes are not measured, and nothing is recorded.
 """
 
 import argparse
@@ -9,87 +12,85 @@ import os
 import subprocess
 import sys
 from collections import defaultdict
-from dataclasses import replace
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from statistics import median
 
-from bench.harness.commits import checked_out
-from bench.report import REPOSITORY, Result, show, update_result
+from bench.harness.cities import SHARED
+from bench.harness.processes import PYTHON, temporary_folder
+from bench.report import Result, show
+from common.system.paths import REPOSITORY
 
-PREFIX = "in turns: "
-"""The prefix of the names under which this program records its figures in result.json."""
-SLOWDOWN = {"ingest": 1.15, "alerts": 1.1}
-"""The goal for recorded figures: HEAD may be slower than the earlier commit by this factor."""
-RECORDED = {
-    "ingest": (
-        "core.ingest",
-        "api.record_points",
-        "posts of one point, 32 clients",
-        "posts of one point, 256 clients",
-    ),
-    "alerts": (
-        "call until every online contact has it, p99",
-        "call until its texts are at the provider, p99",
-    ),
-}
+Figures = dict[tuple[str, str], float]
+"""The values of one run, by name and unit."""
 
 
-def measure(clone: Path, question: str, words: list[str]) -> dict[tuple[str, str], float]:
-    """Run the benchmark once in `clone`, and return its figures keyed by name and unit."""
-    file = clone / "bench" / question / "result.json"
-    file.unlink(missing_ok=True)
-    command = [sys.executable, "-m", f"bench.{question}.run", *words]
-    environment = os.environ | {"PYTHONPATH": str(clone)}
-    subprocess.run(command, cwd=clone, env=environment, check=True, stdout=subprocess.DEVNULL)
-    return {(e["measure"], e["unit"]): e["value"] for e in json.loads(file.read_text())}
+def hash_of(commit: str, repository: Path) -> str:
+    """Return the full hash of a commit, branch or tag."""
+    command = ["git", "rev-parse", "--verify", f"{commit}^{{commit}}"]
+    return subprocess.check_output(command, cwd=repository, text=True).strip()
+
+
+@contextmanager
+def checked_out(commit: str) -> Iterator[Path]:
+    """Yield a temporary clone of this repository at `commit`, with the installed Node.js peers."""
+    with temporary_folder() as clone:
+        subprocess.run(["git", "clone", "-qn", "--shared", REPOSITORY, clone], check=True)
+        subprocess.run(
+            ["git", "checkout", "-q", hash_of(commit, REPOSITORY)], cwd=clone, check=True
+        )
+        for installed in REPOSITORY.glob("bench/*/*/node_modules"):
+            if (link := clone / installed.relative_to(REPOSITORY)).parent.exists():
+                link.symlink_to(installed)
+        yield clone
+
+
+def measure(clone: Path, question: str, words: list[str]) -> Figures:
+    """Run the benchmark once in `clone`. Leave out the figures that earlier commits recorded."""
+    commit = hash_of("HEAD", clone)
+    arguments = [word.replace("{commit}", commit[:12]) for word in words]
+    subprocess.run(
+        [*PYTHON, f"bench.{question}.run", *arguments],
+        cwd=clone,
+        env=os.environ | {"PYTHONPATH": str(clone), "SAFEROUTE_SHARED": str(SHARED.resolve())},
+        check=True,
+        stdout=subprocess.DEVNULL,
+    )
+    return {
+        (entry["measure"], entry["unit"]): entry["value"]
+        for entry in json.loads((clone / "bench" / question / "result.json").read_text())
+        if commit.startswith(entry["commit"].removesuffix("+"))
+    }
 
 
 def main() -> None:
-    """Measure, print, and record the main figures if asked to."""
+    """Measure both commits, and print the medians."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("commit", help="the commit to compare with")
     parser.add_argument("question", help="a folder of bench/, such as ingest")
-    parser.add_argument("words", nargs="*", help="after --: arguments of the benchmark")
-    parser.add_argument("--rounds", type=int, default=3, help="runs of each commit")
     parser.add_argument(
-        "--record", action="store_true", help=f"record the ratios of {' or '.join(RECORDED)}"
+        "words", nargs="*", help="after --: the benchmark's arguments; {commit} stands for its hash"
     )
+    parser.add_argument("--rounds", type=int, default=3, help="runs of each commit")
     given = parser.parse_intermixed_args()
-    if given.record and given.question not in RECORDED:
-        parser.error(f"--record works only for {' and '.join(RECORDED)}")
-    values: defaultdict[tuple[str, str], defaultdict[str, list[float]]]
-    values = defaultdict(lambda: defaultdict(list))
-    with checked_out(given.commit) as earlier, checked_out("HEAD") as head:
-        clones = {given.commit: earlier, "HEAD": head}
+    theirs: defaultdict[tuple[str, str], list[float]] = defaultdict(list)
+    ours: defaultdict[tuple[str, str], list[float]] = defaultdict(list)
+    with checked_out(given.commit) as other, checked_out("HEAD") as head:
         for number in range(given.rounds):
-            for commit, clone in clones.items():
+            for commit, clone, values in ((given.commit, other, theirs), ("HEAD", head, ours)):
                 print(f"round {number + 1} of {given.rounds}: {commit}", file=sys.stderr)
                 for figure, value in measure(clone, given.question, given.words).items():
-                    values[figure][commit].append(value)
+                    values[figure].append(value)
     results = []
-    for (name, unit), runs in values.items():
-        if runs.keys() == clones.keys():
-            before, now = median(runs[given.commit]), median(runs["HEAD"])
+    for (name, unit), runs in ours.items():
+        if (name, unit) in theirs:
+            before, now = median(theirs[name, unit]), median(runs)
             ratio = now / before if before else None
             results.append(Result(name, now, unit, given.commit, ratio, rounds=given.rounds))
+    if not results:
+        sys.exit("The two commits recorded no figure under the same name.")
     show(f"{given.question}: HEAD against {given.commit}", results)
-    if given.record:
-        chosen = [
-            with_goal(each, SLOWDOWN[given.question])
-            for each in results
-            if each.measure in RECORDED[given.question]
-        ]
-        update_result(REPOSITORY / "bench" / given.question, "Recorded", chosen)
-
-
-def with_goal(result: Result, slowdown: float) -> Result:
-    """Add the name prefix and the goal to a comparison with the earlier commit.
-
-    The goal is a lower bound for a rate, and an upper bound for any other figure.
-    """
-    goal = f">= {1 / slowdown:.2f}" if result.unit.endswith("/s") else f"<= {slowdown}"
-    against = f"commit {result.against}"
-    return replace(result, measure=PREFIX + result.measure, against=against, goal=goal)
 
 
 if __name__ == "__main__":

@@ -2,18 +2,17 @@
 
 import json
 import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 from rich import box
 from rich.console import Console
 from rich.table import Table
 
 from ops.plan.origin import git, machine
-
-REPOSITORY = Path(__file__).resolve().parents[1]
 
 
 @dataclass(frozen=True)
@@ -46,10 +45,8 @@ class Result:
 def commit() -> str:
     """Return the checked-out commit, followed by `+` if there are uncommitted changes."""
     described = git("rev-parse", "--short=12", "HEAD")
-    recorded = [
-        f":!bench/*/{name}" for name in ("result.json", "runs.jsonl", "measured/*", "*.png")
-    ]
-    changed = git("status", "--porcelain", "--untracked-files=no", "--", *recorded)
+    outputs = [f":!bench/*/{name}" for name in ("result.json", "runs.jsonl", "measured/*", "*.png")]
+    changed = git("status", "--porcelain", "--untracked-files=no", "--", *outputs)
     return described + ("+" if changed else "")
 
 
@@ -67,22 +64,38 @@ def origin() -> dict[str, str | int]:
     }
 
 
-def write_result(folder: Path, title: str, results: Sequence[Result]) -> None:
-    """Print the results as a table and write them to `folder`/result.json."""
+def write_result(folder: Path, title: str, results: Sequence[Result], is_try: bool = False) -> None:
+    """Print the results as a table. Unless `is_try`, write them to `folder`/result.json."""
     show(title, results)
-    measured_on = origin()
-    entries = [asdict(result) | measured_on for result in results]
-    (folder / "result.json").write_text(json.dumps(entries, indent=2, ensure_ascii=False) + "\n")
+    if not is_try:
+        save(folder, entries_of(results, origin()))
 
 
-def update_result(folder: Path, title: str, results: Sequence[Result]) -> None:
-    """Like `write_result`, but keep the file's earlier results for measures not in `results`."""
+def update_result(
+    folder: Path, title: str, results: Sequence[Result], is_try: bool = False
+) -> None:
+    """Like `write_result`, but keep the file's entries for measures that are not in `results`."""
+    show(title, results)
+    if not is_try:
+        measured = {result.measure for result in results}
+        kept = [entry for entry in recorded(folder) if entry["measure"] not in measured]
+        save(folder, entries_of(results, origin()) + kept)
+
+
+def entries_of(results: Sequence[Result], measured_on: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the entries of result.json for results that have this origin."""
+    return [{**asdict(result), **measured_on} for result in results]
+
+
+def recorded(folder: Path) -> list[dict[str, Any]]:
+    """Return the entries of `folder`/result.json, if it exists."""
     file = folder / "result.json"
-    earlier = json.loads(file.read_text()) if file.exists() else []
-    write_result(folder, title, results)
-    measured = {result.measure for result in results}
-    entries = json.loads(file.read_text()) + [e for e in earlier if e["measure"] not in measured]
-    file.write_text(json.dumps(entries, indent=2, ensure_ascii=False) + "\n")
+    return json.loads(file.read_text()) if file.exists() else []
+
+
+def save(folder: Path, entries: Sequence[Mapping[str, Any]]) -> None:
+    """Replace `folder`/result.json."""
+    (folder / "result.json").write_text(json.dumps(entries, indent=2, ensure_ascii=False) + "\n")
 
 
 def show(title: str, results: Sequence[Result]) -> None:

@@ -17,8 +17,8 @@ from genai_prices import Usage as Tokens
 from genai_prices import calc_price
 
 from bench.ai.platform import AT, Platform, headers
+from bench.harness.postgres import one
 from bench.report import Result
-from common.redis.client import Redis
 from common.settings import Settings
 from worker.analyses import instructions
 from worker.models import Ask
@@ -34,18 +34,14 @@ async def measure(running: Platform) -> list[Result]:
     cached analysis.
     """
     cold, passes = await _all_ask(running)
-    spent = running.db.execute(
-        "select sum(cost)::float8, count(*) from core.ai_calls where state = 'settled'"
-    ).fetchone()
-    assert spent is not None
+    spent = one(running.db, "select sum(cost)::float8 from core.ai_calls where state = 'settled'")
     warm, _ = await _all_ask(running)
     what = f"{PEOPLE:,} analyses at once over {running.cells} cells"
     return [
         Result(f"{what}: calls to models, cold", cold, "calls", goal="<= 9"),
         Result(f"{what}: calls to models, warm", warm, "calls", goal="<= 0"),
-        *_costs(running, passes, spent[0]),
+        *_costs(running, passes, spent),
         await _cached(running),
-        await _in_redis(running),
     ]
 
 
@@ -73,7 +69,7 @@ async def _all_ask(running: Platform) -> tuple[int, int]:
     # that text.
     still = 0
     while still < 20:
-        still = 0 if running.texts_awaited() else still + 1
+        still = 0 if running.texts("queued") else still + 1
         await asyncio.sleep(0.1)
     stats = running.stats()
     print("calls to models:", stats["by_model"])
@@ -175,42 +171,4 @@ async def _cached(running: Platform) -> Result:
         ours / peer,
         "<= 1.5",
         _PAIRS,
-    )
-
-
-async def _in_redis(running: Platform) -> Result:
-    """Compare reading the texts of 12 cells from PostgreSQL and from copies in Redis Cluster.
-
-    The PostgreSQL time includes a round trip that the API does not need, because it reads the texts
-    within the SQL call that it makes anyway.
-    """
-    rows = running.db.execute(
-        "select cell, findings::text from core.segment_texts where state = 'ready' limit 12"
-    ).fetchall()
-    cells = [cell for cell, _ in rows]
-    redis = Redis(running.redis)
-    await redis.warm()
-    for cell, findings in rows:
-        await redis.set(f"text:{cell}", findings)
-    times: dict[str, list[float]] = {"postgresql": [], "redis": []}
-    for _ in range(_PAIRS):
-        began = time.perf_counter()
-        running.db.execute(
-            "select findings from core.segment_texts where cell = any(%s) and week_part = 2"
-            " and language = 'en' and state = 'ready'",
-            [cells],
-        ).fetchall()
-        between = time.perf_counter()
-        await asyncio.gather(*(redis.get(f"text:{cell}") for cell in cells))
-        times["postgresql"].append(between - began)
-        times["redis"].append(time.perf_counter() - between)
-    await redis.aclose()
-    ours, peer = (statistics.median(times[name]) * 1e3 for name in ("postgresql", "redis"))
-    return Result(
-        "texts of 12 cells from PostgreSQL, p50",
-        ours,
-        "ms",
-        f"copies in Redis: {peer:.2f} ms",
-        ours / peer,
-        rounds=_PAIRS,
     )

@@ -1,8 +1,7 @@
 """Checks that a model budget holds when many processes spend it at once and some are killed.
 
 Each race has a budget for only a few calls. Some processes are killed after the provider has billed
-a call but before it is settled. The baseline checks the spending, then calls, then counts. `python
--m bench.ai.budget` prints the result of `run`.
+a call but before it is settled. The baseline checks the spending, then calls, then counts.
 """
 
 import json
@@ -20,11 +19,10 @@ from typing import Any
 
 import psycopg
 
-from bench.cluster import bench_server
+from bench.harness.postgres import bench_server, one
 from bench.harness.servers import settings_for
 from bench.report import Result
 from common.settings import settings
-from ops.database.schema import sources
 from worker.analyses.spending import spend
 from worker.models import Usage
 from worker.outside.errors import TryAgainError
@@ -44,18 +42,13 @@ KILLED = 4
 """One in this many processes is killed after its first call."""
 REFUSALS = 3
 """A process stops after this many rejected reservations."""
-
-
-def run(races: int = RACES) -> dict[str, Any]:
-    """Run the races, and return the worst overspend as a share of the budget."""
-    with bench_server() as server:
-        sources.set_passwords(server.conninfo(), {"worker": server.password})
-        return raced(settings_for(server), races, PROCESSES)
+_COUNTED = "select amount::float8 from core.ai_spending where (feature, period) = (%s, 'month')"
 
 
 def results() -> list[Result]:
     """Run the races, and return the figures as benchmark results."""
-    found = run()
+    with bench_server() as server:
+        found = raced(settings_for(server), RACES, PROCESSES)
     title = f"Budget exceeded, worst of {found['races']} races of {found['processes']} processes"
     peer = "check, then call"
     return [
@@ -92,16 +85,11 @@ def _race_all(races: int, processes: int) -> dict[str, Any]:
                 [race, BUDGET],
             )
             billed, died = _race(_reserve, race, processes)
-            counted = owner.execute(
-                "select amount::float8 from core.ai_spending"
-                " where (feature, period) = (%s, 'month')",
-                [race],
-            ).fetchone()
-            assert counted is not None
+            counted = one(owner, _COUNTED, race)
             killed += died
             calls += len(billed)
             worst["exceeded"] = max(worst["exceeded"], _excess(billed))
-            worst["uncounted"] = max(worst["uncounted"], round(sum(billed) - counted[0], 9))
+            worst["uncounted"] = max(worst["uncounted"], round(sum(billed) - counted, 9))
             peers, _ = _race(_check, race, processes)
             worst["exceeded_by_peer"] = max(worst["exceeded_by_peer"], _excess(peers))
     return {"races": races, "processes": processes, "calls": calls, "killed": killed, **worst}
@@ -176,5 +164,4 @@ def _call(chance: random.Random, bill: Path) -> tuple[Usage, float]:
 
 
 if __name__ == "__main__":
-    given = [int(word) for word in sys.argv[1:]]
-    print(json.dumps(_race_all(*given) if given else run(), indent=2))
+    print(json.dumps(_race_all(*map(int, sys.argv[1:]))))

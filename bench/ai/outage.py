@@ -11,6 +11,7 @@ import uuid
 import httpx
 
 from bench.ai.platform import Platform, headers
+from bench.harness.figures import percentile
 from bench.report import Result
 
 _FAULTS = ("down", "hang", "lies")
@@ -53,28 +54,19 @@ async def measure(running: Platform) -> list[Result]:
             httpx.post(f"{running.provider}/faults", json={"kind": kind})
             await people(_FAULT_S)
             httpx.delete(f"{running.provider}/faults")
-        before = _written(running)
+        before = running.texts("ready")
         ended = time.monotonic()
-        while _written(running) == before:
+        while running.texts("ready") == before:
             assert time.monotonic() < ended + 120, "no model writes again"
             await asyncio.sleep(0.1)
         back_s = time.monotonic() - ended
         await asyncio.gather(*tasks)
-    times.sort()
     what = "provider down, hung and lying for 60 s"
     longest = running.stats()["longest_s"]
     return [
         Result(f"{what}: analyses asked for", len(times), "calls"),
         Result(f"{what}: errors to people", errors, "calls", goal="<= 0"),
-        Result(f"{what}: their answers, p99", times[int(len(times) * 0.99)] * 1e3, "ms"),
+        Result(f"{what}: their answers, p99", percentile(times, 0.99) * 1e3, "ms"),
         Result(f"{what}: longest call to a model", longest, "s", goal="<= 31"),
         Result("until a model writes again", back_s, "s", goal="<= 10"),
     ]
-
-
-def _written(running: Platform) -> int:
-    row = running.db.execute(
-        "select count(*) from core.segment_texts where state = 'ready'"
-    ).fetchone()
-    assert row is not None
-    return int(row[0])

@@ -8,23 +8,19 @@ import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
 import httpx
 import psycopg
-from pydantic import SecretStr
 
+from bench.harness.cities import load_washington
+from bench.harness.platform import all_processes
+from bench.harness.postgres import one
 from bench.harness.processes import PYTHON, Process
 from bench.harness.servers import bench_redis, pair
-from bench.risk.washington import CRIMES, STREETS
-from common.settings import Settings
-from ops.database.schema import sources
-from ops.loading.crimes import loading as crime_import
-from ops.loading.streets import command as osm
 from ops.servers.waiting import wait
 from tests.ha.people import token
-from tests.ha.stack import Stack, stack_on
+from tests.ha.stack import Stack
 from tests.support.ports import free_port
 
 CELLS = 200
@@ -59,7 +55,6 @@ class Platform:
     cells: int
     passes: list[int]
     """For each walk, the number of cells with crimes that it passes through."""
-    redis: Settings
 
     @property
     def api(self) -> str:
@@ -71,13 +66,9 @@ class Platform:
         found: dict[str, Any] = httpx.get(f"{self.provider}/stats", timeout=60).json()
         return found
 
-    def texts_awaited(self) -> int:
-        """Count the cell descriptions that are still queued for a model to write."""
-        row = self.db.execute(
-            "select count(*) from core.segment_texts where state = 'queued'"
-        ).fetchone()
-        assert row is not None
-        return int(row[0])
+    def texts(self, state: str) -> int:
+        """Count the descriptions of cells that are in this state, such as `queued` or `ready`."""
+        return int(one(self.db, "select count(*) from core.segment_texts where state = %s", state))
 
 
 def headers() -> dict[str, str]:
@@ -86,33 +77,28 @@ def headers() -> dict[str, str]:
 
 
 @contextmanager
-def platform(folder: Path) -> Iterator[Platform]:
+def platform() -> Iterator[Platform]:
     """Start all services, and kill and remove them on exit."""
-    with _provider() as url, bench_redis() as redis, pair() as servers:
-        primary = servers.primary
-        sources.set_passwords(primary.conninfo(), {"worker": primary.password})
-        osm.load(primary.conninfo(), STREETS, "Washington")
-        crime_import.load(primary.conninfo(), CRIMES, crime_import.Request("Washington"))
-        with psycopg.connect(primary.conninfo(), autocommit=True) as db:
-            db.execute("select core.refresh_risk()")
-            db.execute("delete from core.rate_limits")
-            db.execute("update core.ai_budgets set amount = 1000")
-            db.execute("vacuum analyze")
-            settings = {
-                "SAFEROUTE_AI_PROVIDER": "stand-in",
-                "SAFEROUTE_AI_URL": url,
-                "SAFEROUTE_AI_KEY": "benchmark",
-                "SAFEROUTE_AI_PER_MINUTE": "600",
-            }
-            ports = [primary.port, servers.standby_port]
-            with stack_on(ports, "saferoute", primary.password, redis, folder, **settings) as stack:
-                walks, cells, passes = _walks(db, stack.apis[0])
-                offers = "select from core.ai_models_on_offer()"
-                wait(lambda: db.execute(offers).rowcount > 0, 90, "no worker offers a model")
-                nodes = redis.settings["SAFEROUTE_REDIS_HOSTS"]
-                password = redis.settings["SAFEROUTE_REDIS_PASSWORD"]
-                known = Settings(redis_hosts=nodes, redis_password=SecretStr(password))
-                yield Platform(db, stack, url, walks, cells, passes, known)
+    with (
+        _provider() as url,
+        bench_redis() as redis,
+        pair() as servers,
+        servers.primary.connect() as db,
+    ):
+        load_washington(servers.primary.conninfo())
+        db.execute("select core.refresh_risk()")
+        db.execute("update core.ai_budgets set amount = 1000")
+        settings = {
+            "SAFEROUTE_AI_PROVIDER": "stand-in",
+            "SAFEROUTE_AI_URL": url,
+            "SAFEROUTE_AI_KEY": "benchmark",
+            "SAFEROUTE_AI_PER_MINUTE": "600",
+        }
+        with all_processes(servers, redis, settings) as stack:
+            walks, cells, passes = _walks(db, stack.apis[0])
+            offers = "select from core.ai_models_on_offer()"
+            wait(lambda: db.execute(offers).rowcount > 0, 90, "no worker offers a model")
+            yield Platform(db, stack, url, walks, cells, passes)
 
 
 def _walks(db: psycopg.Connection, api: str) -> tuple[list[str], int, list[int]]:
@@ -129,8 +115,7 @@ def _walks(db: psycopg.Connection, api: str) -> tuple[list[str], int, list[int]]
         if answer.status_code != 200:
             continue
         line = json.dumps(answer.json()["features"][0]["geometry"])
-        row = db.execute(_CELLS, [line, AT]).fetchone()
-        cells = set(row[0] or []) if row else set()
+        cells = set(one(db, _CELLS, line, AT) or [])
         if not cells or len(found | cells) > CELLS:
             continue
         walks.append(line)

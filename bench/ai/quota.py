@@ -1,23 +1,21 @@
 """Checks that four processes use a provider's quota of 60 calls a minute without exceeding it.
 
 They call as fast as `worker.outside.breakers` allows. The provider is a local server that records
-when each call arrives. `python -m bench.ai.quota` prints the result of `run`.
+when each call arrives.
 """
 
-import json
 import subprocess
 import sys
 import time
-from bisect import bisect_left
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler
-from typing import Any
 
-from bench.cluster import bench_server
+from bench.harness.figures import most_within
+from bench.harness.postgres import bench_server
 from bench.harness.processes import PYTHON
 from bench.harness.servers import settings_for
-from ops.database.schema import sources
+from bench.report import Result
 from tests.support.http_server import respond, serve_http
 from tests.support.threads import run_together
 from worker.outside.breakers import Service, turn
@@ -31,31 +29,20 @@ _SERVICE = Service.of_quota("quota", QUOTA, WINDOW_S)
 _WITHIN_S, _PATIENCE_S = 5.0, 2.0
 
 
-def run(minutes: float = MINUTES) -> dict[str, Any]:
-    """Return the number of calls, the most in any 60 s, and the share of the quota used."""
+def results() -> list[Result]:
+    """Return the most calls in any 60 s, and the share of the quota that was used."""
     with bench_server() as database, _provider() as (url, came):
-        sources.set_passwords(database.conninfo(), {"worker": database.password})
-        command = [*PYTHON, "bench.ai.quota", url, str(minutes * 60)]
+        command = [*PYTHON, "bench.ai.quota", url, str(MINUTES * 60)]
         workers = [subprocess.Popen(command, env=settings_for(database)) for _ in range(PROCESSES)]
         codes = [worker.wait() for worker in workers]
     if any(codes):
         raise RuntimeError(f"processes ended with {codes}")
-    times = sorted(came)
-    return {
-        "processes": PROCESSES,
-        "minutes": minutes,
-        "calls": len(times),
-        "most_in_a_minute": most_within(times, WINDOW_S),
-        "quota": QUOTA,
-        "used": round(len(times) / (QUOTA * minutes), 3),
-    }
-
-
-def most_within(times: Sequence[float], seconds: float) -> int:
-    """Return the largest number of the sorted `times` in any window of `seconds`."""
-    return max(
-        (bisect_left(times, at + seconds) - number for number, at in enumerate(times)), default=0
-    )
+    what = f"quota of {QUOTA} a minute, {PROCESSES} processes"
+    most, used = most_within(sorted(came), WINDOW_S), round(len(came) / (QUOTA * MINUTES), 3)
+    return [
+        Result(f"{what}: most in any minute", most, "calls", goal="<= 60"),
+        Result(f"{what}: used", 100 * used, "%", goal=">= 95"),
+    ]
 
 
 @contextmanager
@@ -89,7 +76,4 @@ def _call(url: str, seconds: float) -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) == 3:
-        _call(sys.argv[1], float(sys.argv[2]))
-    else:
-        print(json.dumps(run(), indent=2))
+    _call(sys.argv[1], float(sys.argv[2]))

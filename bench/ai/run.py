@@ -2,13 +2,11 @@
 
 import argparse
 import asyncio
-import tempfile
 from pathlib import Path
-from typing import Any
 
 from bench.ai import analyses, budget, outage, quota
 from bench.ai.platform import platform
-from bench.report import Result, show, write_result
+from bench.report import Result, write_result
 
 PARTS = ("analyses", "outage", "budget", "quota")
 
@@ -22,10 +20,7 @@ def main() -> None:
     parts = given.parts or PARTS
     results: list[Result] = []
     if {"analyses", "outage"}.intersection(parts):
-        with (
-            tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder,
-            platform(Path(folder)) as running,
-        ):
+        with platform() as running:
             if "analyses" in parts:
                 results += asyncio.run(analyses.measure(running))
             if "outage" in parts:
@@ -33,19 +28,9 @@ def main() -> None:
     if "budget" in parts:
         results += budget.results()
     if "quota" in parts:
-        results += _of_quota(quota.run())
-    if given.is_try or len(parts) < len(PARTS):
-        show("Analyses by models", results)
-    else:
-        write_result(Path(__file__).parent, "Analyses by models", results)
-
-
-def _of_quota(found: dict[str, Any]) -> list[Result]:
-    what = f"quota of {found['quota']} a minute, {found['processes']} processes"
-    return [
-        Result(f"{what}: most in any minute", found["most_in_a_minute"], "calls", goal="<= 60"),
-        Result(f"{what}: used", 100 * found["used"], "%", goal=">= 95"),
-    ]
+        results += quota.results()
+    is_try = given.is_try or len(parts) < len(PARTS)
+    write_result(Path(__file__).parent, "Analyses by models", results, is_try)
 
 
 if __name__ == "__main__":

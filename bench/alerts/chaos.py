@@ -6,7 +6,8 @@ import time
 from contextlib import aclosing
 
 from bench.alerts.latency import all_shown, call_all, wait_until_sent
-from bench.alerts.platform import Platform, percentile
+from bench.alerts.platform import Platform
+from bench.harness.figures import percentile
 from bench.harness.processes import Process
 from bench.report import Result
 from tests.ha.outcome import outcome

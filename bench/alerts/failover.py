@@ -2,7 +2,6 @@
 
 import argparse
 import asyncio
-import tempfile
 import time
 from collections.abc import Sequence
 from contextlib import ExitStack, aclosing, suppress
@@ -14,9 +13,10 @@ import httpx
 import uvloop
 
 from bench.alerts.latency import Measured, call_all, wait_until_sent
-from bench.alerts.platform import CONTACTS, Platform, percentile, platform, stand_ins
-from bench.alerts.results import FAILOVER, record
-from bench.report import Result
+from bench.alerts.platform import CONTACTS, Platform, platform
+from bench.harness.figures import percentile
+from bench.harness.platform import stand_ins
+from bench.report import Result, update_result
 from tests.fixtures import vonage
 from tests.ha.people import Caller
 
@@ -40,7 +40,7 @@ async def during(fault: str, running: Platform, alerts: int, rate: float) -> lis
     took = _times(running, measured)
     every = [seconds for _, seconds in took]
     later = [seconds for began, seconds in took if began >= opening.result()]
-    what = f"{FAILOVER}{fault}"
+    what = f"the first SMS provider {fault}"
     return [
         Result(f"{what}: alerts", alerts, "alerts", goal=">= 1000"),
         Result(f"{what}: contacts missed", alerts * _PHONES - len(took), "contacts", goal="<= 0"),
@@ -86,7 +86,7 @@ async def _warm_up(running: Platform, rate: float) -> None:
 def _round(alerts: int, rate: float) -> list[Result]:
     """Measure each fault once, on a new platform."""
     results = []
-    with tempfile.TemporaryDirectory(prefix="saferoute-bench-") as name, ExitStack() as its_process:
+    with ExitStack() as its_process:
         first = its_process.enter_context(stand_ins())
 
         def providers(url: str) -> str:
@@ -94,7 +94,7 @@ def _round(alerts: int, rate: float) -> list[Result]:
             gateways = vonage.entry(first.url, "first") + vonage.entry(url, "second")
             return gateways + '[[sms]]\nname = "twilio"\ncountries = ["+999"]\n'
 
-        with platform(Path(name), providers) as running:
+        with platform(providers) as running:
             uvloop.run(_warm_up(running, rate))
             for fault, behaviour in FAULTS.items():
                 httpx.post(f"{first.url}/behaviours", json=behaviour).raise_for_status()
@@ -119,7 +119,7 @@ def main() -> None:
     given = parser.parse_args()
     rounds = [_round(given.alerts, given.rate) for _ in range(1 if given.is_try else ROUNDS)]
     results = [_summary(runs) for runs in zip(*rounds, strict=True)]
-    record(results, given.is_try)
+    update_result(Path(__file__).parent, "Alerts", results, given.is_try)
 
 
 if __name__ == "__main__":

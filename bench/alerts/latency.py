@@ -6,7 +6,8 @@ import time
 import uuid
 from contextlib import aclosing
 
-from bench.alerts.platform import Platform, percentile
+from bench.alerts.platform import Platform
+from bench.harness.figures import percentile
 from bench.harness.processes import PYTHON, Process
 from bench.report import Result
 from tests.ha.outcome import inboxes, key_of, unsent

@@ -2,22 +2,21 @@
 stand-ins.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
 import httpx
 import psycopg
 
 from bench.harness.load import start_walks
-from bench.harness.processes import PYTHON, Process
+from bench.harness.platform import all_processes, stand_ins
+from bench.harness.processes import temporary_folder
 from bench.harness.servers import bench_redis, pair
-from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
 from tests.ha.people import LAT, LON, People, settle
-from tests.ha.stack import Stack, stack_on
+from tests.ha.stack import Stack
 from tests.support.redis_cluster import TestCluster
 
 WALKERS, ACCOUNTS = 200, 100
@@ -45,42 +44,23 @@ class Platform:
 
 
 @contextmanager
-def platform(folder: Path, providers: Callable[[str], str] | None = None) -> Iterator[Platform]:
+def platform(providers: Callable[[str], str] | None = None) -> Iterator[Platform]:
     """Start the platform, and kill and remove it on exit.
 
     `providers` is given the stand-ins' URL, and returns the text of a providers file.
     """
-    with stand_ins() as services, bench_redis() as redis, pair() as servers:
+    with (
+        stand_ins() as services,
+        temporary_folder() as folder,
+        bench_redis() as redis,
+        pair() as servers,
+        servers.primary.connect() as db,
+    ):
         settings = services.settings
         if providers is not None:
             (file := folder / "providers.toml").write_text(providers(services.url))
             settings["SAFEROUTE_PROVIDERS_FILE"] = str(file)
-        primary = servers.primary
-        sources.set_passwords(primary.conninfo(), {"worker": primary.password})
-        with psycopg.connect(primary.conninfo(), autocommit=True) as db:
-            people = settle(db, WALKERS, ACCOUNTS, channels=CHANNELS, contacts=CONTACTS)
-            journeys = start_walks(db, 500, LON, LAT)
-            # This benchmark measures the cost of a call, so rate limits must not interfere.
-            db.execute("delete from core.rate_limits")
-            db.execute("vacuum analyze")
-            ports = [primary.port, servers.standby_port]
-            with stack_on(ports, "saferoute", primary.password, redis, folder, **settings) as stack:
-                yield Platform(db, redis, stack, people, services, journeys)
-
-
-@contextmanager
-def stand_ins() -> Iterator[StandIns]:
-    """Run the stand-ins in a separate process, so that they do not block the benchmark's event
-    loop.
-    """
-    described = StandIns()
-    ports = ("--port", str(described.port), "--smtp-port", str(described.smtp_port))
-    with Process([*PYTHON, "tests.fixtures", *ports]) as process:
-        process.hear()
-        yield described
-
-
-def percentile(values: Sequence[float], share: float) -> float:
-    """Return a percentile of the values. `share` is from 0 to 1, so 0.99 gives the p99."""
-    ordered = sorted(values)
-    return ordered[min(len(ordered) - 1, int(len(ordered) * share))]
+        people = settle(db, WALKERS, ACCOUNTS, channels=CHANNELS, contacts=CONTACTS)
+        journeys = start_walks(db, 500, LON, LAT)
+        with all_processes(servers, redis, settings) as stack:
+            yield Platform(db, redis, stack, people, services, journeys)

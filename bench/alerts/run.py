@@ -1,17 +1,17 @@
 """Measure how fast SOS calls are delivered, and whether any is lost when processes are killed."""
 
 import argparse
-import tempfile
+from dataclasses import replace
 from pathlib import Path
+from statistics import median
 
 import uvloop
 
 from bench.alerts.chaos import chaos
 from bench.alerts.latency import call_all, latency
 from bench.alerts.platform import Platform, platform
-from bench.alerts.results import record
 from bench.harness.processes import PYTHON, Process
-from bench.report import Result
+from bench.report import Result, update_result
 from tests.ha.people import Caller
 
 CALLS, RATE = 1050, 15
@@ -35,20 +35,40 @@ async def measure(running: Platform, watchers: Process, given: argparse.Namespac
     return results
 
 
+def one_run(given: argparse.Namespace) -> list[Result]:
+    """Measure on a new platform."""
+    with (
+        platform() as running,
+        Process([*PYTHON, "bench.alerts.watchers", *running.stack.gateways]) as watchers,
+    ):
+        return uvloop.run(measure(running, watchers, given))
+
+
+def medians(runs: list[list[Result]]) -> list[Result]:
+    """Return the median over the runs of each latency that has a goal."""
+    return [
+        replace(
+            same[0],
+            measure=f"median of runs: {same[0].measure}",
+            value=median(each.value for each in same),
+            rounds=len(same),
+        )
+        for same in zip(*runs, strict=True)
+        if same[0].goal and same[0].unit == "ms"
+    ]
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--calls", type=int, default=CALLS, help="calls whose time is taken")
     parser.add_argument("--chaos", type=int, default=CHAOS, help="calls while all is killed")
     parser.add_argument("--rate", type=float, default=CHAOS_RATE, help="of the latter, a second")
+    parser.add_argument("--runs", type=int, default=1, help="if several, record only medians")
     parser.add_argument("--try", dest="is_try", action="store_true", help="record nothing")
     given = parser.parse_args()
-    with (
-        tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder,
-        platform(Path(folder)) as running,
-        Process([*PYTHON, "bench.alerts.watchers", *running.stack.gateways]) as watchers,
-    ):
-        results = uvloop.run(measure(running, watchers, given))
-    record(results, given.is_try)
+    runs = [one_run(given) for _ in range(given.runs)]
+    results = medians(runs) if given.runs > 1 else runs[0]
+    update_result(Path(__file__).parent, "Alerts", results, given.is_try)
 
 
 if __name__ == "__main__":

@@ -127,9 +127,9 @@ def _routes(db: psycopg.Connection, chance: random.Random) -> Iterator[tuple[Any
     while True:
         start, end = (corners[chance.randrange(len(corners))] for _ in "se")
         if 400 <= np.hypot(*((end - start) * scale)) <= 1800:
-            row: Any = db.execute(_ROUTE, [*start.tolist(), *end.tolist()]).fetchone()
-            if row[0]["properties"]["length_m"] <= 2500:
-                yield row[0]["geometry"]["coordinates"], row[0]["properties"]["duration_s"]
+            [[walk]] = db.execute(_ROUTE, [*start.tolist(), *end.tolist()])
+            if walk["properties"]["length_m"] <= 2500:
+                yield walk["geometry"]["coordinates"], walk["properties"]["duration_s"]
 
 
 def _true_path(walk: Walk, chance: random.Random) -> Array:

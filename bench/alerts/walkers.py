@@ -5,7 +5,6 @@ stored, the elapsed seconds, and the p99 of a call in seconds. The first line of
 JSON array of [user, journey].
 """
 
-import asyncio
 import itertools
 import json
 import sys
@@ -17,6 +16,7 @@ from typing import Any
 import aiohttp
 import uvloop
 
+from bench.harness.load import until_input_ends
 from tests.ha.people import LAT, LON, token
 
 _POINTS = 10  # Positions per call.
@@ -38,7 +38,7 @@ class Walkers:
         self.failed = 0
         self.times: list[float] = []
 
-    async def post(self) -> None:
+    async def post(self, _due: float) -> None:
         number = next(self._numbers)
         journey, headers = self._walks[number % len(self._walks)]
         at = self._since + timedelta(milliseconds=100 * number)
@@ -66,17 +66,9 @@ class Walkers:
 async def main(rate: float, urls: list[str]) -> None:
     """Post positions at this rate without waiting for the responses."""
     walkers = Walkers(urls, json.loads(sys.stdin.readline()))
-    ended = asyncio.create_task(asyncio.to_thread(sys.stdin.readline))
     print("ready", flush=True)
-    calls: set[asyncio.Task[None]] = set()
-    began = due = time.perf_counter()
-    while not ended.done():
-        due += _POINTS / rate
-        await asyncio.sleep(max(0, due - time.perf_counter()))
-        call = asyncio.create_task(walkers.post())
-        calls.add(call)
-        call.add_done_callback(calls.discard)
-    await asyncio.gather(*calls)
+    began = time.perf_counter()
+    await until_input_ends(rate / _POINTS, walkers.post)
     await walkers.aclose()
     seconds = time.perf_counter() - began
     p99 = quantiles(walkers.times, n=100)[98]

@@ -5,7 +5,6 @@ See README.md.
 
 import argparse
 import math
-import os
 import random
 import statistics
 import time
@@ -15,12 +14,12 @@ from pathlib import Path
 import psycopg
 from matplotlib.figure import Figure
 
-from bench.cluster import bench_server
-from bench.report import REPOSITORY, Result, update_result
+from bench.harness.cities import WASHINGTON_CRIMES
+from bench.harness.postgres import bench_server
+from bench.report import Result, update_result
 from ops.loading.crimes.loading import Request, load
 
 HERE = Path(__file__).parent
-SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 CRIMES, ROUNDS, INTERVENTIONS = 1_000_000, 3, 200
 
 _CITY = """
@@ -76,8 +75,13 @@ order by md5(source_id) limit 5000
 _COUNT = f"select count(*) from analytics.crimes_in({_CIRCLE}, %s, %s)"
 _COMPARE = f"select * from analytics.before_and_after({_CIRCLE}, {_CIRCLE}, %s)"
 _MONTHLY = f"""
-select date_trunc('month', occurred_at at time zone 'America/New_York'), count(*)
-from analytics.crimes_in({_CIRCLE}, %s, %s) group by 1 order by 1
+with counts as (
+    select date_trunc('month', occurred_at at time zone 'America/New_York') as month, count(*)
+    from analytics.crimes_in({_CIRCLE}, %s, %s) group by 1
+)
+select month, coalesce(count, 0)
+from generate_series(%s::timestamp, %s::timestamp - interval '1 month', '1 month') as month
+left join counts using (month) order by 1
 """
 
 Circle = tuple[float, float, float]
@@ -125,8 +129,7 @@ def _intervention(
 def placebos(db: psycopg.Connection, owner: str, seed: int) -> list[Result]:
     """Count the made-up interventions in Washington whose interval excludes zero."""
     db.execute(_CITY, ["Washington", "America/New_York", 32618, -77.12, 38.8, -76.9, 39.0])
-    file = SHARED / "data/crime/washington-dc-mpd-2012-2017.csv.gz"
-    load(owner, file, Request("Washington"), refreshes_risk=False)
+    load(owner, WASHINGTON_CRIMES, Request("Washington"), refreshes_risk=False)
     places, chance = db.execute(_PLACES).fetchall(), random.Random(seed)
     ours = published = done = 0
     while done < INTERVENTIONS:
@@ -152,7 +155,8 @@ def _plot(db: psycopg.Connection, area: Circle, control: Circle, day: date, titl
     axes = figure.subplots()
     period = [day.replace(year=day.year + years) for years in (-1, 1)]
     for label, circle in (("lit", area), ("control", control)):
-        axes.plot(*zip(*db.execute(_MONTHLY, [*circle, *period]), strict=True), ".-", label=label)
+        months = db.execute(_MONTHLY, [*circle, *period, *period])
+        axes.plot(*zip(*months, strict=True), ".-", label=label)
     axes.axvline(day, color="black", linestyle=":", label="made-up new lamps")  # type: ignore[arg-type]
     axes.set(title=title, ylabel="crimes a month", ylim=(0, None))
     axes.set_xlabel("Crimes: Metropolitan Police Department, Washington, DC (CC BY 4.0)", size=7)
@@ -167,10 +171,10 @@ def main() -> None:
     parser.add_argument("--only", choices=("wards", "placebos"))
     parser.add_argument("--seed", type=int, default=1, help="of the made-up interventions")
     given = parser.parse_args()
-    with bench_server() as server, psycopg.connect(server.conninfo(), autocommit=True) as db:
+    with bench_server() as server, server.connect() as db:
         results = [] if given.only == "placebos" else wards(db)
         if given.only != "wards":
-            results += placebos(db, server.conninfo("saferoute_owner"), given.seed)
+            results += placebos(db, server.owner, given.seed)
     update_result(HERE, "Crimes by ward, and before and after", results)
 
 

@@ -1,19 +1,12 @@
 """Porto, with made-up crimes and made-up people who walk in it for a month."""
 
-import os
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 
-import psycopg
+from bench.harness.cities import load_porto
+from bench.harness.postgres import BenchServer
 
-from bench.cluster import BenchServer
-from bench.report import REPOSITORY
-from bench.routing.crimes import load_crimes
-from ops.loading.streets import command as osm
-
-SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 NAME = "Porto"
 CRIMES = 50_000
 WALK_POSITIONS = 100
@@ -81,10 +74,8 @@ def last_month() -> Iterator[datetime]:
 
 def build(server: BenchServer) -> None:
     """Load the streets and the crimes."""
-    owner = server.conninfo("saferoute_owner")
-    osm.load(owner, SHARED / "data/osm/porto.osm.pbf", NAME)
-    with psycopg.connect(owner, autocommit=True) as connection:
-        load_crimes(connection, CRIMES, seed=1)
+    load_porto(server, CRIMES, seed=1)
+    with server.connect("saferoute_owner") as connection:
         connection.execute("select core.refresh_city_cells()")
         connection.execute("vacuum analyze")
 
@@ -95,11 +86,10 @@ def fill(server: BenchServer, positions: int, all_positions: int) -> None:
     `all_positions` is the total after this call. It determines how many different people the walks
     belong to.
     """
-    owner = server.conninfo("saferoute_owner")
     days = list(enumerate(last_month()))
     walks = positions // WALK_POSITIONS // len(days)
     people = all_positions // WALK_POSITIONS // WALKS_OF_A_PERSON
-    with psycopg.connect(owner, autocommit=True) as connection:
+    with server.connect("saferoute_owner") as connection:
         for _, day in days:
             connection.execute(
                 "select core.make_period('core.journey_points', %s, '{ez3f}')", [day]
@@ -111,7 +101,7 @@ def fill(server: BenchServer, positions: int, all_positions: int) -> None:
         connection.execute(_WALKS, {"walks": walks, "positions": WALK_POSITIONS})
 
     def fill_day(number: int, day: datetime) -> None:
-        with psycopg.connect(owner, autocommit=True) as connection:
+        with server.connect("saferoute_owner") as connection:
             connection.execute(_DAY, {"day": day, "day_number": number, "people": people})
 
     with ThreadPoolExecutor(2) as threads:

@@ -4,26 +4,23 @@
 results for 100 million.
 """
 
-import json
 import os
 import sys
 import tempfile
-import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from statistics import median
 
 import psycopg
 
 from bench.analytics.city import NAME, build, fill, last_month
-from bench.cluster import BenchServer, bench_server
+from bench.harness.figures import seconds_of
+from bench.harness.postgres import BenchServer, bench_server
 from bench.harness.servers import settings_for
-from bench.report import Result, write_result
+from bench.report import Result, recorded, save, update_result
 from common.settings import settings
 from ops.database.analysts import counts as analytics
 from ops.database.analysts import export
-from ops.database.schema import sources
 from ops.servers.nodes import ANALYST_OPTIONS
 from ops.servers.postgres import HBA
 from tests.analytics.questions import fewest_people, people_counted, rows_shown
@@ -50,7 +47,8 @@ def main() -> None:
     """Measure, and write the result."""
     sizes = [int(word) for word in sys.argv[1:]] or SIZES
     results: list[Result] = []
-    with bench_server(ANALYST_OPTIONS) as server, analysts(server):
+    with bench_server(ANALYST_OPTIONS) as server:
+        admit_analysts(server)
         build(server)
         first: dict[str, float] = {}
         done = 0
@@ -64,35 +62,19 @@ def main() -> None:
             first = first or times
             done = size
         results += _exports(server)
-    _write(results)
-
-
-def _write(results: list[Result]) -> None:
-    """Write the results, and keep the recorded ones of sizes that were not measured."""
     folder = Path(__file__).parent
-    file = folder / "result.json"
-    known = json.loads(file.read_text())
-    write_result(folder, "What analysts get", results)
-    measured = {result.measure for result in results}
-    kept = [
-        entry
-        for entry in known
-        if " million" in entry["measure"] and entry["measure"] not in measured
-    ]
-    entries = json.loads(file.read_text()) + kept
-    file.write_text(json.dumps(entries, indent=2, ensure_ascii=False) + "\n")
+    # Only the figures of a size are kept. The names of the others contain counts of their run.
+    save(folder, [entry for entry in recorded(folder) if " million" in entry["measure"]])
+    update_result(folder, "What analysts get", results)
 
 
-@contextmanager
-def analysts(server: BenchServer) -> Iterator[None]:
+def admit_analysts(server: BenchServer) -> None:
     """Allow the role `analyst` to log in, and point this process's settings at the server."""
-    sources.set_passwords(server.conninfo(), {"analyst": server.password})
     server.server.admit(f"host saferoute analyst 127.0.0.1/32 scram-sha-256\n{HBA}")
     server.server.reload()
     address = f"127.0.0.1:{server.port}"
     os.environ |= settings_for(server, analyst_address=address, analyst_password=server.password)
     settings.cache_clear()
-    yield
 
 
 def _refreshes(server: BenchServer, size: int) -> list[Result]:
@@ -100,28 +82,21 @@ def _refreshes(server: BenchServer, size: int) -> list[Result]:
     to the month's first day.
     """
     (day, *_) = last_month()
-    whole = seconds(analytics.refresh_analytics)
-    with psycopg.connect(server.conninfo(), autocommit=True) as late:
+    whole = seconds_of(analytics.refresh_analytics)
+    with server.connect() as late:
         late.execute(
             """insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom)
             select gen_random_uuid(), %s::timestamptz, 'ez3fh', gen_random_uuid(),
                 st_point(-8.61, 41.15, 4326)""",
             [day],
         )
-    again = seconds(analytics.refresh_analytics)
+    again = seconds_of(analytics.refresh_analytics)
     return [
         Result(f"count {size} million positions", whole, "s"),
         Result(
             f"count again after one came late, {size} million", again, "s", "all", again / whole
         ),
     ]
-
-
-def seconds(work: Callable[[], object]) -> float:
-    """Return how long the work takes."""
-    begun = time.monotonic()
-    work()
-    return time.monotonic() - begun
 
 
 def _times(server: BenchServer) -> dict[str, float]:
@@ -131,7 +106,7 @@ def _times(server: BenchServer) -> dict[str, float]:
         for _ in range(ROUNDS):
             for view, condition in QUESTIONS.items():
                 query = f"select * from analytics.{view} where {condition}"
-                seen[view].append(seconds(lambda query=query: analyst.execute(query).fetchall()))
+                seen[view].append(seconds_of(lambda query=query: analyst.execute(query).fetchall()))
     return {view: median(times) for view, times in seen.items()}
 
 
@@ -167,10 +142,8 @@ def _exports(server: BenchServer) -> list[Result]:
     with tempfile.TemporaryDirectory() as folder:
         for number in range(ROUNDS):
             path = Path(folder) / f"{number}.parquet"
-            parquet.append(
-                seconds(lambda path=path: export.export("risk_by_street", path, city=NAME))
-            )
-            copied.append(seconds(lambda: _copy(query, Path(folder) / "copied")))
+            parquet.append(seconds_of(partial(export.export, "risk_by_street", path, city=NAME)))
+            copied.append(seconds_of(_copy, query, Path(folder) / "copied"))
     speed = median(copied) / median(parquet)
     return [
         Result("COPY of risk_by_street", median(copied), "s", rounds=ROUNDS),

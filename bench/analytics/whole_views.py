@@ -9,10 +9,11 @@ from statistics import median
 import psycopg
 from psycopg import sql
 
-from bench.analytics.run import analysts, seconds
-from bench.cluster import bench_server
+from bench.analytics.run import admit_analysts
+from bench.harness.cities import WASHINGTON_CRIMES, map_of
+from bench.harness.figures import seconds_of
+from bench.harness.postgres import bench_server
 from bench.report import Result, commit, show
-from bench.risk.washington import CRIMES, STREETS
 from ops.database.analysts import counts, export
 from ops.loading.crimes.command import import_crime
 from ops.loading.streets.command import import_osm
@@ -29,9 +30,10 @@ where category in ('homicide', 'sexual offence', 'arson') group by 1
 
 def main() -> None:
     """Load Washington, then time a count of each view's rows, using a new session each time."""
-    with bench_server(ANALYST_OPTIONS) as server, analysts(server):
-        import_osm(STREETS, "Washington")
-        import_crime([CRIMES], "Washington")
+    with bench_server(ANALYST_OPTIONS) as server:
+        admit_analysts(server)
+        import_osm(map_of("Washington"), "Washington")
+        import_crime([WASHINGTON_CRIMES], "Washington")
         counts.refresh_analytics()
         with psycopg.connect(server.conninfo()) as db:
             print(db.execute("select state, problems from ops.partition_health").fetchall())
@@ -41,7 +43,7 @@ def main() -> None:
             for view, seen in times.items():
                 query = sql.SQL("select count(*) from analytics.{}").format(sql.Identifier(view))
                 with psycopg.connect(export.analysts_conninfo()) as analyst:
-                    seen.append(seconds(lambda query=query: analyst.execute(query)))
+                    seen.append(seconds_of(analyst.execute, query))
     results = [
         Result(view, median(seen), "s", goal="<= 5", rounds=ROUNDS) for view, seen in times.items()
     ]

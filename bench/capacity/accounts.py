@@ -25,13 +25,14 @@ from generate_series(0, %s - 1) as n
 
 @dataclass(frozen=True)
 class Accounts:
-    """The credentials of the simulated users. `refresh_tokens` is indexed by `Person.number`."""
+    """The sessions of the simulated users."""
 
     signing: Signing
     refresh_tokens: list[str]
+    """Each person's newest refresh token, in the order of `Person.number`."""
 
     def access_token(self, number: int) -> str:
-        """Sign a token of the person's session, as the API did before the measurement began."""
+        """Return an access token for a person's session, without the cost of a call to the API."""
         session_id = self.refresh_tokens[number].split(".")[2]
         return str(self.signing.token(user_id(number), session_id))
 

@@ -7,7 +7,6 @@ and TLS connection.
 
 import asyncio
 import itertools
-import math
 import random
 import resource
 import time
@@ -24,6 +23,7 @@ from bench.capacity.client import LOST, TLS, Client, Record, Response
 from bench.capacity.forecast import SOS_A_SECOND, TILES_A_SECOND, Mix
 from bench.capacity.people import Person, Walk, Watcher
 from bench.capacity.ways import Way
+from bench.harness.calls import CONSOLE_OPTIONS, tile_at
 from common.security.signing_keys import TOKEN_LIFETIME
 
 _POST = (
@@ -37,11 +37,6 @@ _POINT = (
     b'{"recorded_at":"%b.%03dZ","lon":%.6f,"lat":%.6f,'
     b'"speed_mps":1.3,"accuracy_m":8,"battery_pct":80}'
 )
-_AS_THE_CONSOLE = {
-    "depart_at": None,
-    "guidance": {"language": "en", "voice_units": "metric", "annotations": False},
-}
-"""The arguments that web/console/walks.js adds to a trip. It searches without a token."""
 _RENEWAL_S = TOKEN_LIFETIME - 60
 """A phone refreshes its session when a walk begins, and again after this many seconds."""
 _ALERT_S = 5
@@ -321,8 +316,9 @@ class Crowd:
             self.positions += count
 
     async def _search(self, due: float) -> None:
+        """Search as the console does, which sends no token."""
         person = random.choice(self._walks).person
-        body = random.choice(self._ways).trip | _AS_THE_CONSOLE
+        body = random.choice(self._ways).trip | CONSOLE_OPTIONS | {"depart_at": None}
         await self._call("search", "safe_routes", person, body, due)
 
     async def _read(self, due: float) -> None:
@@ -342,9 +338,7 @@ class Crowd:
 
     async def _tile(self, due: float) -> None:
         walk = random.choice(self._walks)
-        lon, lat = walk.place(due)
-        x = (lon + 180) / 360 * 2**16
-        y = (1 - math.asinh(math.tan(math.radians(lat))) / math.pi) / 2 * 2**16
+        x, y = tile_at(*walk.place(due), 16)
         response = await walk.person.client.send(_TILE % (x, y, walk.person.headers))
         self.record.add("tile", due, response)
 

@@ -15,6 +15,7 @@ from pathlib import Path
 import psycopg
 
 from bench.capacity.server import OneServer
+from bench.harness.postgres import one
 from bench.routing import large_map
 
 CITY = "Made-up city"
@@ -40,6 +41,7 @@ select row_number() over (order by md5(vertex_id::text)) - 1 as corner,
 from core.road_vertices;
 analyze made_up_corners
 """
+_CORNER_COUNT = "select count(*) from made_up_corners"
 _PERIOD = "select core.make_period(%s, %s, array(select prefix from core.regions))::text"
 _PAST_MONTHS = """
 select date_trunc('month', now()) - n * interval '1 month' from generate_series(%s, 1, -1) as n
@@ -210,13 +212,8 @@ def _prepare(server: OneServer, size: Size) -> None:
         db.execute(f"drop table if exists {_SCRATCH}")
         db.execute(_CORNERS)
         walks = math.ceil(size.users * _WALKS_A_DAY)
-        db.execute(_ONE_DAY.format(users=size.users, walks=walks, corners=_corners(db)))
+        db.execute(_ONE_DAY.format(users=size.users, walks=walks, corners=one(db, _CORNER_COUNT)))
         db.execute(_CONTACTS, [size.users])
-
-
-def _corners(db: psycopg.Connection) -> int:
-    [[count]] = db.execute("select count(*) from made_up_corners").fetchall()
-    return int(count)
 
 
 def _period(db: psycopg.Connection, parent: str, start: object) -> str:
@@ -232,7 +229,7 @@ def _load_crimes(server: OneServer, size: Size) -> None:
     with server.connect() as db:
         months = [month for (month,) in db.execute(_PAST_MONTHS, [_MONTHS])]
         periods = [_period(db, "core.crime_data", month) for month in months]
-        corners, each = _corners(db), math.ceil(size.crimes / _MONTHS)
+        corners, each = one(db, _CORNER_COUNT), math.ceil(size.crimes / _MONTHS)
         db.execute("select setseed(0.31)")
         # Skip triggers during the load. A later stage computes the risk from all the crimes.
         db.execute("set session_replication_role = replica")
@@ -250,8 +247,7 @@ def _load_crimes(server: OneServer, size: Size) -> None:
 
 def _load_day(server: OneServer, age: int) -> None:
     with server.connect() as db:
-        query = "select date_trunc('day', now()) - %s * interval '1 day'"
-        [[day]] = db.execute(query, [age]).fetchall()
+        day = one(db, "select date_trunc('day', now()) - %s * interval '1 day'", age)
         period = _period(db, "core.journey_points", day)
         values = {"day": day, "prefix": f"{day:%Y%m%d}-0000-4000-8000-"}
         db.execute(_JOURNEYS, values)

@@ -24,8 +24,6 @@ TILES_A_SECOND = 1.0
 """The rate of tile requests that miss the gateway's cache. The planner does not forecast it."""
 _MESSAGES_AN_SOS = 2
 """Each SOS sends two text messages to the caller's only contact: the alert and its end."""
-_LIGHT_LOAD_CORES = 0.35
-"""The planner's formula `one_server_cores` corrects only the CPU above this."""
 _USERS = range(10_000, 500_001, 10_000)
 _PARTS = {
     "gateway": ("gateway_cores",),
@@ -80,8 +78,11 @@ def write(conninfo: str) -> None:
         values["read_calls"] / values["walks_second"],
         values["sign_ins"] / values["walks_second"],
     )
+    # With free calls on a busy server, only the CPU that the planner never corrects remains.
+    free = {"busy_cost_share": model.Range(0, 0, 0)}
+    light = model.likeliest(known, _USERS[-1], scenario, provider, free)["one_server_cores"]
     head = {"commit": commit(), "scenario": SCENARIO, "mix": asdict(mix), "users": list(_USERS)}
-    head |= {"probes": round(sum(added.values()), 4), "uncorrected": uncorrected}
+    head |= {"probes": round(sum(added.values()), 4), "light": light, "uncorrected": uncorrected}
     lines = [f"  {json.dumps(key)}: {json.dumps(value)}" for key, value in (head | cores).items()]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n")
 
@@ -101,8 +102,8 @@ def busy_cost_share(users: float, used_cores: float) -> float:
     """Return the value of that planner input with which the forecast would have been exact."""
     found = _read()
     uncorrected = np.interp(users, found["users"], found["uncorrected"])
-    busy = used_cores - found["probes"] - _LIGHT_LOAD_CORES
-    return float(busy / (uncorrected - _LIGHT_LOAD_CORES))
+    busy = used_cores - found["probes"] - found["light"]
+    return float(busy / (uncorrected - found["light"]))
 
 
 def _read() -> Any:

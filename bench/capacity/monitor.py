@@ -12,22 +12,9 @@ _INTERVAL_S = 15
 _OVERDUE = re.compile(r"^saferoute_overdue_seconds\S* (\S+)$", re.MULTILINE)
 
 
-def metrics_urls(server: OneServer) -> list[str]:
-    """Return where the server's processes serve metrics. An earlier commit may have fewer."""
-    urls = [f"{each.admin_url}/metrics" for each in server.profile.processes if each.admin_url]
-    return [url for url in urls if server.commit is None or _is_served(url)]
-
-
-def _is_served(url: str) -> bool:
-    try:
-        httpx.get(url, timeout=60, trust_env=False)
-    except httpx.ConnectError:
-        return False
-    return True
-
-
-async def scrape(urls: list[str], crowd: Crowd) -> None:
+async def scrape(server: OneServer, crowd: Crowd) -> None:
     """Scrape each process in turn until cancelled, and record how far the workers are behind."""
+    urls = [f"{each.admin_url}/metrics" for each in server.profile.processes if each.admin_url]
     async with httpx.AsyncClient(timeout=10, trust_env=False) as client:
         while True:
             for url in urls:

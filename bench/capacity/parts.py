@@ -17,6 +17,7 @@ from bench.capacity import search
 from bench.capacity.data import CITY
 from bench.capacity.session import Session, Step
 from bench.capacity.ways import ways
+from bench.harness.crimes import CRIME_COLUMNS
 
 Measured = dict[str, Any]
 
@@ -115,20 +116,10 @@ def _run_jobs(session: Session, crimes: Path, since: float) -> Measured:
 
     Return the start time, end time and error (if any) of each. Times are in seconds after `since`.
     """
-    mapping = "id=id,time=time,lon=lon,lat=lat,category=category"
+    options = ("--city", CITY, "--source", "made-up", "--map", CRIME_COLUMNS)
     commands: dict[str, tuple[str | Path, ...]] = {
         "maintenance": ("partitions", "maintain"),
-        "import": (
-            "import",
-            "crime",
-            crimes,
-            "--city",
-            CITY,
-            "--source",
-            "made-up",
-            "--map",
-            mapping,
-        ),
+        "import": ("import", "crime", crimes, *options),
     }
     jobs: Measured = {}
     for name, words in commands.items():

@@ -2,15 +2,16 @@
 
 import json
 import statistics
-from dataclasses import asdict
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from matplotlib.figure import Figure
 
+from bench import report
 from bench.capacity.parts import Measured
 from bench.capacity.session import SOS_P99_MS
-from bench.report import Result, show
+from bench.report import Result
 
 HERE = Path(__file__).parent
 _MEASURED = HERE / "measured"
@@ -39,8 +40,8 @@ def publish() -> None:
     """Write the result of all parts that have run. Each figure keeps its own commit and date."""
     parts = {
         "limit": _of_limit,
-        "busy_host/limit": _of_busy_host,
-        "slower_cpu/limit": _of_slower_cpu,
+        "busy_host/limit": partial(_of_other_machine, "busy host"),
+        "slower_cpu/limit": partial(_of_other_machine, "slower CPU"),
         "hold": _of_hold,
         "overload": _of_overload,
     }
@@ -49,9 +50,11 @@ def publish() -> None:
         if measured := load(part):
             origin = {key: measured[key] for key in ("commit", "commit_number", "machine", "date")}
             results += (found := figures(measured))
-            entries += [asdict(result) | origin for result in found]
-    show("Users on one server, in the busiest hour of New Year's Eve (made-up data)", results)
-    (HERE / "result.json").write_text(json.dumps(entries, indent=2) + "\n")
+            entries += report.entries_of(found, origin)
+    report.show(
+        "Users on one server, in the busiest hour of New Year's Eve (made-up data)", results
+    )
+    report.save(HERE, entries)
     _plot()
 
 
@@ -84,12 +87,8 @@ def _of_limit(measured: Measured) -> list[Result]:
     ]
 
 
-def _of_busy_host(measured: Measured) -> list[Result]:
-    return [Result("busy host: users at the limit", measured["limit"], "users")]
-
-
-def _of_slower_cpu(measured: Measured) -> list[Result]:
-    return [Result("slower CPU: users at the limit", measured["limit"], "users")]
+def _of_other_machine(name: str, measured: Measured) -> list[Result]:
+    return [Result(f"{name}: users at the limit", measured["limit"], "users")]
 
 
 def _error(name: str, predicted: float, used: float) -> Result:

@@ -6,7 +6,6 @@ The data is built once and stays in --folder, which needs 25 GB. Delete the fold
 """
 
 import argparse
-import os
 import signal
 from pathlib import Path
 
@@ -15,12 +14,10 @@ import uvloop
 from bench.capacity import data, forecast, parts, planner, results
 from bench.capacity.server import FOLDER, OneServer, isolate
 from bench.capacity.session import Session, session
-from bench.report import REPOSITORY, origin
+from bench.harness.cities import map_of
+from bench.report import origin
 from common.settings import settings
 
-MAP = Path(
-    os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"), "data/osm/porto.osm.pbf"
-)
 _PARTS = {
     "data": "build the data, or migrate them to the present code",
     "forecast": "replace forecast.json with the planner's present forecast",
@@ -35,8 +32,7 @@ def _arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     described = "; ".join(f"{name}: {meaning}" for name, meaning in _PARTS.items())
     parser.add_argument("part", nargs="?", choices=_PARTS, help=described)
-    parser.add_argument("--folder", type=Path, help=f"default: {FOLDER}, or {FOLDER}-COMMIT")
-    parser.add_argument("--commit", help="print the limit of an earlier commit, and store nothing")
+    parser.add_argument("--folder", type=Path, default=FOLDER, help="default: %(default)s")
     parser.add_argument(
         "--users",
         type=int,
@@ -47,11 +43,7 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument("--searches", type=int, default=3, help="default: %(default)s")
     parser.add_argument("--seconds", type=float, default=120, help="length of a step")
     parser.add_argument("--minutes", type=float, default=30, help="length of the hold")
-    given = parser.parse_args()
-    if given.commit and given.part not in ("data", "limit"):
-        parser.error("--commit works only with the parts data and limit")
-    given.folder = given.folder or Path(f"{FOLDER}-{given.commit}" if given.commit else FOLDER)
-    return given
+    return parser.parse_args()
 
 
 async def _search(running: Session, given: argparse.Namespace) -> parts.Measured:
@@ -75,11 +67,8 @@ async def _measure(server: OneServer, chosen: list[str], given: argparse.Namespa
             measured = await _search(running, given)
             if not (most_users := measured["limit"]):
                 raise SystemExit("no step passed: see the failures above")
-            if server.commit:
-                print(f"Commit {server.commit} carries {most_users:,} users.")
-            else:
-                results.save("limit", measured, code)
-                planner.feed(measured | code)
+            results.save("limit", measured, code)
+            planner.feed(measured | code)
         if "hold" in chosen:
             results.save("hold", await parts.hold(running, most_users, given.minutes), code)
         if "overload" in chosen:
@@ -93,16 +82,16 @@ def main() -> None:
         isolate()
     # Treat SIGTERM like Ctrl-C, so that the clean-up code stops the server.
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
-    server = OneServer(given.folder.absolute(), given.commit)
+    server = OneServer(given.folder.absolute())
     if given.part != "publish" and data.contents(server) is None:
-        data.build(server, MAP, data.Size())
+        data.build(server, map_of("Porto"), data.Size())
     if given.part == "forecast":
         with server.running():
             forecast.write(settings().owner_conninfo)
     chosen = [part for part in ("limit", "overload", "hold") if given.part in (None, part)]
     if chosen or given.part == "data":
         uvloop.run(_measure(server, chosen, given))
-    if given.part not in ("data", "forecast") and not given.commit:
+    if given.part not in ("data", "forecast"):
         results.publish()
 
 

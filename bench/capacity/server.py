@@ -11,13 +11,14 @@ from pathlib import Path
 
 import psycopg
 
-from bench.report import REPOSITORY
+from bench.harness.processes import SAFEROUTE
+from bench.harness.profile import process_ports
 from common.settings import settings
+from common.system.paths import REPOSITORY
 from ops.deployment.local import environment
 from ops.deployment.local.profile import Profile, find_profile
 from ops.plan import usage
 from ops.servers import postgres
-from ops.servers.processes import FURTHER_PORTS
 from tests.fixtures.stand_ins import StandIns
 from tests.support.certificates import write_certificate
 from tests.support.ports import free_port
@@ -63,8 +64,6 @@ class OneServer:
     """
 
     folder: Path = FOLDER
-    commit: str | None = None
-    """The commit whose code the server runs. The default is this checkout."""
 
     def __post_init__(self) -> None:
         """Make this process, and every command that it starts, use the server's settings."""
@@ -85,27 +84,12 @@ class OneServer:
         """The port on which the gateway serves HTTPS."""
         return int(self._port("PUBLIC_URL"))
 
-    @cached_property
-    def code(self) -> Path:
-        """The checkout from which the server runs."""
-        if self.commit is None:
-            return REPOSITORY
-        clone = self.folder / "code"
-        if not clone.exists():
-            subprocess.run(["git", "clone", "-qn", REPOSITORY, clone], check=True)
-        subprocess.run(["git", "checkout", "-q", self.commit], cwd=clone, check=True)
-        return clone
-
-    def command(self, *words: str | Path) -> list[str]:
-        """Return the command line of `saferoute` with these arguments."""
-        return [sys.executable, "-c", "from ops.command import main; main()", *map(str, words)]
-
     def saferoute(self, *words: str | Path, **variables: str) -> None:
         """Run a command, and show its output only if it fails."""
         done = subprocess.run(
-            self.command(*words),
-            cwd=self.code,
-            env=os.environ | variables | {"PYTHONPATH": str(self.code)},
+            [*SAFEROUTE, *words],
+            cwd=REPOSITORY,
+            env=os.environ | variables | {"PYTHONPATH": str(REPOSITORY)},
             capture_output=True,
             text=True,
         )
@@ -123,14 +107,10 @@ class OneServer:
         providers = StandIns().settings
         del providers["SAFEROUTE_LOOPBACK_ENDPOINTS"]
         database = f"127.0.0.1:{free_port()}"
-        ports = {
+        ports = process_ports() | {
             "SAFEROUTE_DATABASE_HOSTS": database,
             "SAFEROUTE_ANALYST_ADDRESS": database,
             "SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}",
-            "SAFEROUTE_GATEWAY_PORT": str(free_port()),
-            "SAFEROUTE_API_PORT": str(free_port(2)),
-            "SAFEROUTE_LIVE_PORT": str(free_port(2)),
-            "SAFEROUTE_ADMIN_PORT": str(free_port(6, FURTHER_PORTS)),
         }
         public = ("--public", f"https://localhost:{free_port()}", "--behind-proxy", "127.0.0.1")
         try:

@@ -275,12 +275,7 @@ class Session:
             db.execute(_FILL_CACHE)
 
     def _self_test_problems(self, since: datetime) -> list[str]:
-        try:
-            return [
-                f"self-test: {text}" for (text,) in self.db.execute(_SELF_TEST_PROBLEM, [since])
-            ]
-        except psycopg.errors.UndefinedTable:  # The commit is older than the self-test.
-            return []
+        return [f"self-test: {text}" for (text,) in self.db.execute(_SELF_TEST_PROBLEM, [since])]
 
     def _cpu_s(self) -> dict[str, float]:
         machine = psutil.cpu_times()
@@ -305,7 +300,7 @@ async def session(server: OneServer) -> AsyncIterator[Session]:
         for _ in range(10):  # Each wait gives up after 30 s, and a million links can take longer.
             route_engine.wait_for_streets(server.profile)
         crowd = Crowd(server.port, forecast.mix(), ways(server), people)
-        scraping = asyncio.create_task(monitor.scrape(monitor.metrics_urls(server), crowd))
+        scraping = asyncio.create_task(monitor.scrape(server, crowd))
         try:
             async with crowd:
                 programs = usage.roots(server.profile)

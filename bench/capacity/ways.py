@@ -10,6 +10,8 @@ import shapely
 
 from bench.capacity.client import TLS
 from bench.capacity.server import OneServer
+from bench.harness.calls import trip_between
+from bench.harness.postgres import one
 
 _TRIPS = 1500
 _PLACES = 100
@@ -47,16 +49,12 @@ def ways(server: OneServer) -> list[Way]:
 
 def _search(server: OneServer) -> list[Way]:
     def search(nth: int, ends: tuple[Any, ...]) -> Way | None:
-        trip = dict(zip(("from_lon", "from_lat", "to_lon", "to_lat"), ends, strict=True))
+        trip = trip_between(ends)
         # Each search comes from its own address, because searches are limited by address.
         source = httpx.HTTPTransport(local_address=f"127.254.{nth >> 8}.{nth & 255}", verify=TLS)
         with httpx.Client(transport=source, timeout=60) as client:
             response = client.post(f"https://127.0.0.1:{server.port}/rpc/safe_routes", json=trip)
         if response.is_client_error:  # The trip ends in a river or outside the city.
-            return None
-        # A few trips need a detour of 30 km or more, which PostgreSQL may not find in time.
-        if response.status_code == 503:
-            print(f"Left out a trip whose search failed: {trip} {response.text}", flush=True)
             return None
         walk = response.raise_for_status().json()["features"][-1]
         if not _METRES[0] <= walk["properties"]["length_m"] <= _METRES[1]:
@@ -64,8 +62,7 @@ def _search(server: OneServer) -> list[Way]:
         line = shapely.LineString(walk["geometry"]["coordinates"])
         shares = [step / _PLACES for step in range(_PLACES + 1)]
         places = shapely.get_coordinates(line.interpolate(shares, normalized=True)).round(6)
-        [[polyline]] = db.execute(_POLYLINE, [line.wkt]).fetchall()
-        return Way(trip, polyline, places.tolist())
+        return Way(trip, one(db, _POLYLINE, line.wkt), places.tolist())
 
     with server.connect() as db, ThreadPoolExecutor(3) as pool:
         trips = db.execute(_CORNERS, [_TRIPS]).fetchall()

@@ -2,7 +2,6 @@
 
 import asyncio
 import itertools
-import os
 import time
 import uuid
 from collections import defaultdict
@@ -17,6 +16,7 @@ import uvloop
 from api.database.consistency import Position
 from api.database.servers import Servers
 from bench.consistency.pairs import Outcome, write_and_read
+from bench.harness.postgres import claims
 from bench.harness.servers import Pair, api, bench_redis, pair
 from bench.report import Result, write_result
 
@@ -25,7 +25,7 @@ DELAY_MS = 30
 ROUNDS = 15
 READS, WRITES = 2000, 1000  # calls per variant in each round
 IN_FLIGHT = (1, 16)
-CLAIMS = f'{{"role":"authenticated","sub":"{uuid.uuid4()}"}}'
+CLAIMS = claims(uuid.uuid4())
 CALL = "select * from core.call($1, $2, $3, $4, $5, $6, $7, $8, $9)"
 LIST = (
     *("authenticated", True, CLAIMS, "GET", "/rpc/my_journeys", "{}", "bench"),
@@ -78,14 +78,7 @@ async def connected(servers: Pair):
     # `reads` takes 16 of this pool's connections for its baseline without pooling. The other 16
     # serve its baseline with pooling.
     direct = await asyncpg.create_pool(
-        host="127.0.0.1",
-        port=servers.standby_port,
-        user="authenticator",
-        password=servers.primary.password,
-        database="saferoute",
-        min_size=16,
-        max_size=32,
-        reset=_no_reset,
+        servers.standby.url("authenticator"), min_size=16, max_size=32, reset=_no_reset
     )
     try:
         yield routed, direct
@@ -184,10 +177,11 @@ async def in_this_process(servers: Pair) -> list[Result]:
 def main() -> None:
     """Measure and write the result."""
     with pair() as servers, bench_redis() as redis:
-        os.environ.update(redis.settings)
         results = uvloop.run(in_this_process(servers))
-        servers.delay_replay(DELAY_MS)
-        with api(servers) as port:
+        with servers.standby.connect() as standby:
+            standby.execute(f"alter system set recovery_min_apply_delay = {DELAY_MS}")
+            standby.execute("select pg_reload_conf()")
+        with api(servers, redis) as port:
             for with_token, goal in ((False, None), (True, "<= 0")):
                 outcome = uvloop.run(write_and_read(port, PAIRS, with_token=with_token))
                 results += staleness_results(

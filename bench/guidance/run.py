@@ -1,7 +1,6 @@
 """Measure the CPU time that guidance costs PostgreSQL, and the number of instructions per km."""
 
 import json
-import os
 import random
 from collections.abc import Iterator
 from pathlib import Path
@@ -11,13 +10,13 @@ from typing import Any
 import psycopg
 from rich.progress import track
 
-from bench.cluster import bench_server
-from bench.report import REPOSITORY, Result, write_result
-from ops.loading.crimes import loading as crimes
-from ops.loading.streets import command as osm
+from bench.harness.calls import trip_between
+from bench.harness.cities import load_map, load_washington
+from bench.harness.postgres import bench_server, one
+from bench.harness.processes import exact_cpu_seconds
+from bench.report import Result, write_result
 
-DATA = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared")) / "data"
-MAPS = {"Washington": "washington-dc-nw", "Helsinki": "helsinki"}
+CITIES = ("Washington", "Helsinki")
 WALKS, ROUNDS, SEED = 40, 7, 1
 NIGHT = "2026-12-25T23:30:00-05:00"
 GUIDED = {"guidance": {"profile": "safest", "alternatives": False, "geometries": "polyline6"}}
@@ -37,18 +36,11 @@ _FORMAT = "select routing.format_walks(%s, %s)::text"
 
 
 def main() -> None:
-    with bench_server() as server, psycopg.connect(server.conninfo(), autocommit=True) as database:
-        for city, name in MAPS.items():
-            osm.load(server.conninfo(), DATA / "osm" / f"{name}.osm.pbf", city)
-        reported = DATA / "crime" / "washington-dc-mpd-2012-2017.csv.gz"
-        crimes.load(server.conninfo(), reported, crimes.Request("Washington"))
-        results = [result for city in MAPS for result in measure(database, city)]
+    with bench_server() as server, server.connect() as database:
+        load_washington(server.conninfo())
+        load_map(server.conninfo(), "Helsinki")
+        results = [result for city in CITIES for result in measure(database, city)]
     write_result(Path(__file__).parent, "Turn-by-turn guidance", results)
-
-
-def one(database: psycopg.Connection, query: str, *values: object) -> Any:
-    [[value]] = database.execute(query.encode(), values)
-    return value
 
 
 def trips(database: psycopg.Connection, city: str) -> list[dict[str, Any]]:
@@ -58,8 +50,7 @@ def trips(database: psycopg.Connection, city: str) -> list[dict[str, Any]]:
     while len(found) < WALKS:
         ends = [*draw.choice(places), *draw.choice(places)]
         if 500 < one(database, _DISTANCE, *ends) < 2000:
-            names = ("from_lon", "from_lat", "to_lon", "to_lat")
-            found.append(dict(zip(names, ends, strict=True), depart_at=NIGHT))
+            found.append({**trip_between(ends), "depart_at": NIGHT})
     return found
 
 
@@ -67,10 +58,9 @@ def answer(
     database: psycopg.Connection, arguments: dict[str, Any], walks: str
 ) -> tuple[float, str]:
     """Run the two statements of a call. Returns PostgreSQL's CPU time in ms, and the answer."""
-    clock = Path(f"/proc/{database.info.backend_pid}/schedstat")
-    before = int(clock.read_text().split()[0])
+    before = exact_cpu_seconds(database.info.backend_pid)
     body = one(database, _FORMAT, one(database, _PLAN, json.dumps(arguments)), walks)
-    return (int(clock.read_text().split()[0]) - before) / 1e6, body
+    return 1000 * (exact_cpu_seconds(database.info.backend_pid) - before), body
 
 
 def measure(database: psycopg.Connection, city: str) -> Iterator[Result]:

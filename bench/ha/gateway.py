@@ -8,15 +8,14 @@ from collections.abc import Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from functools import partial
-from pathlib import Path
 from statistics import median
 from typing import Any
 
 import uvloop
 
-from bench.cluster import bench_server
 from bench.harness.load import drive
-from bench.harness.processes import Cores, Service, divided_cores
+from bench.harness.postgres import bench_server
+from bench.harness.processes import Cores, Service, divided_cores, exact_cpu_seconds
 from bench.harness.servers import bench_redis, pinned_api
 from bench.report import Result
 from bench.rpc.run import ONE_API, QUERIES, Requests, fill
@@ -135,12 +134,8 @@ async def costs(served: Service, fronts: dict[str, Front]) -> dict[tuple[str, st
 
 
 def cpu_us(processes: Sequence[int]) -> float:
-    """Return the processes' CPU from schedstat, because 10 ms ticks are too coarse for nginx."""
-    return sum(
-        int((thread / "schedstat").read_text().split()[0]) / 1000
-        for process in processes
-        for thread in Path(f"/proc/{process}/task").iterdir()
-    )
+    """Return the processes' CPU in µs. Ticks of 10 ms would be too coarse for nginx."""
+    return 1e6 * sum(map(exact_cpu_seconds, processes))
 
 
 # --- Rate limit
@@ -194,16 +189,10 @@ async def flood(port: int, number: int) -> tuple[list[tuple[float, int]], list[t
         *((f"127.2.{number}.{n}", usual, others, often, 1) for n in range(1, WELL_BEHAVED + 1)),
     ):
         for _ in range(connections):
-            caller = Caller(request, answered, pause, ends)
-            await loop.create_connection(
-                partial(_itself, caller), "127.0.0.1", port, local_addr=(address, 0)
-            )
+            caller = partial(Caller, request, answered, pause, ends)
+            await loop.create_connection(caller, "127.0.0.1", port, local_addr=(address, 0))
     await asyncio.sleep(ends - time.perf_counter() + 0.5)
     return greedy, others
-
-
-def _itself(caller: Caller) -> Caller:
-    return caller
 
 
 def floods(served: Service, cores: Cores) -> list[Result]:

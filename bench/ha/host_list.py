@@ -20,7 +20,7 @@ import psycopg
 
 from common.system.paths import REPOSITORY
 from tests.ha import history
-from tests.ha.history import ACKNOWLEDGED, UNKNOWN, History
+from tests.ha.history import ACKNOWLEDGED, UNKNOWN
 from tests.ha.scene import Scene
 
 KIND = "host list"
@@ -33,7 +33,7 @@ _CONNINFO = "BENCH_CONNINFO"
 
 @contextmanager
 def writing(scene: Scene, folder: Path) -> Iterator[None]:
-    """Run the client during the `with` block. Call `read` to get its history of writes."""
+    """Run the client during the `with` block. It writes its history to `folder`."""
     conninfo = scene.conninfo().replace(" connect_timeout=3", _IMPATIENT)
     with subprocess.Popen(
         [sys.executable, "-m", "bench.ha.host_list", str(folder)],
@@ -42,16 +42,11 @@ def writing(scene: Scene, folder: Path) -> Iterator[None]:
         start_new_session=True,
     ) as process:
         try:
-            while not read(folder).acknowledged(KIND):
+            while not history.read(folder).acknowledged(KIND):
                 time.sleep(0.1)
             yield
         finally:
             process.terminate()
-
-
-def read(folder: Path) -> History:
-    """Return the client's history of writes."""
-    return history.read(folder)
 
 
 async def main(folder: Path) -> None:

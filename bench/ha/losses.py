@@ -18,6 +18,8 @@ from tests.support.waiting import wait_for
 IN_A_RUN = 5
 """Failovers in one run, under continuous load. Each begins with a healthy cluster."""
 RUNS = {"replication stalled": 4, "partition": 4}
+LOSSES = ("lost", "two primaries")
+POINTS = ("points", "points lost")
 _STALLED_S = 2.0
 _WHOLE_S = 120.0
 
@@ -99,7 +101,3 @@ def results() -> list[Result]:
         Result("positions lost of a million acknowledged", gone / max(points, 1) * 1e6, ""),
     ]
     return [replace(line, rounds=len(made)) for line in lines]
-
-
-LOSSES = ("lost", "two primaries")
-POINTS = ("points", "points lost")

@@ -9,15 +9,17 @@ from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field
 from itertools import pairwise
 from pathlib import Path
+from statistics import median
 from typing import Any
 
 from bench.ha import etcd, host_list, runs
 from bench.ha.etcd import Seen
-from bench.ha.runs import Run, spread, values
+from bench.ha.runs import Run
 from bench.report import Result
 from ops.deployment.ha.files import DCS
 from ops.deployment.ha.inventory import Host
 from tests.ha.history import History
+from tests.ha.history import read as read_history
 from tests.ha.scene import Load, Scene
 
 RUNS, VARIANT_RUNS = 10, 5
@@ -111,7 +113,7 @@ def run(scene: Scene, what: str) -> Run:
         ):
             load.until_written_elsewhere(primary)
             load.goes_on()
-        seconds = _timed(load, host_list.read(folder), primary, key)
+        seconds = _timed(load, read_history(folder), primary, key)
         seconds["whole"] = round(scene.measured[-1].whole_s, 1)
         figures = scene.measured[-1].figures
         counts = {"sos": figures.sos, "points": figures.points, "points lost": figures.points_lost}
@@ -168,7 +170,7 @@ def results() -> list[Result]:
             ("host list", "host list", None),
             ("reads", "any read", None),
         ):
-            found = values(made, lambda run, of=of: run.seconds.get(of))
+            found = [run.seconds[of] for run in made if of in run.seconds]
             if found:
                 lines.append(_line(f"{what}: outage of {name}", found, goal))
         errors = sum(run.counts.get("reads without an answer", 0) for run in made)
@@ -179,5 +181,5 @@ def results() -> list[Result]:
 
 
 def _line(measure: str, found: list[float], goal: str | None) -> Result:
-    middle = found[len(found) // 2] if len(found) % 2 else sum(found[len(found) // 2 - 1 :][:2]) / 2
-    return Result(f"{measure} ({spread(found)})", middle, "s", goal=goal, rounds=len(found))
+    spread = f"{min(found):.1f} / {median(found):.1f} / {max(found):.1f}"
+    return Result(f"{measure} ({spread})", median(found), "s", goal=goal, rounds=len(found))

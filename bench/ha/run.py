@@ -5,7 +5,6 @@ resumes where it stopped.
 """
 
 import argparse
-import json
 import re
 import signal
 import sys
@@ -22,12 +21,12 @@ from bench.ha.gateway import gateway
 from bench.ha.platform import platform
 from bench.ha.runs import Run
 from bench.ha.scale import scale
-from bench.report import Result, write_result
+from bench.report import Result, entries_of, origin, recorded, save, show
 from ops.shared.errors import OperatorError
 from tests.ha.scene import Scene
 
 PARTS = ("scale", "gateway", "outages", "loss", "variants")
-FILE = Path(__file__).parent / "result.json"
+HERE = Path(__file__).parent
 _FAILED = (AssertionError, OperatorError, psycopg.Error, httpx.HTTPError)
 
 
@@ -97,18 +96,14 @@ def attempt(scene: Scene, what: str) -> Run:
 
 def record(measured: dict[str, list[Result]]) -> None:
     """Write the result. Parts that were not measured keep their recorded figures."""
-    before = json.loads(FILE.read_text()) if FILE.exists() else []
     found = {part: results for part, results in measured.items() if results}
-    write_result(FILE.parent, "High availability", [each for of in found.values() for each in of])
-    parts = [part for part, results in found.items() for _ in results]
-    new = zip(parts, json.loads(FILE.read_text()), strict=True)
-    entries = [entry | {"part": part} for part, entry in new]
-    for entry in entries:
-        if entry["part"] in ("outages", "loss"):
-            entry.update(runs.origin_of(entry["measure"]))
-    entries += [entry for entry in before if entry["part"] not in found]
-    entries.sort(key=lambda entry: PARTS.index(entry["part"]))
-    FILE.write_text(json.dumps(entries, indent=2, ensure_ascii=False) + "\n")
+    show("High availability", [each for of in found.values() for each in of])
+    entries = [entry for entry in recorded(HERE) if entry["part"] not in found]
+    for part, results in found.items():
+        for entry in entries_of(results, origin() | {"part": part}):
+            is_of_runs = part in ("outages", "loss")
+            entries.append(entry | runs.origin_of(entry["measure"]) if is_of_runs else entry)
+    save(HERE, sorted(entries, key=lambda entry: PARTS.index(entry["part"])))
 
 
 if __name__ == "__main__":

@@ -3,10 +3,9 @@
 import json
 import os
 import time
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Collection
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
-from statistics import median
 from typing import Any
 
 from bench.report import origin
@@ -84,13 +83,3 @@ def missing(wanted: dict[str, int]) -> list[str]:
     left = {what: number - len(of(what)) for what, number in wanted.items()}
     turns = range(max(left.values(), default=0))
     return [what for turn in turns for what, number in left.items() if turn < number]
-
-
-def values(runs: Iterable[Run], read: Callable[[Run], float | None]) -> list[float]:
-    """Return the sorted values that `read` finds in the runs."""
-    return sorted(value for run in runs if (value := read(run)) is not None)
-
-
-def spread(found: list[float]) -> str:
-    """Format the minimum, median and maximum of sorted values."""
-    return f"{found[0]:.1f} / {median(found):.1f} / {found[-1]:.1f}"

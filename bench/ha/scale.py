@@ -10,12 +10,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
-import psycopg
 import uvloop
 from rich.progress import track
 
-from bench.cluster import BenchServer, bench_server
 from bench.harness.load import drive
+from bench.harness.postgres import BenchServer, bench_server
 from bench.harness.processes import PYTHON, Process, allow_open_files, started
 from bench.harness.servers import access_token, bench_redis, settings_for
 from bench.live import peers
@@ -120,7 +119,7 @@ def scale() -> list[Result]:
         walks = [
             (topic, peers.shares(bench, topic, walker)[0]) for walker, topic in enumerate(topics)
         ]
-        with psycopg.connect(bench.conninfo(), autocommit=True) as db:
+        with bench.connect() as db:
             # Raise the rate limits, so that calls are still counted but are never rejected.
             db.execute("update core.rate_limits set amount = 1000000 where not is_hard")
             db.execute("vacuum analyze")

@@ -2,11 +2,12 @@
 
 import asyncio
 import itertools
+import sys
 import time
 import uuid
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass, field
-from typing import cast
+from typing import Any, cast
 
 import psycopg
 
@@ -102,6 +103,20 @@ async def drive(
     for transport in transports:
         transport.close()
     return elapsed, load.latencies
+
+
+async def until_input_ends(rate: float, call: Callable[[float], Coroutine[Any, Any, None]]) -> None:
+    """Start `rate` calls a second until standard input ends, then wait for those in flight.
+
+    No call waits for an earlier one. Each is given the `time.perf_counter` at which it was due.
+    """
+    ended = asyncio.create_task(asyncio.to_thread(sys.stdin.readline))
+    async with asyncio.TaskGroup() as calls:
+        due = time.perf_counter()
+        while not ended.done():
+            calls.create_task(call(due))
+            due += 1 / rate
+            await asyncio.sleep(max(0, due - time.perf_counter()))
 
 
 def start_walks(

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import resource
 import socket
 import subprocess
@@ -13,10 +14,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from bench.report import REPOSITORY
+from common.system.paths import REPOSITORY
 from ops.servers.waiting import wait
 
 PYTHON = (sys.executable, "-m")
+SAFEROUTE = (sys.executable, "-c", "from ops.command import main; main()")
 
 
 @dataclass(frozen=True)
@@ -132,6 +134,28 @@ def cpu_seconds(pid: int) -> float:
     """Return the user and system time of a process so far, from proc(5)."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
+def exact_cpu_seconds(pid: int) -> float:
+    """Return the CPU time of a process's threads from schedstat, which is finer than 10 ms."""
+    threads = Path(f"/proc/{pid}/task").iterdir()
+    return sum(int((each / "schedstat").read_text().split()[0]) for each in threads) / 1e9
+
+
+def megabytes(process: int | str, field: str) -> float:
+    """Return a field of /proc/PID/status, or 0 if the process has ended."""
+    try:
+        found = re.search(rf"{field}:\s*(\d+)", Path(f"/proc/{process}/status").read_text())
+    except OSError:
+        return 0
+    return int(found[1]) / 1000 if found else 0
+
+
+def saferoute(environment: Mapping[str, str], *words: str | Path) -> str:
+    """Run `saferoute` with these further variables, and return its standard output."""
+    return subprocess.check_output(
+        [*SAFEROUTE, *words], env={**os.environ, **environment}, text=True
+    )
 
 
 def allow_open_files() -> None:

@@ -1,21 +1,17 @@
-"""Standbys, Redis and the platform's own processes, around the primary of `bench.cluster`."""
+"""A standby, Redis and the platform's own processes, around a primary."""
 
 import os
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
 
 import jwt
-import psycopg
-from psycopg.conninfo import make_conninfo
 
-from bench.cluster import BenchServer, bench_server
+from bench.harness.postgres import BenchServer, bench_server, standby_of
 from bench.harness.processes import PYTHON, Cores, Process, Service, service, temporary_folder
 from common.settings import Settings
-from ops.database.schema import sources
 from ops.servers.nodes import OPTIONS
-from ops.servers.postgres import Server
 from tests.support.ports import free_port
 from tests.support.redis_cluster import TestCluster, start_cluster
 
@@ -27,40 +23,18 @@ class Pair:
     """The primary and its standby."""
 
     primary: BenchServer
-    standby_port: int
+    standby: BenchServer
 
     @property
     def settings(self) -> Settings:
         """The settings of an API process, which give it 18 connections to each server."""
         return Settings(
-            database_hosts=f"127.0.0.1:{self.primary.port},127.0.0.1:{self.standby_port}",
+            database_hosts=f"127.0.0.1:{self.primary.port},127.0.0.1:{self.standby.port}",
             database="saferoute",
             authenticator_password=self.primary.password,
             database_connections=39,
             api_processes=2,
         )
-
-    def delay_replay(self, milliseconds: int) -> None:
-        """Make the standby delay the replay of each commit."""
-        conninfo = make_conninfo(self.primary.conninfo(), port=self.standby_port)
-        with psycopg.connect(conninfo, autocommit=True) as standby:
-            standby.execute(f"alter system set recovery_min_apply_delay = {milliseconds}")
-            standby.execute("select pg_reload_conf()")
-
-
-@contextmanager
-def standby_of(
-    primary: BenchServer, name: str, options: Mapping[str, str], stop_mode: str = "fast"
-) -> Iterator[Server]:
-    """Run a standby with these PostgreSQL settings."""
-    sources.set_passwords(primary.conninfo(), {"replicator": primary.password})
-    server = Server(primary.server.data.parent / name, free_port())
-    server.create_standby(primary.server, primary.password, name, options)
-    server.start()
-    try:
-        yield server
-    finally:
-        server.stop(stop_mode)
 
 
 @contextmanager
@@ -68,7 +42,7 @@ def pair() -> Iterator[Pair]:
     """Start the primary and its standby, and remove them afterwards."""
     options = {**OPTIONS, "hot_standby": "on"}
     with bench_server() as primary, standby_of(primary, "standby", options) as standby:
-        yield Pair(primary, standby.port)
+        yield Pair(primary, standby)
 
 
 @contextmanager
@@ -98,9 +72,9 @@ def settings_for(
         **more,
     }
     return {
+        **os.environ,
         # A benchmark without its own Redis gets a closed port, and not that of a local profile.
         "SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}",
-        **os.environ,
         **(redis.settings if redis else {}),
         **{f"SAFEROUTE_{name.upper()}": str(value) for name, value in settings.items()},
     }
@@ -116,11 +90,12 @@ def pinned_api(
 
 
 @contextmanager
-def api(servers: Pair) -> Iterator[int]:
+def api(servers: Pair, redis: TestCluster | None = None) -> Iterator[int]:
     """Run an API process that uses both servers, and yield its port."""
     port, names = free_port(), {"database_hosts", "database_connections", "api_processes"}
     more = servers.settings.model_dump(include=names)
-    with Process([*PYTHON, "api"], settings_for(servers.primary, api_port=port, **more)) as process:
+    settings = settings_for(servers.primary, redis, api_port=port, **more)
+    with Process([*PYTHON, "api"], settings) as process:
         assert process.hear().startswith("listening on ")
         yield port
 

@@ -1,74 +1,64 @@
-"""Compare the time to import 400,000 crimes with that of an earlier commit, in alternating runs.
+"""`python -m bench.import.crimes [ROUNDS [ROWS]]`: what the import of a large crime file costs."""
 
-`python -m bench.import.crimes [ROUNDS [ROWS]]`
-"""
-
-import json
-import os
-import subprocess
 import sys
-import tempfile
-from importlib import import_module
+import time
+from concurrent.futures import ProcessPoolExecutor, wait
+from multiprocessing import get_context
 from pathlib import Path
 from statistics import median
 
-from bench.cluster import OPTIONS
-from bench.report import REPOSITORY, Result, update_result
+from bench.harness.cities import load_map
+from bench.harness.figures import seconds_of
+from bench.harness.postgres import bench_server
+from bench.harness.processes import megabytes, temporary_folder
+from bench.report import Result, update_result
 
-PEER = "6ff6b81"
-FULL_SIZE = 400_000
+from .run import ROWS, import_crimes, write_crimes
+
 MEASURES = {
-    "cpu": ("CPU of the command and PostgreSQL", "s", "<= 0.5"),
-    "wall": ("time", "s", "<= 0.5"),
-    "python_mb": ("peak memory of the command", "MB", None),
-    "session_mb": ("peak private memory of its session", "MB", None),
+    "cpu": ("CPU of the command and PostgreSQL", "s"),
+    "wall": ("time", "s"),
+    "python_mb": ("peak memory of the command", "MB"),
+    "session_mb": ("peak private memory of its session", "MB"),
 }
+_SESSIONS = "select pid from pg_stat_activity where application_name = 'saferoute import'"
 
 
-def main(rounds: int = 3, rows: int = FULL_SIZE) -> None:
-    run = import_module("bench.import.run")
-    run.ROWS = rows  # type: ignore[attr-defined]
-    with tempfile.TemporaryDirectory() as folder:
-        crimes, peer = Path(folder, "crimes.csv"), Path(folder, "peer")
-        run.write_crimes(crimes)
-        peer.mkdir()
-        archive = subprocess.check_output(["git", "archive", PEER], cwd=REPOSITORY)
-        subprocess.run(["tar", "-x", "-C", peer], input=archive, check=True)
-        turns = [
-            [turn(tree, run.PORTO, crimes) for tree in (peer, REPOSITORY)] for _ in range(rounds)
-        ]
-    results = []
-    for key, (measure, unit, goal) in MEASURES.items():
-        theirs, ours = (median(one[side][key] for one in turns) for side in (0, 1))
-        against = f"commit {PEER}: {theirs:.1f} {unit}"
-        # The goals apply only to the full size. A smaller file just shows how memory use grows with
-        # size.
-        if rows != FULL_SIZE:
-            goal = None
-        results.append(
-            Result(
-                f"{rows:,} crimes in turns: {measure}",
-                ours,
-                unit,
-                against,
-                ours / theirs,
-                goal,
-                rounds,
-            )
-        )
+def timed_import(conninfo: str, crimes: Path) -> dict[str, float]:
+    """Import the file. Run this in a new process, whose peak memory is then the import's."""
+    cpu = time.process_time()
+    return {
+        "wall": seconds_of(import_crimes, conninfo, crimes),
+        "cpu": time.process_time() - cpu,
+        "python_mb": megabytes("self", "VmHWM"),
+    }
+
+
+def one_round(crimes: Path) -> dict[str, float]:
+    """Import the file into Porto on a new server, and return the figures of MEASURES."""
+    # Autovacuum would run during some rounds and not others, and distort the CPU time.
+    with bench_server({"autovacuum": "off"}) as server:
+        load_map(server.owner, "Porto")
+        before, peak = server.cpu_of_ended_sessions(), 0.0
+        with server.connect() as db, ProcessPoolExecutor(1, get_context("spawn")) as command:
+            importing = command.submit(timed_import, server.owner, crimes)
+            while wait([importing], timeout=0.25).not_done:
+                peak = max([peak, *(megabytes(pid, "RssAnon") for (pid,) in db.execute(_SESSIONS))])
+            figures = importing.result()
+            figures["cpu"] += server.cpu_of_ended_sessions() - before
+    return figures | {"session_mb": peak}
+
+
+def main(rounds: int = 3, rows: int = ROWS) -> None:
+    """Record the median of each figure."""
+    with temporary_folder() as folder:
+        write_crimes(folder / "crimes.csv", rows)
+        found = [one_round(folder / "crimes.csv") for _ in range(rounds)]
+    results = [
+        Result(f"{rows:,} crimes: {what}", median(each[key] for each in found), unit, rounds=rounds)
+        for key, (what, unit) in MEASURES.items()
+    ]
     update_result(Path(__file__).parent, "Import of a large crime file", results)
-
-
-def turn(tree: Path, streets: Path, crimes: Path) -> dict[str, float]:
-    """Run one import on a new server, with the code and schema of the checkout `tree`."""
-    script = Path(__file__).with_name("crimes_turn.py")
-    output = subprocess.check_output(
-        [sys.executable, script, streets, crimes, json.dumps(OPTIONS)],
-        cwd=tree,
-        env={**os.environ, "PYTHONPATH": str(tree)},
-    )
-    figures: dict[str, float] = json.loads(output.splitlines()[-1])
-    return figures
 
 
 if __name__ == "__main__":

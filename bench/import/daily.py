@@ -7,26 +7,21 @@ import csv
 import os
 import re
 import shutil
-import subprocess
 import sys
 import tempfile
-import time
 from bisect import bisect_left
 from dataclasses import dataclass
 from datetime import date, timedelta
-from importlib import import_module
 from operator import itemgetter
 from pathlib import Path
 from statistics import median
 
-import psycopg
-
-from bench.cluster import BenchServer, bench_server
+from bench.harness.postgres import BenchServer, bench_server, one
+from bench.harness.processes import saferoute
+from bench.harness.servers import settings_for
 from bench.report import Result, update_result
 from ops.loading.streets import command as streets
 from tests.support.portals import ADDRESSES, Portals, serving
-
-run = import_module("bench.import.run")
 
 DATE = itemgetter("date")
 WAL_MB = "select (pg_current_wal_insert_lsn() - '0/0') / 1e6::float8"
@@ -63,31 +58,18 @@ class Feed:
         self.portal.rows = self.rows[: bisect_left(self.rows, str(end), key=DATE)]
         self.portal.edition += 1
 
-    def command(self, *words: str) -> None:
-        """Run `saferoute feeds`."""
-        environment = os.environ | {
-            "SAFEROUTE_ENV_FILE": os.devnull,
-            "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{self.server.port}",
-            "SAFEROUTE_OWNER_PASSWORD": self.server.password,
-            "TMPDIR": str(self.downloads),
-        }
-        program = Path(sys.executable).with_name("saferoute")
-        subprocess.run([program, "feeds", *words], env=environment, check=True)
-
     def measure(self, days_left: int, *words: str) -> Cost:
         """Publish, and run the command after the vacuum and checkpoint that a day would bring."""
         self.publish(days_left)
-        with psycopg.connect(self.server.conninfo(), autocommit=True) as connection:
+        environment = settings_for(self.server) | {"TMPDIR": str(self.downloads)}
+        with self.server.connect() as connection:
             connection.execute("vacuum (parallel 0)")
             connection.execute("checkpoint")
-            time.sleep(run.SETTLE_SECONDS)
-            [(old_wal_mb,)] = connection.execute(WAL_MB)
-            before = sum(os.times()[2:4]) + run.reaped(self.server)
-            self.command(*words)
-            time.sleep(run.SETTLE_SECONDS)
-            cpu_s = sum(os.times()[2:4]) + run.reaped(self.server) - before
-            [(wal_mb,)] = connection.execute(WAL_MB)
-        return Cost(cpu_s, wal_mb - old_wal_mb)
+            before = sum(os.times()[2:4]) + self.server.cpu_of_ended_sessions()
+            old_wal_mb = one(connection, WAL_MB)
+            print(saferoute(environment, "feeds", *words), end="")
+            cpu_s = sum(os.times()[2:4]) + self.server.cpu_of_ended_sessions() - before
+            return Cost(cpu_s, one(connection, WAL_MB) - old_wal_mb)
 
 
 def compare(feed: Feed, city: str) -> list[Result]:
@@ -120,7 +102,7 @@ def main(city_map: Path, crimes: Path) -> None:
         serving() as portal,
         tempfile.TemporaryDirectory() as downloads,
     ):
-        streets.load(run.owner(server), city_map, "City")
+        streets.load(server.owner, city_map, "City")
         results = compare(Feed(server, portal, crimes, Path(downloads)), "City")
     update_result(Path(__file__).parent, "One more day of crimes", results)
 

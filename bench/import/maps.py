@@ -7,17 +7,14 @@ import tempfile
 import time
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from importlib import import_module
 from pathlib import Path
 
 import psutil
-import psycopg
 
-from bench.cluster import BenchServer, bench_server
-from bench.report import REPOSITORY, Result, update_result
-
-run = import_module("bench.import.run")
-megabytes = import_module("bench.import.crimes_turn").megabytes
+from bench.harness.postgres import BenchServer, bench_server
+from bench.harness.processes import megabytes
+from bench.report import Result, update_result
+from common.system.paths import REPOSITORY
 
 CUT = """
 import pathlib, sys, ops.command
@@ -45,9 +42,9 @@ class Cost:
 
 def measure(server: BenchServer, *command: str) -> Cost:
     """Run a command. Sample its resident memory, and the private memory of its sessions."""
-    postmaster = psutil.Process(int((server.server.data / "postmaster.pid").read_text().split()[0]))
+    postmaster = server.postmaster
     others = set(postmaster.children())
-    before, peak = sum(os.times()[2:4]) + run.reaped(server), 0.0
+    before, peak = sum(os.times()[2:4]) + server.cpu_of_ended_sessions(), 0.0
     with psutil.Popen(command, cwd=REPOSITORY) as process:
         while process.poll() is None:
             with suppress(psutil.NoSuchProcess):
@@ -57,19 +54,18 @@ def measure(server: BenchServer, *command: str) -> Cost:
             time.sleep(0.2)
     if process.returncode:
         raise subprocess.CalledProcessError(process.returncode, command[0])
-    time.sleep(run.SETTLE_SECONDS)
-    return Cost(sum(os.times()[2:4]) + run.reaped(server) - before, peak)
+    return Cost(sum(os.times()[2:4]) + server.cpu_of_ended_sessions() - before, peak)
 
 
 def one_round(file: Path) -> list[Result]:
     """Cut and import the file on a new server, and then let osm2pgsql import it there."""
     with (
         bench_server({"autovacuum": "off", "shared_buffers": "256MB"}) as server,
-        psycopg.connect(server.conninfo(), autocommit=True) as connection,
+        server.connect() as connection,
         tempfile.TemporaryDirectory() as folder,
     ):
         cutting = measure(server, sys.executable, "-c", CUT, str(file), f"{folder}/city.osm.pbf")
-        importing = (sys.executable, "-c", IMPORT, run.owner(server), str(file))
+        importing = (sys.executable, "-c", IMPORT, server.owner, str(file))
         [(empty_mb, old_wal_mb, _)] = connection.execute(SIZES)
         ours = measure(server, *importing)
         [(full_mb, wal_mb, edges)] = connection.execute(SIZES)

@@ -6,12 +6,8 @@ one.
 """
 
 import csv
-import json
-import os
 import random
-import subprocess
 import sys
-import tempfile
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -22,24 +18,21 @@ from statistics import median, quantiles
 import osmium
 import psycopg
 
-from bench.cluster import BenchServer, bench_server
+from bench.harness.calls import trip_between
+from bench.harness.cities import load_map, load_washington, map_of
+from bench.harness.crimes import CRIME_COLUMNS
+from bench.harness.postgres import BenchServer, bench_server
+from bench.harness.processes import PYTHON, Process, temporary_folder
 from bench.harness.servers import Pair, api, pair
-from bench.report import REPOSITORY, Result, update_result
+from bench.report import Result, update_result
 from ops.database.schema import sources
 from ops.loading.crimes import loading as crime_import
-from ops.loading.streets import command as osm
 from ops.loading.streets.network import cut, read
 from ops.loading.streets.tables import edge_rows
 
 ROUNDS = 3
 GOAL_SECONDS = 10
-# After a session ends, wait this long for the postmaster to reap its backend. Only then does
-# `reaped` include the backend's CPU time.
-SETTLE_SECONDS = 0.5
-SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
-PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
-WASHINGTON = SHARED / "data" / "osm" / "washington-dc-nw.osm.pbf"
-CRIMES = SHARED / "data" / "crime" / "washington-dc-mpd-2012-2017.csv.gz"
+PORTO = map_of("Porto")
 ROWS, YEARS = 400_000, range(1990, 1993)
 """The crime file's number of rows, and its years. These 36 months have no partitions yet."""
 WALKS_PER_SECOND = 5
@@ -68,7 +61,7 @@ def costs() -> list[Result]:
         ceilings, imports = [], []
         for _ in range(ROUNDS):
             ceilings.append(cpu_seconds(server, lambda: bare(server, rows)))
-            imports.append(cpu_seconds(server, lambda: osm.load(owner(server), PORTO, "Porto")))
+            imports.append(cpu_seconds(server, lambda: load_map(server.owner, "Porto")))
     ceiling, ours = median(map(sum, ceilings)), median(map(sum, imports))
     peer = f"bare pyosmium read and COPY into a table without keys: {ceiling:.2f} s"
     return [
@@ -96,15 +89,14 @@ def walks() -> list[Result]:
     """Request routes while crimes are imported into the same database, and as a control into
     another database on the same server.
     """
-    with pair() as servers, tempfile.TemporaryDirectory() as folder:
-        path = Path(folder) / "crimes.csv"
+    with pair() as servers, temporary_folder() as folder:
+        path = folder / "crimes.csv"
         write_crimes(path)
-        here, elsewhere = owner(servers.primary), prepare_elsewhere(servers)
-        osm.load(here, WASHINGTON, "Washington")
-        crime_import.load(here, CRIMES, crime_import.Request("Washington"))
+        here, elsewhere = servers.primary.owner, prepare_elsewhere(servers)
+        load_washington(here)
         for database in (here, elsewhere):
-            osm.load(database, PORTO, "Porto")
-        with psycopg.connect(servers.primary.conninfo(), autocommit=True) as connection:
+            load_map(database, "Porto")
+        with servers.primary.connect() as connection:
             connection.execute("update core.rate_limits set amount = 1000000 where not is_hard")
             trips = choose_trips(connection)
         with api(servers) as port:
@@ -130,14 +122,14 @@ def walks() -> list[Result]:
     ]
 
 
-def write_crimes(path: Path) -> None:
+def write_crimes(path: Path, rows: int = ROWS) -> None:
     """Write a crime file for Porto, with random positions in the centre, times and categories."""
     dice = random.Random(SEED)
     categories = ("Robbery", "Burglary", "Drugs", "Shoplifting", "Violent crime")
     with path.open("w", newline="") as stream:
         writer = csv.writer(stream)
         writer.writerow(["id", "time", "lon", "lat", "category"])
-        for number in range(ROWS):
+        for number in range(rows):
             day = f"{dice.choice(YEARS)}-{dice.randint(1, 12):02}-{dice.randint(1, 28):02}"
             at = f"{day} {dice.randrange(24):02}:{dice.randrange(60):02}"
             lon, lat = dice.gauss(-8.61, 0.015), dice.gauss(41.155, 0.01)
@@ -145,10 +137,8 @@ def write_crimes(path: Path) -> None:
 
 
 def import_crimes(conninfo: str, path: Path) -> None:
-    mapping = "id=id,time=time,lon=lon,lat=lat,category=category"
-    crime_import.load(
-        conninfo, path, crime_import.Request("Porto", mapping=mapping, source="bench")
-    )
+    request = crime_import.Request("Porto", mapping=CRIME_COLUMNS, source="bench")
+    crime_import.load(conninfo, path, request)
 
 
 def prepare_elsewhere(servers: Pair) -> str:
@@ -178,8 +168,7 @@ def choose_trips(connection: psycopg.Connection) -> list[dict[str, float]]:
         """,
         {"trips": TRIPS, "metres": TRIP_M},
     )
-    names = ("from_lon", "from_lat", "to_lon", "to_lat")
-    return [dict(zip(names, row, strict=True)) for row in rows]
+    return list(map(trip_between, rows))
 
 
 @contextmanager
@@ -187,34 +176,18 @@ def asked_for(port: int, trips: list[dict[str, float]]) -> Iterator[Walks]:
     """Request routes during the `with` block. The yielded `Walks` is filled in when it ends."""
     found = Walks()
     url = f"http://127.0.0.1:{port}"
-    command = [sys.executable, "-m", "bench.import.walkers", str(WALKS_PER_SECOND), url]
-    with subprocess.Popen(
-        command, cwd=REPOSITORY, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
-    ) as people:
-        assert people.stdin is not None
-        people.stdin.write(json.dumps(trips) + "\n")
-        people.stdin.flush()
+    with Process([*PYTHON, "bench.import.walkers", str(WALKS_PER_SECOND), url]) as people:
+        people.tell(trips)
         yield found
-        answers = json.loads(people.communicate()[0])
+        answers = people.result()
     found.seconds, found.failures = answers["seconds"], answers["failures"]
-
-
-def clear(server: BenchServer) -> None:
-    with psycopg.connect(owner(server), autocommit=True) as connection:
-        connection.execute("delete from core.cities")
-        connection.execute("vacuum")
-    time.sleep(SETTLE_SECONDS)
-
-
-def owner(server: BenchServer) -> str:
-    return server.conninfo("saferoute_owner")
 
 
 def bare(server: BenchServer, rows: list[tuple[object, ...]]) -> None:
     """Run the baseline: read every OSM object and COPY every row, and nothing else."""
     for _ in osmium.FileProcessor(osmium.io.File(str(PORTO), "pbf")).with_locations():
         pass
-    with psycopg.connect(owner(server)) as connection, connection.cursor() as cursor:
+    with psycopg.connect(server.owner) as connection, connection.cursor() as cursor:
         cursor.execute(BARE_TABLE)
         with cursor.copy("copy bare_edges from stdin") as copy:
             for row in rows:
@@ -225,19 +198,12 @@ def cpu_seconds(server: BenchServer, work: Callable[[], object]) -> tuple[float,
     """Run `work` on a database without a city. Return the CPU seconds of this process and of the
     server's sessions.
     """
-    clear(server)
-    ours, theirs = time.process_time(), reaped(server)
+    with server.connect("saferoute_owner") as connection:
+        connection.execute("delete from core.cities")
+        connection.execute("vacuum")
+    theirs, ours = server.cpu_of_ended_sessions(), time.process_time()
     work()
-    ours = time.process_time() - ours
-    time.sleep(SETTLE_SECONDS)
-    return ours, reaped(server) - theirs
-
-
-def reaped(server: BenchServer) -> float:
-    """Return the CPU seconds of the postmaster's exited children (cutime and cstime in proc(5))."""
-    pid = (server.server.data / "postmaster.pid").read_text().split()[0]
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
+    return time.process_time() - ours, server.cpu_of_ended_sessions() - theirs
 
 
 if __name__ == "__main__":

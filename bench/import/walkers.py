@@ -5,7 +5,6 @@ it prints the response times and the failures. The first line of standard input 
 arguments for safe_routes.
 """
 
-import asyncio
 import itertools
 import json
 import sys
@@ -14,17 +13,18 @@ import time
 import aiohttp
 import uvloop
 
+from bench.harness.load import until_input_ends
+
 
 async def main(rate: float, url: str) -> dict[str, list[object]]:
     """Send the requests, and measure the latency of each from its scheduled start."""
     trips = itertools.cycle(json.loads(sys.stdin.readline()))
-    ended = asyncio.create_task(asyncio.to_thread(sys.stdin.readline))
     seconds: list[object] = []
     failures: list[object] = []
 
-    async def ask(client: aiohttp.ClientSession, trip: dict[str, float], due: float) -> None:
+    async def ask(due: float) -> None:
         try:
-            async with client.post(f"{url}/rpc/safe_routes", json=trip) as answer:
+            async with client.post(f"{url}/rpc/safe_routes", json=next(trips)) as answer:
                 text = await answer.text()
                 if answer.status != 200:
                     failures.append(f"{answer.status} {text}")
@@ -32,13 +32,8 @@ async def main(rate: float, url: str) -> dict[str, list[object]]:
             failures.append(repr(error))
         seconds.append(time.perf_counter() - due)
 
-    patience = aiohttp.ClientTimeout(total=60)
-    async with aiohttp.ClientSession(timeout=patience) as client, asyncio.TaskGroup() as calls:
-        due = time.perf_counter()
-        while not ended.done():
-            calls.create_task(ask(client, next(trips), due))
-            due += 1 / rate
-            await asyncio.sleep(max(0, due - time.perf_counter()))
+    async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=60)) as client:
+        await until_input_ends(rate, ask)
     return {"seconds": seconds, "failures": failures}
 
 

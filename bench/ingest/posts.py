@@ -8,11 +8,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from statistics import median, quantiles
 
-import psycopg
 import uvloop
 
-from bench.cluster import BenchServer, bench_server
 from bench.harness.load import drive, start_walks
+from bench.harness.postgres import BenchServer, bench_server
 from bench.harness.processes import Service, divided_cores
 from bench.harness.servers import access_token, bench_redis, pinned_api
 from bench.report import Result
@@ -34,7 +33,7 @@ class Posts:
     """Builds requests of one position each, cycling through one journey per user."""
 
     def __init__(self, bench: BenchServer) -> None:
-        with psycopg.connect(bench.conninfo(), autocommit=True) as connection:
+        with bench.connect() as connection:
             people = start_walks(connection, JOURNEYS, LON, LAT)
             connection.execute("vacuum analyze core.journeys")
             # Remove the rate limit, which would hide the cost of storing positions. bench/limits

@@ -5,7 +5,6 @@ compared with COPY into a bare table. Single positions are posted over HTTP, wit
 commit.
 """
 
-import argparse
 import datetime
 import json
 import random
@@ -18,9 +17,9 @@ from statistics import median
 
 import psycopg
 
-from bench.cluster import bench_server
+from bench.harness.postgres import bench_server, sign_in
 from bench.ingest import posts, trackers
-from bench.report import Result, update_result
+from bench.report import Result, write_result
 
 BATCH = 1000
 ROUNDS = 150
@@ -149,20 +148,13 @@ class Bench:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument(
-        "--without-trackers", action="store_true", help="leave out the part on tracker apps"
-    )
-    given = parser.parse_args()
-    results = batches() + posts.results()
-    if not given.without_trackers:
-        results += trackers.results()
-    update_result(Path(__file__).parent, "How fast positions are stored", results)
+    results = batches() + posts.results() + trackers.results()
+    write_result(Path(__file__).parent, "How fast positions are stored", results)
 
 
 def batches() -> list[Result]:
     """Measure batches of 1,000 positions on one connection."""
-    with bench_server() as server, psycopg.connect(server.conninfo(), autocommit=True) as link:
+    with bench_server() as server, server.connect() as link:
         _prepare(link)
         bench = Bench(link)
         contenders: dict[str, Callable[[], float]] = {
@@ -210,8 +202,7 @@ def _prepare(link: psycopg.Connection) -> None:
     link.execute(_BARE)
     link.execute("grant insert on public.bare to saferoute_api")
     link.execute("grant usage on schema api to saferoute_api")
-    claims = json.dumps({"role": "authenticated", "sub": str(USER)})
-    link.execute("select set_config('request.jwt.claims', %s, false)", [claims])
+    sign_in(link, USER)
     link.execute("set role saferoute_api")
 
 

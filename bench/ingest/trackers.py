@@ -10,15 +10,14 @@ import secrets
 import uuid
 from collections import defaultdict
 from collections.abc import Callable
-from pathlib import Path
 from statistics import median
 
 import psycopg
 import uvloop
 
-from bench.cluster import BenchServer, bench_server
 from bench.harness.load import drive
-from bench.harness.processes import Service, divided_cores
+from bench.harness.postgres import BenchServer, bench_server
+from bench.harness.processes import Service, divided_cores, exact_cpu_seconds
 from bench.harness.servers import bench_redis, pinned_api
 from bench.ingest.posts import LAT, LON, SETTINGS, request_head
 from bench.report import Result, show
@@ -94,7 +93,7 @@ def _database_cpu(link: psycopg.Connection) -> dict[int, float]:
     used = {}
     for (pid,) in link.execute("select pid from pg_stat_activity where pid <> pg_backend_pid()"):
         try:
-            used[pid] = int(Path(f"/proc/{pid}/schedstat").read_text().split()[0]) / 1e9
+            used[pid] = exact_cpu_seconds(pid)
         except OSError:  # an autovacuum worker has just ended
             continue
     return used
@@ -103,7 +102,7 @@ def _database_cpu(link: psycopg.Connection) -> dict[int, float]:
 async def _measure(bench: BenchServer, api: Service) -> dict[tuple[str, int], list[float]]:
     """Return the CPU seconds per position in each round, for the API and PostgreSQL together."""
     seconds = defaultdict(list)
-    with psycopg.connect(bench.conninfo(), autocommit=True) as link:
+    with bench.connect() as link:
         contenders: dict[str, Callable[[int], bytes]] = {
             PEER: Walkers(link).by_rpc,
             TRACK: Walkers(link).by_tracker,

@@ -43,18 +43,10 @@ async def main(seconds: float) -> dict[str, Any]:
     )
     print("ready", flush=True)
     begins = float(await asyncio.to_thread(sys.stdin.readline))
-    found = dict(
-        zip(
-            KINDS,
-            await asyncio.gather(
-                *(_call(limits, kind, begins, seconds) for kind in KINDS.values())
-            ),
-            strict=True,
-        )
-    )
+    found = await asyncio.gather(*(_call(limits, kind, begins, seconds) for kind in KINDS.values()))
     await lines.close()
     await redis.aclose()
-    return found
+    return dict(zip(KINDS, found, strict=True))
 
 
 async def _call(limits: Any, kind: str, begins: float, seconds: float) -> dict[str, Any]:

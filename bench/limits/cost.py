@@ -4,7 +4,6 @@ import asyncio
 import contextlib
 import gc
 import random
-import resource
 import time
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
@@ -130,15 +129,10 @@ async def _cost(contender: Callable[[int], Awaitable[Any]], in_flight: int) -> C
         for number in range(first, CALLS, in_flight):
             await contender(number)
 
-    began, cpu = time.perf_counter(), _cpu()
+    began, cpu = time.perf_counter(), time.process_time()
     await asyncio.gather(*(worker(first) for first in range(in_flight)))
     took = (time.perf_counter() - began) * in_flight / CALLS
-    return Cost(took * 1e6, (_cpu() - cpu) / CALLS * 1e6)
-
-
-def _cpu() -> float:
-    used = resource.getrusage(resource.RUSAGE_SELF)
-    return used.ru_utime + used.ru_stime
+    return Cost(took * 1e6, (time.process_time() - cpu) / CALLS * 1e6)
 
 
 def password(settings: Settings) -> str:

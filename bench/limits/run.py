@@ -9,6 +9,7 @@ from typing import Any
 
 import uvloop
 
+from bench.harness.figures import most_within
 from bench.harness.processes import PYTHON, Process
 from bench.harness.servers import bench_redis
 from bench.limits import cost
@@ -73,7 +74,7 @@ def bounds(running: TestCluster) -> list[Result]:
     found = Callers(running, SECONDS).results()
     results = []
     for kind, goal in (("moving window", "<= 105"), ("counter", "<= 200")):
-        most = most_in_a_window(admitted(found, kind))
+        most = most_within(admitted(found, kind), WINDOW)
         results.append(
             Result(f"{kind} of {AMOUNT} in {WINDOW} s: most admitted", most, "calls", goal=goal)
         )
@@ -110,8 +111,8 @@ def failure(running: TestCluster) -> list[Result]:
     times = admitted(found, "moving window")
     slowest = max(process[kind]["slowest"] for process in found for kind in KINDS)
     settled = promoted[0] + 2 * WINDOW
-    during = most_in_a_window([when for when in times if when < settled])
-    after = most_in_a_window([when for when in times if when >= settled])
+    during = most_within([when for when in times if when < settled], WINDOW)
+    after = most_within([when for when in times if when >= settled], WINDOW)
     promised = (PROCESSES + 1) * AMOUNT
     return [
         Result("a master killed: slowest check", slowest * 1000, "ms", goal="<= 150"),
@@ -134,7 +135,7 @@ def admitted(found: Sequence[dict[str, Any]], kind: str) -> list[float]:
 
 
 def surely_in_a_window(found: Sequence[dict[str, Any]], kind: str) -> int:
-    """Like `most_in_a_window`, but count only calls that began and ended within the window.
+    """Return the most admitted calls that both began and ended within one window.
 
     Scheduling delays cannot inflate this count.
     """
@@ -143,16 +144,6 @@ def surely_in_a_window(found: Sequence[dict[str, Any]], kind: str) -> int:
         sum(start <= asked and answered < start + WINDOW for asked, answered in calls)
         for start, _ in calls
     )
-
-
-def most_in_a_window(times: Sequence[float]) -> int:
-    """Return the largest number of sorted `times` within any WINDOW seconds."""
-    most = first = 0
-    for last, when in enumerate(times):
-        while times[first] <= when - WINDOW:
-            first += 1
-        most = max(most, last - first + 1)
-    return most
 
 
 def main() -> None:

@@ -7,9 +7,7 @@ from functools import partial
 from pathlib import Path
 from uuid import UUID
 
-import psycopg
-
-from bench.cluster import BenchServer
+from bench.harness.postgres import BenchServer, one, sign_in
 from bench.harness.processes import PYTHON, Process, started
 from bench.harness.servers import settings_for
 from tests.support.ports import free_port
@@ -124,10 +122,10 @@ def person(number: int) -> str:
 def walks(bench: BenchServer, count: int) -> list[str]:
     """Start a walk for each of `count` people, and return the walks' topics."""
     topics = []
-    with psycopg.connect(bench.conninfo(), autocommit=True) as connection:
+    with bench.connect() as connection:
         for number in range(count):
             walk = str(UUID(int=(7 << 76) + (8 << 60) + number))
-            _claim(connection, number)
+            sign_in(connection, person(number))
             connection.execute("select api.start_journey(%s, -77.03, 38.9)", [walk])
             topics.append(f"journey:{walk}")
     return topics
@@ -135,13 +133,8 @@ def walks(bench: BenchServer, count: int) -> list[str]:
 
 def shares(bench: BenchServer, topic: str, number: int) -> list[str]:
     """Create share links for a person's walk, and return their tokens."""
-    with psycopg.connect(bench.conninfo(), autocommit=True) as connection:
-        _claim(connection, number)
+    with bench.connect() as connection:
+        sign_in(connection, person(number))
         query = "select split_part(api.share_journey(%s)->>'link', '#', 2)"
         walk = topic.removeprefix("journey:")
-        return [connection.execute(query, [walk]).fetchone()[0] for _ in range(SHARES)]
-
-
-def _claim(connection: psycopg.Connection, number: int) -> None:
-    claims = f'{{"role":"authenticated","sub":"{person(number)}"}}'
-    connection.execute("select set_config('request.jwt.claims', %s, false)", [claims])
+        return [one(connection, query, walk) for _ in range(SHARES)]

@@ -2,7 +2,6 @@
 
 import json
 import os
-import sys
 import time
 from collections import defaultdict
 from collections.abc import Iterator
@@ -11,8 +10,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
-from bench.cluster import BenchServer, bench_server
-from bench.harness.processes import Process, allow_open_files, started
+from bench.harness.figures import percentile
+from bench.harness.postgres import BenchServer, bench_server
+from bench.harness.processes import PYTHON, Process, allow_open_files, started
 from bench.harness.servers import access_token, bench_redis
 from bench.live import peers
 from bench.live.peers import OURS, PEER, Cores, Peer
@@ -72,12 +72,11 @@ class Audience:
         self._peer.publisher.expect("done")
         delays = self._delays(positions * shape.watchers)
         used, elapsed = self._peer.cpu() - before, time.monotonic() - begun
-        delays.sort()
         return Round(
             used / len(delays) * 1e6,
             used / positions * 1e6,
-            delays[len(delays) // 2] / 1000,
-            delays[int(len(delays) * 0.99)] / 1000,
+            percentile(delays, 0.5) / 1000,
+            percentile(delays, 0.99) / 1000,
             (self._load() - load) / elapsed,
         )
 
@@ -107,7 +106,7 @@ class Audience:
 @contextmanager
 def audience(peer: Peer, watchers: list[dict[str, object]], cores: Cores) -> Iterator[Audience]:
     """Connect the watchers, divided among several processes."""
-    command = [sys.executable, "-m", "bench.live.watchers"]
+    command = [*PYTHON, "bench.live.watchers"]
     with started(*(Process(command, {}, cores.watchers) for _ in range(PROCESSES))) as processes:
         for number, process in enumerate(processes):
             process.tell(

@@ -7,7 +7,6 @@ time of publication. The client uses picows, so that it is not the bottleneck.
 
 import asyncio
 import json
-import resource
 import sys
 import time
 from array import array
@@ -114,13 +113,7 @@ async def main() -> None:
     while (await asyncio.to_thread(sys.stdin.readline)).strip() == "report":
         delays = arrived.delays.tolist()
         del arrived.delays[:]
-        used = resource.getrusage(resource.RUSAGE_SELF)
-        report = {
-            "delays": delays,
-            "open": len(kept) - arrived.closed,
-            "cpu": used.ru_utime + used.ru_stime,
-        }
-        print(json.dumps(report), flush=True)
+        print(json.dumps({"delays": delays, "open": len(kept) - arrived.closed}), flush=True)
 
 
 if __name__ == "__main__":

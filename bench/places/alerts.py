@@ -1,17 +1,15 @@
 """Measure how much describing the location in words delays the first message of an SOS."""
 
-import tempfile
 from contextlib import aclosing
-from pathlib import Path
 from statistics import median
 
 import uvloop
 
 from bench.alerts.latency import Measured, call_all, wait_until_sent
 from bench.alerts.platform import Platform, platform
+from bench.harness.cities import load_map
 from bench.report import Result
 from ops.database.schema.sources import SQL
-from ops.loading.streets import command as osm
 from tests.ha.outcome import key_of
 from tests.ha.people import Caller
 from tests.support.postgres import owners_conninfo
@@ -21,13 +19,10 @@ _WITH = (SQL / "functions" / "places" / "place_in_words.sql").read_text()
 _WITHOUT = _WITH.replace("if p_city.city_id is null or", "if true or")
 
 
-def results(washington: Path) -> list[Result]:
+def results() -> list[Result]:
     """Time SOS calls in Washington, alternately with and without a description of the location."""
-    with (
-        tempfile.TemporaryDirectory(prefix="saferoute-bench-") as folder,
-        platform(Path(folder)) as running,
-    ):
-        osm.load(owners_conninfo(running.db), washington, "Washington")
+    with platform() as running:
+        load_map(owners_conninfo(running.db), "Washington")
         with_words, without = uvloop.run(_measure(running))
     measure, against = "SOS until its first message, p50", f"without words: {without:.1f} ms"
     return [Result(measure, with_words, "ms", against, with_words / without, "<= 1.1", ROUNDS)]

@@ -18,29 +18,26 @@ from typing import Any
 
 import psycopg
 
-from bench.cluster import BenchServer, bench_server
+from bench.harness.cities import load_map, map_of
+from bench.harness.figures import seconds_of
+from bench.harness.postgres import BenchServer, bench_server
+from bench.harness.processes import SAFEROUTE
 from bench.harness.servers import api, bench_redis, pair, settings_for
 from bench.places import alerts, doors, large_city
 from bench.places.queries import Case, cases
-from bench.report import REPOSITORY, Result, update_result
-from ops.loading.streets import command as osm
+from bench.report import Result, update_result
 
 HERE = Path(__file__).parent
-MAPS = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared")) / "data" / "osm"
 NUMBER_FIRST = {"Helsinki": False, "Baltimore": True, "Monaco": True}
 DRAWN, ROUNDS, SEED, MILLION = 500, 3, 40, 1_000_000
 Call = Callable[[], Any]
 
 
-def map_of(city: str) -> Path:
-    return MAPS / f"{city.lower()}.osm.pbf"
-
-
 def load(server: BenchServer, city: str) -> list[Case]:
     """Import a city, and generate search queries from its OSM file."""
-    osm.load(server.conninfo("saferoute_owner"), map_of(city), city)
+    load_map(server.owner, city)
     query = "select core.bounds_array(walkable_bounds)::float8[] from core.cities where name = %s"
-    with psycopg.connect(server.conninfo(), autocommit=True) as connection:
+    with server.connect() as connection:
         connection.execute("vacuum analyze")
         [(bounds,)] = connection.execute(query, [city])
     return cases(map_of(city), bounds, DRAWN, NUMBER_FIRST[city], Random(SEED))
@@ -65,9 +62,7 @@ def p95(calls: Mapping[str, Sequence[Call]]) -> dict[str, float]:
     for _ in range(ROUNDS):
         for turn in turns:
             for name, call in zip(calls, turn, strict=True):
-                began = time.perf_counter()
-                call()
-                times[name].append(1000 * (time.perf_counter() - began))
+                times[name].append(1000 * seconds_of(call))
     return {
         name: quantiles([min(each[n :: len(turns)]) for n in range(len(turns))], n=20)[18]
         for name, each in times.items()
@@ -77,11 +72,10 @@ def p95(calls: Mapping[str, Sequence[Call]]) -> dict[str, float]:
 def search() -> Iterator[Result]:
     """Search three cities over HTTP, through one API process on a standby."""
     with pair() as servers, bench_redis() as redis:
-        os.environ.update(redis.settings)
         drawn = {city: load(servers.primary, city) for city in NUMBER_FIRST}
         with psycopg.connect(servers.primary.conninfo()) as connection:
             connection.execute("delete from core.rate_limits")
-        with api(servers) as port:
+        with api(servers, redis) as port:
             client = http.client.HTTPConnection("127.0.0.1", port)
 
             def post(function: str, **arguments: object) -> Any:
@@ -131,10 +125,7 @@ def million() -> Iterator[Result]:
         yield Result("a million places: import", seconds, "s")
         yield Result("a million places: memory of the import", megabytes, "MB")
         few = load(small, "Helsinki")
-        with (
-            psycopg.connect(small.conninfo(), autocommit=True) as to_small,
-            psycopg.connect(large.conninfo(), autocommit=True) as to_large,
-        ):
+        with small.connect() as to_small, large.connect() as to_large:
             to_large.execute("vacuum analyze")
 
             def ask(connection: psycopg.Connection, case: Case) -> Any:
@@ -155,7 +146,7 @@ def million() -> Iterator[Result]:
 def run_import(server: BenchServer, path: Path, city: str, *flags: str) -> tuple[float, float]:
     """Run `saferoute import osm`. Return its seconds and its peak memory in MB."""
     environment = settings_for(server)
-    command = [Path(sys.executable).with_name("saferoute"), "import", "osm", path, "--city", city]
+    command = [*SAFEROUTE, "import", "osm", path, "--city", city]
     began = time.perf_counter()
     with subprocess.Popen([*command, *flags], env=environment, stdout=subprocess.DEVNULL) as child:
         _, status, usage = os.wait4(child.pid, 0)
@@ -186,7 +177,7 @@ def ends() -> Iterator[Result]:
     with bench_server() as server:
         for city in ("Baltimore", "Helsinki"):
             load(server, city)
-            with psycopg.connect(server.conninfo(), autocommit=True) as connection:
+            with server.connect() as connection:
                 yield from doors.results(connection, city, map_of(city))
 
 
@@ -195,7 +186,7 @@ PARTS: dict[str, Callable[[], Any]] = {
     "million": million,
     "imports": imports,
     "doors": ends,
-    "alerts": lambda: alerts.results(map_of("washington-dc-nw")),
+    "alerts": alerts.results,
 }
 
 

@@ -4,7 +4,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-from bench.plan.platform import Platform, platform
+from bench.harness.processes import saferoute
+from bench.harness.profile import local_profile
 from bench.report import Result, write_result
 
 HERE = Path(__file__).parent
@@ -23,9 +24,9 @@ MIXES = {
 }
 
 
-def plan(on: Platform, *words: str) -> dict[str, Any]:
+def plan(profile: dict[str, str], *words: str) -> dict[str, Any]:
     """Run `saferoute plan`, print its notes, and return its JSON output."""
-    found: dict[str, Any] = json.loads(on.saferoute("plan", *words, "--json"))
+    found: dict[str, Any] = json.loads(saferoute(profile, "plan", *words, "--json"))
     for note in found["notes"]:
         print(note)
     return found
@@ -51,12 +52,12 @@ def largest_errors(results: list[Result]) -> list[Result]:
 
 def main() -> None:
     """Measure and write the result."""
-    with platform() as on:
-        costs = plan(on, "calibrate")["rows"]
+    with local_profile() as profile:
+        costs = plan(profile, "calibrate")["rows"]
         results = [
             compared(mix, row)
             for mix, words in MIXES.items()
-            for row in plan(on, "validate", "--seconds", str(SECONDS), *words)["rows"]
+            for row in plan(profile, "validate", "--seconds", str(SECONDS), *words)["rows"]
         ]
     (HERE / "costs.json").write_text(json.dumps(costs, indent=2, ensure_ascii=False) + "\n")
     write_result(HERE, "Errors of forecasts", results + largest_errors(results))

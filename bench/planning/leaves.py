@@ -5,6 +5,8 @@ from collections.abc import Iterator
 
 import psycopg
 
+from bench.harness.postgres import one
+
 _COUNT = "select count(*) from core.periods(%s::regclass) as p, core.leaves(p.period)"
 # Geohash regions of four characters in and around the city.
 _REGIONS = """
@@ -26,21 +28,21 @@ def grow(admin: psycopg.Connection, parent: str, leaves: int) -> None:
     The positions table gets more regional partitions within each day. The crimes table gets earlier
     months, each with regional partitions.
     """
-    missing = leaves - _scalar(admin, _COUNT, parent)
+    missing = leaves - one(admin, _COUNT, parent)
     regions = [prefix for (prefix,) in admin.execute(_REGIONS)]
     is_crimes = parent == "core.crime_data"
     steps = _months(admin, regions) if is_crimes else _days(admin, parent, regions)
     made = sum(itertools.islice(steps, missing))
     assert made == missing >= 0, f"{parent}: {made} of {missing} leaves"
-    assert _scalar(admin, _COUNT, parent) == leaves
+    assert one(admin, _COUNT, parent) == leaves
 
 
 def _months(admin: psycopg.Connection, regions: list[str]) -> Iterator[int]:
     while True:
-        month = admin.execute(_ADD_MONTH).fetchone()
+        month = one(admin, _ADD_MONTH)
         yield 1
         for prefix in regions[:_REGIONS_OF_A_MONTH]:
-            admin.execute(_ADD_LEAF, [month[0] if month else None, prefix])
+            admin.execute(_ADD_LEAF, [month, prefix])
             yield 1
 
 
@@ -48,13 +50,7 @@ def _days(admin: psycopg.Connection, parent: str, regions: list[str]) -> Iterato
     query = "select period::text from core.periods(%s::regclass)"
     periods = [period for (period,) in admin.execute(query, [parent])]
     for prefix, period in itertools.product(regions, periods):
-        before = _scalar(admin, "select count(*) from core.leaves(%s::regclass)", period)
+        before = one(admin, "select count(*) from core.leaves(%s::regclass)", period)
         admin.execute(_ADD_LEAF, [period, prefix])
-        if _scalar(admin, "select count(*) from core.leaves(%s::regclass)", period) > before:
+        if one(admin, "select count(*) from core.leaves(%s::regclass)", period) > before:
             yield 1
-
-
-def _scalar(admin: psycopg.Connection, query: str, argument: str) -> int:
-    row = admin.execute(query, [argument]).fetchone()
-    assert row is not None
-    return int(row[0])

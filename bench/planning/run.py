@@ -5,7 +5,6 @@ import json
 import random
 import subprocess
 import sys
-import tempfile
 import time
 import uuid
 from collections import defaultdict
@@ -15,18 +14,17 @@ from statistics import median
 import psycopg
 from psycopg import sql
 
-from bench.cluster import BenchServer, bench_server
+from bench.harness.cities import load_demo_map
+from bench.harness.crimes import load_crimes
+from bench.harness.figures import seconds_of
+from bench.harness.postgres import BenchServer, bench_server, one, sign_in
+from bench.harness.processes import SAFEROUTE
 from bench.harness.servers import settings_for
 from bench.planning.leaves import grow
 from bench.report import Result, write_result
-from bench.routing.crimes import load_crimes
-from ops.loading.demo import city as demo_city
-from ops.loading.demo import command as demo
-from ops.loading.streets import command as osm
 
 LEAVES = (50, 200, 1000, 3000)
 ROUNDS = 7
-COMMAND = "from ops.command import main; main()"
 CALLS = 5
 USER = "00000000-0000-4000-8000-000000000001"
 OPTIONS = {
@@ -125,6 +123,11 @@ CALLS_OF = {
 # time must grow with the partitions, which proves that the benchmark can detect such growth.
 CONTROL = "no bounds (control)"
 _CONTROL = "select count(*) from core.journey_points where journey_id = %(journey)s"
+_PLANNING_MS = """
+select sum(total_plan_time) from pg_stat_statements
+where dbid = (select oid from pg_database where datname = current_database())
+    and query !~ 'pg_stat_statements'
+"""
 Position = tuple[float, float]
 
 
@@ -136,17 +139,16 @@ class Database:
 
     def __init__(self, server: BenchServer, leaves: int) -> None:
         name = f"leaves_{leaves}"
-        with psycopg.connect(server.conninfo(dbname="postgres"), autocommit=True) as admin:
+        with server.connect(dbname="postgres") as admin:
             create = sql.SQL("create database {} template saferoute")
             admin.execute(create.format(sql.Identifier(name)))
-        self.admin = psycopg.connect(server.conninfo(dbname=name), autocommit=True)
+        self.admin = server.connect(dbname=name)
         self.admin.execute("create extension pg_stat_statements")
         for parent in ("core.journey_points", "core.crime_data"):
             grow(self.admin, parent, leaves)
         self.admin.execute("vacuum analyze")
-        self.caller = psycopg.connect(server.conninfo(dbname=name), autocommit=True)
-        claims = json.dumps({"role": "authenticated", "sub": USER})
-        self.caller.execute("select set_config('request.jwt.claims', %s, false)", [claims])
+        self.caller = server.connect(dbname=name)
+        sign_in(self.caller, USER)
         self.caller.execute("set role authenticated")
         self.trip = _trip(self.admin)
         self.journeys = [self._start_journey() for _ in range(20)]
@@ -181,17 +183,8 @@ class Database:
         Planning includes every statement inside the called functions.
         """
         self.admin.execute("select pg_stat_statements_reset()")
-        began = time.perf_counter()
-        for _ in range(CALLS):
-            self.call(endpoint)
-        took = time.perf_counter() - began
-        planning = self.admin.execute(
-            """select sum(total_plan_time) from pg_stat_statements
-            where dbid = (select oid from pg_database where datname = current_database())
-                and query !~ 'pg_stat_statements'"""
-        ).fetchone()
-        assert planning is not None
-        return float(planning[0]) / CALLS, took * 1000 / CALLS
+        took = sum(seconds_of(self.call, endpoint) for _ in range(CALLS))
+        return one(self.admin, _PLANNING_MS) / CALLS, took * 1000 / CALLS
 
     def call(self, endpoint: str) -> None:
         """Call an endpoint once, with new points and ids, or run the control query."""
@@ -234,16 +227,16 @@ class Database:
         self.caller.execute(f"select api.add_contact(%(contact)s, {_BEN})", {"contact": contact_id})
         query = """select split_part(parameters ->> 'link', '#', 2) from core.outbound_messages
             where address = %s || '@mail.example'"""
-        row = self.admin.execute(query, [contact_id]).fetchone()
-        assert row is not None
-        return contact_id, row[0]
+        return contact_id, one(self.admin, query, contact_id)
 
 
 def main() -> None:
     """Measure, and write the result."""
     measured: dict[tuple[str, int], list[tuple[float, float]]] = defaultdict(list)
     with bench_server(OPTIONS) as server:
-        _load_city(server)
+        load_demo_map(server.owner)
+        with server.connect() as template:
+            load_crimes(template, 20_000, seed=1)
         databases = {leaves: Database(server, leaves) for leaves in LEAVES}
         offered, called = databases[LEAVES[0]].endpoints(), [*CALLS_OF, CONTROL]
         for round_ in range(-1, ROUNDS):  # The first round warms caches and plans.
@@ -276,7 +269,7 @@ def _command(server: BenchServer, name: str) -> Result:
     for _ in range(CALLS):
         began = time.perf_counter()
         process = subprocess.run(
-            [sys.executable, "-c", COMMAND, "partitions", name],
+            [*SAFEROUTE, "partitions", name],
             env=environment,
             stdout=subprocess.DEVNULL,
             check=False,
@@ -319,15 +312,6 @@ def _results(
             rounds=ROUNDS,
         ),
     ]
-
-
-def _load_city(server: BenchServer) -> None:
-    """Load the demo city and 20,000 crimes into the database that serves as the template."""
-    with tempfile.TemporaryDirectory() as folder:
-        streets, *_ = demo.write(Path(folder), seed=1)
-        osm.load(server.conninfo("saferoute_owner"), streets, demo_city.NAME)
-    with psycopg.connect(server.conninfo(), autocommit=True) as connection:
-        load_crimes(connection, 20_000, seed=1)
 
 
 def _trip(admin: psycopg.Connection) -> tuple[Position, Position]:

@@ -10,9 +10,7 @@ from dataclasses import dataclass
 import psycopg
 import shapely
 
-from bench.harness.processes import temporary_folder
-from ops.loading.demo import command as demo
-from ops.loading.streets import command as osm
+from bench.harness.cities import load_demo_map
 
 Rates = Mapping[str, float]
 """The planner's inputs and quantities, by name."""
@@ -119,8 +117,7 @@ class Town:
         self.steps = round(rates["walk_minutes"] * rates["positions_a_minute"])
         people = round(rates["users"] * rates["daily_share"])
         self._people = random.sample(range(people), people)
-        with temporary_folder() as folder:
-            osm.load(conninfo, demo.write(folder, seed=1)[0], "Wexbourne")
+        load_demo_map(conninfo)
         with psycopg.connect(conninfo, autocommit=True, cursor_factory=psycopg.ClientCursor) as db:
             [self.middle] = db.execute(_MIDDLE).fetchall()
             self._routes = [self._new_route(number) for number in range(_ROUTES)]

@@ -18,6 +18,7 @@ from api.http.trace import Trace
 from api.shared.caller import Caller
 from api.shared.errors import RequestError
 from bench.capacity.forecast import SOS_A_SECOND
+from bench.harness.postgres import claims
 from bench.primary.data import Town, Walk
 from ops.servers import alarm_calls
 
@@ -169,5 +170,4 @@ class Load:
 
 
 def _caller(user_id: str) -> Caller:
-    claims = f'{{"role":"authenticated","sub":"{user_id}"}}'
-    return Caller("authenticated", claims, True, float("inf"), user_id)
+    return Caller("authenticated", claims(user_id), True, float("inf"), user_id)

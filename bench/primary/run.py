@@ -3,7 +3,6 @@
 import argparse
 import asyncio
 import gc
-import os
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Iterator
@@ -12,24 +11,23 @@ from pathlib import Path
 
 import asyncpg
 import psutil
-import psycopg
 import uvloop
 
 from api.backend import Backend
 from api.shared.alarm_lane import LaneSettings
 from api.shared.metrics import GROUP_SIZES
-from bench.alerts.platform import percentile, stand_ins
 from bench.capacity.forecast import SCENARIO
-from bench.cluster import BenchServer, bench_server
+from bench.harness.figures import percentile
+from bench.harness.platform import stand_ins
+from bench.harness.postgres import BenchServer, bench_server
 from bench.harness.processes import PYTHON, Process, started, temporary_folder
 from bench.harness.servers import SECRET, settings_for
 from bench.primary.data import Rates, Town
 from bench.primary.load import Load
-from bench.report import Result, show, write_result
+from bench.report import Result, write_result
 from common.settings import Settings
 from ops.database.backups import archiving
 from ops.database.backups.pgbackrest import Repository
-from ops.database.schema import sources
 from ops.plan import model
 from ops.servers import private, sizing
 from ops.servers.waiting import wait
@@ -82,7 +80,6 @@ def primary() -> Iterator[BenchServer]:
             text = archiving.render(paths, server.port, SECRET, machine.retained_wal_mb)
             private.write(config, text, "postgres")
             Repository(config, {"PGHOST": "127.0.0.1", "PGPASSWORD": server.password}).prepare()
-            sources.set_passwords(server.conninfo(), {"worker": server.password})
             yield server
 
 
@@ -101,7 +98,7 @@ def workers(server: BenchServer) -> Iterator[None]:
             Process([*PYTHON, "worker", name], settings, stdout=2)
             for name in ("alarm", "alarm", "beat")
         ]
-        with started(*processes), psycopg.connect(server.conninfo(), autocommit=True) as db:
+        with started(*processes), server.connect() as db:
             wait(lambda: db.execute(_POLLING).rowcount >= 2, 120, "the workers did not start")
             yield
 
@@ -132,8 +129,8 @@ async def api_processes(server: BenchServer, count: int) -> AsyncIterator[list[B
 
 async def measure(server: BenchServer, town: Town, seconds: float) -> list[Result]:
     """Apply the load, and return the figures of the time after the warm-up."""
-    address = f"postgresql://postgres:{server.password}@127.0.0.1:{server.port}/saferoute"
-    address += "?application_name=saferoute+bench"  # Other names have their updates audited.
+    # The updates of sessions with other names are audited.
+    address = f"{server.url()}?application_name=saferoute+bench"
     async with (
         asyncpg.create_pool(address, min_size=2, max_size=2) as db,
         api_processes(server, round(town.rates["api_processes"])) as processes,
@@ -168,9 +165,8 @@ async def measure(server: BenchServer, town: Town, seconds: float) -> list[Resul
 
 async def _counters(server: BenchServer, db: asyncpg.Pool) -> Counter[str]:
     """Read the running totals. CPU is in seconds, and PostgreSQL's includes pgBackRest."""
-    postmaster = int((server.server.data / "postmaster.pid").read_text().split()[0])
     machine, generator = psutil.cpu_times(), time.process_time()
-    database, ours = _cpu_of_tree(postmaster), _cpu_of_tree(os.getpid())
+    database, ours = _cpu_of_tree(server.postmaster), _cpu_of_tree(psutil.Process())
     idle = machine.idle + machine.iowait
     [sizes] = GROUP_SIZES.collect()
     totals = {sample.name.rpartition("_")[2]: sample.value for sample in sizes.samples}
@@ -190,9 +186,9 @@ async def _counters(server: BenchServer, db: asyncpg.Pool) -> Counter[str]:
     )
 
 
-def _cpu_of_tree(pid: int) -> float:
+def _cpu_of_tree(root: psutil.Process) -> float:
     """Return the CPU seconds of a process and its descendants, including those that have ended."""
-    root, seconds = psutil.Process(pid), 0.0
+    seconds = 0.0
     for process in (root, *root.children(recursive=True)):
         with suppress(psutil.NoSuchProcess):
             seconds += sum(process.cpu_times()[:4])
@@ -245,10 +241,7 @@ def main() -> None:
         town = Town(server.conninfo(), planned(server, given.users))
         results = uvloop.run(measure(server, town, given.minutes * 60))
     title = "The primary on New Year's Eve"
-    if given.minutes < MINUTES:
-        show(title, results)
-    else:
-        write_result(Path(__file__).parent, title, results)
+    write_result(Path(__file__).parent, title, results, is_try=given.minutes < MINUTES)
 
 
 if __name__ == "__main__":

@@ -11,18 +11,14 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 from pathlib import Path
-from typing import Any
 
 import psycopg
-from psycopg.conninfo import make_conninfo
 
-from bench.cluster import BenchServer, bench_server
-from bench.harness.servers import standby_of
+from bench.harness.postgres import BenchServer, bench_server, one, standby_of
 from bench.replay.walks import TICK_S, TICKS, Walks
-from bench.report import Result, show, write_result
+from bench.report import Result, write_result
 from ops.deployment.ha.files import POSTGRES_OPTIONS
 from ops.plan.usage import wal_record_bytes
-from ops.servers.postgres import Server
 
 _TICKS_A_MINUTE = 60 // TICK_S
 _REAL_TICKS = 6
@@ -41,18 +37,14 @@ class Span:
     until: int
     count: int
 
-    def record_bytes(self, server: Server) -> float:
+    def record_bytes(self, standby: BenchServer) -> float:
         """Return the range's size without full-page images, as the capacity planner counts WAL."""
         first, until = (f"{lsn >> 32:X}/{lsn & 0xFFFFFFFF:X}" for lsn in (self.first, self.until))
-        return wal_record_bytes(server.data, first, until)
-
-
-def _one(db: psycopg.Connection, query: str) -> Any:
-    return db.execute(query).fetchall()[0][0]
+        return wal_record_bytes(standby.server.data, first, until)
 
 
 def _lsn(db: psycopg.Connection, function: str = "pg_current_wal_flush_lsn") -> int:
-    return int(_one(db, f"select {function}() - '0/0'"))
+    return int(one(db, f"select {function}() - '0/0'"))
 
 
 def _write_in_bulk(primary: BenchServer, walks: Walks, seconds: float) -> list[Span]:
@@ -61,11 +53,7 @@ def _write_in_bulk(primary: BenchServer, walks: Walks, seconds: float) -> list[S
     Return the WAL range of each minute.
     """
     minutes: list[Span] = []
-    with (
-        psycopg.connect(primary.conninfo(), autocommit=True) as api,
-        psycopg.connect(primary.conninfo(), autocommit=True) as worker,
-        ThreadPoolExecutor() as pool,
-    ):
+    with primary.connect() as api, primary.connect() as worker, ThreadPoolExecutor() as pool:
         began, deadline = _lsn(api), time.monotonic() + seconds
         for minute in range((TICKS - _REAL_TICKS) // _TICKS_A_MINUTE):
             first = _lsn(api)
@@ -111,16 +99,11 @@ def measure(walks: Walks, writing_s: float) -> list[Result]:
     """Collect WAL on a paused standby, and time its replay."""
     # fsync is off only on the primary. That does not change the contents of the WAL, and the
     # standby being measured still uses fsync.
-    with (
-        bench_server({**POSTGRES_OPTIONS, "fsync": "off"}) as primary,
-        psycopg.connect(primary.conninfo(), autocommit=True) as db,
-    ):
+    with bench_server({**POSTGRES_OPTIONS, "fsync": "off"}) as primary, primary.connect() as db:
         walks.prepare(db)
         with (
             standby_of(primary, "standby", POSTGRES_OPTIONS, "immediate") as server,
-            psycopg.connect(
-                make_conninfo(primary.conninfo(), port=server.port), autocommit=True
-            ) as standby,
+            server.connect() as standby,
         ):
             while _lsn(standby, "pg_last_wal_replay_lsn") < _lsn(db):
                 time.sleep(0.1)
@@ -172,10 +155,7 @@ def main() -> None:
     given = parser.parse_args()
     start = datetime.now(UTC) - timedelta(seconds=TICKS * TICK_S + 60)
     results = measure(Walks(given.walks, start), given.seconds)
-    if given.dry_run:
-        show("Replay on a standby", results)
-    else:
-        write_result(Path(__file__).parent, "Replay on a standby", results)
+    write_result(Path(__file__).parent, "Replay on a standby", results, given.dry_run)
 
 
 if __name__ == "__main__":

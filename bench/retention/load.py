@@ -12,6 +12,7 @@ from threading import Event, Thread
 
 import psycopg
 
+from bench.harness.postgres import BenchServer, one, sign_in
 from ops.loading.demo import city as demo_city
 from tests.support.threads import in_background
 
@@ -21,7 +22,6 @@ PAUSE = 0.005
 BEAT = 0.02
 LON, LAT = demo_city.LON, demo_city.LAT
 USER = "00000000-0000-4000-8000-000000000001"
-_CLAIMS = json.dumps({"role": "authenticated", "sub": USER})
 # The lag probe commits this statement as a heartbeat, because it takes no lock. The replica's lag
 # is then the age of the last commit that it has replayed.
 _BEAT = "select pg_logical_emit_message(true, 'beat', '')"
@@ -49,11 +49,8 @@ class Window:
 
 
 @contextmanager
-def load(primary: str, replica: str) -> Iterator[Window]:
-    """Write to the primary and read from the replica while the `with` block runs.
-
-    Both arguments are connection strings of a superuser.
-    """
+def load(primary: BenchServer, replica: BenchServer) -> Iterator[Window]:
+    """Write to the primary and read from the replica while the `with` block runs."""
     window, stop = Window(), Event()
     tasks: list[Callable[[], None]] = [
         *[lambda: _insert(primary, window, stop)] * WRITERS,
@@ -65,7 +62,9 @@ def load(primary: str, replica: str) -> Iterator[Window]:
 
 
 @contextmanager
-def long_transaction(conninfo: str, query: str, seconds: float) -> Iterator[Callable[[], bool]]:
+def long_transaction(
+    server: BenchServer, query: str, seconds: float
+) -> Iterator[Callable[[], bool]]:
     """Run `query` in a background transaction that stays open for `seconds`.
 
     The `with` block starts once the query has returned. The yielded function may be called after
@@ -75,7 +74,7 @@ def long_transaction(conninfo: str, query: str, seconds: float) -> Iterator[Call
 
     def work() -> None:
         try:
-            with psycopg.connect(conninfo) as session:
+            with psycopg.connect(server.conninfo()) as session:
                 session.execute("set transaction isolation level repeatable read")
                 session.execute(query)
                 began.set()
@@ -96,8 +95,8 @@ def long_transaction(conninfo: str, query: str, seconds: float) -> Iterator[Call
         thread.join()
 
 
-def _insert(conninfo: str, window: Window, stop: Event) -> None:
-    with _caller(conninfo) as session:
+def _insert(server: BenchServer, window: Window, stop: Event) -> None:
+    with _caller(server) as session:
         journey = uuid.uuid4()
         session.execute("select api.start_journey(%s, %s, %s)", [journey, LON, LAT])
         at = datetime.now(UTC) - timedelta(hours=1)
@@ -120,9 +119,9 @@ def _insert(conninfo: str, window: Window, stop: Event) -> None:
             window.inserts.append(time.perf_counter() - began)
 
 
-def _read(conninfo: str, window: Window, stop: Event) -> None:
+def _read(server: BenchServer, window: Window, stop: Event) -> None:
     """Call API functions on the replica in short reads that touch only a few leaf partitions."""
-    with _caller(conninfo) as session:
+    with _caller(server) as session:
         while not stop.is_set():
             try:
                 session.execute("select api.my_journeys()")
@@ -134,22 +133,18 @@ def _read(conninfo: str, window: Window, stop: Event) -> None:
             time.sleep(0.01)
 
 
-def _watch_lag(primary: str, replica: str, window: Window, stop: Event) -> None:
-    with (
-        psycopg.connect(primary, autocommit=True) as writer,
-        psycopg.connect(replica, autocommit=True) as reader,
-    ):
+def _watch_lag(primary: BenchServer, replica: BenchServer, window: Window, stop: Event) -> None:
+    with primary.connect() as writer, replica.connect() as reader:
         while not stop.is_set():
             writer.execute(_BEAT)
             time.sleep(BEAT)
-            row = reader.execute(_LAG).fetchone()
-            if row is not None and row[0] is not None:
-                window.lags.append(float(row[0]))
+            if (lag := one(reader, _LAG)) is not None:
+                window.lags.append(float(lag))
 
 
 @contextmanager
-def _caller(conninfo: str) -> Iterator[psycopg.Connection]:
-    with psycopg.connect(conninfo, autocommit=True) as session:
-        session.execute("select set_config('request.jwt.claims', %s, false)", [_CLAIMS])
+def _caller(server: BenchServer) -> Iterator[psycopg.Connection]:
+    with server.connect() as session:
+        sign_in(session, USER)
         session.execute("set role authenticated")
         yield session

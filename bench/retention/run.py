@@ -5,8 +5,6 @@ retention. They run alternately, in time windows of equal length.
 """
 
 import random
-import subprocess
-import sys
 import tempfile
 import time
 from collections import defaultdict
@@ -17,12 +15,13 @@ from statistics import median
 
 import psycopg
 
+from bench.harness.postgres import BenchServer
+from bench.harness.processes import saferoute
 from bench.harness.servers import settings_for
 from bench.report import Result, write_result
 from bench.retention.load import Window, load, long_transaction
 from bench.retention.servers import Trio, trio
 
-COMMAND = "from ops.command import main; main()"
 ROUNDS = 4
 WINDOW = 12.0
 READER = 4.0
@@ -44,11 +43,11 @@ class Bench:
 
     def __init__(self, servers: Trio, archive: str) -> None:
         self.servers = servers
-        hosts = f"127.0.0.1:{servers.primary.port},127.0.0.1:{servers.ports['replica']}"
+        hosts = f"127.0.0.1:{servers.primary.port},127.0.0.1:{servers.replica.port}"
         self.environment = settings_for(
             servers.primary, database_hosts=hosts, archive_directory=archive
         )
-        with psycopg.connect(servers.primary.conninfo("saferoute_owner")) as session:
+        with psycopg.connect(servers.primary.owner) as session:
             session.execute("select core.choose_retention(365)")
         self.age = 31
 
@@ -58,7 +57,7 @@ class Bench:
         This first maintenance creates the leaf partition for the writers' region and moves their
         rows into it, which would distort a measurement.
         """
-        with load(*(self.servers.conninfo(name) for name in ("primary", "replica"))):
+        with load(self.servers.primary, self.servers.replica):
             time.sleep(2)
         self.maintain()
 
@@ -71,8 +70,7 @@ class Bench:
         """
         self.age += 1
         self.servers.add_day(self.age)
-        self.wait_for_replica()
-        primary, replica = (self.servers.conninfo(name) for name in ("primary", "replica"))
+        primary, replica = self.servers.primary, self.servers.replica
         with load(primary, replica) as seen:
             end = time.monotonic() + WINDOW
             with (
@@ -84,30 +82,13 @@ class Bench:
         self.maintain()  # Drop the expired day if `action` did not. This is not measured.
         return seen
 
-    def wait_for_replica(self) -> None:
-        """Return once the replica has replayed everything."""
-        with (
-            psycopg.connect(self.servers.conninfo("primary"), autocommit=True) as primary,
-            psycopg.connect(self.servers.conninfo("replica"), autocommit=True) as replica,
-        ):
-            lsn = primary.execute("select pg_current_wal_flush_lsn()").fetchone()
-            query = "select pg_last_wal_replay_lsn() >= %s::pg_lsn"
-            while replica.execute(query, lsn).fetchone() != (True,):
-                time.sleep(0.05)
-
     def maintain(self) -> None:
         """Run `saferoute partitions maintain`."""
-        subprocess.run(
-            [sys.executable, "-c", COMMAND, "partitions", "maintain"],
-            check=True,
-            stdout=subprocess.DEVNULL,
-            env=self.environment,
-        )
+        saferoute(self.environment, "partitions", "maintain")
 
     def partman(self) -> None:
         """Run pg_partman's maintenance, configured to drop expired partitions."""
-        owner = self.servers.primary.conninfo("saferoute_owner")
-        with psycopg.connect(owner, autocommit=True) as session:
+        with self.servers.primary.connect("saferoute_owner") as session:
             keep = "update partman.part_config set retention_keep_table = %s"
             session.execute(keep, [False])
             session.execute(
@@ -116,17 +97,16 @@ class Bench:
             )
             session.execute(keep, [True])
 
-    def beside_an_analyst(self, server: str) -> tuple[Window, bool]:
+    def beside_an_analyst(self, standby: BenchServer) -> tuple[Window, bool]:
         """Run maintenance while an analyst's transaction is open on a standby.
 
         Return the measurements, and whether the transaction was cancelled.
         """
         self.age += 1
         self.servers.add_day(self.age)
-        self.wait_for_replica()
         with (
-            load(self.servers.conninfo("primary"), self.servers.conninfo("replica")) as seen,
-            long_transaction(self.servers.conninfo(server), WHOLE_SET, ANALYST) as is_cancelled,
+            load(self.servers.primary, self.servers.replica) as seen,
+            long_transaction(standby, WHOLE_SET, ANALYST) as is_cancelled,
         ):
             self.maintain()
         return seen, is_cancelled()
@@ -143,8 +123,8 @@ def main() -> None:
             on_replica = (ANOTHER_DAY, WHOLE_SET)[number % 2]
             for name in random.sample(list(actions), len(actions)):
                 seen[name, on_replica].append(bench.window(actions[name], on_replica))
-        apart = bench.beside_an_analyst("analysts")
-        together = bench.beside_an_analyst("replica")
+        apart = bench.beside_an_analyst(servers.analysts)
+        together = bench.beside_an_analyst(servers.replica)
     results = [*_inserts(seen), *_lags(seen), *_analyst(*apart), *_contrast(*together)]
     write_result(Path(__file__).parent, "Retiring a day under load", results)
 

@@ -1,14 +1,14 @@
 """Import a city and collect the answers of api.safe_routes."""
 
 from collections.abc import Sequence
-from pathlib import Path
 from typing import Any, NamedTuple
 
 import psycopg
 from rich.progress import track
 
-from bench.risk.washington import SHARED, import_crimes, know_until, midnight
-from ops.loading.streets import command as osm
+from bench.harness.cities import load_map
+from bench.harness.postgres import one
+from bench.risk.washington import import_crimes, know_until, midnight
 
 Pair = tuple[float, float, float, float]
 Answer = dict[str, Any]
@@ -19,24 +19,18 @@ class City(NamedTuple):
     """A city of the benchmark. `utc_offset` is that of December, and `srid` is its UTM zone."""
 
     name: str
-    file_name: str
     utc_offset: str
     srid: int
 
-    @property
-    def osm_file(self) -> Path:
-        """The path of the city's map."""
-        return SHARED / "data" / "osm" / self.file_name
 
-
-WASHINGTON = City("Washington", "washington-dc-nw.osm.pbf", "-05:00", 32618)
-PORTO = City("Porto", "porto.osm.pbf", "+00:00", 32629)
-BALTIMORE = City("Baltimore", "baltimore.osm.pbf", "-05:00", 32618)
+WASHINGTON = City("Washington", "-05:00", 32618)
+PORTO = City("Porto", "+00:00", 32629)
+BALTIMORE = City("Baltimore", "-05:00", 32618)
 
 
 def load(connection: psycopg.Connection, conninfo: str, city: City) -> None:
     """Import a city's map. Washington also gets its crimes up to the end of 2016."""
-    osm.load(conninfo, city.osm_file, city.name)
+    load_map(conninfo, city.name)
     if city == WASHINGTON:
         import_crimes(connection, conninfo, city.name, lambda _: True)
         know_until(connection, midnight(2017, 1))
@@ -50,7 +44,7 @@ def ask(
     query = "select api.safe_routes(%s, %s, %s, %s, %s)"
     return {
         time: [
-            connection.execute(query, [*pair, time + city.utc_offset]).fetchone()[0]
+            one(connection, query, *pair, time + city.utc_offset)
             for pair in track(pairs, f"Walking in {city.name}")
         ]
         for time in (NIGHT, DAY)

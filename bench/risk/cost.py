@@ -7,13 +7,11 @@ from statistics import median
 
 import psycopg
 
+from bench.harness.cities import load_map
+from bench.harness.crimes import load_crimes
 from bench.harness.processes import cpu_seconds
 from bench.report import Result
-from bench.risk.washington import SHARED
-from bench.routing.crimes import load_crimes
-from ops.loading.streets import command as osm
 
-PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
 CRIMES, NEW = 100_000, 100
 FULL_ROUNDS, ROUNDS = 3, 7
 FULL_GOAL_S = 15
@@ -29,7 +27,7 @@ _NEW = """
 
 def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
     """Alternate full and incremental refreshes, and measure the session's CPU time for each."""
-    osm.load(conninfo, PORTO, "Porto")
+    load_map(conninfo, "Porto")
     load_crimes(connection, CRIMES, seed=1)
     full, increments = [], []
     for number in range(max(FULL_ROUNDS, ROUNDS)):

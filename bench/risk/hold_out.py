@@ -13,6 +13,7 @@ import numpy as np
 import numpy.typing as npt
 import psycopg
 
+from bench.harness.postgres import one
 from bench.report import Result
 from bench.risk.washington import ZONE, import_crimes, know_until, midnight, quarter_after
 
@@ -138,11 +139,10 @@ def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
 
 def build(connection: psycopg.Connection, conninfo: str) -> None:
     """Create the test city, and move its crimes to the table `held_back`."""
-    row = connection.execute(_CITY).fetchone()
-    assert row is not None
+    city_id = one(connection, _CITY)
     import_crimes(connection, conninfo, "Wards", lambda crime: crime["WARD"] in WARDS)
     connection.execute(_CELLS)
-    connection.execute(_STUBS, {"city": row[0]})
+    connection.execute(_STUBS, {"city": city_id})
     connection.execute(_LINKS)
     connection.execute("update core.cities set imported_at = now()")
     connection.execute(_EVERYWHERE)
@@ -171,9 +171,7 @@ def trained_cells(connection: psycopg.Connection) -> npt.NDArray[np.bool_]:
             where abs(t.x - c.x) <= 3 and abs(t.y - c.y) <= 3)
         """
     ).fetchall()
-    row = connection.execute("select count(*) from cells").fetchone()
-    assert row is not None
-    trained = np.zeros(row[0], bool)
+    trained = np.zeros(one(connection, "select count(*) from cells"), bool)
     trained[np.array(rows).ravel()] = True
     return trained
 
@@ -187,16 +185,14 @@ def week_hour(at: datetime) -> int:
 def report(scores: dict[str, list[Score]]) -> list[Result]:
     """Compare our mean scores with those of the baseline that ignores the hour of the day."""
     means = {
-        name: np.average(
-            [(one.bits, one.pai) for one in each], axis=0, weights=[one.crimes for one in each]
-        )
+        name: np.average([(s.bits, s.pai) for s in each], axis=0, weights=[s.crimes for s in each])
         for name, each in scores.items()
     }
     results = []
     for cells, suffix in (("", ""), (", trained cells", ", cells populated before the quarter")):
         ours, blind = means[f"with hours{cells}"], means[f"hour-blind{cells}"]
         count = len(scores["with hours"])
-        crimes = sum(one.crimes for one in scores[f"with hours{cells}"])
+        crimes = sum(s.crimes for s in scores[f"with hours{cells}"])
         for i, (measure, unit, goal) in enumerate(
             (("information gain", "bit/crime", GOAL_BITS), ("PAI at 5 %", "times", GOAL_PAI))
         ):

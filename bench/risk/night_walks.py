@@ -15,6 +15,7 @@ import numpy as np
 import psycopg
 import shapely
 
+from bench.harness.cities import map_of
 from bench.report import Result
 from bench.risk import answers
 from bench.risk.answers import BALTIMORE, DAY, NIGHT, PORTO, WASHINGTON, Answer, City, Pair
@@ -69,7 +70,7 @@ def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
         walks = walks_of(found[NIGHT], city)
         if city == WASHINGTON:
             results += crime_passed(connection, walks)
-        results += shape_of(walks, Yardstick(connection, city.name, city.osm_file), city)
+        results += shape_of(walks, Yardstick(connection, city.name, map_of(city.name)), city)
         results += [*ways_taken(walks, city), warnings_by_day(found[DAY], city)]
     return results
 
@@ -149,7 +150,7 @@ def shape_of(walks: Sequence[Walks], yardstick: Yardstick, city: City) -> list[R
 
 def ways_taken(walks: Sequence[Walks], city: City) -> list[Result]:
     """Compare the safest walks with the shortest, by the map's tags."""
-    street_map, walk = StreetMap(city.osm_file, city.srid), _last_walk(city)
+    street_map, walk = StreetMap(map_of(city.name), city.srid), _last_walk(city)
     both = [(street_map.examine(each.shortest), street_map.examine(each.safest)) for each in walks]
     fast = [(a.fast_m, b.fast_m) for a, b in both]
     crossings = [(len(a.unmarked_crossings), len(b.unmarked_crossings)) for a, b in both]

@@ -6,7 +6,6 @@ then copied back up to a chosen date, so that later crimes can test the forecast
 
 import csv
 import gzip
-import os
 import tempfile
 from collections.abc import Callable
 from datetime import datetime, timedelta
@@ -15,12 +14,9 @@ from zoneinfo import ZoneInfo
 
 import psycopg
 
-from bench.report import REPOSITORY
+from bench.harness.cities import WASHINGTON_CRIMES
 from ops.loading.crimes import loading as crime_import
 
-SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
-CRIMES = SHARED / "data" / "crime" / "washington-dc-mpd-2012-2017.csv.gz"
-STREETS = SHARED / "data" / "osm" / "washington-dc-nw.osm.pbf"
 ZONE = ZoneInfo("America/New_York")
 
 
@@ -35,7 +31,10 @@ def import_crimes(
     """Import the rows for which `keep` is true, then move them to the table `held_back`."""
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "washington.csv.gz"
-        with gzip.open(CRIMES, "rt", newline="") as source, gzip.open(path, "wt") as target:
+        with (
+            gzip.open(WASHINGTON_CRIMES, "rt", newline="") as source,
+            gzip.open(path, "wt") as target,
+        ):
             rows = csv.DictReader(source)
             assert rows.fieldnames
             writer = csv.DictWriter(target, rows.fieldnames)

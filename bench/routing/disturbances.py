@@ -16,10 +16,11 @@ from statistics import quantiles
 import httpx
 import psycopg
 
-from bench.cluster import BenchServer
-from bench.report import REPOSITORY, Result
-from bench.routing.guided import CONSOLE_OPTIONS
+from bench.harness.calls import CONSOLE_OPTIONS
+from bench.harness.postgres import BenchServer
+from bench.report import Result
 from bench.routing.trips import Trip
+from common.system.paths import REPOSITORY
 
 ROUNDS, PHASE_S, CALLS_PER_S, DEPARTURES = 3, 30, 3, 6
 IMPORT = """
@@ -75,7 +76,7 @@ class Scene:
 
     def import_day(self) -> None:
         [[city]] = self.connection.execute("select name from core.cities")
-        arguments = self.server.conninfo("saferoute_owner"), self.folder / "day.csv", city
+        arguments = self.server.owner, self.folder / "day.csv", city
         subprocess.run([sys.executable, "-c", IMPORT, *arguments], cwd=REPOSITORY, check=True)
         self.rest()  # The engine reloads the city now.
 
@@ -83,7 +84,7 @@ class Scene:
         """Return, for each call, the milliseconds since it was due and whether it failed."""
 
         def call(trip: Trip, due: float) -> tuple[float, bool]:
-            asked = trip.arguments() | {"depart_at": None, "guidance": CONSOLE_OPTIONS}
+            asked = trip.arguments() | CONSOLE_OPTIONS | {"depart_at": None}
             has_failed = self.client.post("safe_routes", json=asked).is_error
             return 1000 * (time.monotonic() - due), has_failed
 

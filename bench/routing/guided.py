@@ -1,13 +1,13 @@
 """Compare the calls that apps make, with turn-by-turn guidance, with Valhalla's directions."""
 
 import socket
-import tempfile
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from pathlib import Path
 from statistics import median
 
-from bench.harness.processes import Process
+from bench.harness.calls import CONSOLE_OPTIONS
+from bench.harness.figures import median_round
+from bench.harness.processes import Process, temporary_folder
 from bench.report import Result
 from bench.routing import services
 from bench.routing.peer import PEER, ask_valhalla, valhalla_peer
@@ -17,17 +17,15 @@ ROUNDS = 3
 ONE_WALK = "/route/v1, one walk with steps"
 CONSOLE = "the console's call, all walks with guidance"
 GOALS = {ONE_WALK: "<= 1.5", CONSOLE: "<= 2.5"}
-CONSOLE_OPTIONS = {"language": "en", "voice_units": "metric", "annotations": False}
-"""The options that web/console/walks.js sends."""
 
 
 def measure() -> list[Result]:
     """Time both calls over HTTP for trips of 2 km at night."""
     with (
         porto() as (server, connection),
-        tempfile.TemporaryDirectory() as folder,
-        valhalla_peer(Path(folder)) as peer,
-        services.api(server, Path(folder)) as api,
+        temporary_folder() as folder,
+        valhalla_peer(folder) as peer,
+        services.api(server, folder) as api,
     ):
         return list(compare(api, peer, list(choose_trips(connection, GOAL_DISTANCE_M))))
 
@@ -38,10 +36,9 @@ def compare(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> Iterato
     walkable = [trip for trip in trips if services.ask(api, requests(trip)[CONSOLE])[1]]
     _warm_up, *rounds = (one_round(api, peer, walkable) for _ in range(ROUNDS + 1))
     for name, goal in GOALS.items():
-        ranked = sorted((each[name] / each[PEER], each[name], each[PEER]) for each in rounds)
-        ratio, own, other = ranked[ROUNDS // 2]
+        own, other = median_round(rounds, name, PEER)
         against = f"{PEER}, one walk with directions: {other:.2f} ms"
-        yield Result(f"2 km, {name}, p50", own, "ms", against, ratio, goal, ROUNDS)
+        yield Result(f"2 km, {name}, p50", own, "ms", against, own / other, goal, ROUNDS)
 
 
 def one_round(api: socket.socket, peer: Process, trips: Sequence[Trip]) -> dict[str, float]:
@@ -60,5 +57,5 @@ def requests(trip: Trip) -> dict[str, bytes]:
     query = f"steps=true&depart_at={AT:%Y-%m-%dT%H:%M:%SZ}"
     return {
         ONE_WALK: services.get(f"/route/v1/safest/{ends}?{query}"),
-        CONSOLE: services.rpc(trip.arguments() | {"guidance": CONSOLE_OPTIONS}),
+        CONSOLE: services.rpc(trip.arguments() | CONSOLE_OPTIONS),
     }

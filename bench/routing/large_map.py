@@ -1,18 +1,15 @@
 """Build the map file of a larger city, and time its import."""
 
-import os
-import subprocess
-import sys
-import time
 from pathlib import Path
 
 import osmium
-import psycopg
 from osmium.osm import NODE, WAY, mutable
 
-from bench.cluster import bench_server
+from bench.harness.figures import seconds_of
+from bench.harness.postgres import bench_server, one
+from bench.harness.processes import saferoute
+from bench.harness.servers import settings_for
 from bench.routing.large import JOINTS
-from tests.support.command import owners_environment
 
 _IDS = 10**11
 """The offset between the ids of one copy of the map and the next.
@@ -48,11 +45,8 @@ def write(city: Path, path: Path, copies: int) -> None:
 
 def imported(path: Path) -> tuple[float, int]:
     """Run `saferoute import osm` on a new server. Return the seconds and the number of links."""
-    command = [Path(sys.executable).with_name("saferoute"), "import", "osm", path, "--city", "City"]
-    with bench_server() as server, psycopg.connect(server.conninfo()) as connection:
-        known = {**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **owners_environment(connection)}
-        begun = time.perf_counter()
-        subprocess.run([*map(str, command)], env=known, check=True, stdout=subprocess.DEVNULL)
-        seconds = time.perf_counter() - begun
-        [[links]] = connection.execute("select count(*) from core.road_links").fetchall()
-    return seconds, links
+    with bench_server() as server, server.connect() as connection:
+        seconds = seconds_of(
+            saferoute, settings_for(server), "import", "osm", path, "--city", "City"
+        )
+        return seconds, one(connection, "select count(*) from core.road_links")

@@ -6,15 +6,14 @@ are an id and an ISO time.
 
 import socket
 import sys
-import tempfile
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
 import httpx
-import psycopg
 
-from bench.cluster import BenchServer, bench_server
+from bench.harness.postgres import BenchServer, bench_server
+from bench.harness.processes import temporary_folder
 from bench.report import Result, update_result
 from bench.routing import disturbances, guided, services, wide_calls
 from bench.routing.peer import valhalla_peer
@@ -31,15 +30,12 @@ def has_walk(api: socket.socket, trip: Trip) -> bool:
 
 def measure(server: BenchServer, city_map: Path, crimes: Path) -> Iterator[Result]:
     """Measure on a server into which both files have been imported."""
-    with (
-        psycopg.connect(server.conninfo(), autocommit=True) as connection,
-        tempfile.TemporaryDirectory() as folder,
-    ):
+    with server.connect() as connection, temporary_folder() as folder:
         raise_limits(connection)
         trips = list(choose_trips(connection, GOAL_DISTANCE_M))
         with (
-            valhalla_peer(Path(folder), city_map) as peer,
-            services.api(server, Path(folder)) as api,
+            valhalla_peer(folder, city_map) as peer,
+            services.api(server, folder) as api,
             httpx.Client(
                 base_url="http://{}:{}/rpc".format(*api.getpeername()), timeout=60
             ) as client,
@@ -47,16 +43,15 @@ def measure(server: BenchServer, city_map: Path, crimes: Path) -> Iterator[Resul
             trips = [trip for trip in trips if has_walk(api, trip)]
             yield from guided.compare(api, peer, trips)
             yield from wide_calls.compare(client, trips)
-            scene = disturbances.Scene(server, connection, client, trips, crimes, Path(folder))
+            scene = disturbances.Scene(server, connection, client, trips, crimes, folder)
             yield from disturbances.compare(scene)
 
 
 def main(city_map: Path, crimes: Path) -> None:
     with bench_server({"autovacuum": "off", "shared_buffers": "256MB"}) as server:
-        owner = server.conninfo("saferoute_owner")
-        osm.load(owner, city_map, "City")
-        loading.load(owner, crimes, loading.Request("City", source="police"))
-        with psycopg.connect(server.conninfo(), autocommit=True) as connection:
+        osm.load(server.owner, city_map, "City")
+        loading.load(server.owner, crimes, loading.Request("City", source="police"))
+        with server.connect() as connection:
             connection.execute("vacuum analyze")
         found = list(measure(server, city_map, crimes))
     results = [replace(each, measure=f"metropolis: {each.measure}") for each in found]

@@ -6,12 +6,13 @@ which uses the largest city in the configured database.
 
 import json
 import statistics
-import time
 from collections.abc import Callable
 from unittest.mock import patch
 
 import psycopg
 
+from bench.harness.figures import seconds_of
+from bench.harness.postgres import one
 from common.graphs import processor
 from common.settings import settings
 from routing import reader
@@ -47,7 +48,7 @@ def main() -> None:
         fast, portable = (engine_for(connection, city, missing) for missing in (None, "AVX2"))
 
         def ask(trip: str) -> str:
-            return connection.execute("select routing.plan_walks(%s)::text", [trip]).fetchone()[0]
+            return one(connection, "select routing.plan_walks(%s)::text", trip)
 
         def with_engine(engine: Engine) -> Callable[[str], object]:
             def answer(trip: str) -> object:
@@ -68,10 +69,9 @@ def main() -> None:
         for round_number in range(ROUNDS + 1):  # round 0 is a warm-up
             for trip in trips:
                 for name, way in ways.items():
-                    begun = time.perf_counter()
-                    way(trip)
+                    seconds = seconds_of(way, trip)
                     if round_number:
-                        times[name].append(time.perf_counter() - begun)
+                        times[name].append(seconds)
     medians = {name: statistics.median(found) for name, found in times.items()}
     for name, median in medians.items():
         print(f"{name}: {median * 1000:.1f} ms, {median / medians['RoutingKit']:.1f} x")

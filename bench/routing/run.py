@@ -8,11 +8,9 @@ import argparse
 import json
 import math
 import random
-import tempfile
-import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from statistics import mean, median, quantiles
+from statistics import mean, median
 from typing import Any
 
 import numpy as np
@@ -20,7 +18,9 @@ import psycopg
 from rich.console import Console
 from rich.progress import track
 
-from bench.harness.processes import Process
+from bench.harness.figures import p50_and_p95, seconds_of
+from bench.harness.postgres import one
+from bench.harness.processes import Process, temporary_folder
 from bench.report import Result, update_result
 from bench.routing import guided, large, large_map, services
 from bench.routing.oracle import least_cost
@@ -51,15 +51,12 @@ PROGRESS = Console(stderr=True)
 
 def walks() -> list[Result]:
     """Measure the speed and quality of route searches, and their speed in a larger city."""
-    with porto() as (server, connection), tempfile.TemporaryDirectory() as folder:
+    with porto() as (server, connection), temporary_folder() as folder:
         trips = [trip for d in DISTANCES_M for trip in choose_trips(connection, d)]
         network = read_network(connection, trips)
         engine = Engine(2**30)
         engine.put(network)
-        with (
-            valhalla_peer(Path(folder)) as peer,
-            services.api(server, Path(folder)) as api,
-        ):
+        with valhalla_peer(folder) as peer, services.api(server, folder) as api:
             measure(engine, api, peer, trips)
         optimal = [
             is_optimal(connection, engine, trip, number)
@@ -91,8 +88,8 @@ def read_network(connection: psycopg.Connection, trips: Sequence[Trip]) -> Netwo
     for trip in trips:
         for aversion in AVERSIONS:
             asked = json.dumps(trip.arguments(aversion))
-            row = connection.execute("select routing.plan_walks(%s)::text", [asked]).fetchone()
-            trip.questions[aversion] = row[0].encode() if row else b""
+            question = one(connection, "select routing.plan_walks(%s)::text", asked)
+            trip.questions[aversion] = question.encode()
     [city_id] = reader.versions(connection)
     network = reader.read(connection, city_id)
     assert network is not None
@@ -104,7 +101,10 @@ def measure(engine: Engine, api: Any, peer: Process, trips: Sequence[Trip]) -> N
     for round_number in range(ROUNDS + 1):
         for trip in track(trips, f"Round {round_number} of {ROUNDS}", console=PROGRESS):
             valhalla_ms, trip.valhalla_m = ask_valhalla(peer, trip)
-            ours = {f"{SEARCH} {a}": ask_engine(engine, trip.questions[a]) for a in AVERSIONS}
+            ours = {
+                f"{SEARCH} {a}": 1000 * seconds_of(engine.answer, trip.questions[a])
+                for a in AVERSIONS
+            }
             ours[WHOLE], answer = services.ask(api, services.rpc(trip.arguments(*AVERSIONS)))
             if round_number == 0:  # warm-up
                 trip.ours_m = answer and answer["features"][0]["properties"]["length_m"]
@@ -112,12 +112,6 @@ def measure(engine: Engine, api: Any, peer: Process, trips: Sequence[Trip]) -> N
             trip.valhalla_ms.append(valhalla_ms)
             for name, milliseconds in ours.items():
                 trip.ours_ms.setdefault(name, []).append(milliseconds)
-
-
-def ask_engine(engine: Engine, question: bytes) -> float:
-    start = time.perf_counter()
-    engine.answer(question)
-    return 1000 * (time.perf_counter() - start)
 
 
 def is_optimal(connection: psycopg.Connection, engine: Engine, trip: Trip, number: int) -> bool:
@@ -157,9 +151,9 @@ def times(trips: Sequence[Trip], distance_m: int) -> Iterator[Result]:
     A trip's time is its median over all rounds.
     """
     chosen = [trip for trip in trips if trip.distance_m == distance_m]
-    peers = percentiles([trip.valhalla_ms for trip in chosen])
+    peers = p50_and_p95([median(trip.valhalla_ms) for trip in chosen])
     for measured in chosen[0].ours_ms:
-        ours = percentiles([trip.ours_ms[measured] for trip in chosen])
+        ours = p50_and_p95([median(trip.ours_ms[measured]) for trip in chosen])
         goals: tuple[str | None, ...] = ("<= 0.1", "<= 0.1")
         if measured == WHOLE:
             goals = (None, "<= 2") if distance_m == GOAL_DISTANCE_M else (None, None)
@@ -173,11 +167,6 @@ def times(trips: Sequence[Trip], distance_m: int) -> Iterator[Result]:
                 goal,
                 ROUNDS,
             )
-
-
-def percentiles(times_ms: Sequence[Sequence[float]]) -> tuple[float, float]:
-    medians = [median(each) for each in times_ms]
-    return median(medians), quantiles(medians, n=20)[18]
 
 
 def lengths(trips: Sequence[Trip]) -> Result:
@@ -202,12 +191,12 @@ def sizes(network: Network, places: Any) -> Iterator[Result]:
         for start, end in (dice.sample(range(len(places)), 2) for _ in range(20_000))
         if abs(math.dist(places[start], places[end]) / GOAL_DISTANCE_M - 1) < 0.05
     ]
-    one, ten = (large.measure(network, *places.T, copies, near) for copies in (1, large.COPIES))
-    against = f"Porto alone, {one.links:,} links"
+    single, ten = (large.measure(network, *places.T, copies, near) for copies in (1, large.COPIES))
+    against = f"Porto alone, {single.links:,} links"
     for measured, own, other, unit, goal in (
-        ("search at 2 km, p50", median(ten.search_us), median(one.search_us), "us", "<= 2"),
-        ("order of crossings and hierarchy", ten.import_s, one.import_s, "s", None),
-        ("new costs", ten.costs_ms, one.costs_ms, "ms", None),
+        ("search at 2 km, p50", median(ten.search_us), median(single.search_us), "us", "<= 2"),
+        ("order of crossings and hierarchy", ten.import_s, single.import_s, "s", None),
+        ("new costs", ten.costs_ms, single.costs_ms, "ms", None),
     ):
         title = f"city of {ten.links:,} links: {measured}"
         yield Result(title, own, unit, f"{against}: {other:.3g} {unit}", own / other, goal)
@@ -220,8 +209,8 @@ def imports() -> list[Result]:
     minutes. The long import averages out that variation. To do the same for Porto's short import,
     it is repeated until it has run for a similar time.
     """
-    with tempfile.TemporaryDirectory() as folder:
-        path = Path(folder) / "large.osm.pbf"
+    with temporary_folder() as folder:
+        path = folder / "large.osm.pbf"
         large_map.write(PORTO, path, large.COPIES)
         portos = [PORTO] * PORTOS_IN_A_ROW
         seconds: dict[int, list[float]] = {}

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bench.cluster import BenchServer
+from bench.harness.postgres import BenchServer
 from bench.harness.processes import PYTHON, Process
 from bench.harness.servers import settings_for
 from ops.servers.waiting import wait
@@ -32,11 +32,6 @@ def api(server: BenchServer, folder: Path) -> Iterator[socket.socket]:
     port, ports = free_port(), {"api": free_port(), "routing": free_port()}
     environment = settings_for(server, routing_socket=folder / "routing.sock", api_port=port)
     with ExitStack() as stack:
-        # Give the API a port that refuses connections. By default it would try the Redis of a local
-        # profile.
-        no_redis = stack.enter_context(socket.socket())
-        no_redis.bind(("127.0.0.1", 0))
-        environment["SAFEROUTE_REDIS_HOSTS"] = f"127.0.0.1:{no_redis.getsockname()[1]}"
         for module, own in ports.items():
             settings = environment | {"SAFEROUTE_ADMIN_PORT": str(own)}
             quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}

@@ -1,25 +1,21 @@
 """Load Porto with synthetic crimes, and draw the trips that are timed in it."""
 
 import math
-import os
 import random
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from pathlib import Path
 from typing import Any
 
 import psycopg
 
-from bench.cluster import BenchServer, bench_server
-from bench.report import REPOSITORY
-from bench.routing.crimes import load_crimes
-from ops.loading.streets import command as osm
+from bench.harness.calls import trip_between
+from bench.harness.cities import load_porto, map_of
+from bench.harness.postgres import BenchServer, bench_server
 from tests.support.serving import raise_limits
 
-SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
-PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
+PORTO = map_of("Porto")
 GOAL_DISTANCE_M = 2000
 PAIRS, SEED = 40, 20141205
 # Use more pairs at GOAL_DISTANCE_M. With only 40, the 95th percentile would be just the third
@@ -45,8 +41,7 @@ class Trip:
 
     def arguments(self, *aversions: float) -> dict[str, Any]:
         """Return the arguments of `safe_routes`. Without aversions, its defaults apply."""
-        names = ("from_lon", "from_lat", "to_lon", "to_lat")
-        ends = dict(zip(names, (*self.start, *self.end), strict=True))
+        ends = trip_between((*self.start, *self.end))
         chosen = {"aversions": aversions} if aversions else {}
         return {**ends, "depart_at": AT.isoformat(), **chosen}
 
@@ -54,14 +49,11 @@ class Trip:
 @contextmanager
 def porto() -> Iterator[tuple[BenchServer, psycopg.Connection]]:
     """Start a server that has Porto, 100,000 crimes and rate limits that are never reached."""
-    with bench_server() as server:
-        osm.load(server.conninfo("saferoute_owner"), PORTO, "Porto")
-        with psycopg.connect(server.conninfo(), autocommit=True) as connection:
-            load_crimes(connection, 100_000, SEED)
-            raise_limits(connection)
-            # Autovacuum would otherwise do this during the first round.
-            connection.execute("vacuum analyze")
-            yield server, connection
+    with bench_server() as server, server.connect() as connection:
+        load_porto(server, 100_000, SEED)
+        raise_limits(connection)
+        connection.execute("vacuum analyze")  # Autovacuum would do this during the first round.
+        yield server, connection
 
 
 def choose_trips(connection: psycopg.Connection, distance_m: int) -> Iterator[Trip]:

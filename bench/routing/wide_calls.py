@@ -1,6 +1,5 @@
 """Time the calls that read a wide area, in turns with calls that read a small one."""
 
-import math
 import time
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -8,8 +7,9 @@ from statistics import median
 
 import httpx
 
+from bench.harness.calls import CONSOLE_OPTIONS, tile_at
+from bench.harness.figures import median_round
 from bench.report import Result
-from bench.routing.guided import CONSOLE_OPTIONS
 from bench.routing.trips import AT, Position, Trip
 
 ROUNDS, PLACES, SLOW_PLACES = 3, 15, 3
@@ -29,9 +29,9 @@ def compare(client: httpx.Client, trips: Sequence[Trip]) -> Iterator[Result]:
     """Yield, for each comparison, the round whose ratio is the median."""
     _warm_up, *rounds = (one_round(client, trips[:PLACES]) for _ in range(ROUNDS + 1))
     for name, base, goal in COMPARISONS:
-        ranked = sorted((each[name] / each[base], each[name], each[base]) for each in rounds)
-        ratio, own, other = ranked[ROUNDS // 2]
-        yield Result(f"{name}, p50", own, "ms", f"{base}: {other:.1f} ms", ratio, goal, ROUNDS)
+        own, other = median_round(rounds, name, base)
+        against = f"{base}: {other:.1f} ms"
+        yield Result(f"{name}, p50", own, "ms", against, own / other, goal, ROUNDS)
 
 
 def one_round(client: httpx.Client, trips: Sequence[Trip]) -> dict[str, float]:
@@ -44,15 +44,14 @@ def one_round(client: httpx.Client, trips: Sequence[Trip]) -> dict[str, float]:
         times[name].append(1000 * (time.perf_counter() - begun))
 
     def tiles(layer: str, position: Position, *zooms: int) -> None:
-        x = (position[0] + 180) / 360
-        y = (1 - math.asinh(math.tan(math.radians(position[1]))) / math.pi) / 2
         for z in zooms:
-            path = f"/tiles/{layer}/{z}/{int(x * 2**z)}/{int(y * 2**z)}.mvt?hour=119"
+            x, y = tile_at(*position, z)
+            path = f"/tiles/{layer}/{z}/{x}/{y}.mvt?hour=119"
             call(f"{layer} tile at zoom {z}", client.base_url.join(path))
 
     for number, trip in enumerate(trips):
         here = {"lon": trip.start[0], "lat": trip.start[1], "at": AT.isoformat()}
-        call(WALK, "safe_routes", trip.arguments() | {"guidance": CONSOLE_OPTIONS})
+        call(WALK, "safe_routes", trip.arguments() | CONSOLE_OPTIONS)
         call("help_nearby", "help_nearby", here)
         tiles("risk", trip.start, 14, 12, 10)
         if number < SLOW_PLACES:

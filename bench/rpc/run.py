@@ -10,7 +10,6 @@ import datetime
 import json
 import os
 import subprocess
-import sys
 import tempfile
 import uuid
 from collections import defaultdict
@@ -20,12 +19,11 @@ from pathlib import Path
 from statistics import median
 from urllib.parse import urlencode
 
-import psycopg
 import uvloop
 
-from bench.cluster import BenchServer, bench_server
 from bench.harness.load import drive
-from bench.harness.processes import Cores, Service, divided_cores, service
+from bench.harness.postgres import BenchServer, bench_server, claims, sign_in
+from bench.harness.processes import PYTHON, Cores, Service, divided_cores, service
 from bench.harness.servers import SECRET, access_token, bench_redis, settings_for
 from bench.report import Result, write_result
 from tests.support.ports import free_port
@@ -42,7 +40,6 @@ BATCH = 10
 SECONDS = 2  # The duration of each pgbench run.
 PERSON = "00000000-0000-4000-8000-000000000001"
 JOURNEY = "00000000-0000-7000-8000-000000000001"
-CLAIMS = {"role": "authenticated", "sub": PERSON}
 LON, LAT = -1.98, 51.22
 # The scripts for pgbench. Their positions are at most 500,000 s old, because a new database has
 # partitions only for the last seven days. Older positions would be quarantined instead of stored.
@@ -135,9 +132,8 @@ def fill(bench: BenchServer) -> None:
     If the table were almost empty, each connection would cache a plan with a sequential scan. That
     plan would get slower as the benchmark adds journeys.
     """
-    with psycopg.connect(bench.conninfo(), autocommit=True) as connection:
-        claims = json.dumps(CLAIMS)
-        connection.execute("select set_config('request.jwt.claims', %s, false)", [claims])
+    with bench.connect() as connection:
+        sign_in(connection, PERSON)
         connection.execute(
             "select api.start_journey(%s, %s, %s, started_at => now() - interval '28 days')",
             [JOURNEY, LON, LAT],
@@ -158,17 +154,16 @@ def command(name: str, port: int) -> list[str | Path]:
     if name == "PostGraphile":
         return [POSTGRAPHILE / "node_modules" / ".bin" / "node", POSTGRAPHILE / "service.mjs"]
     if name == "api":
-        return [sys.executable, "-m", "api"]
+        return [*PYTHON, "api"]
     module = f"bench.rpc.{name.lower()}_service:app"
     how = ["--loop", "uvloop", "--http", "httptools", "--ws", "none"]
     quiet = ["--no-access-log", "--log-level", "warning"]
-    return [sys.executable, "-m", "uvicorn", module, "--port", str(port), *how, *quiet]
+    return [*PYTHON, "uvicorn", module, "--port", str(port), *how, *quiet]
 
 
 @contextmanager
 def services(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[dict[str, Service]]:
     """Run all services on the same CPU core. The benchmark sends requests to one at a time."""
-    where = f"127.0.0.1:{bench.port}/saferoute"
     nodes = ",".join(f"127.0.0.1:{node.port}" for node in redis.nodes)
     environment = {
         "RPC_POOL_SIZE": str(POOL),
@@ -176,9 +171,9 @@ def services(bench: BenchServer, redis: TestCluster, cores: Cores) -> Iterator[d
         "RPC_REDIS": nodes,
         "RPC_REDIS_PASSWORD": redis.password,
         "RPC_REDIS_URL": f"redis+cluster://:{redis.password}@{nodes}",
-        "RPC_CLAIMS": json.dumps(CLAIMS),
-        "RPC_BARE_DSN": f"postgresql://authenticator:{bench.password}@{where}",
-        "RPC_SQLALCHEMY_URL": f"postgresql+asyncpg://saferoute_owner:{bench.password}@{where}",
+        "RPC_CLAIMS": claims(PERSON),
+        "RPC_BARE_DSN": bench.url("authenticator"),
+        "RPC_SQLALCHEMY_URL": bench.url("saferoute_owner", "postgresql+asyncpg"),
     }
     with ExitStack() as stack:
         started = {}
@@ -220,7 +215,6 @@ async def measure(bench: BenchServer, started: dict[str, Service]) -> tuple[Meas
 def pgbench(bench: BenchServer, endpoint: str) -> float:
     """Return the calls per second that pgbench achieves on the endpoint's SQL function."""
     where = ["-h", "127.0.0.1", "-p", str(bench.port), "-U", "authenticator", "saferoute"]
-    claims = json.dumps(CLAIMS, separators=(",", ":"))
     with tempfile.NamedTemporaryFile("w", suffix=".sql") as script:
         script.write(QUERIES[endpoint])
         script.flush()
@@ -233,7 +227,7 @@ def pgbench(bench: BenchServer, endpoint: str) -> float:
             env={
                 "PATH": os.environ["PATH"],
                 "PGPASSWORD": bench.password,
-                "PGOPTIONS": f"-c role=authenticated -c request.jwt.claims={claims}",
+                "PGOPTIONS": f"-c role=authenticated -c request.jwt.claims={claims(PERSON)}",
             },
         ).stdout
     return float(output.partition("tps = ")[2].split()[0])

@@ -14,7 +14,7 @@ from statistics import median
 
 import psycopg
 
-from bench.plan.platform import platform
+from bench.harness.profile import local_profile
 from bench.report import Result
 from common.settings import Settings
 from common.system import priority
@@ -27,8 +27,8 @@ _SEARCH = "/rpc/safe_routes?from_lon=-1.991&from_lat=51.213&to_lon=-1.972&to_lat
 
 def flood() -> list[Result]:
     """Start a profile, and measure it."""
-    with platform() as profile:
-        return measure(Settings(_env_file=profile.environment["SAFEROUTE_ENV_FILE"]))
+    with local_profile() as profile:
+        return measure(Settings(_env_file=profile["SAFEROUTE_ENV_FILE"]))
 
 
 def measure(known: Settings) -> list[Result]:

@@ -5,32 +5,29 @@ server tipg.
 """
 
 import http.client
-import math
-import os
 import sys
 import time
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from statistics import median, quantiles
+from statistics import median
 
-import psycopg
 from rich.console import Console
 from rich.progress import track
 
-from bench.cluster import BenchServer
 from bench.harness import processes
+from bench.harness.calls import tile_at
+from bench.harness.cities import load_porto
+from bench.harness.figures import p50_and_p95
+from bench.harness.postgres import BenchServer, one
+from bench.harness.processes import PYTHON
 from bench.harness.servers import api, bench_redis, pair
-from bench.report import REPOSITORY, Result, write_result
-from bench.routing.crimes import load_crimes
-from ops.loading.streets import command as osm
+from bench.report import Result, write_result
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
 
 HERE = Path(__file__).parent
-SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
-PORTO = SHARED / "data" / "osm" / "porto.osm.pbf"
 CENTRE = (-8.6109, 41.1496)
 ZOOM, ACROSS, ROUNDS, SEED = 14, 5, 9, 20141205
 HOUR = 4 * 24 + 22  # Friday at 22:00, as an hour of the week.
@@ -75,16 +72,17 @@ class Service:
 
 def main() -> None:
     with pair() as servers, bench_redis() as redis:
-        os.environ.update(redis.settings)
-        osm.load(servers.primary.conninfo("saferoute_owner"), PORTO, "Porto")
-        with psycopg.connect(servers.primary.conninfo(), autocommit=True) as connection:
-            load_crimes(connection, 100_000, SEED)
+        load_porto(servers.primary, 100_000, SEED)
+        with servers.primary.connect() as connection:
             connection.execute(FOR_TIPG.encode())
-            row = connection.execute("select core.tile_version()").fetchone()
-            assert row is not None
-        ours = f"/tiles/risk/{{z}}/{{x}}/{{y}}.mvt?v={row[0]}&hour={HOUR}"
+            version = one(connection, "select core.tile_version()")
+        ours = f"/tiles/risk/{{z}}/{{x}}/{{y}}.mvt?v={version}&hour={HOUR}"
         theirs = "/collections/public.risk/tiles/WebMercatorQuad/{z}/{x}/{y}?properties=risk"
-        with api(servers) as port, running_gateway([port]) as front, tipg(servers.primary) as peer:
+        with (
+            api(servers, redis) as port,
+            running_gateway([port]) as front,
+            tipg(servers.primary) as peer,
+        ):
             services = {
                 "standby": Service(port, ours),
                 "gateway": Service(front.gateway.port, ours),
@@ -106,22 +104,19 @@ def tipg(server: BenchServer) -> Iterator[int]:
     """
     port = free_port()
     environment = {
-        "DATABASE_URL": f"postgresql://postgres:{server.password}@127.0.0.1:{server.port}/saferoute",
+        "DATABASE_URL": server.url(),
         "TIPG_DB_SCHEMAS": '["public"]',
         "TIPG_DB_TABLES": '["public.risk"]',
         "TIPG_CATALOG_TTL": "0",
     }
-    command = [sys.executable, "-m", "uvicorn", "tipg.main:app", "--port", str(port)]
+    command = [*PYTHON, "uvicorn", "tipg.main:app", "--port", str(port)]
     with processes.service([*command, "--log-level", "warning"], environment, port, None):
         yield port
 
 
 def measure(services: dict[str, Service]) -> tuple[dict[str, list[float]], dict[str, list[int]]]:
     """Request each tile from all services in turn. Return each tile's median time and its size."""
-    across = 2**ZOOM
-    lon, lat = CENTRE
-    x = int((lon + 180) / 360 * across) - ACROSS // 2
-    y = int((1 - math.asinh(math.tan(math.radians(lat))) / math.pi) / 2 * across) - ACROSS // 2
+    x, y = (middle - ACROSS // 2 for middle in tile_at(*CENTRE, ZOOM))
     places = [(x + i, y + j) for i in range(ACROSS) for j in range(ACROSS)]
     times: dict[str, list[float]] = defaultdict(list)
     sizes: dict[str, list[int]] = defaultdict(list)
@@ -140,9 +135,9 @@ def measure(services: dict[str, Service]) -> tuple[dict[str, list[float]], dict[
 
 
 def results(times: dict[str, list[float]], sizes: dict[str, list[int]]) -> Iterator[Result]:
-    peers = percentiles(times[PEER])
+    peers = p50_and_p95(times[PEER])
     for name, own, other, goal in zip(
-        ("p50", "p95"), percentiles(times["standby"]), peers, ("<= 0.5", None), strict=True
+        ("p50", "p95"), p50_and_p95(times["standby"]), peers, ("<= 0.5", None), strict=True
     ):
         against = f"{PEER}: {other:.1f} ms"
         yield Result(f"from a standby, {name}", own, "ms", against, own / other, goal, ROUNDS)
@@ -152,10 +147,6 @@ def results(times: dict[str, list[float]], sizes: dict[str, list[int]]) -> Itera
     )
     own, other = (median(sizes[name]) / 1000 for name in ("standby", PEER))
     yield Result("size of a tile, p50", own, "kB", f"{PEER}: {other:.0f} kB", own / other)
-
-
-def percentiles(times: Sequence[float]) -> tuple[float, float]:
-    return median(times), quantiles(times, n=20)[18]
 
 
 if __name__ == "__main__":

@@ -8,7 +8,6 @@ import asyncio
 import os
 import re
 import statistics
-import tempfile
 import time
 import uuid
 from collections.abc import AsyncIterator
@@ -17,11 +16,11 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import httpx
-import psycopg
 from playwright.async_api import Browser, Page, async_playwright, expect
 
 from api.endpoints.pages.console import CONSOLE
-from bench.cluster import bench_server
+from bench.harness.postgres import bench_server
+from bench.harness.processes import temporary_folder
 from bench.harness.servers import bench_redis
 from bench.report import Result, write_result
 from tests.support import named_town
@@ -180,12 +179,12 @@ async def measure(url: str) -> list[Result]:
 
 def main() -> None:
     with ExitStack() as stack:
-        folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="saferoute-bench-web-"))
-        os.environ.setdefault(RUN_FOLDER, folder)
+        folder = stack.enter_context(temporary_folder())
+        os.environ.setdefault(RUN_FOLDER, str(folder))
         server = stack.enter_context(bench_server())
         redis = stack.enter_context(bench_redis())
-        with psycopg.connect(server.conninfo(), autocommit=True) as database:
-            named_town.build(database, server.conninfo(), Path(folder))
+        with server.connect() as database:
+            named_town.build(database, server.conninfo(), folder)
             settings = {"awaits_redis": True, **redis.settings}
             api = stack.enter_context(
                 serve([server.port], "saferoute", server.password, **settings)  # type: ignore[arg-type]

@@ -3,6 +3,8 @@
 import numpy as np
 import psycopg
 
+CRIME_COLUMNS = "id=id,time=time,lon=lon,lat=lat,category=category"
+"""The mapping with which the benchmarks' made-up crime files are imported."""
 _STATEMENTS = (
     """
     insert into core.crime_categories (category, severity, offence_class, is_street_violence)
