@@ -51,4 +51,4 @@ def test_the_page_of_commands_lists_every_option() -> None:
 
 def test_the_performance_page_lists_every_benchmark_that_has_a_headline() -> None:
     page = performance.page()
-    assert not [name for name in performance.HEADLINES if f"|[{name}](" not in page]
+    assert not [name for name in performance.LABELS if f"|[{name}](" not in page]

@@ -4,6 +4,7 @@ import json
 from dataclasses import asdict
 
 from bench.report import Result, write_result
+from common.system.paths import REPOSITORY
 from ops.cli.reference import performance
 
 CALLS = "throughput of one process, my_journeys"
@@ -20,11 +21,11 @@ def row(page, start):
 
 
 def test_a_headline_result_is_compared_with_its_strongest_peer(tmp_path):
-    peers = (("FastAPI", 6.6), ("PostGraphile", 1.3), ("commit abc", 1.1))
+    peers = (("FastAPI", 6.6), ("PostGraphile", 1.3), ("bare", 1.1))
     record(tmp_path, "rpc", *(Result(CALLS, 1700, "1/s", *peer) for peer in peers))
     record(tmp_path, "tiles", *(Result("from a standby, p50", 5, "ms", *peer) for peer in peers))
-    assert "|1.3 × PostGraphile|" in row(performance.page(tmp_path), "calls of one API")
-    assert "|6.6 × FastAPI|" in row(performance.page(tmp_path), "map tile")
+    assert "|1.3 × PostGraphile|" in row(performance.page(tmp_path), "calls answered by one")
+    assert "|6.6 × FastAPI|" in row(performance.page(tmp_path), "uncached map tile")
 
 
 def test_every_missed_goal_is_listed_even_if_it_is_not_a_headline_result(tmp_path):
@@ -39,24 +40,45 @@ def test_every_missed_goal_is_listed_even_if_it_is_not_a_headline_result(tmp_pat
         Result("counted", 9, "m", "peer", 1.05, "<= 1"),
         Result("rate", 95, "rows/s", goal=">= 100"),
     )
-    misses = performance.page(tmp_path).partition("## Missed goals")[2]
-    assert "|met|" not in misses
-    assert "|<= 1 ×: **missed** by 5 %, within the tolerance|" in row(misses, "close")
-    assert "|>= 10: **missed** by 50 %|" in row(misses, "far")
-    assert "|<= 0: **missed**|" in row(misses, "lost")
-    assert "|>= 100: **missed**|" in row(misses, "answered")
-    assert "|<= 1 ×: **missed** by 5 %|" in row(misses, "counted")
-    assert "within the tolerance" in row(misses, "rate")
+    page = performance.page(tmp_path)
+    assert "|met|" not in page
+    assert "|**≤ 1 ×** (noise)|" in row(page, "close")
+    assert "|**≥ 10 a second**|" in row(page, "far")
+    assert "|**≤ 0 calls**|" in row(page, "lost")
+    assert "|**≥ 100 %**|" in row(page, "answered")
+    assert "|**≤ 1 ×**|" in row(page, "counted")
+    assert "(noise)" in row(page, "rate")
 
 
-def test_a_result_shows_its_date_and_its_age_in_commits(tmp_path):
-    record(tmp_path, "rpc", Result(CALLS, 1, "1/s"), date="2026-01-02", commit_number=100)
-    record(tmp_path, "other", Result("new", 1, "s"), date="2026-03-04", commit_number=700)
-    assert "|2026-01-02|600|" in row(performance.page(tmp_path), "calls of one API")
+def test_a_headline_result_that_misses_its_goal_stands_once_and_is_not_rounded_to_it(tmp_path):
+    record(tmp_path, "tiles", Result("from a standby, p50", 5, "ms", "tipg: 10", 0.5004, "<= 0.5"))
+    page = performance.page(tmp_path)
+    assert page.count("|5 ms|") == 1
+    assert "|0.5004 × tipg|**≤ 0.5 ×** (noise)|" in row(page, "uncached map tile")
+
+
+def test_a_peer_that_has_an_entry_of_its_own_is_compared_too(tmp_path):
+    ours, theirs = "p99 until it is there, 1 x 1,000", "p99, 1 x 1,000, socket.io"
+    record(tmp_path, "live", Result(ours, 20, "ms"), Result(theirs, 40, "ms"))
+    assert "|0.5 × socket.io|" in row(performance.page(tmp_path), "a position reaches")
+
+
+def test_every_label_has_a_recorded_figure_and_every_recorded_miss_has_a_label():
+    for file in REPOSITORY.glob("bench/*/result.json"):
+        name = file.parent.name
+        shown = dict(performance.shown(name, json.loads(file.read_text())))
+        assert list(shown) == list(performance.LABELS.get(name, {}).values())
+        assert all(shown.values()), name
+
+
+def test_a_result_shows_its_age_in_commits(tmp_path):
+    record(tmp_path, "rpc", Result(CALLS, 1, "1/s"), commit_number=100)
+    record(tmp_path, "other", Result("new", 1, "s"), commit_number=700)
+    assert "|600|" in row(performance.page(tmp_path), "calls answered by one")
 
 
 def test_a_benchmark_without_a_result_is_shown_as_not_measured_yet(tmp_path):
-    assert "|not measured yet|" in row(performance.page(tmp_path), "users on a quiet host")
+    assert "|not measured yet|" in row(performance.page(tmp_path), "one server's capacity")
 
 
 def test_a_written_result_records_everything_that_the_page_shows(tmp_path):

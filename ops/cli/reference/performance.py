@@ -1,8 +1,7 @@
 """Generate docs/performance.md from the `result.json` files of the benchmarks."""
 
 import json
-import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
@@ -14,123 +13,183 @@ Entry = Mapping[str, Any]
 TOLERANCE = 0.1
 _SPEED_UNITS = {"s", "ms", "µs", "us", "1/s", "rows/s"}
 """The units of times and rates. Only these vary between runs, so only they have a `TOLERANCE`."""
+_UNIT_NAMES = {"us": "µs", "1/s": "a second"}
 _UNKNOWN = "not recorded"
-_NOT_PEERS = ("commit *", "the first result", "bare*", "pgbench", "risk_at*")
-"""Comparisons with our own code or with a theoretical ceiling, which a user could not choose."""
 _PAGE = """\
 # Performance
 
-`saferoute reference` generates this page from `bench/*/result.json`, which hold all figures with
-their commits. `make bench QUESTION=alerts` runs one benchmark again.
+`saferoute reference` generates this page from `bench/*/result.json`, which hold all figures.
+`make bench QUESTION=alerts` repeats one benchmark. Measured on: {machines}.
 
-A ratio (×) is our figure divided by that of the strongest peer that was measured. **Age** is the
-number of commits by which the measured code is older than that of the newest result, so a figure
-with a high age may no longer be true. Measured on: {machines}.
+- **Compared** is our figure divided by that of the strongest peer measured, or of a baseline. The
+  peers are the router Valhalla, the API server PostGraphile, the tile server tipg, the importer
+  osm2pgsql, and the libraries socket.io, `limits` and pg_partman.
+- **Missed goal** shows every goal that any benchmark misses. A goal with × applies to the
+  comparison. "Noise" marks a time or rate within 10 % of its goal.
+- **Age** is the number of commits between a result and the newest one. An old figure may no longer
+  be true.
 
-{headlines}
-## Missed goals
-
-This table lists every missed goal of every benchmark. For times and rates, the project accepts a
-miss of up to 10 % as measurement noise, but still lists it.
-
-{misses}"""
-HEADLINES = {
+{figures}"""
+LABELS = {
     "risk": {
-        "later street violence": "later street violence near the safest walk, in Washington",
+        "later street violence": "next year's street violence along the safest night walk in "
+        "Washington",
         "length of the safest walk": "length of that walk",
-        "isolated metres of the safest walk": "isolated metres of that walk",
-        "unmarked crossings on the safest walk": "unmarked crossings of main roads on that walk",
+        "isolated metres of the safest walk": "its isolated stretches, such as tunnels and park "
+        "paths",
+        "length of the cautious walk in Porto": "length of a night walk in Porto, without crime "
+        "data",
+        "trips with more than 500 * Baltimore": "night walks in Baltimore with over 500 m isolated",
     },
     "routing": {
-        "2 km, /route/v1": "a walk of 2 km with guidance over HTTP, p50",
-        "2 km, *over HTTP, p50": "three walks of 2 km without guidance, p50",
+        "2 km, /route/v1": "a route of 2 km with turn-by-turn guidance over HTTP, median",
+        "2 km, the console's call": "the same with up to three alternatives, as in the console",
+        "metropolis: 2 km, /route/v1": "one such route in a made-up metropolis",
     },
     "alerts": {
-        "in turns: call until its texts": "SOS until its SMS are sent, p99, median of three runs",
-        "call until its texts are at the provider, p99": "the same in a fourth run",
-        "*hangs: SOS to SMS": "SOS until a second provider has the SMS if the first hangs, p99",
-        "killed in turn: contacts and channels that were not": "contacts missed while processes "
-        "are being killed",
-        "simulated walks: false alarms to contacts": "false alarms on 3,000 simulated walks",
-        "simulated walks: needless warnings": "needless warnings to the walker on those walks",
-        "simulated walks: time to alarm, median: phone dies": "dead phone until the alarm, median",
+        "median of runs: call until its texts": "SOS until its SMS are sent, p99, median of "
+        "several runs",
+        "call until its texts are at the provider, p99": "the same in a single run",
+        "call until every online contact has it, p99": "SOS until online contacts see it, p99, in "
+        "that run",
+        "*hangs: SOS to SMS": "SOS until SMS if one provider hangs, p99",
+        "killed in turn: contacts and": "contacts missed while processes keep crashing",
+        "killed in turn: from the last call": "time to send the backlog of 20,000 SOS calls after "
+        "those crashes",
+        "simulated walks: false alarms": "false alarms on 3,000 simulated walks",
+        "simulated walks: needless warnings": "needless warnings to their walkers",
+        "simulated walks: missing walkers": "missing walkers never reported",
+        "simulated walks: * phone dies": "dead phone until the alarm, median",
     },
     "ha": {
-        "postmaster killed: *calls for help": "failover: SOS waits if PostgreSQL crashes, median",
-        "host dead: *calls for help": "failover: SOS waits if the primary's host dies, median",
+        "postmaster killed: *calls for help": "an SOS waits if a cluster's primary crashes, median",
+        "host dead: *calls for help": "the same if its host dies",
+        "switchover: *calls for help": "the same in a planned switchover",
         "acknowledged calls for help or journeys lost": "SOS calls or walks lost in failovers",
-        "positions lost of a million": "positions lost of a million acknowledged in those runs",
+        "positions lost of a million": "positions lost in them, per million",
+        "nginx: CPU per call, record_points": "nginx's CPU per upload of positions",
     },
     "capacity": {
-        "users at the limit": "users on a quiet host in the busiest hour of New Year's Eve",
-        "overload of *SOS answered": "SOS calls answered at three times that load",
+        "users at the limit": "one server's capacity in the busiest hour of a simulated New "
+        "Year's Eve",
+        "busy host: users": "the same on a busy host",
+        "slower CPU: users": "the same on the slower Xeon",
+        "hold: calls refused": "calls refused during maintenance and an import, at 70 % of "
+        "capacity",
+        "hold: error of the CPU forecast": "error of the planner's CPU forecast meanwhile",
+        "overload of *SOS answered": "SOS calls answered at three times capacity",
         "overload: SOS, p99": "their latency, p99",
-        "busy host: users": "users on a busy host, partly during a nightly job",
-        "slower CPU: users": "users on a slower CPU, a 2.0 GHz Xeon",
-        "error of the CPU forecast": "error of the CPU forecast of `saferoute plan`",
-    },
-    "scale_out": {
-        "SOS during a flood of searches, median": "SOS during a flood of searches, median",
-        "calls of four stateless hosts": "calls of four hosts with an eighth of a core each",
     },
     "primary": {
-        "users whose writes": "users whose writes a primary on two cores carries",
-        "SOS, p99": "SOS in that run, p99",
-        "CPU: PostgreSQL": "CPU of the primary in that run",
+        "users whose writes": "capacity of the primary database alone, for that hour's writes"
     },
-    "rpc": {"throughput of one process, my_journeys": "calls of one API process"},
+    "scale_out": {
+        "SOS during a flood of searches, median": "response to an SOS during a flood of route "
+        "searches, median",
+        "calls of four stateless hosts": "calls answered by four hosts with an eighth of a "
+        "core each",
+    },
+    "rpc": {"throughput of one process, my_journeys": "calls answered by one API process"},
+    "limits": {"counter, 16 in flight, cpu": "CPU per rate-limit check"},
     "live": {
-        "p99 until it is there, 1 x 1,000": "position until 1,000 watchers have it, p99",
-        "CPU per message, 1,000 x 3": "CPU for a live message, 1,000 walks with 3 watchers each",
-        "memory of an idle watcher": "memory of an idle watcher",
+        "p99 until it is there, 1 x 1,000": "a position reaches 1,000 watchers, p99",
+        "CPU per message, 1,000 x 3": "CPU to send a position to a watcher",
+        "memory of an idle watcher": "memory per idle watcher",
     },
     "places": {
-        "Helsinki: the right result is first": "right place found first, Helsinki",
-        "search over HTTP, while typing, p95": "place search over HTTP while typing, p95",
+        "Helsinki: the right result is first": "searches with a typo that find the right place "
+        "first, in Helsinki",
+        "SOS until its first message": "SOS until its first message, which names the street, "
+        "median",
     },
-    "tiles": {"from a standby, p50": "map tile that is not cached, p50"},
-    "web": {"usable in Chromium": "console usable in Chromium, on a CPU 4 times slower"},
+    "tiles": {"from a standby, p50": "uncached map tile, median"},
+    "web": {"usable in Chromium": "time until the web console is usable, on a CPU slowed fourfold"},
     "import": {
-        "400,000 crimes in turns: time": "import of 400,000 crimes",
-        "CPU of the import of a map": "CPU to import a city's map",
+        "400,000 crimes: time": "importing 400,000 crimes",
+        "CPU of the import of a map": "CPU to import Porto's map",
+        "map of ??,??? edges: CPU": "the same for a small made-up city",
+        "map of ?,???,??? edges: CPU": "the same for a metropolis",
+        "map of ?,???,??? edges: peak memory of cutting": "memory to cut that metropolis from a "
+        "map file",
+        "feed of * one more day: WAL": "WAL written to import one more day of crimes",
+    },
+    "retention": {
+        "worst insert of a window, saferoute * worst": "slowest insert while expired positions are "
+        "dropped"
+    },
+    "planning": {
+        "saferoute partitions list": "listing 6,000 partitions with `saferoute partitions`",
+        "saferoute partitions health": "checking their health",
+    },
+    "analysts": {
+        "a year by ward: crimes_in": "a year's crimes by ward, with `crimes_in`",
+        "a year by ward: a join": "the same by joining the view `crimes`",
     },
 }
-"""The figures to show in the page's first table, grouped by benchmark.
+"""The figures to show, grouped by benchmark. A missed goal is shown even if it is not here.
 
-Within a benchmark, each key is a glob that matches the start of a measurement's name in
-`result.json`, and each value is the label to show.
+Each key is a glob that matches the start of a measurement's name in `result.json`, and each value
+is the label to show.
 """
+_BASELINES = {
+    "Valhalla*": "Valhalla",
+    "the API's*": "the API's",
+    "the median on a quiet server": "a quiet server",
+    "one": "one host",
+    "without words*": "a message without the street",
+    "first import*": "the first import",
+}
+"""Names for the page, by a glob for `against`. Other names only lose the figure after the colon."""
+_NOT_PEERS = ("bare*", "pgbench")
+"""Comparisons with a theoretical ceiling, which a user could not choose."""
+_SEPARATE_PEERS = {
+    "counter, 16 in flight, cpu": ("the library's counter, 16 in flight, cpu", "`limits`"),
+    "p99 until it is there, 1 x 1,000": ("p99, 1 x 1,000, socket.io", "socket.io"),
+    "worst insert of a window, saferoute partitions maintain, worst": (
+        "worst insert of a window, pg_partman's drop, worst",
+        "pg_partman",
+    ),
+}
+"""For measurements whose peer has an entry of its own: that entry's name, and the peer's."""
 
 
 def page(bench: Path = REPOSITORY / "bench") -> str:
-    """Return the page: the headline figures, the missed goals, and when and where they were run."""
-    results: dict[str, list[Entry]] = {name: [] for name in HEADLINES}
+    """Return the page: the main figures, every missed goal, and where they were measured."""
+    results: dict[str, list[Entry]] = {name: [] for name in LABELS}
     for file in sorted(bench.glob("*/result.json")):
         results[file.parent.name] = json.loads(file.read_text())
     newest = max((e.get("commit_number", 0) for each in results.values() for e in each), default=0)
-    headlines, misses, machines = [], [], set()
+    rows, machines = [], set()
     for name, entries in results.items():
-        readme = "/README.md" if (bench / name / "README.md").exists() else ""
-        method = f"[{name}](../bench/{name}{readme})"
-        for start, label in HEADLINES.get(name, {}).items():
-            matching = [entry for entry in entries if fnmatch(entry["measure"], f"{start}*")]
-            headlines.append((label, *_cells(matching, newest), method))
-            machines |= {entry.get("machine", _UNKNOWN) for entry in matching}
-        for entry in filter(_miss, entries):
-            cells = (entry["measure"], _figure(entry), _comparison(entry), _missed_goal(entry))
-            misses.append((*cells, method))
+        method = f"[{name}](../bench/{name}/README.md)"
+        for label, entry in shown(name, entries):
+            if entry is None:
+                rows.append((label, "not measured yet", "", "", "", method))
+                continue
+            age = newest - entry["commit_number"] if "commit_number" in entry else _UNKNOWN
+            cells = (_figure(entry), _comparison(entry, entries), _missed_goal(entry), str(age))
+            rows.append((label, *cells, method))
             machines.add(entry.get("machine", _UNKNOWN))
-    return _PAGE.format(
-        machines="; ".join(sorted(machines)),
-        headlines=table(("measured", "figure", "peer", "date", "age", "method"), headlines),
-        misses=table(("measured", "figure", "compared with", "goal", "method"), misses),
-    )
+    headings = ("measured", "figure", "compared", "missed goal", "age", "method")
+    return _PAGE.format(machines="; ".join(sorted(machines)), figures=table(headings, rows))
 
 
-def _cells(entries: Sequence[Entry], newest: int) -> tuple[str, ...]:
-    """Return the figure, strongest peer, date and age of the first measurement in `entries`."""
+def shown(benchmark: str, entries: Sequence[Entry]) -> Iterator[tuple[str, Entry | None]]:
+    """Yield the labelled entries of a benchmark, then its other misses under their own names."""
+    labelled = {
+        label: _strongest([entry for entry in entries if fnmatch(entry["measure"], f"{start}*")])
+        for start, label in LABELS.get(benchmark, {}).items()
+    }
+    yield from labelled.items()
+    for entry in entries:
+        if _is_missed(entry) and entry not in labelled.values():
+            yield entry["measure"], entry
+
+
+def _strongest(entries: Sequence[Entry]) -> Entry | None:
+    """Return the first measurement in `entries`, as compared with its strongest peer."""
     if not entries:
-        return "not measured yet", "", "", ""
+        return None
     first = entries[0]
     peers = [
         entry
@@ -140,49 +199,57 @@ def _cells(entries: Sequence[Entry], newest: int) -> tuple[str, ...]:
         and not any(fnmatch(entry["against"], name) for name in _NOT_PEERS)
     ]
     # More is better for a rate, and less for every other figure that has several peers.
-    peers.sort(key=lambda entry: entry["ratio"], reverse=not first["unit"].endswith("/s"))
-    return _figure(first), _comparison(peers[0]) if peers else "", *_when(first, newest)
+    choose = min if first["unit"].endswith("/s") else max
+    return choose(peers, key=lambda entry: entry["ratio"], default=first)
 
 
 def _figure(entry: Entry) -> str:
-    return f"{_short(entry['value'])} {entry['unit']}".strip()
+    return f"{_short(entry['value'])} {_unit(entry)}".strip()
 
 
-def _comparison(entry: Entry) -> str:
-    peer = entry["against"] or ""
-    return peer if entry["ratio"] is None else f"{_short(entry['ratio'])} × {peer}"
+def _unit(entry: Entry) -> str:
+    unit: str = entry["unit"]
+    return _UNIT_NAMES.get(unit, unit)
+
+
+def _comparison(entry: Entry, entries: Sequence[Entry]) -> str:
+    measure, peer = _SEPARATE_PEERS.get(entry["measure"], (None, ""))
+    for other in entries:
+        if other["measure"] == measure:
+            return f"{_short(entry['value'] / other['value'])} × {peer}"
+    against: str = entry["against"] or ""
+    if entry["ratio"] is None:
+        return against
+    names = (name for glob, name in _BASELINES.items() if fnmatch(against, glob))
+    ratio = _short(entry["ratio"])
+    if _is_missed(entry) and ratio == _short(_bound(entry)):  # Rounding would hide the miss.
+        ratio = f"{entry['ratio']:.4g}"
+    return f"{ratio} × {next(names, against.partition(':')[0])}"
 
 
 def _missed_goal(entry: Entry) -> str:
-    goal: str = entry["goal"] + ("" if entry["ratio"] is None else " ×")
-    miss = _miss(entry)
-    # A goal of zero or of 100 % is either met or not, so the size of the miss is left out.
-    if math.isinf(miss) or (goal, entry["unit"]) == (">= 100", "%"):
-        return f"{goal}: **missed**"
-    is_noise = miss <= TOLERANCE and entry["unit"] in _SPEED_UNITS
-    noise = ", within the tolerance" if is_noise else ""
-    return f"{goal}: **missed** by {_short(float(f'{100 * miss:.2g}'))} %{noise}"
+    if not _is_missed(entry):
+        return ""
+    sign, bound = "≥" if entry["goal"].startswith(">=") else "≤", _bound(entry)
+    unit = _unit(entry) if entry["ratio"] is None else "×"
+    is_noise = entry["unit"] in _SPEED_UNITS and abs(_judged(entry) - bound) <= TOLERANCE * bound
+    return f"**{sign} {_short(bound)} {unit}".strip() + ("** (noise)" if is_noise else "**")
 
 
-def _miss(entry: Entry) -> float:
-    """Return by how much the entry misses its goal, as a fraction of the goal.
-
-    Return 0 if the goal is met or there is none, and infinity if a goal of zero is missed.
-    """
+def _is_missed(entry: Entry) -> bool:
     if not entry["goal"]:
-        return 0
-    comparison, text = entry["goal"].split()
-    figure: float = entry["value"] if entry["ratio"] is None else entry["ratio"]
-    bound = float(text)
-    distance = bound - figure if comparison == ">=" else figure - bound
-    if distance <= 0:
-        return 0
-    return distance / bound if bound else math.inf
+        return False
+    figure, bound = _judged(entry), _bound(entry)
+    return figure < bound if entry["goal"].startswith(">=") else figure > bound
 
 
-def _when(entry: Entry, newest: int) -> tuple[str, str]:
-    number = entry.get("commit_number")
-    return entry.get("date", _UNKNOWN), _UNKNOWN if number is None else str(newest - number)
+def _judged(entry: Entry) -> float:
+    """Return the figure to which the goal applies."""
+    return float(entry["value"] if entry["ratio"] is None else entry["ratio"])
+
+
+def _bound(entry: Entry) -> float:
+    return float(entry["goal"].split()[1])
 
 
 def _short(value: float) -> str:
