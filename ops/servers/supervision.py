@@ -301,15 +301,11 @@ class Supervisor:
         return self._call(method, name, *arguments)
 
     def _call(self, method: str, *arguments: object) -> Any:
-        # Change into the folder and use a relative path, because the absolute path may exceed the
-        # length limit for Unix sockets.
-        with contextlib.chdir(self.folder):
-            transport = SupervisorTransport(serverurl="unix://supervisor.sock")
-            try:
-                proxy = ServerProxy("http://127.0.0.1", transport=transport)
-                return getattr(proxy.supervisor, method)(*arguments)
-            finally:
-                transport.close()
+        # supervisord binds the resolved path, so that one fits the length limit for Unix sockets.
+        url = f"unix://{self.folder.resolve()}/supervisor.sock"
+        with contextlib.closing(SupervisorTransport(serverurl=url)) as transport:
+            proxy = ServerProxy("http://127.0.0.1", transport=transport)
+            return getattr(proxy.supervisor, method)(*arguments)
 
 
 def _environment(variables: Mapping[str, str], without: Collection[str]) -> dict[str, str]:

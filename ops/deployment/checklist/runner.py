@@ -18,10 +18,6 @@ _DEADLINE_S = 30
 
 def findings() -> list[Finding]:
     """Run every check. A check that fails to run counts as a problem, and the rest continue."""
-    values = settings()
-    # A call to supervisord changes the working directory, so no other check may run beside it.
-    last = run(_of_subjects({"hosts": operation.hosts}), values)
-    last += run(_of_subjects({"availability": operation.availability}), values)
     every: dict[str, Check] = {
         **_of_subjects({"secrets": configuration.secrets, "settings": configuration.unknown}),
         **_of_subjects({"server files": configuration.server_settings}),
@@ -46,8 +42,9 @@ def findings() -> list[Finding]:
         "pg_dump": checks.pg_dump,
         "route engine": lambda _: checks.route_engine(),
         "server log": checks.server_log,
+        **_of_subjects({"hosts": operation.hosts, "availability": operation.availability}),
     }
-    return run(every, values) + last
+    return run(every, settings())
 
 
 def run(
