@@ -92,7 +92,7 @@ insert into core.plan_inputs (name, low, likely, high, unit, meaning, source, as
 ('read_ms_alone', 8.77, 17.5, 35.1, 'ms', 'p99 latency of a read-only call on an idle machine.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('write_ms_alone', 5.59, 11.2, 22.4, 'ms', 'p99 latency of a writing call on an idle machine.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
 ('search_ms_alone', 5.66, 11.3, 22.6, 'ms', 'p99 latency of a route search on an idle machine.', 'bench/plan, commit 0eca0ceb; half to twice that on other machines', '2026-12-26', true),
-('api_ms_a_sign_in', 15, 25, 40, 'ms CPU', 'The API''s CPU to check a password.', 'Argon2id with the parameters of api/endpoints/accounts/passwords.py', '2026-12-20', false),
+('api_ms_a_sign_in', 15, 25, 40, 'ms CPU', 'The API''s CPU to check a password.', 'Argon2id with the parameters of api/accounts/passwords.py', '2026-12-20', false),
 ('worker_s_a_report', 0.1, 0.5, 3, 's CPU', 'A worker''s CPU for the report of a walk.', 'assumption', '2026-12-20', false),
 ('bytes_out_a_call', 500, 1500, 4000, 'bytes', 'The size of a response, compressed and with headers.', 'answers of the demo city', '2026-12-20', false),
 ('bytes_out_a_search', 4000, 9000, 20000, 'bytes', 'The size of the response to a route search.', 'answers of the demo city', '2026-12-20', false),
