@@ -21,8 +21,7 @@ begin
         elsif v_code = 'duress' and not v_alert.is_duress then
             perform core.raise_hidden_alert(p_user_id, null);
             -- The warning links to the hidden alert, whose page needs her words.
-            perform core.copy_alert_messages(v_alert.alert_id, h.alert_id) from core.alerts as h
-            where h.user_id = p_user_id and h.ended_at is null and h.is_duress and not h.is_drill;
+            perform core.copy_alert_messages(v_alert.alert_id, h.alert_id) from core.open_duress_alerts(p_user_id) as h;
         end if;
         perform core.apply_alert_event(v_alert, v_event, 'walker');
         perform core.enqueue_task('alarm', 'escalate', '[]');

@@ -60,10 +60,7 @@ begin
     if v_alert.alert_id is not null then
         return core.alert_summary(v_alert.alert_id, p_alert_id);
     end if;
-    for v_hidden in
-        select a.* from core.alerts as a
-        where a.user_id = p_user_id and a.ended_at is null and a.is_duress and not a.is_drill and p_cause = 'sos' and not v_call.is_drill
-    loop
+    for v_hidden in select a.* from core.open_duress_alerts(p_user_id) as a where p_cause = 'sos' and not v_call.is_drill loop
         insert into core.alert_positions (alert_id, recorded_at, user_id, geom, accuracy_m)
         select v_hidden.alert_id, v_call.position_at, p_user_id, v_call.geom, v_call.accuracy_m
         where v_read.position_from = 'app'

@@ -7,9 +7,7 @@ declare
     v_read record;
 begin
     perform core.enqueue_task('alarm', 'escalate', '[]');
-    perform core.apply_alert_event(a, 'called', 'walker')
-    from core.alerts as a
-    where a.user_id = p_user_id and a.ended_at is null and a.is_duress and not a.is_drill;
+    perform core.apply_alert_event(a, 'called', 'walker') from core.open_duress_alerts(p_user_id) as a;
     if found then
         return;
     end if;

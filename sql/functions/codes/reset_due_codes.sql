@@ -25,9 +25,8 @@ begin
         v_is_due := found;
         update core.alert_settings as s set
             is_reset_held = false, kept_countdown_s = null, kept_cancel_digest = null, kept_duress_digest = null, kept_guesses = 0
-        where s.user_id = v_user_id and s.is_reset_held and (s.kept_cancel_digest is null or not exists (
-            select from core.alerts as a where a.user_id = v_user_id and a.ended_at is null and a.is_duress and not a.is_drill
-        ));
+        where s.user_id = v_user_id and s.is_reset_held
+            and (s.kept_cancel_digest is null or not exists (select from core.open_duress_alerts(v_user_id)));
         if v_is_due then
             perform ops.report_access(v_user_id, 'codes_removed');
         end if;

@@ -12,9 +12,7 @@ begin
                 v_code = 'right'
                 -- A hidden alert keeps the real contacts, so a visible one can behave as it would with the cancel code.
                 -- Otherwise the answer of a contact who seems removed would give the duress code away.
-                or v_code = 'duress' and not a.is_duress and exists (
-                    select from core.alerts as h where h.user_id = p_user_id and h.ended_at is null and h.is_duress and not h.is_drill
-                )
+                or v_code = 'duress' and not a.is_duress and exists (select from core.open_duress_alerts(p_user_id))
             )
         ),
         p_user_id, p_contact_id
