@@ -8,13 +8,7 @@ declare
 begin
     select j.* into v_journey
     from core.journeys as j
-    where j.user_id = p_user_id and j.erasing_since is null
-        and case
-            when p_journey_id is null then j.ended_at is null and j.started_at > now() - interval '1 day'
-            else j.journey_id = p_journey_id
-        end
-    order by j.started_at desc
-    limit 1;
+    where j.journey_id = p_journey_id and j.user_id = p_user_id and j.erasing_since is null;
     v_point := core.newest_point(v_journey);
     if v_point.geom is null and v_journey.started_at <= clock_timestamp()
         and core.is_place(st_x(v_journey.origin), st_y(v_journey.origin))
@@ -29,5 +23,5 @@ end
 $$;
 
 comment on function core.last_position(uuid, uuid) is
-'Returns a user''s last position on a journey, or on their current journey if p_journey_id is null. Implausible positions are skipped, and an accurate position may be preferred to a newer inaccurate one (see core.newest_point). If the journey has no positions yet, returns its starting point. Returns null if there is no such journey.';
+'Returns a user''s last position on a journey. Implausible positions are skipped, and an accurate position may be preferred to a newer inaccurate one (see core.newest_point). If the journey has no positions yet, returns its starting point. Returns null if there is no such journey.';
 grant execute on function core.last_position(uuid, uuid) to saferoute_api, saferoute_tasks;
