@@ -7,16 +7,7 @@ declare
 begin
     v_watch := core.note_journey_event(v_watch, 'check_in', null, null, null, p_now);
     if core.watch_stage(v_watch) = 'at_door' and v_watch.arriving_since is not null and not core.shows_open_alert(p_user_id, p_journey_id)
-        -- She may be passing her door, and answering an earlier warning. While good positions come, only they can tell.
-        and not exists (
-            select from unnest(core.recent_points((select j from core.journeys as j where j.journey_id = p_journey_id), 'infinity', true)) as p
-            where p.recorded_at > p_now - interval '2 minutes' and core.position_quality(p.accuracy_m) = 'good'
-        )
-        and coalesce(v_watch.answer_by <= p_now, true)
-        and not exists (
-            select from core.journey_events as e
-            where e.journey_id = p_journey_id and e.from_state in ('late', 'overdue') and e.reason = 'at_destination' and e.at > p_now - interval '2 minutes'
-        )
+        and not core.may_be_passing_door(v_watch, p_now)
     then
         return core.watch_summary(core.arrive(v_watch, p_now));
     end if;
