@@ -15,6 +15,9 @@ declare
     v_alerts record;
     v_own record;
     v_news record;
+    v_is_plain_yes boolean; -- The text is a contact's yes that names no walker.
+    v_may_answer_alert boolean; -- The sender has been asked or told about somebody's alert.
+    v_has_later_news boolean; -- News of another walker has reached the sender since her own warning.
     v_about text;
     v_answer jsonb;
 begin
@@ -43,20 +46,28 @@ begin
         bool_or(n.user_id <> all(v_alerts.walkers)) as has_other_walker
     into v_news
     from core.recent_news(p_from, coalesce(p_at, clock_timestamp())) as n;
-    -- A reply that has no name in it fits every walker, and may also fit the sender herself.
+    if v_own.meaning = 'yes' or v_news.has_other_walker then
+        v_is_plain_yes := core.reply_meaning(p_text, 'contact') = 'yes';
+    end if;
+    v_may_answer_alert := v_alerts.asked_at is not null or v_news.has_alert;
+    v_has_later_news := v_news.sent_at > (v_own.link).made_at;
+    -- A reply that has no name in it fits every walker, and may also fit the sender herself. The first match decides.
     v_about := case
-        when v_own.meaning is null then case when v_own.is_cry and v_alerts.is_open and not v_alerts.is_yes then 'either' else 'others' end
+        when v_own.meaning is null and v_own.is_cry and v_alerts.is_open and not v_alerts.is_yes then 'either'
+        when v_own.meaning is null then 'others'
         when v_own.is_certain then 'herself'
         when v_own.meaning = 'yes' then case
-            when core.reply_meaning(p_text, 'contact') <> 'yes' then 'herself'
+            when not v_is_plain_yes then 'herself'
             when v_alerts.is_open and (v_own.link).made_at > coalesce(p_at, now()) - interval '30 minutes' then 'either'
-            when not v_own.is_waiting then case when v_alerts.is_open or v_news.sent_at > (v_own.link).made_at then 'others' else 'herself' end
-            when v_alerts.asked_at is not null or v_news.has_alert or v_news.sent_at > (v_own.link).made_at then 'either'
+            when not v_own.is_waiting and (v_alerts.is_open or v_has_later_news) then 'others'
+            when v_own.is_waiting and (v_may_answer_alert or v_has_later_news) then 'either'
             else 'herself'
         end
         when v_alerts.is_open and v_alerts.is_yes then 'others'
-        when v_own.meaning = 'help' then case when v_alerts.asked_at is not null or v_news.has_alert then 'either' else 'herself' end
-        when v_alerts.is_open then case when v_own.is_waiting then 'either' else 'others' end
+        when v_own.meaning = 'help' and v_may_answer_alert then 'either'
+        when v_own.meaning = 'help' then 'herself'
+        when v_alerts.is_open and v_own.is_waiting then 'either'
+        when v_alerts.is_open then 'others'
         else 'herself'
     end;
 
@@ -80,7 +91,7 @@ begin
         v_answer := '{"result": "which"}';
     elsif not v_alerts.is_yes then
         v_answer := '{"result": "not_understood"}';
-    elsif v_news.has_other_walker and core.reply_meaning(p_text, 'contact') = 'yes' then
+    elsif v_news.has_other_walker and v_is_plain_yes then
         v_answer := '{"result": "which"}';
     else
         select jsonb_build_object('result', min(core.acknowledge(d.alert_id, d.contact_id, 'sms', core.news_sent_to(d.alert_id, d.contact_id, p_at))))
@@ -98,7 +109,7 @@ begin
     end if;
     -- The sender may have an open alert of her own, whose contacts these words could be meant for.
     perform core.pass_on_text((v_own.link).user_id, p_text, p_at)
-    where v_about <> 'herself' and v_alerts.is_yes is not true and core.reply_meaning(p_text, 'walker') <> 'yes';
+    where v_about <> 'herself' and v_alerts.is_yes is not true and not v_own.is_yes;
     -- No answer is stored for a walker with a silent alert, so a repeated callback gets none either.
     if core.is_hiding((v_own.link).user_id) then
         return null;

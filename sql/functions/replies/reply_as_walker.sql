@@ -8,7 +8,8 @@ create or replace function core.reply_as_walker(
     out meaning text,
     out is_waiting boolean,
     out is_certain boolean,
-    out is_cry boolean
+    out is_cry boolean,
+    out is_yes boolean
 )
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -25,6 +26,7 @@ begin
     meaning := core.reply_meaning(p_text, 'walker');
     is_certain := meaning <> 'unclear' and core.reply_is(p_text, case meaning when 'yes' then 'home' else 'own_help' end);
     is_cry := meaning = 'help';
+    is_yes := meaning = 'yes';
     -- A walker who has called for help cannot be expected to answer a question.
     is_certain := is_certain or is_cry and exists (select from core.shown_open_alerts as a where a.user_id = v_user_id and a.cause = 'sos' and not a.is_drill);
     meaning := case when is_certain and meaning = 'yes' then 'home' else meaning end;
@@ -62,5 +64,5 @@ end
 $$;
 
 comment on function core.reply_as_walker(text, text, timestamptz, boolean) is
-'Reads an SMS as one about its sender''s own walk. meaning is yes, home, help or unclear, or null if the SMS cannot be about her. is_certain says that it can be about nobody else, and is_waiting that a warning awaits her answer. is_cry says that it has a cry for help in any case. p_is_contact says that she has had alerts of others.';
+'Reads an SMS as one about its sender''s own walk. meaning is yes, home, help or unclear, or null if the SMS cannot be about her. is_certain says that it can be about nobody else, and is_waiting that a warning awaits her answer. is_cry and is_yes say that its words are a cry for help or a yes, whoever it is about. All results are null if the sender has no account. p_is_contact says that she has had alerts of others.';
 grant execute on function core.reply_as_walker(text, text, timestamptz, boolean) to saferoute_tasks;

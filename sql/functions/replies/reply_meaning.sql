@@ -31,9 +31,12 @@ begin
     for v_harmless in select p.phrase from unnest(v_phrases) as p where p.meaning = 'harmless' loop
         v_words := replace(v_words, ' ' || v_harmless, ' . ');
     end loop;
+    v_words := regexp_replace(v_words, '([a-z])\1', '\1', 'g');
     return case
-        when exists (select from unnest(v_phrases) as p where p.meaning = 'help'
-            and strpos(regexp_replace(v_words, '([a-z])\1', '\1', 'g'), ' ' || regexp_replace(p.phrase, '([a-z])\1', '\1', 'g')) > 0) then 'help'
+        when exists (
+            select from unnest(v_phrases) as p
+            where p.meaning = 'help' and strpos(v_words, ' ' || regexp_replace(p.phrase, '([a-z])\1', '\1', 'g')) > 0
+        ) then 'help'
         else 'unclear'
     end;
 end
