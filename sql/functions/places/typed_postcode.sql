@@ -10,10 +10,7 @@ declare
     v_words constant text[] := (core.plain_words(v_query))[:12];
     v_pattern text;
 begin
-    -- No house number looks like a British, Canadian, Brazilian or long American code, or like a ZIP code after its state.
-    typed := coalesce(
-        substring(v_query from '\m([a-z]{1,2}[0-9][a-z0-9]? *(?!(?:1st|2nd|3rd|[0-9]th) +[a-z])[0-9][a-z]{2}|[a-z][0-9][a-z] ?[0-9][a-z][0-9]|[0-9]{5}-[0-9]{3,4})\M'),
-        substring(v_query from '(?:^|,) *[a-z]{2} +([0-9]{5}) *$'));
+    typed := core.postcode_by_form(v_query);
     is_certain := typed is not null;
     if is_certain then
         v_pattern := typed;
@@ -41,11 +38,7 @@ begin
             return;
         end if;
     end if;
-    rest := btrim(regexp_replace(v_query, '^(.*)\m' || v_pattern || '\M', '\1'), ', ');
-    rest := regexp_replace(rest, '^(flat|apartment|apt|unit|room|suite)[\s.]+\w+[\s,]+(?=[0-9])|[\s,]*\m(uk|gb|usa?|united (kingdom|states))$', '', 'g');
-    if typed ~ '^[0-9]{5}(-[0-9]{4})?$' then
-        rest := regexp_replace(rest, '(^|, *)[a-z]{2}$', '');
-    end if;
+    rest := core.without_postcode(v_query, typed, v_pattern);
     is_certain := is_certain and rest <> v_query;
 end
 $$;

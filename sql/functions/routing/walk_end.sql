@@ -13,9 +13,6 @@ declare
     v_way record;
     v_other record;
     v_house record;
-    -- Maps rarely have the gate of a front garden, so a fence this close to a house is no obstacle.
-    v_garden_m constant float8 := 30;
-    v_drive geometry;
     v_wall geometry;
     v_street text;
 begin
@@ -27,6 +24,7 @@ begin
             gap_m := v_way.distance_m;
         end if;
     end if;
+    -- Try the doors, then the street of the address, then the nearest way. gap_m stays null until one of them is found.
     if v_uses_way_in and v_in.doors is not null then
         v_way := core.best_door(
             p_city, p_position, p_other_end, v_in.doors, v_in.all_doors, v_in.street, v_in.building, v_in.is_place,
@@ -35,20 +33,8 @@ begin
         distance_m := st_distance(v_way.at_m, st_transform(p_position, p_city.utm_srid));
     end if;
     if v_uses_way_in and gap_m is null then
-        v_way := core.front_street(p_city, p_position, v_in.street, p_component, p_month, p_minutes);
-        if v_way.distance_m > 50 or v_way.obstacle <> 'fence' or v_way.obstacle = 'fence' and v_way.distance_m > v_garden_m then
-            v_other := core.nearest_street(p_city, p_position, v_way.component, p_month, p_minutes, true, true);
-            select e.geom into v_drive from core.road_edges as e where e.edge_id = v_other.edge_id and e.privacy = 'way';
-            if core.is_closed_edge(v_other.edge_id, p_month, p_minutes) then
-                -- Closed grounds are reached at their gate, below, and not at the fence along their street.
-                v_uses_way_in := v_way.obstacle is null or v_other.obstacle is not null;
-            -- A house across water or rails from its street is reached from its own side.
-            elsif v_way.obstacle <> 'fence' and coalesce(v_other.obstacle, 'fence') = 'fence'
-                -- A house far from its street is reached by the private drive that comes from that street.
-                or v_other.distance_m <= 25 and st_distance(st_transform(v_drive, p_city.utm_srid), v_way.at_m) <= v_way.distance_m / 3 then
-                v_way := v_other;
-            end if;
-        end if;
+        v_way := core.way_to_address(p_city, p_position, v_in.street, p_component, p_month, p_minutes);
+        v_uses_way_in := not v_way.needs_gate;
         gap_m := case when v_uses_way_in then v_way.distance_m end;
     end if;
     if gap_m is null then
@@ -76,7 +62,7 @@ begin
             v_street := core.likely_street(p_position, v_way.edge_id, gap_m);
             if v_street is not null then
                 v_other := core.front_street(p_city, p_position, v_street, v_way.component, p_month, p_minutes);
-                if v_other.distance_m <= gap_m + v_garden_m and coalesce(v_other.obstacle, 'fence') = 'fence' then
+                if v_other.distance_m <= gap_m + core.garden_metres() and coalesce(v_other.obstacle, 'fence') = 'fence' then
                     v_way := v_other;
                     v_uses_way_in := true;
                     gap_m := v_way.distance_m;
@@ -99,7 +85,7 @@ begin
     fraction := v_way.fraction;
     component := v_way.component;
     distance_m := coalesce(distance_m, gap_m);
-    if v_way.obstacle <> 'fence' or v_way.obstacle = 'fence' and (gap_m > v_garden_m or not v_uses_way_in) then
+    if v_way.obstacle <> 'fence' or v_way.obstacle = 'fence' and (gap_m > core.garden_metres() or not v_uses_way_in) then
         obstacle := v_way.obstacle;
     end if;
 end
