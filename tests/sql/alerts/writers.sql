@@ -1,5 +1,5 @@
 -- The rules of the life cycles stand in one place. These tests read the source of every function.
-select plan(9);
+select plan(10);
 create temporary view sources as
 select
     p.oid::regproc::text as name,
@@ -53,4 +53,16 @@ select is_empty(
 select is_empty(
     $$select * from core.alert_transitions where 'duress' = any(drops) and not 'ended' = any(owes)$$,
     'only the end of an alert drops its duress warning'
+);
+
+-- Lists the columns of core.alerts that a function sets to null.
+create function pg_temp.cleared_by(p_function text) returns setof text language sql as $$
+select m[1]
+from sources as s, regexp_split_to_table(s.source, ';') as t (statement), regexp_matches(t.statement, '(\w+) = null\M', 'g') as m
+where s.name = p_function and t.statement ~ 'update core\.alerts\M'
+$$;
+select set_eq(
+    $$select pg_temp.cleared_by('core.expire_alerts')$$,
+    $$select pg_temp.cleared_by('core.erase_alerts') union values ('acknowledged_by'), ('ended_by')$$,
+    'erasure and expiry clear the same columns of an alert, except that only expiry clears the ids of contacts'
 );

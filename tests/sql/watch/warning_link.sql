@@ -1,5 +1,5 @@
 -- The link in a warning can end the walk and its alarm, ask for more time and call for help.
-select plan(23);
+select plan(24);
 create function pg_temp.sets_out() returns void language plpgsql as $$
 declare
     v_walk constant uuid := gen_random_uuid();
@@ -103,3 +103,10 @@ select ok('23 duress' = any(tests.work()), 'but warns her contacts');
 
 select pg_temp.answers('home', '1111');
 select ok('23 resolved' = any(tests.work()), 'her real code then ends the hidden alert');
+
+select
+    pg_temp.sets_out(),
+    tests.work_after('2 minutes');
+select pg_temp.answers('home', '1111');
+select pg_temp.answers('help');
+select is(pg_temp.answers('home', '1111'), 'alarm', 'a repeated "I''m home" does not end an SOS that she has raised since, even with the code');
