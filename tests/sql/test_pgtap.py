@@ -14,7 +14,7 @@ import pytest
 from ops.database.schema.migrations import statements
 
 HERE = Path(__file__).parent
-FILES = sorted(path for path in HERE.glob("**/*.sql") if path.name != "helpers.sql")
+FILES = sorted(path for path in HERE.glob("**/*.sql") if path.parent.name != "helpers")
 
 
 def lines(where: str, path: Path) -> Iterator[str]:

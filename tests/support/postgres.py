@@ -227,7 +227,8 @@ def install(**where: str) -> None:
     with psycopg.connect(conninfo) as connection:
         connection.execute("create extension pgtap")
         connection.execute("create extension plpgsql_check")
-        connection.execute((REPOSITORY / "tests" / "sql" / "helpers.sql").read_bytes())
+        for helpers in sorted((REPOSITORY / "tests" / "sql" / "helpers").glob("*.sql")):
+            connection.execute(helpers.read_bytes())
         connection.commit()
         connection.autocommit = True
         # Give every copy frozen catalogs with statistics. The platform's tables stay untouched,
