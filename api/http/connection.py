@@ -7,6 +7,8 @@ misses:
 - a second Transfer-Encoding;
 - HTTP versions other than 1.0 and 1.1;
 - the body of an upgrade request, which llhttp would parse as the next request.
+
+uvicorn has no public hook for these, so this module and `cycle` extend its internal classes.
 """
 
 import asyncio

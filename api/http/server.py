@@ -75,9 +75,9 @@ class HttpServer(uvicorn.Server):
 
     def handle_exit(self, sig: int, frame: FrameType | None) -> None:
         """Start a graceful shutdown on the first signal, and force the exit on the second."""
-        self._captured_signals.append(sig)
-        self.force_exit = self.should_exit
-        self.should_exit = True
+        is_second = self.should_exit
+        super().handle_exit(sig, frame)
+        self.force_exit = is_second
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         """Shut down: give the load balancer time to see that we are not ready, stop accepting

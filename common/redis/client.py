@@ -23,19 +23,30 @@ import contextlib
 import logging
 import time
 from collections import defaultdict
-from collections.abc import Awaitable, Iterable, Mapping
+from collections.abc import Awaitable
+from functools import partialmethod
+from itertools import groupby
 from typing import Any, NoReturn
 
 from redis import exceptions
 from redis.asyncio.cluster import ClusterNode, RedisCluster
 from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
+from redis.typing import KeyT
 
 from common.redis import patience
 from common.redis.deadline import Deadline
 from common.redis.failures import CHECK_ERRORS, FAILURES, Backoff, describe, is_stale, means_gone
 from common.redis.memory import FullNodes
-from common.redis.nodes import OnlyNode, TlsConnection, ask_importing, close_idle, redirect_target
+from common.redis.nodes import (
+    OnlyNode,
+    TlsConnection,
+    ask_for_shards,
+    ask_importing,
+    close_idle,
+    keep_connections,
+    redirect_target,
+)
 from common.security import tls
 from common.settings import Settings
 
@@ -147,9 +158,10 @@ class Redis(RedisCluster):
         if self._watcher is not None:
             self._watcher.cancel()
             await asyncio.wait([self._watcher])
-        # Clear the flag, because redis-py's `aclose` closes no connections while it is set.
-        self._initialize = False
         await super().aclose()
+        # After a failure, redis-py takes the client for closed already, and leaves the nodes open.
+        await self.nodes_manager.aclose()
+        await self.nodes_manager.aclose("startup_nodes")
 
     def look_again(self) -> None:
         """Make the background monitor check the cluster now. Call this after a failure on a Redis
@@ -168,9 +180,7 @@ class Redis(RedisCluster):
         redis-py calls this method again after each failure. Initializing again each time would
         delay the next command.
         """
-        if self._is_known:
-            self._initialize = False
-        else:
+        if not self._is_known:
             await super().initialize(*args, **options)
         return self
 
@@ -188,7 +198,7 @@ class Redis(RedisCluster):
             raise RedisGoneError(self._troubles.get(_CLUSTER, "the connection is not open yet"))
         if "target_nodes" in options or args[0] in self.command_flags:
             return await self._within_budget(None, super().execute_command(*args, **options))
-        slot = await self._determine_slot(*args)
+        slot = await self._slot_of(args)
         try:
             return await self._ask(slot, args, options)
         except exceptions.MovedError as moved:
@@ -200,14 +210,25 @@ class Redis(RedisCluster):
         except exceptions.MovedError as moved:
             raise RedisGoneError("a failover is in progress") from moved
 
-    async def _execute_pipeline_by_slot(  # type: ignore[override]
-        self, command: str, slots_to_args: Mapping[int, Iterable[Any]]
-    ) -> list[Any]:
-        """Run a multi-key command (`delete`, `unlink`, `exists` or `touch`) once per hash slot.
+    async def _run_by_slot(self, command: str, *keys: KeyT) -> int:
+        """Run a command of several keys once for each hash slot, and add up the replies.
 
         redis-py would use a pipeline for this, but this client refuses pipelines.
         """
-        return [await self.execute_command(command, *args) for args in slots_to_args.values()]
+        slots = groupby(sorted(keys, key=self.keyslot), self.keyslot)
+        return sum([await self.execute_command(command, *alike) for _, alike in slots])
+
+    delete = partialmethod(_run_by_slot, "DEL")
+    exists = partialmethod(_run_by_slot, "EXISTS")
+    touch = partialmethod(_run_by_slot, "TOUCH")
+    unlink = partialmethod(_run_by_slot, "UNLINK")
+
+    async def _slot_of(self, args: tuple[Any, ...]) -> int:
+        """Return the hash slot of a command's first key. Redis refuses keys of different slots."""
+        if args[0] in ("EVAL", "EVALSHA"):
+            return self.keyslot(args[3]) if args[2] else 0
+        keys = await self.commands_parser.get_keys(*args)
+        return self.keyslot(keys[0]) if keys else 0
 
     async def _ask(self, slot: int, args: tuple[Any, ...], options: dict[str, Any]) -> Any:
         nodes = self.nodes_manager.slots_cache.get(slot)
@@ -317,41 +338,17 @@ class Redis(RedisCluster):
 
         We avoid needless reloads, because redis-py reconnects to the nodes during a reload.
         """
-        shards = await self._ask_for_shards()
+        nodes = self.nodes_manager.startup_nodes.values()
+        shards = await ask_for_shards(sorted(nodes, key=lambda node: node.name in self._troubles))
         if self._is_known and all(self._knows(*shard) for shard in shards):
             return
         async with asyncio.timeout(8 * _NODE_TIMEOUT_S):
             if self._is_known:
                 await self.nodes_manager.initialize()
-                self._keep_connections()
+                keep_connections(self.get_nodes())
             else:
                 await self.initialize()
             self.topology += 1
-
-    def _keep_connections(self) -> None:
-        """Stop redis-py from reopening all connections, including healthy ones, after a reload.
-
-        redis-py reopens them to reset their READONLY mode, which we never use.
-        """
-        for node in self.get_nodes():
-            for connection in node._connections:
-                connection.reset_should_reconnect()  # type: ignore[no-untyped-call]
-
-    async def _ask_for_shards(self) -> list[Any]:
-        """Return CLUSTER SLOTS from the first node that replies, trying healthy nodes first."""
-        nodes = sorted(
-            self.nodes_manager.startup_nodes.values(), key=lambda node: node.name in self._troubles
-        )
-        failures: list[Exception] = []
-        for node in nodes:
-            try:
-                shards: list[Any] = await node.execute_command("CLUSTER SLOTS")
-            except CHECK_ERRORS as error:
-                failures.append(error)
-            else:
-                if shards:
-                    return shards
-        raise failures[0] if failures else exceptions.ClusterError("the cluster is not set up")
 
     def _knows(self, first: int, last: int, master: list[Any], *_replicas: Any) -> bool:
         address = master[0].decode(), master[1]

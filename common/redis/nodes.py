@@ -1,4 +1,8 @@
-"""Connections to single Redis servers, for the client in `common.redis.client`."""
+"""Connections to single Redis servers, for the client in `common.redis.client`.
+
+Only this module uses private members of redis-py, which has no public way to reach a connection's
+socket (`_writer`) or to list a node's connections (`_connections` and `_free`).
+"""
 
 import asyncio
 import ssl
@@ -6,12 +10,14 @@ from typing import Any
 
 from redis import exceptions
 from redis.asyncio.cluster import ClusterNode, NodesManager, PipelineCommand
-from redis.asyncio.connection import Connection
+from redis.asyncio.connection import SSLConnection
 from redis.cluster import PRIMARY
 from redis.crc import REDIS_CLUSTER_HASH_SLOTS
 
+from common.redis.failures import CHECK_ERRORS
 
-class TlsConnection(Connection):
+
+class TlsConnection(SSLConnection):
     """A TLS connection with our own SSL context.
 
     redis-py's own class would load the system's certificate authorities for each connection, which
@@ -19,12 +25,9 @@ class TlsConnection(Connection):
     """
 
     def __init__(self, *, tls: ssl.SSLContext, **options: Any) -> None:
-        """Use the SSL context `tls`, and pass `options` on to redis-py's `Connection`."""
+        """Use the SSL context `tls`, and pass `options` on to redis-py."""
         super().__init__(**options)
-        self._tls = tls
-
-    def _connection_arguments(self) -> dict[str, Any]:
-        return {**super()._connection_arguments(), "ssl": self._tls}
+        self.ssl_context.context = tls
 
     async def disconnect(self, *args: Any, **options: Any) -> None:
         """Close the socket at once. TLS's closing handshake would wait 30 s for a hung node."""
@@ -81,6 +84,20 @@ def redirect_target(manager: NodesManager, ask: exceptions.AskError) -> ClusterN
     return node
 
 
+async def ask_for_shards(nodes: list[ClusterNode]) -> list[Any]:
+    """Return CLUSTER SLOTS from the first of the nodes that replies."""
+    failures: list[Exception] = []
+    for node in nodes:
+        try:
+            shards: list[Any] = await node.execute_command("CLUSTER SLOTS")
+        except CHECK_ERRORS as error:
+            failures.append(error)
+        else:
+            if shards:
+                return shards
+    raise failures[0] if failures else exceptions.ClusterError("the cluster is not set up")
+
+
 async def ask_importing(node: ClusterNode, args: tuple[Any, ...], options: dict[str, Any]) -> Any:
     """Run a command on a node that is still importing the key's slot from another node.
 
@@ -92,6 +109,16 @@ async def ask_importing(node: ClusterNode, args: tuple[Any, ...], options: dict[
     if isinstance(command.result, Exception):
         raise command.result
     return command.result
+
+
+def keep_connections(nodes: list[ClusterNode]) -> None:
+    """Stop redis-py from reopening all connections, including healthy ones, after a reload.
+
+    redis-py reopens them to reset their READONLY mode, which we never use.
+    """
+    for node in nodes:
+        for connection in node._connections:
+            connection.reset_should_reconnect()  # type: ignore[no-untyped-call]
 
 
 async def close_idle(node: ClusterNode) -> None:

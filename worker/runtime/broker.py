@@ -31,6 +31,12 @@ class _Queues(PGMQueue):  # type: ignore[no-untyped-call]
         with self.pool.connection() as connection:
             return super().delete(queue, msg_id, conn=conn or connection)
 
+    def close(self) -> None:
+        """Close the pool too. The pgmq client does not close a pool that was passed to it."""
+        if self.pool is not None:
+            self.pool.close()
+        super().close()
+
 
 class Transport(pgmq.Transport):
     """kombu's pgmq transport with our own connection pool."""
@@ -43,6 +49,7 @@ class Transport(pgmq.Transport):
     )
 
     def _create_pgmq_client(self) -> PGMQueue:
+        # This hook is private, but kombu's options can pass neither a pool nor a client's class.
         options = self.client.transport_options
         pool = ConnectionPool(
             options["conninfo"],
@@ -69,13 +76,4 @@ class Transport(pgmq.Transport):
 
     def verify_connection(self, connection: Any) -> bool:
         """Skip kombu's query before each read or send, which itself fails if the server is gone."""
-        return self._pgmq_client is not None
-
-    def close_connection(self, connection: Any) -> None:
-        """Close the connection and our pool. The pgmq client does not close a pool that was passed
-        to it.
-        """
-        client = self._pgmq_client
-        super().close_connection(connection)
-        if client is not None and client.pool is not None:
-            client.pool.close()
+        return True
