@@ -187,12 +187,12 @@ function press(id) {
     changedAt = Date.now();
     draw();
   } else {
-    sendAnswer(id, code);
+    sendAnswer(id, code, warning.as_of);
   }
 }
 
-// Sends an answer, and repeats it until the server has it or she gives another.
-function sendAnswer(id, code) {
+// Sends an answer, and repeats it until the server has it or she gives another. `asOf` keeps a delayed answer from ending a later SOS.
+function sendAnswer(id, code, asOf) {
   var here = (id === "help" || code) && point && since(point.recorded_at) < FRESH_MS ? point : {};
   clearTimeout(retry);
   answers += 1;
@@ -224,7 +224,7 @@ function sendAnswer(id, code) {
       if (mustRetry) {
         put("trouble", id === "help" ? words.help_retrying : words.retrying);
         retry = setTimeout(function () {
-          sendAnswer(id, code);
+          sendAnswer(id, code, asOf);
         }, RETRY_MS);
       } else if (status === 200) {
         put("trouble", "");
@@ -235,11 +235,10 @@ function sendAnswer(id, code) {
         );
       }
     },
-    { answer: ANSWERS[id], code: code || undefined, lon: here.lon, lat: here.lat, accuracy_m: here.accuracy_m }
+    { answer: ANSWERS[id], code: code || undefined, lon: here.lon, lat: here.lat, accuracy_m: here.accuracy_m, as_of: asOf }
   );
-  // An answer that hangs on a bad connection must not keep her from calling for help. One with a code is the exception,
-  // because it would end the SOS if it arrived second.
-  if (id !== "help" && !code) {
+  // An answer that hangs on a bad connection must not keep her from calling for help.
+  if (id !== "help") {
     element("help").removeAttribute("disabled");
   }
 }

@@ -191,6 +191,7 @@ _WARNING: dict[str, Schema] = {
     "needs_code": FLAG,
     "can_end": FLAG,
     "is_far": FLAG,
+    "as_of": TIME,
 }
 
 SUBJECTS: dict[str, dict[str, Schema]] = {

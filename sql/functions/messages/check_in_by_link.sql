@@ -4,7 +4,8 @@ create or replace function core.check_in_by_link(
     p_code text default null,
     p_lon float8 default null,
     p_lat float8 default null,
-    p_accuracy_m real default null
+    p_accuracy_m real default null,
+    p_as_of timestamptz default null
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -25,7 +26,7 @@ begin
             where w.journey_id = v_link.journey_id and w.state <> 'ended' and (w.expected_at is not null or w.reason = 'at_destination');
             v_result := core.answer_warning(v_link);
         when 'home' then
-            v_answer := core.end_walk_by_link(v_link, p_code);
+            v_answer := core.end_walk_by_link(v_link, p_code, p_as_of);
             -- If that was the duress code, the first message to her contacts must already say where she is.
             perform core.add_alert_positions(v_link.user_id, json_build_array(json_build_object(
                 'recorded_at', now(), 'lon', p_lon, 'lat', p_lat, 'accuracy_m', p_accuracy_m
@@ -48,6 +49,6 @@ begin
 end
 $$;
 
-comment on function core.check_in_by_link(text, text, text, float8, float8, real) is
+comment on function core.check_in_by_link(text, text, text, float8, float8, real, timestamptz) is
 'Applies the answer of a walker who has opened the link in a warning, and returns core.warning_summary with a result. Raises SR054 if the link is unknown or has expired.';
-grant execute on function core.check_in_by_link(text, text, text, float8, float8, real) to saferoute_api;
+grant execute on function core.check_in_by_link(text, text, text, float8, float8, real, timestamptz) to saferoute_api;

@@ -1,4 +1,4 @@
-create or replace function core.end_walk_by_link(p_link core.check_in_links, p_code text) returns json
+create or replace function core.end_walk_by_link(p_link core.check_in_links, p_code text, p_as_of timestamptz default null) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -20,6 +20,13 @@ begin
     end if;
     if v_code = 'wrong' then
         return core.refuse_code(p_link.user_id);
+    elsif p_code <> '' and exists (
+        -- An answer that was delayed on its way must not end a call for help that she has made since.
+        select from core.shown_open_alerts as a inner join core.alert_events as e using (alert_id)
+        where a.user_id = p_link.user_id and a.cause = 'sos' and not a.is_drill and e.event in ('raised', 'joined') and e.at > p_as_of
+    ) then
+        perform core.raise_hidden_alert(p_link.user_id, null) where v_code = 'duress';
+        return null;
     elsif (v_warning ->> 'can_end')::boolean
         and (v_code = 'right' or v_code = 'duress' and exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id)) then
         -- A code ends all her alerts. Without one that is open, core.end_journey raises the hidden alert, with its walk.
@@ -39,6 +46,6 @@ begin
 end
 $$;
 
-comment on function core.end_walk_by_link(core.check_in_links, text) is
-'Ends the walk of a check-in link, together with the alarm that its watch has raised. Returns the error SR093 if the walker''s cancel code is needed and p_code is not accepted, and otherwise null. The caller must have locked the walker.';
-grant execute on function core.end_walk_by_link(core.check_in_links, text) to saferoute_api;
+comment on function core.end_walk_by_link(core.check_in_links, text, timestamptz) is
+'Ends the walk of a check-in link, together with the alarm that its watch has raised. A code ends nothing if she has called for help after p_as_of. Returns the error SR093 if the walker''s cancel code is needed and p_code is not accepted, and otherwise null. The caller must have locked the walker.';
+grant execute on function core.end_walk_by_link(core.check_in_links, text, timestamptz) to saferoute_api;

@@ -26,7 +26,8 @@ select json_build_object(
             select from core.shown_alerts as l inner join core.alert_events as e using (alert_id)
             where l.user_id = p_link.user_id and not l.is_drill and e.event in ('raised', 'joined') and e.at > w.ended_at
         ),
-    'is_far', core.is_far_now(w, j)
+    'is_far', core.is_far_now(w, j),
+    'as_of', clock_timestamp()
 )
 from (select (core.my_alert_settings(p_link.user_id) ->> 'has_code')::boolean) as s (has_code)
 left join core.watches as w on w.journey_id = p_link.journey_id

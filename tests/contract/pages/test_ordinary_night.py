@@ -2,6 +2,7 @@
 
 import asyncio
 
+import pytest
 from playwright.async_api import expect
 
 from tests.contract.pages.steps import (
@@ -277,6 +278,26 @@ async def test_i_am_home_does_not_end_an_sos_that_has_overtaken_it(town: Town, p
         await held[0].continue_()
     assert (of_watch(town, phone, "state"), alerts(town, phone)) == ("ended", ["active"])
     await expect(page.get_by_role("heading")).to_have_text("We are alerting your contacts")
+
+
+@pytest.mark.parametrize(("code", "hidden"), [("1234", 0), ("9876", 1)])
+async def test_nor_does_one_with_a_code(town: Town, phone: Phone, code, hidden):
+    page, held = phone.page, []
+    town.call("set_alert_settings", phone.walker, cancel_code="1234", duress_code="9876")
+    await fall_asleep(town, phone, "arrival_due", 28)
+    await page.route("**/check_in_by_link", lambda r: r.continue_() if held else held.append(r))
+    await page.get_by_label("Your code").fill(code)
+    await phone.tap("I’m home")
+    await phone.tap("I need help")
+    await expect(page.get_by_role("heading")).to_have_text("We are alerting your contacts")
+    async with page.expect_response("**/check_in_by_link"):
+        await held[0].continue_()
+    assert alerts(town, phone) == ["active"] * (1 + hidden)
+    await page.reload()  # The page ignores taps for a moment after its state has changed.
+    await page.get_by_label("Your code").fill("1234")
+    await phone.tap("I am safe")
+    await expect(page.get_by_role("heading")).not_to_have_text("We are alerting your contacts")
+    assert "active" not in alerts(town, phone)
 
 
 async def test_another_tab_of_her_phone_follows_the_sos_too(town: Town, phone: Phone):

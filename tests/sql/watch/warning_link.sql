@@ -25,7 +25,7 @@ delete from core.access_notices;
 select pg_temp.sets_out();
 select is(tests.work_after('2 minutes'), array['00 arrival_due'], 'at the arrival time she is asked whether she is home');
 select is(
-    api.warning_by_link(tests.link('+442079460100'))::jsonb,
+    api.warning_by_link(tests.link('+442079460100'))::jsonb - 'as_of',
     jsonb_build_object(
         'state', 'warned', 'reason', 'overdue', 'due_at', now() + interval '12 minutes', 'time_zone', null, 'emergency_number', null,
         'has_contacts', true, 'needs_code', false, 'can_end', true, 'is_far', false
