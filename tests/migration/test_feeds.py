@@ -5,7 +5,7 @@ from dataclasses import asdict, replace
 import psycopg
 
 from common.system.paths import REPOSITORY
-from ops.loading.feeds import catalogue, records
+from ops.loading.feeds import catalogue, refresh
 from tests.support import small_city
 
 RELEASED = {
@@ -38,4 +38,4 @@ def test_stored_feeds_are_corrected_and_read_again(new: psycopg.Connection) -> N
     for feed in (own, *(replace(feeds[city], **was) for city, was in RELEASED.items())):
         new.execute(INSERT, asdict(feed))
     new.execute((REPOSITORY / "migrations/0073_reread_crime_feeds.sql").read_bytes())
-    assert set(records.stored(new, None)) == {own, *(feeds[city] for city in RELEASED)}
+    assert set(refresh.stored(new, None)) == {own, *(feeds[city] for city in RELEASED)}

@@ -7,7 +7,7 @@ import typer
 
 from ops.loading import needs
 from ops.loading.city_names import stored_name
-from ops.loading.feeds import catalogue, maps, records, sources, web
+from ops.loading.feeds import catalogue, maps, sources, web
 from ops.loading.feeds import refresh as feeds
 from ops.shared import upkeep
 from ops.shared.console import printable
@@ -69,21 +69,21 @@ def add(typed: str, *, asks: bool = True, with_crimes: bool = True) -> str:
             _show_size(client, entry, place)
         if asks and sys.stdin.isatty() and not typer.confirm("Download?", default=True):
             raise OperatorError("cancelled; nothing was downloaded")
-        with records.exclusive() as connection:
+        with feeds.exclusive() as connection:
             name = known_as or stored_name(
                 connection, place.name if place.name.lower() == name.lower() else name
             )
             feeds.refresh(
                 connection,
                 client,
-                records.Feed(
+                feeds.Feed(
                     name, url, "map", bounds=place.box, credit=maps.CREDIT, licence=maps.LICENCE
                 ),
             )
             connection.execute(_OTHER_MAPS, [name, url])
             if place.has_border:
                 connection.execute(_OUTLINE, [place.outline.wkb, name])
-            has_crimes = any(feed.content == "crimes" for feed in records.stored(connection, name))
+            has_crimes = any(feed.content == "crimes" for feed in feeds.stored(connection, name))
             again = f"saferoute feeds add {shlex.quote(name)}"
             try:
                 if entry and not has_crimes:

@@ -6,7 +6,7 @@ from importlib.resources import files
 
 from ops.loading.crimes.headings import words
 from ops.loading.feeds.datasets import Box
-from ops.loading.feeds.records import Feed
+from ops.loading.feeds.refresh import Feed
 
 UNVERIFIED = "The catalogue's entries are unverified: `saferoute feeds check` tests them."
 

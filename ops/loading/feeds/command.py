@@ -12,9 +12,9 @@ from ops.loading.city_names import city_id_of, stored_name
 from ops.loading.crimes import formats
 from ops.loading.crimes.formats import FormatName
 from ops.loading.crimes.headings import words
-from ops.loading.feeds import catalogue, records, sources, web
+from ops.loading.feeds import catalogue, sources, web
 from ops.loading.feeds import refresh as feeds
-from ops.loading.feeds.records import Feed
+from ops.loading.feeds.refresh import Feed
 from ops.shared import upkeep
 from ops.shared.console import AsJson, printable, show
 from ops.shared.errors import OperatorError
@@ -50,17 +50,17 @@ def add(
     Adding an address again downloads everything, and guesses the columns unless you give --map.
     The other options stay as they were unless you give them.
     """
-    with records.exclusive() as connection, web.connect() as client:
+    with feeds.exclusive() as connection, web.connect() as client:
         city_id = city_id_of(connection, city)
         city = stored_name(connection, city)
         if url is not None:
             feed = Feed(city, url.strip())
-        elif entry := catalogue.find(city, records.box_of(connection, city)):
+        elif entry := catalogue.find(city, feeds.box_of(connection, city)):
             typer.echo(f"Crimes: {entry}")
             feed = entry.feed(city)
         else:
             raise OperatorError(f"the catalogue has no feed for {city}: add the data set's address")
-        others = {each.url: each for each in records.stored(connection, city) if not each.bounds}
+        others = {each.url: each for each in feeds.stored(connection, city) if not each.bounds}
         before = others.pop(feed.url, feed)
         feed = replace(
             feed,
@@ -115,10 +115,10 @@ def refresh(
     2.
     """
     problems = []
-    with records.exclusive() as connection, web.connect() as client:
+    with feeds.exclusive() as connection, web.connect() as client:
         if city is not None:
             city_id_of(connection, city)
-        chosen = records.stored(connection, city, due=due)
+        chosen = feeds.stored(connection, city, due=due)
         for feed in chosen:
             try:
                 feeds.refresh(connection, client, feed)
@@ -140,7 +140,7 @@ def remove(
     url: Annotated[str, Argument(help="The address, as `saferoute feeds list` shows it.")],
 ) -> None:
     """Stop refreshing a feed. The crimes or the map that it has delivered stay."""
-    with records.exclusive() as connection:
+    with feeds.exclusive() as connection:
         delete = "delete from core.feeds where city_id = %s and url = %s"
         if not connection.execute(delete, [city_id_of(connection, city), url]).rowcount:
             raise OperatorError(f"{city} has no feed {url}: see `saferoute feeds list`")
