@@ -46,12 +46,15 @@ begin
         where m.message_id = p_message_id;
         return null;
     end if;
-    if v_message.channel = 'voice' and not exists (
-        select from core.watches as w
-        where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.state = 'overdue'
-    ) then
-        perform core.note_message_failed(v_message.claim_id, 'the warning is over', null, true);
-        return null;
+    -- The conditions are nested so that other messages do not wait for a lock on core.watches.
+    if v_message.channel = 'voice' then
+        if not exists (
+            select from core.watches as w
+            where w.journey_id = (v_message.parameters #>> '{event,journey_id}')::uuid and w.state = 'overdue'
+        ) then
+            perform core.note_message_failed(v_message.claim_id, 'the warning is over', null, true);
+            return null;
+        end if;
     end if;
     select e.* into v_endpoint from core.notification_endpoints as e where e.endpoint_id = v_message.endpoint_id;
     if not found and v_message.endpoint_id is not null then
