@@ -278,10 +278,7 @@ def load_demo(**where: str) -> None:
     with tempfile.TemporaryDirectory() as folder:
         streets, _, incidents = demo_files.write(Path(folder), seed=1)
         osm.load(conninfo_of(where), streets, "Wexbourne")
-        request = crime_import.Request(
-            "Wexbourne", mapping=demo_files.INCIDENT_MAP, source=demo_files.INCIDENT_SOURCE
-        )
-        crime_import.load(conninfo_of(where), incidents, request)
+        crime_import.load(conninfo_of(where), incidents, demo_files.INCIDENT_LOG)
 
 
 def load_monaco(**where: str) -> None:

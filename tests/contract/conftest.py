@@ -14,7 +14,7 @@ import pytest
 from ops.loading.crimes import loading as crime_import
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import crimes as demo_crimes
-from ops.loading.demo.command import INCIDENT_MAP, INCIDENT_SOURCE
+from ops.loading.demo.command import INCIDENT_LOG
 from ops.loading.streets import command as osm
 from tests.support.postgres import Primary, standby_of, wait_for_replay
 from tests.support.redis_cluster import TestCluster
@@ -60,10 +60,9 @@ def city_database(
     demo_crimes.write_incidents(city, crimes, 1)
     header, *rows = crimes.read_text().splitlines()
     crimes.write_text("\n".join([header, *rows[::40]]))
-    request = crime_import.Request(demo_city.NAME, mapping=INCIDENT_MAP, source=INCIDENT_SOURCE)
     with database_to_serve(primary, template, "city") as connection:
         osm.load(primary.conninfo("city"), streets, demo_city.NAME)
-        crime_import.load(primary.conninfo("city"), crimes, request)
+        crime_import.load(primary.conninfo("city"), crimes, INCIDENT_LOG)
         yield connection
 
 

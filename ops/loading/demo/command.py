@@ -7,14 +7,20 @@ from typer import Context, Option
 
 from common.system.paths import STATE
 from ops.loading.crimes import command as crime
+from ops.loading.crimes.loading import Request
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import crimes as demo_crimes
 from ops.loading.streets import command as osm
 
 DIRECTORY = STATE / "demo"
 STREETS, STREET_CRIMES, INCIDENTS = "wexbourne.osm.pbf", "wexshire-street.csv", "incidents.csv"
-INCIDENT_MAP = "id=id,time=time,lon=lon,lat=lat,category=category"
-INCIDENT_SOURCE = "wexbourne.example/incidents"
+# The time zone confirms the hours, which the import would doubt: made-up burglars work until dawn.
+INCIDENT_LOG = Request(
+    demo_city.NAME,
+    mapping="id=id,time=time,lon=lon,lat=lat,category=category",
+    source="wexbourne.example/incidents",
+    time_zone="Europe/London",
+)
 
 
 def command(
@@ -40,7 +46,13 @@ def demo(directory: Path, seed: int = 1, write_only: bool = False) -> None:
         return
     osm.import_osm(streets, demo_city.NAME)
     crime.import_crime([street_crimes], demo_city.NAME)
-    crime.import_crime([incidents], demo_city.NAME, mapping=INCIDENT_MAP, source=INCIDENT_SOURCE)
+    crime.import_crime(
+        [incidents],
+        demo_city.NAME,
+        mapping=INCIDENT_LOG.mapping,
+        source=INCIDENT_LOG.source,
+        time_zone=INCIDENT_LOG.time_zone,
+    )
 
 
 def write(directory: Path, seed: int) -> tuple[Path, Path, Path]:
