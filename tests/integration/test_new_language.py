@@ -31,7 +31,7 @@ for _ in range(2):
     print(len(list(upgrade.bring_up_to_date(sys.argv[1], migrations.known()))))
 """
 RENDER = """
-from api.pages import pages
+from api.endpoints.pages.console import pages
 from worker.channels.texts import rendered, shown
 claim = json.loads(sys.argv[1])
 print(rendered(claim["text"]["body"], shown(claim["parameters"], claim["language"])))

@@ -189,4 +189,6 @@ def test_a_standby_returns_the_same_result_as_the_primary(
     answer = call(reader, name, CALLS[name])
     assert answer
     on_primary = call(writer, name, CALLS[name])
+    if name == "warning_by_link":
+        assert on_primary.pop("as_of") != answer.pop("as_of")
     assert answer.keys() == on_primary.keys() if name in OF_NOW else answer == on_primary

@@ -63,7 +63,7 @@ def test_a_long_text_is_redacted_quickly_and_shortened() -> None:
 
 PROGRAM = f"""
 import logging, warnings
-from common import logs
+from common.system import logs
 logs.configure()
 fields = {{"request_id": "r" * 40 + "1", "status": 503, "duration_ms": 12.3456}}
 fields["note"] = "+447700900123"
@@ -112,7 +112,7 @@ def test_every_logger_writes_json_lines_without_secrets() -> None:
 def test_our_own_counts_are_not_redacted() -> None:
     program = """
 import logging
-from common import logs
+from common.system import logs
 logs.configure()
 logging.error("[city.loaded] %s edges on port %s for %s", 1551887, 18000, "493027")
 logging.error("a library got %s", 493027)
