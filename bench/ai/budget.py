@@ -2,6 +2,8 @@
 
 Each race has a budget for only a few calls. Some processes are killed after the provider has billed
 a call but before it is settled. The baseline checks the spending, then calls, then counts.
+
+`python -m bench.ai.budget` runs it alone, and records nothing.
 """
 
 import json
@@ -21,7 +23,7 @@ import psycopg
 
 from bench.harness.postgres import bench_server, one
 from bench.harness.servers import settings_for
-from bench.report import Result
+from bench.report import Result, show
 from common.settings import settings
 from worker.analyses.spending import spend
 from worker.models import Usage
@@ -49,11 +51,11 @@ def results() -> list[Result]:
     """Run the races, and return the figures as benchmark results."""
     with bench_server() as server:
         found = raced(settings_for(server), RACES, PROCESSES)
-    title = f"Budget exceeded, worst of {found['races']} races of {found['processes']} processes"
+    title = f"Budget exceeded, worst of {RACES} races of {PROCESSES} processes"
     peer = "check, then call"
     return [
-        Result(title, found["exceeded"] * 100, "%", goal="<= 0", rounds=found["races"]),
-        Result(f"{title}: {peer}", found["exceeded_by_peer"] * 100, "%", rounds=found["races"]),
+        Result(title, found["exceeded"] * 100, "%", goal="<= 0", rounds=RACES),
+        Result(f"{title}: {peer}", found["exceeded_by_peer"] * 100, "%", rounds=RACES),
         Result("Billed and not counted", found["uncounted"], "US dollars", goal="<= 0"),
     ]
 
@@ -64,13 +66,8 @@ def raced(environment: Mapping[str, str], races: int, processes: int) -> dict[st
     They run in a subprocess, because forking is only safe without threads.
     """
     command = [sys.executable, "-m", "bench.ai.budget", str(races), str(processes)]
-    done = subprocess.run(
-        command,
-        env={**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **environment},
-        stdout=subprocess.PIPE,
-        check=True,
-    )
-    found: dict[str, Any] = json.loads(done.stdout)
+    variables = {**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **environment}
+    found: dict[str, Any] = json.loads(subprocess.check_output(command, env=variables))
     return found
 
 
@@ -92,7 +89,7 @@ def _race_all(races: int, processes: int) -> dict[str, Any]:
             worst["uncounted"] = max(worst["uncounted"], round(sum(billed) - counted, 9))
             peers, _ = _race(_check, race, processes)
             worst["exceeded_by_peer"] = max(worst["exceeded_by_peer"], _excess(peers))
-    return {"races": races, "processes": processes, "calls": calls, "killed": killed, **worst}
+    return {"calls": calls, "killed": killed, **worst}
 
 
 def _excess(billed: list[float]) -> float:
@@ -164,4 +161,7 @@ def _call(chance: random.Random, bill: Path) -> tuple[Usage, float]:
 
 
 if __name__ == "__main__":
-    print(json.dumps(_race_all(*map(int, sys.argv[1:]))))
+    if sys.argv[1:]:
+        print(json.dumps(_race_all(*map(int, sys.argv[1:]))))
+    else:
+        show("A budget under races", results())

@@ -1,7 +1,7 @@
 """Checks that four processes use a provider's quota of 60 calls a minute without exceeding it.
 
 They call as fast as `worker.outside.breakers` allows. The provider is a local server that records
-when each call arrives.
+when each call arrives. `python -m bench.ai.quota` runs it alone, and records nothing.
 """
 
 import subprocess
@@ -15,7 +15,7 @@ from bench.harness.figures import most_within
 from bench.harness.postgres import bench_server
 from bench.harness.processes import PYTHON
 from bench.harness.servers import settings_for
-from bench.report import Result
+from bench.report import Result, show
 from tests.support.http_server import respond, serve_http
 from tests.support.threads import run_together
 from worker.outside.breakers import Service, turn
@@ -76,4 +76,7 @@ def _call(url: str, seconds: float) -> None:
 
 
 if __name__ == "__main__":
-    _call(sys.argv[1], float(sys.argv[2]))
+    if sys.argv[1:]:
+        _call(sys.argv[1], float(sys.argv[2]))
+    else:
+        show("A provider's quota", results())
