@@ -11,6 +11,7 @@ import httpx
 
 from ops.deployment.ha.inventory import ETCD_PORT, Host
 from tests.ha.scene import Scene
+from tests.support.threads import in_background
 
 _EVERY_S = 0.05
 
@@ -31,13 +32,8 @@ def watched(scene: Scene, holder: Host) -> Iterator[Seen]:
     than `holder`.
     """
     seen, over = Seen(), threading.Event()
-    watching = threading.Thread(target=_watch, args=(scene, holder, seen, over))
-    watching.start()
-    try:
+    with in_background([lambda: _watch(scene, holder, seen, over)], over):
         yield seen
-    finally:
-        over.set()
-        watching.join()
 
 
 def remove_key(scene: Scene, holder: Host) -> None:

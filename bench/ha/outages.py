@@ -1,20 +1,18 @@
 """Measure for how long no call is acknowledged when the primary fails or is switched over."""
 
 import random
-import shutil
-import tempfile
 import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field
 from itertools import pairwise
-from pathlib import Path
 from statistics import median
 from typing import Any
 
 from bench.ha import etcd, host_list, runs
 from bench.ha.etcd import Seen
 from bench.ha.runs import Run
+from bench.harness.processes import temporary_folder
 from bench.report import Result
 from ops.deployment.ha.files import DCS
 from ops.deployment.ha.inventory import Host
@@ -40,10 +38,8 @@ def _switched_over(scene: Scene, primary: Host) -> Iterator[None]:
     yield
 
 
-@contextmanager
-def _host_dead(scene: Scene, primary: Host) -> Iterator[None]:
-    with scene.faults.dead(primary):
-        yield
+def _host_dead(scene: Scene, primary: Host) -> AbstractContextManager[None]:
+    return scene.faults.dead(primary)
 
 
 @contextmanager
@@ -96,7 +92,6 @@ They show what determines the length of an outage, and the trade-offs of Patroni
 def run(scene: Scene, what: str) -> Run:
     """Run one failover under load."""
     fault = (FAULTS | VARIANTS)[what]
-    folder = Path(tempfile.mkdtemp(prefix="saferoute-bench-outage-"))
     _configure(scene, fault.settings)
     primary = scene.faults.primary()
     # New settings restart Patroni's loop. Wait a random time, so that the fault can hit any point
@@ -105,15 +100,16 @@ def run(scene: Scene, what: str) -> Run:
     fault.prepare(scene, primary)
     led = scene.faults.etcd_leader() == primary
     try:
-        with (
-            host_list.writing(scene, folder),
-            etcd.watched(scene, primary) as key,
-            scene.load(what) as load,
-            fault.strike(scene, primary),
-        ):
-            load.until_written_elsewhere(primary)
-            load.goes_on()
-        seconds = _timed(load, read_history(folder), primary, key)
+        with temporary_folder() as folder:
+            with (
+                host_list.writing(scene, folder),
+                etcd.watched(scene, primary) as key,
+                scene.load(what) as load,
+                fault.strike(scene, primary),
+            ):
+                load.until_written_elsewhere(primary)
+                load.goes_on()
+            seconds = _timed(load, read_history(folder), primary, key)
         seconds["whole"] = round(scene.measured[-1].whole_s, 1)
         figures = scene.measured[-1].figures
         counts = {"sos": figures.sos, "points": figures.points, "points lost": figures.points_lost}
@@ -123,7 +119,6 @@ def run(scene: Scene, what: str) -> Run:
         return Run(what, 1, seconds, counts)
     finally:
         _configure(scene, {name: DCS[name] for name in fault.settings})
-        shutil.rmtree(folder)
 
 
 def _configure(scene: Scene, settings: dict[str, Any]) -> None:

@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import psutil
+
 from common.system.paths import REPOSITORY
 from ops.servers.waiting import wait
 
@@ -93,8 +95,7 @@ class Process(subprocess.Popen[str]):
 
     def memory(self) -> int:
         """Return the process's resident memory in bytes."""
-        pages = Path(f"/proc/{self.pid}/statm").read_text().split()[1]
-        return int(pages) * os.sysconf("SC_PAGE_SIZE")
+        return int(psutil.Process(self.pid).memory_info().rss)
 
     def result(self) -> Any:
         """Close the process's input, and return its remaining output, parsed as JSON."""
@@ -131,9 +132,8 @@ def started(*processes: Process) -> Iterator[tuple[Process, ...]]:
 
 
 def cpu_seconds(pid: int) -> float:
-    """Return the user and system time of a process so far, from proc(5)."""
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+    """Return the user and system time of a process so far."""
+    return float(sum(psutil.Process(pid).cpu_times()[:2]))
 
 
 def exact_cpu_seconds(pid: int) -> float:

@@ -9,7 +9,6 @@ import json
 import random
 import sys
 import time
-from collections import Counter
 from typing import Any
 
 import uvloop
@@ -50,8 +49,7 @@ async def main(seconds: float) -> dict[str, Any]:
 
 
 async def _call(limits: Any, kind: str, begins: float, seconds: float) -> dict[str, Any]:
-    caller, admitted, slowest = person(1), [], 0.0
-    outcomes: Counter[str] = Counter()
+    caller, admitted, refused, slowest = person(1), [], 0, 0.0
     await asyncio.sleep(begins - time.time())
     while (now := time.time()) < begins + seconds:
         if random.Random(int(now / _BURST)).random() < 0.5:
@@ -61,13 +59,12 @@ async def _call(limits: Any, kind: str, begins: float, seconds: float) -> dict[s
         try:
             await limits.admit(kind, caller, "127.0.0.1")
             admitted.append((now, time.time()))
-        except RequestError as refusal:
-            outcomes[refusal.code] += 1
+        except RequestError:
+            refused += 1
         slowest = max(slowest, time.perf_counter() - began)
         await asyncio.sleep(_PAUSE * random.random())
     labels = {"class": kind, "subject": "user", "decision": "admitted", "store": "process"}
     alone = REGISTRY.get_sample_value("saferoute_limit_decisions_total", labels)
-    refused = outcomes.total()
     return {"admitted": admitted, "alone": alone, "refused": refused, "slowest": slowest}
 
 

@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from statistics import median
+from types import SimpleNamespace
 from typing import Any, cast
 
 from limits import RateLimitItemPerMinute
@@ -22,17 +23,11 @@ from api.shared.caller import Caller
 from api.shared.redis_pipeline import RedisPipeline
 from common.redis.client import Redis, RedisGoneError
 from common.settings import Settings
+from tests.support.redis_cluster import TestCluster
 
 STOCK = "the library's counter"
 CALLS = 400  # calls per contender in each round
 CALLERS = 500
-
-
-@dataclass(frozen=True)
-class Fixed:
-    """A catalogue with fixed contents."""
-
-    contents: Contents
 
 
 def limits_of(redis: Redis, lines: RedisPipeline, rows: Sequence[dict[str, Any]]) -> Limits:
@@ -42,7 +37,7 @@ def limits_of(redis: Redis, lines: RedisPipeline, rows: Sequence[dict[str, Any]]
         meanings={"SR047": ("Not now.", None), "SR070": ("Too many requests.", None)},
         policies=by_class(rows),
     )
-    return Limits(redis, lines, cast(Catalogue, Fixed(contents)))
+    return Limits(redis, lines, cast(Catalogue, SimpleNamespace(contents=contents)))
 
 
 def row(kind: str, amount: int, window_s: int, *, is_hard: bool) -> dict[str, Any]:
@@ -71,19 +66,17 @@ class Cost:
     cpu: float
 
 
-async def measure(settings: Settings, rounds: int, in_flight: int) -> dict[str, list[Cost]]:
+async def measure(cluster: TestCluster, rounds: int, in_flight: int) -> dict[str, list[Cost]]:
     """Measure every contender in each round, in random order."""
-    redis = Redis(settings)
+    hosts, password = cluster.settings.values()
+    redis = Redis(Settings(redis_hosts=hosts, redis_password=password))
     if not await redis.warm():
         raise SystemExit("bench: the Redis Cluster is not up")
     lines = RedisPipeline(redis)
     rows = [row("reads", 10**6, 60, is_hard=False), row("codes", 1000, 60, is_hard=True)]
     limits = limits_of(redis, lines, rows)
     stock = SlidingWindowCounterRateLimiter(
-        RedisClusterStorage(
-            f"async+redis+cluster://:{password(settings)}@{settings.redis_hosts}",
-            implementation="redispy",
-        )
+        RedisClusterStorage(f"async+redis+cluster://:{password}@{hosts}", implementation="redispy")
     )
     item = RateLimitItemPerMinute(10**6)
     people = [person(number) for number in range(CALLERS)]
@@ -133,12 +126,6 @@ async def _cost(contender: Callable[[int], Awaitable[Any]], in_flight: int) -> C
     await asyncio.gather(*(worker(first) for first in range(in_flight)))
     took = (time.perf_counter() - began) * in_flight / CALLS
     return Cost(took * 1e6, (time.process_time() - cpu) / CALLS * 1e6)
-
-
-def password(settings: Settings) -> str:
-    """Return the Redis password."""
-    assert settings.redis_password is not None
-    return settings.redis_password.get_secret_value()
 
 
 def of(costs: Sequence[Cost], what: str) -> float:

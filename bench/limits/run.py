@@ -1,9 +1,9 @@
 """Measure what a rate-limit check costs, and whether a limit holds across processes."""
 
 import os
-import threading
 import time
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +15,6 @@ from bench.harness.servers import bench_redis
 from bench.limits import cost
 from bench.limits.callers import AMOUNT, KINDS, WINDOW
 from bench.report import Result, write_result
-from common.settings import Settings
 from tests.support.redis_cluster import TestCluster
 
 PROCESSES = 8
@@ -26,11 +25,9 @@ KILL_SECONDS, KILL_AFTER = 20, 5
 
 def costs(running: TestCluster) -> list[Result]:
     """Compare a check with one Redis write, which is the least that any limiter needs."""
-    hosts, password = running.settings.values()
-    settings = Settings(redis_hosts=hosts, redis_password=password)
     results = []
     for in_flight in (1, 16):
-        found = uvloop.run(cost.measure(settings, ROUNDS, in_flight))
+        found = uvloop.run(cost.measure(running, ROUNDS, in_flight))
         for name in ("counter", "moving window", cost.STOCK):
             for what in ("wall", "cpu"):
                 value = cost.of(found[name], what)
@@ -94,29 +91,27 @@ def failure(running: TestCluster) -> list[Result]:
     callers = Callers(running, KILL_SECONDS)
     key = f"limit:{KINDS['moving window']}:user:hard{WINDOW}:{cost.person(1).user_id}"
     master = running.master_of(key)
-    promoted: list[float] = []
 
-    def wait_for_replica() -> None:
+    def wait_for_replica() -> float:
         running.wait_for_promotion(key, master)
-        promoted.append(time.time())
+        return time.time()
 
     time.sleep(callers.begins + KILL_AFTER - time.time())
     running.kill(master)
     killed = time.time()
-    watcher = threading.Thread(target=wait_for_replica, daemon=True)
-    watcher.start()
-    found = callers.results()
-    watcher.join()
+    with ThreadPoolExecutor(1) as thread:
+        promotion = thread.submit(wait_for_replica)
+        found, promoted = callers.results(), promotion.result()
     running.heal()
     times = admitted(found, "moving window")
     slowest = max(process[kind]["slowest"] for process in found for kind in KINDS)
-    settled = promoted[0] + 2 * WINDOW
+    settled = promoted + 2 * WINDOW
     during = most_within([when for when in times if when < settled], WINDOW)
     after = most_within([when for when in times if when >= settled], WINDOW)
     promised = (PROCESSES + 1) * AMOUNT
     return [
         Result("a master killed: slowest check", slowest * 1000, "ms", goal="<= 150"),
-        Result("a master killed: until its replica counts", promoted[0] - killed, "s"),
+        Result("a master killed: until its replica counts", promoted - killed, "s"),
         Result(
             "a master killed: most of a moving window",
             during,

@@ -5,10 +5,11 @@ import random
 import time
 import uuid
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from threading import Event, Thread
+from threading import Event
 
 import psycopg
 
@@ -70,9 +71,9 @@ def long_transaction(
     The `with` block starts once the query has returned. The yielded function may be called after
     the block, and returns whether the transaction was cancelled.
     """
-    began, outcome = Event(), []
+    began = Event()
 
-    def work() -> None:
+    def work() -> bool:
         try:
             with psycopg.connect(server.conninfo()) as session:
                 session.execute("set transaction isolation level repeatable read")
@@ -80,19 +81,16 @@ def long_transaction(
                 began.set()
                 session.execute("select pg_sleep(%s)", [seconds])
                 session.execute(query)
-            outcome.append(False)
+            return False
         except psycopg.Error:
-            outcome.append(True)
+            return True
         finally:
             began.set()
 
-    thread = Thread(target=work)
-    thread.start()
-    began.wait()
-    try:
-        yield lambda: outcome[0]
-    finally:
-        thread.join()
+    with ThreadPoolExecutor(1) as thread:
+        was_cancelled = thread.submit(work)
+        began.wait()
+        yield was_cancelled.result
 
 
 def _insert(server: BenchServer, window: Window, stop: Event) -> None:
