@@ -55,13 +55,13 @@ def main() -> None:
         for size in sizes:
             fill(server, (size - done) * 1_000_000, size * 1_000_000)
             results += _refreshes(server, size)
-            times = _times(server)
+            times = _times()
             results += [_answer(view, took, size, first) for view, took in times.items()]
             if not first:
                 results += _anonymity(server)
             first = first or times
             done = size
-        results += _exports(server)
+        results += _exports()
     folder = Path(__file__).parent
     # Only the figures of a size are kept. The names of the others contain counts of their run.
     save(folder, [entry for entry in recorded(folder) if " million" in entry["measure"]])
@@ -99,7 +99,7 @@ def _refreshes(server: BenchServer, size: int) -> list[Result]:
     ]
 
 
-def _times(server: BenchServer) -> dict[str, float]:
+def _times() -> dict[str, float]:
     """Return the median duration of each view's query in seconds. The queries are interleaved."""
     seen: dict[str, list[float]] = {view: [] for view in QUESTIONS}
     with psycopg.connect(export.analysts_conninfo(), autocommit=True) as analyst:
@@ -135,7 +135,7 @@ def _anonymity(server: BenchServer) -> list[Result]:
     ]
 
 
-def _exports(server: BenchServer) -> list[Result]:
+def _exports() -> list[Result]:
     """Compare the duration of a GeoParquet export of the streets with that of a plain COPY."""
     query = f"copy (select * from analytics.risk_by_street where city = '{NAME}') to stdout"
     parquet, copied = [], []

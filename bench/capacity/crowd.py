@@ -79,8 +79,8 @@ class Crowd:
         """In an overload, these kinds of call must leave some open files for the others."""
         self.watchers = 0
         """The number of friends who are watching a walk. None joins beyond `most_watchers`."""
-        self._tasks: set[asyncio.Task[None]] = set()
-        self._walking: dict[Walk, asyncio.Task[None]] = {}
+        self._tasks: set[asyncio.Task[object]] = set()
+        self._walking: dict[Walk, asyncio.Task[object]] = {}
 
     async def __aenter__(self) -> "Crowd":
         """Start the tasks that schedule calls. They send nothing until `resize` adds users."""
@@ -142,7 +142,7 @@ class Crowd:
         await asyncio.gather(*(join() for _ in range(_JOINING_AT_ONCE)))
         return surplus
 
-    def _start(self, work: Coroutine[Any, Any, None]) -> "asyncio.Task[None]":
+    def _start(self, work: Coroutine[Any, Any, object]) -> "asyncio.Task[object]":
         task = asyncio.create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
@@ -277,7 +277,7 @@ class Crowd:
                 self._start(self._post(walk, due))
                 if due <= half_way < due + every:
                     body = {"journey_id": walk.journey_id}
-                    self._start(_ignored(self._call("write", "check_in", walk.person, body)))
+                    self._start(self._call("write", "check_in", walk.person, body))
             if due <= renewal < due + every:
                 self._start(self._refresh(walk.person))
             due += every
@@ -361,10 +361,6 @@ async def _until(due: float) -> None:
     # in each iteration of the event loop, and would fall behind when the machine is busy.
     if (left := due - time.monotonic()) > 0:
         await asyncio.sleep(left)
-
-
-async def _ignored(call: Awaitable[Response]) -> None:
-    await call
 
 
 def _timestamp(unix: float) -> bytes:

@@ -21,7 +21,11 @@ from bench.routing import large_map
 CITY = "Made-up city"
 PERSON = "63617061-0000-4000-8000-"
 """The id of a person is this prefix and their number in twelve hexadecimal digits."""
-_MONTHS = 36
+_COPIES = 10
+"""How many copies of the map are placed side by side to form the city."""
+_USERS = 100_000
+"""The database holds a typical month of walks for this many users."""
+_CRIME_COUNT, _MONTHS = 3_000_000, 36
 _DAYS = 31
 """Days of walks to load.
 
@@ -135,17 +139,6 @@ _SCRATCH = "made_up_corners, made_up_walks, made_up_points, made_up_cells"
 
 
 @dataclass(frozen=True)
-class Size:
-    """How much data is built."""
-
-    copies: int = 10
-    """How many copies of the map are placed side by side to form the city."""
-    crimes: int = 3_000_000
-    users: int = 100_000
-    """The number of users. The database holds a typical month of walks for this many."""
-
-
-@dataclass(frozen=True)
 class Contents:
     """The amounts of data in the database after the build."""
 
@@ -162,7 +155,7 @@ def contents(server: OneServer) -> Contents | None:
     return Contents(**json.loads(path.read_text())) if path.exists() else None
 
 
-def build(server: OneServer, city: Path, size: Size) -> None:
+def build(server: OneServer, city: Path) -> None:
     """Create the server and load whatever is still missing."""
     streets = server.folder / "city.osm.pbf"
 
@@ -176,10 +169,10 @@ def build(server: OneServer, city: Path, size: Size) -> None:
 
     def write_map() -> None:
         streets.unlink(missing_ok=True)
-        large_map.write(city, streets, size.copies)
+        large_map.write(city, streets, _COPIES)
 
     def crimes_and_risk() -> None:
-        stage("crimes", lambda: _load_crimes(server, size))
+        stage("crimes", lambda: _load_crimes(server))
         stage("risk", lambda: server.saferoute("refresh-risk"))
 
     server.folder.mkdir(parents=True, exist_ok=True)
@@ -189,12 +182,12 @@ def build(server: OneServer, city: Path, size: Size) -> None:
         written.result()
         with server.loading():
             stage("streets", lambda: server.saferoute("import", "osm", streets, "--city", CITY))
-            stage("one day", lambda: _prepare(server, size))
+            stage("one day", lambda: _prepare(server))
             risk = pool.submit(crimes_and_risk)
             for age in range(_DAYS, -1, -1):
                 stage(f"day {age}", lambda: _load_day(server, age))  # noqa: B023
             risk.result()
-            _finish(server, size)
+            _finish(server)
 
 
 def renew(server: OneServer) -> None:
@@ -207,13 +200,13 @@ def renew(server: OneServer) -> None:
             db.execute(_DAY_BEFORE.format(period=period, oldest=oldest))
 
 
-def _prepare(server: OneServer, size: Size) -> None:
+def _prepare(server: OneServer) -> None:
     with server.connect() as db:
         db.execute(f"drop table if exists {_SCRATCH}")
         db.execute(_CORNERS)
-        walks = math.ceil(size.users * _WALKS_A_DAY)
-        db.execute(_ONE_DAY.format(users=size.users, walks=walks, corners=one(db, _CORNER_COUNT)))
-        db.execute(_CONTACTS, [size.users])
+        walks = math.ceil(_USERS * _WALKS_A_DAY)
+        db.execute(_ONE_DAY.format(users=_USERS, walks=walks, corners=one(db, _CORNER_COUNT)))
+        db.execute(_CONTACTS, [_USERS])
 
 
 def _period(db: psycopg.Connection, parent: str, start: object) -> str:
@@ -224,12 +217,12 @@ def _period(db: psycopg.Connection, parent: str, start: object) -> str:
     return str(period)
 
 
-def _load_crimes(server: OneServer, size: Size) -> None:
+def _load_crimes(server: OneServer) -> None:
     """Insert the crimes directly, which is several times faster than the import of a file."""
     with server.connect() as db:
         months = [month for (month,) in db.execute(_PAST_MONTHS, [_MONTHS])]
         periods = [_period(db, "core.crime_data", month) for month in months]
-        corners, each = one(db, _CORNER_COUNT), math.ceil(size.crimes / _MONTHS)
+        corners, each = one(db, _CORNER_COUNT), math.ceil(_CRIME_COUNT / _MONTHS)
         db.execute("select setseed(0.31)")
         # Skip triggers during the load. A later stage computes the risk from all the crimes.
         db.execute("set session_replication_role = replica")
@@ -257,7 +250,7 @@ def _load_day(server: OneServer, age: int) -> None:
         db.execute(f"vacuum {period}")
 
 
-def _finish(server: OneServer, size: Size) -> None:
+def _finish(server: OneServer) -> None:
     with server.connect() as db:
         db.execute("set role saferoute_owner")
         db.execute(
@@ -268,6 +261,6 @@ def _finish(server: OneServer, size: Size) -> None:
         db.execute(f"drop table if exists {_SCRATCH}")
         db.execute("vacuum analyze")
         [counts] = db.execute(_COUNTS).fetchall()
-    built = Contents(size.users, *counts)
+    built = Contents(_USERS, *counts)
     (server.folder / "contents.json").write_text(json.dumps(asdict(built)))
     print(built)

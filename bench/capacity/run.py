@@ -84,7 +84,7 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
     server = OneServer(given.folder.absolute())
     if given.part != "publish" and data.contents(server) is None:
-        data.build(server, map_of("Porto"), data.Size())
+        data.build(server, map_of("Porto"))
     if given.part == "forecast":
         with server.running():
             forecast.write(settings().owner_conninfo)

@@ -6,7 +6,6 @@ import time
 import uuid
 from collections import defaultdict
 from collections.abc import Awaitable, Callable
-from contextlib import asynccontextmanager
 from pathlib import Path
 from statistics import median, quantiles
 
@@ -70,9 +69,8 @@ async def alternate(ways: dict[str, Way], count: int, in_flight: int) -> dict[st
     return figures
 
 
-@asynccontextmanager
-async def connected(servers: Pair):
-    """Open the API's connection router in this process, and an asyncpg pool to the standby."""
+async def in_this_process(servers: Pair) -> list[Result]:
+    """Measure the cost of routing and of tokens in the API's connection router, without HTTP."""
     routed = Servers(servers.settings, lambda: None)
     await routed.open()
     # `reads` takes 16 of this pool's connections for its baseline without pooling. The other 16
@@ -81,7 +79,7 @@ async def connected(servers: Pair):
         servers.standby.url("authenticator"), min_size=16, max_size=32, reset=_no_reset
     )
     try:
-        yield routed, direct
+        return [*await reads(routed, direct), *await writes(routed)]
     finally:
         direct.terminate()
         await routed.close()
@@ -91,7 +89,7 @@ async def _no_reset(_connection: asyncpg.Connection) -> None:
     pass
 
 
-async def reads(routed: Servers, direct: asyncpg.Pool, results: list[Result]) -> None:
+async def reads(routed: Servers, direct: asyncpg.Pool) -> list[Result]:
     """Compare reads through the API's router with reads that go directly to the standby."""
     token = await seen_by_all(routed)
     free = [await direct.acquire() for _ in range(max(IN_FLIGHT))]
@@ -111,6 +109,7 @@ async def reads(routed: Servers, direct: asyncpg.Pool, results: list[Result]) ->
         "routed": lambda: routed.read(CALL, LIST, 5),
         "routed, token": lambda: routed.read(CALL, LIST, 5, after=token),
     }
+    results = []
     for in_flight in IN_FLIGHT:
         figures = await alternate(ways, READS, in_flight)
         for name, what in (("routed", "without"), ("routed, token", "with")):
@@ -122,6 +121,7 @@ async def reads(routed: Servers, direct: asyncpg.Pool, results: list[Result]) ->
                 ratio = value / median(figures[peer])
                 measure = f"read {what} token, {in_flight} in flight"
                 results.append(Result(measure, value, "µs", against, ratio, goal, ROUNDS))
+    return results
 
 
 async def seen_by_all(routed: Servers) -> Position:
@@ -134,7 +134,7 @@ async def seen_by_all(routed: Servers) -> Position:
     return position
 
 
-async def writes(routed: Servers, results: list[Result]) -> None:
+async def writes(routed: Servers) -> list[Result]:
     """Compare writes that fetch a consistency token with writes that do not."""
 
     async def write() -> None:
@@ -144,6 +144,7 @@ async def writes(routed: Servers, results: list[Result]) -> None:
         await write()
         assert await routed.position() is not None
 
+    results = []
     for in_flight in IN_FLIGHT:
         ways: dict[str, Way] = {"without": write, "with": write_with_token}
         figures = await alternate(ways, WRITES, in_flight)
@@ -152,6 +153,7 @@ async def writes(routed: Servers, results: list[Result]) -> None:
             ratio = value / median(figures[f"without{suffix}"])
             measure = f"{what}, {in_flight} in flight"
             results.append(Result(measure, value, "µs", "without", ratio, None, ROUNDS))
+    return results
 
 
 def staleness_results(outcome: Outcome, what: str, goal: str | None) -> list[Result]:
@@ -163,15 +165,6 @@ def staleness_results(outcome: Outcome, what: str, goal: str | None) -> list[Res
         Result(f"read {what}, median", percentiles[49], "ms"),
         Result(f"read {what}, 99 %", percentiles[98], "ms"),
     ]
-
-
-async def in_this_process(servers: Pair) -> list[Result]:
-    """Measure the cost of routing and of tokens, without HTTP."""
-    results: list[Result] = []
-    async with connected(servers) as (routed, direct):
-        await reads(routed, direct, results)
-        await writes(routed, results)
-    return results
 
 
 def main() -> None:

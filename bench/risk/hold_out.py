@@ -6,7 +6,7 @@ then produces the forecast for every cell before each quarter.
 """
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 import numpy as np
@@ -15,10 +15,11 @@ import psycopg
 
 from bench.harness.postgres import one
 from bench.report import Result
-from bench.risk.washington import ZONE, import_crimes, know_until, midnight, quarter_after
+from bench.risk.washington import ZONE, import_crimes, know_until, midnight
 
 Floats = npt.NDArray[np.float64]
 QUARTERS = [midnight(year, month) for year in (2015, 2016, 2017) for month in (1, 4, 7, 10)][:11]
+QUARTER = timedelta(days=91)
 WARDS = ("3", "4")
 HOUR_SHARE = np.repeat([5, 2], 24) / 168
 # The weight of a uniform forecast that is mixed into ours. Without it, a crime in a place with a
@@ -123,7 +124,7 @@ def run(connection: psycopg.Connection, conninfo: str) -> list[Result]:
         # Build the "hour-blind" baseline, which gives a cell the same risk at all hours. The hourly
         # factors average 1 over a week, so a cell's weekly mean is its risk without those factors.
         blind = np.repeat((with_hours @ HOUR_SHARE)[:, None], 48, axis=1)
-        rows = connection.execute(_VIOLENCE, [start, quarter_after(start)]).fetchall()
+        rows = connection.execute(_VIOLENCE, [start, start + QUARTER]).fetchall()
         cells = np.array([cell for cell, _ in rows])
         hours = np.array([week_hour(at) for _, at in rows])
         trained = trained_cells(connection)

@@ -30,6 +30,7 @@ PAIRS = Path(__file__).with_name("pairs.csv")
 BOXES = {PORTO: (-8.69, 41.14, -8.56, 41.185), BALTIMORE: (-77, 39.1, -76, 39.5)}
 # The goals for length and for isolated metres, as ratios to the shortest walk.
 SHAPE_GOALS = {WASHINGTON: (1.15, 0.5), PORTO: (1.04, 0.4), BALTIMORE: (1.15, 0.5)}
+DRAWN_PAIRS = 300
 APART_M = (800, 3000)
 REACH_M = 50
 DETOURS = 3
@@ -81,13 +82,11 @@ def washington_pairs() -> list[Pair]:
         return [tuple(map(float, row[1:])) for row in islice(csv.reader(file), 1, None)]
 
 
-def random_pairs(
-    connection: psycopg.Connection, box: Sequence[float], count: int = 300
-) -> list[Pair]:
+def random_pairs(connection: psycopg.Connection, box: Sequence[float]) -> list[Pair]:
     """Draw pairs of corners of named streets that are 0.8 to 3 km apart."""
     places = np.array(connection.execute(_PLACES, box).fetchall())
     random, pairs = np.random.default_rng(1), []
-    while len(pairs) < count:
+    while len(pairs) < DRAWN_PAIRS:
         one, other = random.choice(places, 2)
         if APART_M[0] <= np.hypot(*(one[2:] - other[2:])) <= APART_M[1]:
             pairs.append((*one[:2].tolist(), *other[:2].tolist()))
@@ -153,7 +152,7 @@ def ways_taken(walks: Sequence[Walks], city: City) -> list[Result]:
     street_map, walk = StreetMap(map_of(city.name), city.srid), _last_walk(city)
     both = [(street_map.examine(each.shortest), street_map.examine(each.safest)) for each in walks]
     fast = [(a.fast_m, b.fast_m) for a, b in both]
-    crossings = [(len(a.unmarked_crossings), len(b.unmarked_crossings)) for a, b in both]
+    crossings = [(a.unmarked_crossings, b.unmarked_crossings) for a, b in both]
     off_street = [(a.off_street_m, b.off_street_m) for a, b in both]
     return [
         *compared(f"metres of fast road on {walk}", "m", SHORTEST, fast, 1),

@@ -39,22 +39,12 @@ SAME_NODE_M = 0.3
 
 
 class Findings(NamedTuple):
-    """The points of a walk that are on a fast road or away from streets, and its crossings."""
+    """A walk's metres on fast roads and away from streets, and its crossings."""
 
-    step_m: float
-    fast: Geometries
-    off_street: Geometries
-    unmarked_crossings: Geometries
-
-    @property
-    def fast_m(self) -> float:
-        """The metres on fast roads."""
-        return self.step_m * len(self.fast)
-
-    @property
-    def off_street_m(self) -> float:
-        """The metres away from streets, in parks or in tunnels."""
-        return self.step_m * len(self.off_street)
+    fast_m: float
+    off_street_m: float
+    """The metres away from streets, in parks or in tunnels."""
+    unmarked_crossings: int
 
 
 class StreetMap:
@@ -104,11 +94,11 @@ class StreetMap:
             | self._is_tunnel[way]
         )
         crossings = self._crossings(walk, self._is_main[way])
+        step_m = walk.length / len(points)
         return Findings(
-            walk.length / len(points),
-            points[self._is_fast[way]],
-            points[is_off_street],
-            crossings[~is_near(self._markings, crossings, MARKING_REACH_M)],
+            step_m * int(self._is_fast[way].sum()),
+            step_m * int(is_off_street.sum()),
+            int((~is_near(self._markings, crossings, MARKING_REACH_M)).sum()),
         )
 
     def _crossings(self, walk: shapely.LineString, is_on_main: npt.NDArray[np.bool_]) -> Geometries:

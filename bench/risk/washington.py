@@ -8,7 +8,7 @@ import csv
 import gzip
 import tempfile
 from collections.abc import Callable
-from datetime import datetime, timedelta
+from datetime import datetime
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
@@ -59,8 +59,3 @@ def know_until(connection: psycopg.Connection, moment: datetime) -> None:
         [moment],
     )
     connection.execute("select core.refresh_risk()")
-
-
-def quarter_after(moment: datetime) -> datetime:
-    """Return the time 91 days later."""
-    return moment + timedelta(days=91)

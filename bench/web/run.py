@@ -10,8 +10,7 @@ import re
 import statistics
 import time
 import uuid
-from collections.abc import AsyncIterator
-from contextlib import ExitStack, asynccontextmanager
+from contextlib import ExitStack
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -56,12 +55,6 @@ FOLLOW = """() => {
   const note = () => window.moves.push(Date.now());
   new MutationObserver(note).observe(mark, { attributeFilter: ["style"] });
 }"""
-
-
-@asynccontextmanager
-async def chromium() -> AsyncIterator[Browser]:
-    async with async_playwright() as playwright:
-        yield await playwright.chromium.launch(executable_path="/usr/bin/chromium", args=FLAGS)
 
 
 def packed(url: str) -> int:
@@ -155,7 +148,8 @@ async def measure(url: str) -> list[Result]:
         begun = {"journey_id": walk.journey_id, **where}
         client.post("/rpc/start_journey", json=begun).raise_for_status()
         share = client.post("/rpc/share_journey", json={"journey_id": walk.journey_id}).json()
-    async with chromium() as browser:
+    async with async_playwright() as playwright:
+        browser = await playwright.chromium.launch(executable_path="/usr/bin/chromium", args=FLAGS)
         await usable(browser, url)  # Warm up the server's gzip cache.
         times = [await usable(browser, url) for _ in range(ROUNDS)]
         taps = await taps_to_walk_home(browser, url)
