@@ -5,6 +5,7 @@ compared with COPY into a bare table. Single positions are posted over HTTP, wit
 commit.
 """
 
+import argparse
 import datetime
 import json
 import random
@@ -19,7 +20,7 @@ import psycopg
 
 from bench.harness.postgres import bench_server, sign_in
 from bench.ingest import posts, trackers
-from bench.report import Result, write_result
+from bench.report import Result, update_result
 
 BATCH = 1000
 ROUNDS = 150
@@ -148,8 +149,15 @@ class Bench:
 
 
 def main() -> None:
-    results = batches() + posts.results() + trackers.results()
-    write_result(Path(__file__).parent, "How fast positions are stored", results)
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument(
+        "--without-trackers", action="store_true", help="leave out the part on tracker apps"
+    )
+    given = parser.parse_args()
+    results = batches() + posts.results()
+    if not given.without_trackers:
+        results += trackers.results()
+    update_result(Path(__file__).parent, "How fast positions are stored", results)
 
 
 def batches() -> list[Result]:
