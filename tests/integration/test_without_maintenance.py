@@ -3,6 +3,7 @@
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -96,6 +97,9 @@ def machine(cluster_directory: Path) -> Iterator[TimeMachine]:
 
 @pytest.mark.servers
 def test_no_point_is_lost_without_maintenance(machine: TimeMachine, tmp_path: Path) -> None:
+    # The server is a copy of one that may have been installed before midnight.
+    maintain = partial(saferoute_here, "partitions", "maintain", **machine.environment(tmp_path))
+    assert maintain().returncode == 0
     machine.as_walker("select api.start_journey(%s, -77.03, 38.9)", JOURNEY)
     assert machine.as_walker(RECORD, JOURNEY)["accepted"] == 1
     assert machine.health() == ("green", "")
@@ -122,7 +126,7 @@ def test_no_point_is_lost_without_maintenance(machine: TimeMachine, tmp_path: Pa
     assert "Only 0 of 7 periods ahead are there" in problems
     assert "Quarantined points wait for their period (1)" in problems
 
-    done = saferoute_here("partitions", "maintain", "--json", **machine.environment(tmp_path))
+    done = maintain("--json")
     assert done.returncode == 0, done.stderr
     points = json.loads(done.stdout)[1]
     assert (points["set"], points["premade"], points["replayed"]) == ("journey_points", 9, 1)
