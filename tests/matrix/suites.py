@@ -61,7 +61,8 @@ def add_python(system: Chroot) -> str:
     system.add("python3-venv", "python3-psycopg2", "faketime", "pgbouncer", "redis-server")
     system.run("python3", "-m", "venv", _VENV)
     shutil.copy(REPOSITORY / "requirements" / "dev.lock", system.root / "srv")
-    _pip_install(system, "-r", "/srv/dev.lock")
+    # The lock is complete. Debian 12's pip would miss a pin that it has only with an extra.
+    _pip_install(system, "--no-deps", "-r", "/srv/dev.lock")
     return system.run(_PYTHON, "--version").split()[1]
 
 
