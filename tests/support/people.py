@@ -292,7 +292,7 @@ def watch(db: psycopg.Connection, user_id: UUID) -> None:
     journey_id = uuid4()
     db.execute(
         """insert into core.counted_people (user_id, period, cell, week_part)
-        values (%s, '2026-10-01', 'dqcjrk', 1)""",
+        values (%s, date_trunc('month', now(), 'UTC'), 'dqcjrk', 1)""",
         [user_id],
     )
     db.execute(
