@@ -76,11 +76,11 @@ begin
         when v_alert.headline in ('no_news', 'helper_left') or v_alert.headline = 'called_again' and v_alert.cause = 'sos' then v_alert.headline
         else 'alert_' || v_alert.cause
     end;
-    -- A statement locks every table that it names. The query stands alone so that an SOS never waits for core.watches.
+    -- A statement locks every table that it names. The conditions are nested so that an SOS does not wait for core.watches.
     if v_template = 'alert_deviation' then
-        v_template := coalesce(
-            (select 'alert_wrong_way' from core.watches as w where w.journey_id = v_alert.journey_id and w.is_riding), v_template
-        );
+        if exists (select from core.watches as w where w.journey_id = v_alert.journey_id and w.is_riding) then
+            v_template := 'alert_wrong_way';
+        end if;
     end if;
     if v_template = 'called_again' then
         v_called_at := v_alert.last_called_at;
