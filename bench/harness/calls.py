@@ -4,7 +4,7 @@ import math
 from collections.abc import Iterable
 
 CONSOLE_OPTIONS = {"guidance": {"language": "en", "voice_units": "metric", "annotations": False}}
-"""What web/console/walks.js adds to the arguments of `safe_routes`."""
+"""The arguments that web/console/walks.js adds to a call of `safe_routes`."""
 
 
 def trip_between(ends: Iterable[float]) -> dict[str, float]:
