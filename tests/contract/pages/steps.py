@@ -14,6 +14,7 @@ from tests.support.walks import Walk
 START, HOME = (-77.034, 38.9), (-77.027, 38.907)
 SOS = "SOS: alert my contacts"
 TIMER = "Check on me in 20 minutes"
+DISTANCE = "select st_distance(%s::geography, st_point(%s, %s)::geography)"
 
 
 def settle_in(town: Town, walker: Walk) -> str:
@@ -45,6 +46,19 @@ def set_out_earlier(town: Town, walker: Walk) -> None:
         "update core.journeys set started_at = started_at - interval '28 min' where user_id = %s",
         [walker.person],
     )
+
+
+async def leave_route(town: Town, phone: Phone) -> tuple[float, float]:
+    """Move the phone away from its route until the page notices, and return the last position."""
+    route = of_watch(town, phone, "st_astext(route)")
+    corners = ((START[0], HOME[1]), (HOME[0], START[1]), (-77.031, 38.904))
+    lon, lat = max(corners, key=lambda corner: town.one(DISTANCE, route, *corner))
+    for step in (0, 0.0002):
+        # Wait for each position. The page needs two, and a busy browser reports only the last.
+        async with phone.page.expect_response(position_at(lon + step)):
+            await phone.move(lon + step, lat)
+    await expect(phone.page.locator("#turn")).to_contain_text("You have left the route")
+    return lon + step, lat
 
 
 async def assert_followed(town: Town, phone: Phone, lat: float) -> None:

@@ -9,6 +9,7 @@ from api.endpoints.pages.console import texts
 from tests.contract.pages.steps import (
     START,
     TIMER,
+    leave_route,
     of_watch,
     set_out,
     settle_in,
@@ -256,8 +257,7 @@ async def test_a_deadline_that_she_has_set_survives_a_new_route_and_an_outdated_
     await phone.page.get_by_label("Minutes from now").fill("5")
     await phone.tap("Done")
     await expect(phone.page.get_by_role("dialog")).to_be_hidden()
-    for lat in (38.905, 38.9051, 38.9052):
-        await phone.move(START[0] + 0.001, lat)
+    await leave_route(town, phone)
     await phone.tap("New route")
     await expect(phone.button("New route")).to_be_hidden()
     assert of_watch(town, phone, MINUTES_LEFT) == 5

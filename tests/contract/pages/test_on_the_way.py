@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.async_api import expect
 
-from tests.contract.pages.steps import of_watch, position_at, set_out
+from tests.contract.pages.steps import DISTANCE, leave_route, of_watch, set_out
 from tests.support.console import SCREEN, Phone
 from tests.support.served_town import Town
 
@@ -15,19 +15,11 @@ async def test_rerouting_replaces_the_route_that_the_server_monitors(
     town: Town, phone: Phone
 ) -> None:
     await set_out(town, phone, "screen")
-    line = of_watch(town, phone, "st_astext(route)")
-    far = "select st_distance(%s::geography, st_point(%s, %s)::geography)"
-    corners = ((-77.034, 38.907), (-77.027, 38.9), (-77.031, 38.904))
-    lon, lat = max(corners, key=lambda corner: town.one(far, line, *corner))
-    for step in (0, 0.0002):
-        # Wait for this very position, or the browser may report the two moves as one.
-        async with phone.page.expect_response(position_at(lon + step)):
-            await phone.move(lon + step, lat)
-    await expect(phone.page.locator("#turn")).to_contain_text("You have left the route")
+    here = await leave_route(town, phone)
     await phone.check("detour-1-off-route")
     await phone.tap("New route")
     await expect(phone.page.locator("#turn-distance")).to_be_visible()
-    assert town.one(far, of_watch(town, phone, "st_astext(route)"), lon + 0.0002, lat) < 20
+    assert town.one(DISTANCE, of_watch(town, phone, "st_astext(route)"), *here) < 20
 
 
 async def test_a_friend_sees_the_route_only_if_the_walker_shares_it(
