@@ -77,6 +77,15 @@ def test_a_result_shows_its_age_in_commits(tmp_path):
     assert "|600|" in row(performance.page(tmp_path), "calls answered by one")
 
 
+def test_each_result_names_its_machine(tmp_path):
+    record(tmp_path, "rpc", Result(CALLS, 1, "1/s"), machine="fast")
+    record(tmp_path, "tiles", Result("from a standby, p50", 5, "ms"), machine="slow")
+    page = performance.page(tmp_path)
+    assert "A (fast) or B (slow)" in page
+    assert "|A|" in row(page, "calls answered by one")
+    assert "|B|" in row(page, "uncached map tile")
+
+
 def test_a_benchmark_without_a_result_is_shown_as_not_measured_yet(tmp_path):
     assert "|not measured yet|" in row(performance.page(tmp_path), "one server's capacity")
 

@@ -19,7 +19,7 @@ _PAGE = """\
 # Performance
 
 `saferoute reference` generates this page from `bench/*/result.json`, which hold all figures.
-`make bench QUESTION=alerts` repeats one benchmark. Measured on: {machines}.
+`make bench QUESTION=alerts` repeats one benchmark.
 
 - **Compared** is our figure divided by that of the strongest peer measured, or of a baseline. The
   peers are the router Valhalla, the API server PostGraphile, the tile server tipg, the importer
@@ -28,6 +28,7 @@ _PAGE = """\
   comparison. "Noise" marks a time or rate within 10 % of its goal.
 - **Age** is the number of commits between a result and the newest one. An old figure may no longer
   be true.
+- **Machine** is {machines}. Times from different machines cannot be compared.
 
 {figures}"""
 LABELS = {
@@ -159,19 +160,22 @@ def page(bench: Path = REPOSITORY / "bench") -> str:
     for file in sorted(bench.glob("*/result.json")):
         results[file.parent.name] = json.loads(file.read_text())
     newest = max((e.get("commit_number", 0) for each in results.values() for e in each), default=0)
-    rows, machines = [], set()
+    rows = []
+    letters: dict[str, str] = {}
     for name, entries in results.items():
         method = f"[{name}](../bench/{name}/README.md)"
         for label, entry in shown(name, entries):
             if entry is None:
-                rows.append((label, "not measured yet", "", "", "", method))
+                rows.append((label, "not measured yet", "", "", "", "", method))
                 continue
             age = newest - entry["commit_number"] if "commit_number" in entry else _UNKNOWN
             cells = (_figure(entry), _comparison(entry, entries), _missed_goal(entry), str(age))
-            rows.append((label, *cells, method))
-            machines.add(entry.get("machine", _UNKNOWN))
-    headings = ("measured", "figure", "compared", "missed goal", "age", "method")
-    return _PAGE.format(machines="; ".join(sorted(machines)), figures=table(headings, rows))
+            machine = entry.get("machine", _UNKNOWN)
+            letter = letters.setdefault(machine, chr(ord("A") + len(letters)))
+            rows.append((label, *cells, letter, method))
+    headings = ("measured", "figure", "compared", "missed goal", "age", "machine", "method")
+    machines = " or ".join(f"{letter} ({machine})" for machine, letter in letters.items())
+    return _PAGE.format(machines=machines, figures=table(headings, rows))
 
 
 def shown(benchmark: str, entries: Sequence[Entry]) -> Iterator[tuple[str, Entry | None]]:
