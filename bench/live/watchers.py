@@ -17,6 +17,9 @@ import uvloop
 from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
 
 _AT_ONCE = 64  # handshakes in flight
+_RETRY_S = 1
+_PATIENCE_S = 60
+_ERROR = b'{"type":"error"'
 _POSITION = b'{"type":"position"'
 _SEQ = b'"seq":'
 
@@ -51,6 +54,10 @@ class Watcher(WSListener):  # type: ignore[misc]
             self._note(payload)
         elif b'"subscribed"' in payload and not self.ready.done():
             self.ready.set_result(None)
+        elif payload.startswith(_ERROR) and not self.ready.done():
+            # An overloaded gateway refuses subscriptions, and a client then asks again.
+            print(f"refused with {json.loads(payload)['code']}", file=sys.stderr)
+            asyncio.get_running_loop().call_later(_RETRY_S, self.on_ws_connected, transport)
 
     def on_ws_disconnected(self, transport: WSTransport) -> None:
         self._arrived.closed += 1
@@ -105,7 +112,7 @@ async def main() -> None:
                 read_buffer_init_size=1024,
                 local_addr=(order["address"], 0),
             )
-            await listener.ready
+            await asyncio.wait_for(listener.ready, _PATIENCE_S)
             return listener
 
     kept = await asyncio.gather(*map(connect, order["watchers"]))
