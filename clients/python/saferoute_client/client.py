@@ -23,6 +23,8 @@ _CLOSE_S = 1.0
 """Timeout of the closing handshake, which a hung gateway never completes."""
 _CALLS = 16  # The most send_points calls in flight that the gateway allows.
 _UNAUTHORIZED = 4401
+_REFUSED = "SR"
+"""The prefix of the error codes with which the gateway refuses a topic for good."""
 
 Token = str | Callable[[], Awaitable[str]]
 
@@ -192,6 +194,9 @@ class LiveClient:
         elif kind == "subscribed":
             watch.begin(topic)
         elif kind == "error":
+            if not frame["code"].startswith(_REFUSED):
+                # The gateway is overloaded or has no database, so reconnect after a pause.
+                raise ConnectionError(frame["message"])
             watch.fail(RefusedError(frame["code"], frame["message"]))
         elif read := READERS.get(kind):
             watch.take(read(frame))

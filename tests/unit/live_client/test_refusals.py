@@ -61,6 +61,18 @@ async def test_a_refused_topic_does_not_affect_other_topics():
         assert len(await take(live, 1, USER)) == 1
 
 
+@pytest.mark.parametrize("code", ["PGRST000", "PGRST003", "57014", "40001", "XX000"])
+async def test_an_alert_arrives_although_the_first_subscription_met_an_outage(code):
+    async def outage(connection: ServerConnection) -> None:
+        asked = await heard(connection)
+        error = {"code": code, "message": "Retry shortly.", "topic": asked["subscribe"]}
+        await say(connection, {"type": "error", **error})
+        await connection.wait_closed()
+
+    async with gateway(outage, send_one_alert) as url, LiveClient(url, token="t") as live:
+        assert len(await take(live, 1, USER)) == 1
+
+
 async def test_a_token_that_has_expired_is_replaced():
     tokens = ["old", "new", "new"]
 
