@@ -215,7 +215,7 @@ def test_the_certificate_is_renewed_when_it_is_due(server: Machine) -> None:
     wait_for(lambda: served_certificate(server) != before, "a new certificate", 20)
 
 
-def test_a_server_sized_for_two_gigabytes_uses_about_half_of_them_with_washington_imported(
+def test_a_server_sized_for_two_gigabytes_uses_at_most_one_with_washington_imported(
     server: Machine,
 ) -> None:
     for name in (STREETS, CRIMES):
@@ -231,8 +231,7 @@ def test_a_server_sized_for_two_gigabytes_uses_about_half_of_them_with_washingto
     megabytes = sum(map(int, re.findall(r"\d+", sizes))) * 1024 / 1e6
     packages = server.run(f"du -s --block-size=MB {CLONE}/.venv").split()[0]
     print(f"memory (PSS): {megabytes:.0f} MB; Python packages: {packages}")
-    # The lane for alarms and its connections may take 100 MB, and everything else 1,000 MB.
-    assert megabytes <= 1100
+    assert megabytes <= 1000
     assert int(packages.removesuffix("MB")) <= 500
 
 
