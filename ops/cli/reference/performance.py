@@ -50,8 +50,7 @@ LABELS = {
     "alerts": {
         "median of runs: call until its texts": "SOS until its SMS are sent, p99, median of "
         "several runs",
-        "call until its texts are at the provider, p99": "the same in a single run on a slower "
-        "CPU, which this load overloads",
+        "call until its texts are at the provider, p99": "the same in a single run",
         "call until every online contact has it, p99": "SOS until online contacts see it, p99, in "
         "that run",
         "*hangs: SOS to SMS": "SOS until SMS if one provider hangs, p99",
