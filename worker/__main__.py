@@ -56,6 +56,7 @@ def _work(queue: str) -> None:
         # If the primary is down, start without deleting the expired tasks.
         with suppress(psycopg.Error):
             database.discard_expired(queue)
+    app.conf.include = kind.modules
     app.conf.broker_transport_options = transport_options(settings(), queue)
     telemetry.tracer()  # Import its libraries now, so that the first alarm does not wait for that.
     app.worker_main(

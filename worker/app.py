@@ -41,14 +41,24 @@ class Queue:
     """The number of tasks that run at once."""
     visibility_timeout_s: int
     """An unacknowledged task is redelivered after this time, in case its worker was killed."""
+    modules: tuple[str, ...]
+    """The modules with the queue's tasks. A worker imports no others, which saves memory."""
 
 
+_MESSAGES = ("worker.jobs.tasks", "worker.jobs.replies", "worker.jobs.offers")
+_SHORT = (
+    "worker.jobs.housekeeping",
+    "worker.jobs.self_test",
+    "worker.jobs.concern_mail",
+    "worker.analyses.writing",
+)
+_LONG = ("worker.jobs.maintenance", "worker.reports.tasks", "worker.analyses.overnight")
 QUEUES = {
-    "alarm": Queue("threads", 8, 30),
-    "default": Queue("threads", 4, 60),
+    "alarm": Queue("threads", 8, 30, _MESSAGES),
+    "default": Queue("threads", 4, 60, _MESSAGES + _SHORT),
     # The visibility timeout must exceed the longest `time_limit` of the bulk tasks, or a task that
     # is still running would be delivered again.
-    "bulk": Queue("prefork", 2, 2 * 3600),
+    "bulk": Queue("prefork", 2, 2 * 3600, _LONG),
 }
 
 
@@ -79,15 +89,7 @@ class Consumer(CeleryConsumer):
 
 def application(values: Settings) -> Celery:
     """Create the Celery application for these settings."""
-    tasks = [
-        "worker.jobs.tasks",
-        "worker.reports.tasks",
-        "worker.jobs.replies",
-        "worker.jobs.offers",
-    ]
-    tasks += ["worker.jobs.self_test", "worker.jobs.concern_mail"]
-    tasks += ["worker.analyses.writing", "worker.analyses.overnight"]
-    app = Celery("saferoute", include=tasks)
+    app = Celery("saferoute", include=[*_MESSAGES, *_SHORT, *_LONG])
     is_ours = values.is_broker_postgresql
     nameless = Exchange("")
     app.conf.update(

@@ -7,8 +7,10 @@ from operator import itemgetter
 from typing import Any
 from urllib.parse import urlsplit
 
+import http_ece
+from cryptography.hazmat.primitives.asymmetric import ec
 from py_vapid import Vapid02
-from pywebpush import WebPusher, WebPushException
+from py_vapid.utils import b64urldecode
 
 from common.settings import Settings
 from worker.channels import Message, Sent
@@ -128,9 +130,10 @@ def notification_content(message: Message, *, has_event: bool = True) -> bytes:
 
 
 def _encrypted(message: Message, content: bytes) -> bytes:
+    """Encrypt `content` for the browser as RFC 8291 says, with a new key for each message."""
+    ours = ec.generate_private_key(ec.SECP256R1())
     try:
-        keys = {name: message.keys[name] for name in ("p256dh", "auth")}
-        pusher = WebPusher({"endpoint": message.address, "keys": keys})
-        return bytes(pusher.encode(content, content_encoding="aes128gcm")["body"])
-    except (WebPushException, ValueError, LookupError):
+        theirs, secret = (b64urldecode(message.keys[name].encode()) for name in ("p256dh", "auth"))
+        return bytes(http_ece.encrypt(content, private_key=ours, dh=theirs, auth_secret=secret))
+    except (http_ece.ECEException, ValueError, LookupError):
         raise RefusedError("the browser's push keys are invalid: it must subscribe again") from None

@@ -1,4 +1,4 @@
-"""The workers' main tasks: deliveries, the periodic `sweep`, escalation and maintenance.
+"""The workers' main tasks: deliveries, the periodic `sweep` and escalation.
 
 A task only prompts a worker to look at the database, where the work itself is recorded. A
 duplicate, late or needless task is therefore harmless.
@@ -7,9 +7,7 @@ We do not use Celery's retries. A failed task schedules its retry in the row tha
 it cannot, `sweep` finds that row and queues a new task.
 """
 
-import asyncio
 import logging
-import signal
 import threading
 import time
 from collections.abc import Callable, Mapping
@@ -19,13 +17,11 @@ from typing import Any
 
 import psycopg
 
-from common.redis.client import RedisGoneError
-from common.settings import settings
 from worker.app import app
 from worker.channels import Message, Sent, sending_pools, telemetry, texts
 from worker.channels.clients import channels
 from worker.channels.sms_parts import parts_of
-from worker.jobs import masters, redis_files, relay
+from worker.jobs import relay
 from worker.outside.errors import (
     BlockedError,
     HeldBackError,
@@ -34,13 +30,13 @@ from worker.outside.errors import (
     UnavailableError,
 )
 from worker.outside.http import TOTAL_S
-from worker.runtime import command, database
+from worker.runtime import database
 
 _LOG = logging.getLogger("saferoute.worker")
 _LEASE_S = 10
 _AT_ONCE = 500
-"""The maximum number of rows that `sweep` and `tidy` handle per query. One machine's workers send
-about this many messages in the two seconds between two runs of `sweep`.
+"""The maximum number of rows that `sweep` handles per query. One machine's workers send about
+this many messages in the two seconds between two runs of `sweep`.
 """
 _ENDINGS = ("cancelled", "resolved", "lapsed")
 """The kinds of message which say that an alert is over."""
@@ -130,83 +126,6 @@ def _sound_alarms() -> None:
 def escalate() -> None:
     """Notify the next tier of contacts for each alert that nobody has acknowledged in time."""
     database.call("escalate")
-
-
-@app.task(name="sweep_access")
-def sweep_access() -> None:
-    """Send the notices about access that have waited, reset codes, and ask contacts to confirm."""
-    database.call("sweep_access")
-
-
-@app.task(name="tidy")
-def tidy() -> None:
-    """Delete rows whose retention period has ended."""
-    while database.call("tidy", _AT_ONCE) >= _AT_ONCE:
-        pass
-
-
-@app.task(name="spread_masters")
-def spread_masters() -> None:
-    """Rebalance the masters of Redis Cluster after a host has come back."""
-    try:
-        moved = asyncio.run(masters.spread(settings()))
-    except RedisGoneError as error:
-        _LOG.warning("[redis.rebalance_failed] Could not rebalance Redis (%s). Will retry.", error)
-    else:
-        if moved:
-            _LOG.info(
-                "[redis.rebalanced] Promoting Redis at %s, to spread masters over hosts.", moved
-            )
-
-
-@app.task(name="rewrite_redis_files")
-def rewrite_redis_files() -> None:
-    """Remove deleted and expired data from the files of Redis, unless somebody else runs it."""
-    if not settings().own_servers:
-        for problem in redis_files.rewrite(settings()):
-            _LOG.warning(
-                "[redis.rewrite_failed] Could not purge deleted data from the files of Redis (%s). "
-                "Will retry tomorrow.",
-                problem,
-            )
-
-
-@app.task(name="refresh_risk", time_limit=3600)
-def refresh_risk() -> None:
-    """Recompute the risk of streets from the current crimes."""
-    _saferoute("refresh-risk", timeout_s=3500)
-
-
-@app.task(name="show_new_crimes", time_limit=3600)
-def show_new_crimes() -> None:
-    """Recompute the risk of streets if there are new crimes. This runs every minute."""
-    if database.call("has_new_crimes"):
-        _saferoute("refresh-risk", timeout_s=3500)
-
-
-@app.task(name="maintain", time_limit=6600)
-def maintain() -> None:
-    """Create the upcoming partitions, and retire the expired ones."""
-    _saferoute("partitions", "maintain", timeout_s=6500)
-
-
-@app.task(name="refresh_feeds", time_limit=6600)
-def refresh_feeds() -> None:
-    """Download the crimes and maps of the cities where it is night."""
-    _saferoute("feeds", "refresh", "--due", timeout_s=6500)
-
-
-@app.task(name="refresh_analytics", time_limit=6600)
-def refresh_analytics() -> None:
-    """Aggregate the walks of completed days for analysts."""
-    _saferoute("refresh-analytics", timeout_s=6500)
-
-
-@app.task(name="backup", time_limit=6600)
-def backup() -> None:
-    """Back up the database, if backups are configured on this machine."""
-    if settings().backup_config is not None:
-        _saferoute("backup", timeout_s=6500)
 
 
 @database.patient
@@ -331,18 +250,3 @@ def _message(claim: Mapping[str, Any]) -> Message:
         is_retry=claim["attempts"] > 1,
         is_urgent=bool(claim.get("event")) and claim.get("kind") not in _ENDINGS,
     )
-
-
-def _saferoute(*words: str, timeout_s: float) -> None:
-    """Run the `saferoute` command, and log the end of its error output if it fails."""
-    done = command.saferoute(*words, timeout_s=timeout_s)
-    if done.returncode:
-        is_killed = done.returncode == -signal.SIGKILL
-        _LOG.error(
-            "[command.failed] The scheduled command `saferoute %s` failed. Fix the cause, and run "
-            "it again: %s",
-            " ".join(words),
-            "it was killed, probably for lack of memory"
-            if is_killed
-            else done.stderr.strip()[-500:],
-        )

@@ -63,12 +63,6 @@ def export(report_id: str) -> None:
     _make(report_id, _EXPORT_LEASE, _export)
 
 
-@app.task(name="sweep_reports")
-def sweep_reports() -> None:
-    """Requeue the reports that no worker is generating."""
-    database.call("sweep_reports")
-
-
 def _make(report_id: str, lease: timedelta, make: Callable[[Claim], Made]) -> None:
     """Claim a report, generate it with `make`, and store the result.
 

@@ -1,0 +1,59 @@
+"""The short periodic tasks that look after the database and Redis."""
+
+import asyncio
+import logging
+
+from common.redis.client import RedisGoneError
+from common.settings import settings
+from worker.app import app
+from worker.jobs import masters, redis_files
+from worker.runtime import database
+
+_LOG = logging.getLogger("saferoute.worker")
+_AT_ONCE = 500
+"""The maximum number of rows that `tidy` deletes per query."""
+
+
+@app.task(name="sweep_access")
+def sweep_access() -> None:
+    """Send the notices about access that have waited, reset codes, and ask contacts to confirm."""
+    database.call("sweep_access")
+
+
+@app.task(name="sweep_reports")
+def sweep_reports() -> None:
+    """Requeue the reports that no worker is generating."""
+    database.call("sweep_reports")
+
+
+@app.task(name="tidy")
+def tidy() -> None:
+    """Delete rows whose retention period has ended."""
+    while database.call("tidy", _AT_ONCE) >= _AT_ONCE:
+        pass
+
+
+@app.task(name="spread_masters")
+def spread_masters() -> None:
+    """Rebalance the masters of Redis Cluster after a host has come back."""
+    try:
+        moved = asyncio.run(masters.spread(settings()))
+    except RedisGoneError as error:
+        _LOG.warning("[redis.rebalance_failed] Could not rebalance Redis (%s). Will retry.", error)
+    else:
+        if moved:
+            _LOG.info(
+                "[redis.rebalanced] Promoting Redis at %s, to spread masters over hosts.", moved
+            )
+
+
+@app.task(name="rewrite_redis_files")
+def rewrite_redis_files() -> None:
+    """Remove deleted and expired data from the files of Redis, unless somebody else runs it."""
+    if not settings().own_servers:
+        for problem in redis_files.rewrite(settings()):
+            _LOG.warning(
+                "[redis.rewrite_failed] Could not purge deleted data from the files of Redis (%s). "
+                "Will retry tomorrow.",
+                problem,
+            )
