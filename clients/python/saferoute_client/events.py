@@ -48,16 +48,24 @@ async def _frames(
     asked = {"topic": topic} if since is None else {"topic": topic, "last_seq": str(since)}
     with contextlib.suppress(httpx.TransportError):
         async with client.stream("GET", url, params=asked) as response:
-            if response.status_code in BUSY:
+            if response.status_code in BUSY or response.is_server_error:
                 return
             if response.status_code != httpx.codes.OK:
-                error = json.loads(await response.aread())
-                raise RefusedError(error["code"], error["message"])
+                raise _refusal(response.status_code, await response.aread())
             async for event in _events(response):
                 if "type" in event:
                     yield event
                 elif event["code"] in REFUSALS:  # A close event.
                     raise RefusedError(event["code"], event["reason"])
+
+
+def _refusal(status: int, body: bytes) -> RefusedError:
+    """Return the API's error, or the status alone if something else has answered."""
+    try:
+        error = json.loads(body)
+        return RefusedError(error["code"], error["message"])
+    except (ValueError, LookupError, TypeError):
+        return RefusedError(status, f"the request was answered {status}")
 
 
 async def _events(response: httpx.Response) -> AsyncGenerator[dict[str, Any], None]:
