@@ -3,19 +3,25 @@ returns table (published_category text, category text)
 language sql stable strict parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
-with asked as materialized (
-    select p.name, core.crime_words(p.name) as words
+with exact as materialized (
+    select p.name, n.category
     from (select distinct u.name from unnest(p_published) as u (name)) as p
+    left join core.crime_category_names as n on n.published_name = lower(btrim(p.name))
+),
+-- Splitting all known names into words is slow, so it is done only if a name has no exact match.
+asked as materialized (
+    select e.name, core.crime_words(e.name) as words from exact as e where e.category is null
 ),
 same as (
     select distinct on (n.words) n.words, n.category
     from (select core.crime_words(c.published_name) as words, c.* from core.crime_category_names as c) as n
-    where n.words <> '{}'
+    where n.words <> '{}' and exists (select from asked)
     order by n.words, n.published_name
 ),
 hints as materialized (
     select core.crime_words(h.words) as words, h.category, c.severity
     from core.crime_category_words as h left join core.crime_categories as c on c.category = h.category
+    where exists (select from asked)
 ),
 told as materialized (
     select a.name, h.words, h.category, h.severity
@@ -33,9 +39,10 @@ gravest as (
     where not exists (select from told as m where m.name = t.name and m.words @> t.words and m.words <> t.words)
     order by t.name, t.category is not null, t.severity desc, t.category
 )
-select a.name, coalesce(n.category, s.category, g.category)
+select e.name, e.category from exact as e where e.category is not null
+union all
+select a.name, coalesce(s.category, g.category)
 from asked as a
-left join core.crime_category_names as n on n.published_name = lower(btrim(a.name))
 left join same as s on s.words = a.words
 left join gravest as g on g.name = a.name
 $$;
