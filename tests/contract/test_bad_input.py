@@ -142,9 +142,13 @@ class Rows:
         self._query = " union all ".join(each) + " order by 1"
         self.counted: list[Any] = []
         """The result of the last `count`."""
+        self._snapshot = None
 
     def count(self) -> list[Any]:
-        self.counted = self._database.execute(self._query).fetchall()
+        """Count again, unless the server has ended no writing transaction since the last count."""
+        snapshot = self._database.execute("select pg_current_snapshot()::text").fetchone()
+        if snapshot != self._snapshot:
+            self._snapshot, self.counted = snapshot, self._database.execute(self._query).fetchall()
         return self.counted
 
 

@@ -17,6 +17,8 @@ from common.system.paths import REPOSITORY
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.shared import shared
 
+pytestmark = pytest.mark.xdist_group("washington")
+
 WARDS = {
     "Süd": shapely.Polygon([(-77.06, 38.89), (-77.01, 38.89), (-77.0313, 38.9207)]),
     "=Nord": shapely.Point(-77.0309, 38.9291).buffer(0.0079),
@@ -124,7 +126,6 @@ def test_parts_of_one_ward_are_joined_and_a_crossed_outline_is_mended(run, share
     assert found.fetchall() == [("1", 2), ("2", 2)]
 
 
-@pytest.mark.xdist_group("washington")
 def test_counts_in_washington_equal_those_of_the_file(washington_db, tmp_path):
     wards = {
         "Süd": shapely.Polygon([(-77.02, 38.837), (-76.96, 38.84), (-76.9913, 38.8807)]),

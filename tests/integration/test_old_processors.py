@@ -20,10 +20,13 @@ from tests.support.waiting import eventually
 
 TRIP = {"from_lon": -1.991, "from_lat": 51.213, "to_lon": -1.972, "to_lat": 51.226}
 
-pytestmark = pytest.mark.skipif(
-    platform.machine() != "x86_64" or not shutil.which("qemu-x86_64"),
-    reason="needs qemu-x86_64 (Debian's qemu-user) on an x86 machine",
-)
+pytestmark = [
+    pytest.mark.xdist_group("washington"),  # That group has imported the demo city too.
+    pytest.mark.skipif(
+        platform.machine() != "x86_64" or not shutil.which("qemu-x86_64"),
+        reason="needs qemu-x86_64 (Debian's qemu-user) on an x86 machine",
+    ),
+]
 
 
 def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(demo_db, primary, tmp_path):

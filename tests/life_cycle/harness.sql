@@ -136,4 +136,23 @@ begin
 end
 $$;
 
+-- The digest of a code is slow on purpose, and these tests enter the same few codes thousands of times. So each session
+-- remembers the real function's latest results.
+alter function core.alert_code_digest set schema life_cycle;
+create function core.alert_code_digest(p_salt bytea, p_code text) returns bytea
+language plpgsql immutable
+as $$
+declare
+    v_known text := coalesce(current_setting('life_cycle.digests', true), '');
+    v_key text := md5(row(p_salt, p_code)::text) || '=';
+begin
+    if strpos(v_known, v_key) = 0 then
+        v_known := v_key || encode(life_cycle.alert_code_digest(p_salt, p_code), 'hex') || ' ' || left(v_known, 100 * 98);
+        perform set_config('life_cycle.digests', v_known, false);
+    end if;
+    return decode(substr(v_known, strpos(v_known, v_key) + length(v_key), 64), 'hex');
+end
+$$;
+grant execute on function core.alert_code_digest to saferoute_api;
+
 select tasks.offer_messenger('ntfy', 'https://ntfy.example/');

@@ -26,7 +26,7 @@ from ops.servers.postgres import Server, run
 from tests.migration.dump import psql
 from tests.support import named_town
 from tests.support.ports import free_port
-from tests.support.postgres import OPTIONS, RUN_FOLDER, Primary
+from tests.support.postgres import OPTIONS, RUN_FOLDER, Primary, copied_server
 from tests.support.shared import shared
 
 RELEASES = {
@@ -91,18 +91,40 @@ def environment() -> dict[str, str]:
 @contextmanager
 def server_of(name: str, data: Path) -> Iterator[Primary]:
     """Run a server whose DATABASE is that of a release. `name` is one of RELEASES or DUMPS."""
-    source = shared(f"released/{name}") if name in DUMPS else code_of(name)
-    primary = Primary(Server(data, free_port()), secrets.token_urlsafe(16))
-    primary.server.create_primary(primary.password, OPTIONS)
-    primary.server.start()
-    try:
+    with _copy_of(_previous_server() if name == PREVIOUS else _empty_server(), data) as primary:
         if name in DUMPS:
-            _restore(primary, source)
-        else:
+            _restore(primary, shared(f"released/{name}"))
+        elif name != PREVIOUS:
             _install(primary, name)
         yield primary
+
+
+@contextmanager
+def _copy_of(stopped: Primary, data: Path, stop: str = "immediate") -> Iterator[Primary]:
+    primary = Primary(copied_server(stopped.server.data, data), stopped.password)
+    primary.server.start()
+    try:
+        yield primary
     finally:
-        primary.server.stop("immediate")
+        primary.server.stop(stop)
+
+
+@cache
+def _empty_server() -> Primary:
+    data = Path(os.environ[RUN_FOLDER], f"releases-{os.getpid()}", "empty")
+    primary = Primary(Server(data, free_port()), secrets.token_urlsafe(16))
+    primary.server.create_primary(primary.password, OPTIONS)
+    return primary
+
+
+@cache
+def _previous_server() -> Primary:
+    """Install the previous release once, because several tests need it."""
+    code_of(PREVIOUS)  # This skips the test if there is no history.
+    empty = _empty_server()
+    with _copy_of(empty, empty.server.data.with_name(PREVIOUS), "fast") as primary:
+        _install(primary, PREVIOUS)
+    return primary
 
 
 def call(connection: psycopg.Connection, user: str, text: str, *arguments: object) -> Any:

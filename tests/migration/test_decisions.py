@@ -3,10 +3,13 @@
 from uuid import uuid4
 
 import psycopg
+import pytest
 
 from ops.database.schema.migrations import known
 from ops.database.schema.upgrade import bring_up_to_date
 from tests.migration.releases import ALERT, DATABASE, WALKER, call, server_of
+
+pytestmark = pytest.mark.xdist_group("releases")
 
 FOUND = """select
     (select array_agg(name || ' ' || state order by name) from core.contacts),

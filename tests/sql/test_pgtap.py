@@ -17,15 +17,19 @@ HERE = Path(__file__).parent
 FILES = sorted(path for path in HERE.glob("**/*.sql") if path.parent.name != "helpers")
 
 
-def lines(where: str, path: Path) -> Iterator[str]:
-    """Run a file's statements in a new session and return their output.
-
-    This avoids psql, which takes 0.1 s to start.
-    """
+@pytest.fixture(scope="module")
+def session(shared_database: str) -> Iterator[psycopg.Connection]:
+    """The session of all files. Like one of the API's pool, it keeps its compiled functions."""
     # Turn JIT off, as on our servers, because it spends 2 s compiling queries that run in 2 ms.
     options = "-c jit=off -c client_min_messages=warning"
-    with psycopg.connect(where, options=options) as session:
-        session.prepare_threshold = None
+    with psycopg.connect(shared_database, options=options, prepare_threshold=None) as connection:
+        yield connection
+
+
+def lines(session: psycopg.Connection, path: Path) -> Iterator[str]:
+    """Run a file's statements and return their output."""
+    with session.transaction(force_rollback=True):
+        session.execute("deallocate all")
         for statement in statements(path.read_text()):
             try:
                 found = session.execute(statement.text.encode())
@@ -34,12 +38,11 @@ def lines(where: str, path: Path) -> Iterator[str]:
                 raise
             for row in found.fetchall() if found.description else []:
                 yield from str(row[0]).splitlines()
-        session.rollback()
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.relative_to(HERE).as_posix())
-def test_pgtap(path: Path, shared_database: str) -> None:
-    said = list(lines(shared_database, path))
+def test_pgtap(path: Path, session: psycopg.Connection) -> None:
+    said = list(lines(session, path))
     plans = [int(line[3:]) for line in said if re.fullmatch(r"1\.\.\d+", line)]
     passed = [line for line in said if re.match(r"ok \d+", line)]
     assert not [line for line in said if line.startswith("not ok")], "\n".join(said)

@@ -12,15 +12,8 @@ from tests.support.walks import Walk
 
 SCREEN = {"width": 390, "height": 750}
 WITHOUT_WEBGL = "HTMLCanvasElement.prototype.getContext = () => null"
-KEEP_SESSION = """session => new Promise((resolve, reject) => {
-  const opened = indexedDB.open("saferoute", 1);
-  opened.onsuccess = () => {
-    const change = opened.result.transaction("kept", "readwrite");
-    change.objectStore("kept").put(session, "session");
-    change.oncomplete = resolve;
-  };
-  opened.onerror = reject;
-})"""
+STORE = "/web/any/console/store.js"
+KEEP_SESSION = f'async session => (await import("{STORE}")).write("session", session)'
 IS_IN_REACH = """element => {
   const box = element.getBoundingClientRect();
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -30,9 +23,7 @@ IS_IN_REACH = """element => {
 
 
 async def keep_session(page: Page, token: str, person: str) -> None:
-    """Store a login session in the IndexedDB of an open console page, as signing in does."""
-    # Wait until the page has created its IndexedDB database.
-    await page.locator("#account").wait_for()
+    """Store a login session in the IndexedDB of the open page's site, as signing in does."""
     session = {"access": token, "person": person, "ends": (time.time() + 600) * 1000}
     await page.evaluate(KEEP_SESSION, session)
 
@@ -57,10 +48,10 @@ class Phone:
 
     async def sign_in(self) -> None:
         """Open /walk with a stored login session, skipping the sign-in dialog."""
-        await self.page.goto(f"{self.url}/walk")
+        await self.page.goto(f"{self.url}{STORE}")  # This loads much faster than the console.
         token = self.walker.headers["Authorization"].removeprefix("Bearer ")
         await keep_session(self.page, token, self.walker.person)
-        await self.page.reload()
+        await self.page.goto(f"{self.url}/walk")
 
     async def move(self, lon: float, lat: float) -> None:
         await self.page.context.grant_permissions(["geolocation"], origin=self.url)

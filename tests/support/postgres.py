@@ -142,6 +142,12 @@ def installed_server(data: Path) -> tuple[Primary, datetime]:
             _make_installed_server(Primary(Server(made, free_port()), secret))
             password.touch(mode=0o600)
             password.write_text(secret)
+    installed_at = datetime.fromtimestamp(password.stat().st_mtime, UTC)
+    return Primary(copied_server(made, data), password.read_text()), installed_at
+
+
+def copied_server(made: Path, data: Path) -> Server:
+    """Copy the data directory of a stopped server, and give the copy its own port."""
     data.parent.mkdir(parents=True, exist_ok=True)
     if os.geteuid() == 0:
         # The server must be able to write its log into the parent folder.
@@ -149,8 +155,7 @@ def installed_server(data: Path) -> tuple[Primary, datetime]:
     subprocess.run(["cp", "-a", made, data], check=True)
     server = Server(data, free_port())
     server.configure(OPTIONS)
-    installed_at = datetime.fromtimestamp(password.stat().st_mtime, UTC)
-    return Primary(server, password.read_text()), installed_at
+    return server
 
 
 def _make_installed_server(primary: Primary) -> None:
