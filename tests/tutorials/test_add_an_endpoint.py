@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 import pytest
+import psycopg
 from jsonschema import validate
 
 from common.system.paths import REPOSITORY
@@ -71,7 +72,8 @@ def test_the_tutorial_adds_a_working_endpoint(clone: Path, primary: Primary, tem
             clone / "tests/sql/accounts/my_places_near.sql",
             REPOSITORY / "tests/sql/rules.sql",
         ):
-            test_pgtap.test_pgtap(file, where)
+            with psycopg.connect(where, prepare_threshold=None) as session:
+                test_pgtap.test_pgtap(file, session)
 
     assert_shows(output, blocks(TUTORIAL, "text"))
     description = json.loads((clone / "docs/reference/openapi.json").read_text())
