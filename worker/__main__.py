@@ -5,9 +5,11 @@
 `python -m worker check` reports whether the workers keep up.
 """
 
+import socket
 import sys
 import warnings
 from contextlib import suppress
+from typing import cast
 
 import psycopg
 from celery.apps.beat import Beat
@@ -40,7 +42,7 @@ def main(words: list[str]) -> int | None:
         case ["check"]:
             return health.check()
         case [queue] if queue in QUEUES:
-            _work(queue)
+            return _work(queue)
         case _:
             print(
                 f"usage: python -m worker {'|'.join([*QUEUES, 'beat', 'check'])}", file=sys.stderr
@@ -49,7 +51,7 @@ def main(words: list[str]) -> int | None:
     return None
 
 
-def _work(queue: str) -> None:
+def _work(queue: str) -> int | None:
     """Run a worker for `queue`. On SIGTERM, finish the running tasks and exit."""
     kind = QUEUES[queue]
     if settings().is_broker_postgresql:
@@ -59,16 +61,20 @@ def _work(queue: str) -> None:
     app.conf.include = kind.modules
     app.conf.broker_transport_options = transport_options(settings(), queue)
     telemetry.tracer()  # Import its libraries now, so that the first alarm does not wait for that.
-    app.worker_main(
-        [
-            *("--quiet", "worker"),
-            *("--queues", queue),
-            *("--hostname", f"{queue}@%h"),
-            *("--pool", kind.pool, "--concurrency", str(kind.concurrency)),
-            *("--loglevel", "WARNING"),
-            *("--without-gossip", "--without-mingle", "--without-heartbeat"),
-        ]
+    # Start the worker without Celery's command line, whose imports take 6 MB.
+    worker = app.Worker(
+        queues=[queue],
+        hostname=f"{queue}@{socket.gethostname()}",
+        pool_cls=kind.pool,
+        concurrency=kind.concurrency,
+        quiet=True,
+        loglevel="WARNING",
+        without_gossip=True,
+        without_mingle=True,
+        without_heartbeat=True,
     )
+    worker.start()
+    return cast(int | None, worker.exitcode)
 
 
 if __name__ == "__main__":

@@ -166,9 +166,12 @@ def _log(**_: object) -> None:
     logs.configure()
 
 
+@signals.worker_before_create_process.connect
 @signals.worker_ready.connect
 def _freeze_modules(**_: object) -> None:
-    """Keep the imported modules out of garbage collection, which stops all sending threads."""
+    """Keep the imported modules out of garbage collection, which would stop all sending threads,
+    and make each forked process copy their memory.
+    """
     gc.freeze()
 
 

@@ -227,8 +227,9 @@ def test_a_server_sized_for_two_gigabytes_uses_at_most_one_with_washington_impor
     assert ask(server, "show shared_buffers") == buffers
     said = server.run(f"saferoute stack up --osm /mnt/{STREETS} --crime /mnt/{CRIMES} 2>&1", 400)
     assert f"curl -s {URL}/rpc/safe_routes" in said
-    sizes = _processes(server, "grep -h ^Pss: /proc/$pid/smaps_rollup")
-    megabytes = sum(map(int, re.findall(r"\d+", sizes))) * 1024 / 1e6
+    sizes = _processes(server, "echo $(grep -hs ^Pss: /proc/$pid/smaps_rollup; ps -o args= $pid)")
+    print(sizes)
+    megabytes = sum(map(int, re.findall(r"^Pss: (\d+)", sizes, re.M))) * 1024 / 1e6
     packages = server.run(f"du -s --block-size=MB {CLONE}/.venv").split()[0]
     print(f"memory (PSS): {megabytes:.0f} MB; Python packages: {packages}")
     assert megabytes <= 1000

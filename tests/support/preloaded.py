@@ -8,7 +8,7 @@ from importlib import import_module
 
 MODULES = """
 api.app api.http.process api.http.server api.live.gateway tests.support.command
-tests.support.serving celery.apps.beat celery.apps.worker celery.bin.celery celery.worker.consumer
+tests.support.serving celery.apps.beat celery.apps.worker celery.worker.consumer
 genai_prices.data google.genai gpxpy jinja2 pgmq worker.channels.clients
 pyproj scipy.sparse.csgraph shapely
 """
