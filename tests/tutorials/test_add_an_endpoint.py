@@ -5,8 +5,8 @@ import shutil
 import sys
 from pathlib import Path
 
-import pytest
 import psycopg
+import pytest
 from jsonschema import validate
 
 from common.system.paths import REPOSITORY
