@@ -15,7 +15,7 @@ from api.shared import alarm_lane
 from common.providers import providers_file
 from common.security import tls
 from common.settings import Settings, settings
-from common.system import logs
+from common.system import heap, logs
 
 
 def _traced(application: Application, otlp_endpoint: str | None) -> ASGIApp:
@@ -62,6 +62,7 @@ async def _serve(known: Settings) -> None:
 def main() -> None:
     """Check the settings and run the server."""
     logs.configure()
+    heap.keep_no_large_blocks()  # Hashing a password takes a block of 19 MiB.
     known = settings()
     if sys.argv[1:] == ["sos"]:
         known = alarm_lane.LaneSettings.model_construct(known.model_fields_set, **dict(known))
