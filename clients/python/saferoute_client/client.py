@@ -9,10 +9,18 @@ from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable, Mappi
 from types import TracebackType
 from typing import Any, Self
 
+import httpx
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidStatus
 
-from saferoute_client.errors import BUSY, REFUSALS, LiveError, RefusedError, refusal_of_status
+from saferoute_client.errors import (
+    BUSY,
+    REFUSALS,
+    UNAUTHORIZED,
+    LiveError,
+    RefusedError,
+    refusal_of_status,
+)
 from saferoute_client.messages import READERS, Message
 from saferoute_client.watches import Watch
 
@@ -22,7 +30,6 @@ _PING_S = 20.0
 _CLOSE_S = 1.0
 """Timeout of the closing handshake, which a hung gateway never completes."""
 _CALLS = 16  # The most send_points calls in flight that the gateway allows.
-_UNAUTHORIZED = 4401
 _REFUSED = "SR"
 """The prefix of the error codes with which the gateway refuses a topic for good."""
 
@@ -142,10 +149,10 @@ class LiveClient:
         try:
             await self._connect()
         except RefusedError as refusal:
-            if refusal.code != _UNAUTHORIZED or isinstance(self._token, str) or self._failures:
+            if refusal.code != UNAUTHORIZED or isinstance(self._token, str) or self._failures:
                 raise
-        except (OSError, InvalidHandshake, ConnectionClosed):
-            pass  # The gateway is down, busy or stopping, so reconnect.
+        except (OSError, InvalidHandshake, ConnectionClosed, httpx.TransportError):
+            pass  # The gateway, or the API that renews tokens, is down or busy, so reconnect.
 
     async def _connect(self) -> None:
         token = self._token if isinstance(self._token, str) else await self._token()

@@ -12,7 +12,8 @@ REFUSALS = {
     4409: "the person has opened more connections than one may have",
 }
 """Close codes after which the client does not reconnect."""
-_CLOSE_CODES = {401: 4401, 403: 4403, 404: 4404}
+UNAUTHORIZED = 4401
+_CLOSE_CODES = {401: UNAUTHORIZED, 403: 4403, 404: 4404}
 BUSY = (408, 425, 429, 502, 503, 504)
 """HTTP statuses after which a retry may succeed."""
 

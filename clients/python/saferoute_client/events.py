@@ -8,9 +8,9 @@ from typing import Any
 
 import httpx
 
-from saferoute_client.client import pause
+from saferoute_client.client import Token, pause
 from saferoute_client.cursors import Cursor
-from saferoute_client.errors import BUSY, REFUSALS, RefusedError
+from saferoute_client.errors import BUSY, REFUSALS, UNAUTHORIZED, RefusedError
 from saferoute_client.messages import READERS, Message
 
 _CONNECT_S = 10.0
@@ -19,19 +19,19 @@ _SILENCE_S = 60.0
 
 
 async def watch_events(
-    url: str, topic: str, *, token: str, since: int | None = None
+    url: str, topic: str, *, token: Token, since: int | None = None
 ) -> AsyncGenerator[Message, None]:
     """Yield one topic's messages, like `LiveClient.watch`.
 
     `url` looks like `https://example.org/live/events`. `since` is the last `seq` seen earlier.
-    Raises RefusedError.
+    `token` is a string or a function, as for `LiveClient`. Raises RefusedError.
     """
     cursor, failures = Cursor(since), 0
     timeout = httpx.Timeout(_CONNECT_S, read=_SILENCE_S)
-    headers = {"Authorization": f"Bearer {token}"}
-    async with httpx.AsyncClient(timeout=timeout, headers=headers) as client:
+    async with httpx.AsyncClient(timeout=timeout) as client:
         while True:
-            async with contextlib.aclosing(_frames(client, url, topic, cursor.seq)) as frames:
+            stream = _frames(client, url, topic, token, cursor.seq)
+            async with contextlib.aclosing(stream) as frames:
                 async for frame in frames:
                     failures = 0
                     read = READERS.get(frame["type"])
@@ -42,12 +42,13 @@ async def watch_events(
 
 
 async def _frames(
-    client: httpx.AsyncClient, url: str, topic: str, since: int | None
+    client: httpx.AsyncClient, url: str, topic: str, token: Token, since: int | None
 ) -> AsyncGenerator[dict[str, Any], None]:
     """Yield the frames of one stream. Raise RefusedError if reconnecting cannot help."""
     asked = {"topic": topic} if since is None else {"topic": topic, "last_seq": str(since)}
-    with contextlib.suppress(httpx.TransportError):
-        async with client.stream("GET", url, params=asked) as response:
+    with contextlib.suppress(httpx.TransportError, OSError):
+        headers = {"Authorization": f"Bearer {token if isinstance(token, str) else await token()}"}
+        async with client.stream("GET", url, params=asked, headers=headers) as response:
             if response.status_code in BUSY or response.is_server_error:
                 return
             if response.status_code != httpx.codes.OK:
@@ -55,7 +56,10 @@ async def _frames(
             async for event in _events(response):
                 if "type" in event:
                     yield event
-                elif event["code"] in REFUSALS:  # A close event.
+                # Any other event closes the stream.
+                elif event["code"] == UNAUTHORIZED and not isinstance(token, str):
+                    return
+                elif event["code"] in REFUSALS:
                     raise RefusedError(event["code"], event["reason"])
 
 

@@ -1,5 +1,6 @@
 """A refusal by the gateway raises RefusedError, unless a new token can fix it."""
 
+import httpx
 import pytest
 from websockets.asyncio.server import ServerConnection, serve
 
@@ -70,6 +71,18 @@ async def test_an_alert_arrives_although_the_first_subscription_met_an_outage(co
         await connection.wait_closed()
 
     async with gateway(outage, send_one_alert) as url, LiveClient(url, token="t") as live:
+        assert len(await take(live, 1, USER)) == 1
+
+
+async def test_an_alert_arrives_although_the_first_renewal_of_the_token_met_an_outage():
+    tokens = [None, "new"]
+
+    async def fresh() -> str:
+        if (token := tokens.pop(0)) is None:
+            raise httpx.ConnectError("The API is down.")
+        return token
+
+    async with gateway(send_one_alert) as url, LiveClient(url, token=fresh) as live:
         assert len(await take(live, 1, USER)) == 1
 
 
