@@ -17,5 +17,6 @@ async def violations(page: Page) -> list[str]:
 
 async def assert_accessible(page: Page) -> None:
     """Assert that axe finds no violation and that the page does not scroll sideways."""
-    assert await violations(page) == []
+    found = await violations(page)
+    assert found == [], found
     assert await page.evaluate("document.documentElement.scrollWidth <= innerWidth")
