@@ -54,6 +54,11 @@ LABELS = {
         "call until every online contact has it, p99": "SOS until online contacts see it, p99, in "
         "that run",
         "*hangs: SOS to SMS": "SOS until SMS if one provider hangs, p99",
+        "*hangs: the same": "the same once the hanging provider is skipped",
+        "*HTTP 200: SOS to SMS": "SOS until SMS if one provider refuses, p99",
+        "*HTTP 200: the same": "the same once the refusing provider is skipped",
+        "*is down: SOS to SMS": "SOS until SMS if one provider is down, p99",
+        "*is down: the same": "the same once the stopped provider is skipped",
         "killed in turn: contacts and": "contacts missed while processes keep crashing",
         "killed in turn: from the last call": "time to send the backlog of 20,000 SOS calls after "
         "those crashes",
