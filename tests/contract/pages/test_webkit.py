@@ -170,7 +170,7 @@ def test_a_silent_walker_is_warned_and_then_her_contacts_are_alerted(
     sweep(town, 0)
     sweep(town, 11)
     phone.sees("#warning", "Your phone stopped sending its position.")
-    due = "to_char((state_since + 2 * grace) at time zone 'Asia/Kolkata', 'FMHH12:MI')"
+    due = "to_char((state_since + 2 * grace) at time zone 'Asia/Kolkata', 'HH24:MI')"
     phone.sees("#warning", of_watch(town, phone, due))
     phone.check("missing-1-warning")
     phone.tap("I’m OK")
