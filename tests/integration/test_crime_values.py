@@ -236,3 +236,15 @@ def test_control_characters_do_not_reach_the_terminal(shared_db, write, column):
     said = done.stdout + done.stderr
     assert "\\x1b" in said
     assert not {"\x1b", "\x07", "\x9b"} & set(said)
+
+
+def test_a_city_whose_time_zone_was_edited_to_an_offset_is_refused(tried, shared_database):
+    """PostgreSQL would read UTC-6 as six hours east of Greenwich."""
+    edit = "update core.cities set time_zone = %s"
+    with psycopg.connect(shared_database, autocommit=True) as db:
+        db.execute(edit, ["UTC-6"])
+        try:
+            with pytest.raises(OperatorError, match="UTC-6 is not a time zone"):
+                tried(crimes(30), **MAP)
+        finally:
+            db.execute(edit, [ZONE.key])

@@ -25,8 +25,8 @@ begin
     v_load.loaded_at := now();
     if not exists (select from public.spatial_ref_sys as s where s.srid = p_srid) then
         raise exception using errcode = 'invalid_parameter_value', message = format('The coordinate system EPSG:%s is not known. Look up the EPSG code that the publisher of the file uses', p_srid);
-    -- Listing the time zones reads hundreds of files, and the city's own needs no check.
-    elsif v_load.time_zone <> v_city.time_zone
+    -- Listing the time zones reads hundreds of files, so look among the countries' zones first.
+    elsif v_load.time_zone is distinct from core.known_time_zone(v_load.time_zone)
         and not exists (select from pg_catalog.pg_timezone_names as z where z.name = v_load.time_zone) then
         raise exception using errcode = 'invalid_parameter_value', message = format('%s is not a time zone. Use an IANA name such as Europe/London', v_load.time_zone);
     end if;
