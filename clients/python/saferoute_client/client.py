@@ -36,6 +36,11 @@ _REFUSED = "SR"
 Token = str | Callable[[], Awaitable[str]]
 
 
+async def authorization(token: Token) -> dict[str, str]:
+    """Return the header for a new connection. A function is asked for a fresh token."""
+    return {"Authorization": f"Bearer {token if isinstance(token, str) else await token()}"}
+
+
 class LiveClient:
     """A connection to a live gateway. Use it with `async with`.
 
@@ -155,11 +160,11 @@ class LiveClient:
             pass  # The gateway, or the API that renews tokens, is down or busy, so reconnect.
 
     async def _connect(self) -> None:
-        token = self._token if isinstance(self._token, str) else await self._token()
+        headers = await authorization(self._token)
         try:
             async with connect(
                 self._url,
-                additional_headers={"Authorization": f"Bearer {token}"},
+                additional_headers=headers,
                 compression=None,
                 ping_interval=_PING_S,
                 ping_timeout=_PING_S,

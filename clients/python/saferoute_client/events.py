@@ -8,7 +8,7 @@ from typing import Any
 
 import httpx
 
-from saferoute_client.client import Token, pause
+from saferoute_client.client import Token, authorization, pause
 from saferoute_client.cursors import Cursor
 from saferoute_client.errors import BUSY, REFUSALS, UNAUTHORIZED, RefusedError
 from saferoute_client.messages import READERS, Message
@@ -47,7 +47,7 @@ async def _frames(
     """Yield the frames of one stream. Raise RefusedError if reconnecting cannot help."""
     asked = {"topic": topic} if since is None else {"topic": topic, "last_seq": str(since)}
     with contextlib.suppress(httpx.TransportError, OSError):
-        headers = {"Authorization": f"Bearer {token if isinstance(token, str) else await token()}"}
+        headers = await authorization(token)
         async with client.stream("GET", url, params=asked, headers=headers) as response:
             if response.status_code in BUSY or response.is_server_error:
                 return
