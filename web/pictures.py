@@ -30,7 +30,7 @@ from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
 from ops.loading.demo.city import NAME as DEMO_CITY
 from ops.people.token import sign
-from tests.support.console import SCREEN, keep_session
+from tests.support.console import SCREEN, STORE, keep_session
 
 PHONE, DESK = SCREEN, {"width": 1280, "height": 800}
 IMAGES = REPOSITORY / "docs" / "images"
@@ -143,9 +143,9 @@ class Scene:
         await page.locator("table.places").wait_for()
 
     async def _signed_in(self, page: Page, name: str) -> None:
-        await page.goto(f"{self.url}/{name}")
+        await page.goto(f"{self.url}{STORE}")
         await keep_session(page, self.robin.token, self.robin.user_id)
-        await page.reload()
+        await page.goto(f"{self.url}/{name}")
 
 
 @asynccontextmanager

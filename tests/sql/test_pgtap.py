@@ -17,12 +17,17 @@ HERE = Path(__file__).parent
 FILES = sorted(path for path in HERE.glob("**/*.sql") if path.parent.name != "helpers")
 
 
+def connect(conninfo: str) -> psycopg.Connection:
+    """Open a session for pgTAP files."""
+    # Turn JIT off, as on our servers, because it spends 2 s compiling queries that run in 2 ms.
+    options = "-c jit=off -c client_min_messages=warning"
+    return psycopg.connect(conninfo, options=options, prepare_threshold=None)
+
+
 @pytest.fixture(scope="module")
 def session(shared_database: str) -> Iterator[psycopg.Connection]:
     """The session of all files. Like one of the API's pool, it keeps its compiled functions."""
-    # Turn JIT off, as on our servers, because it spends 2 s compiling queries that run in 2 ms.
-    options = "-c jit=off -c client_min_messages=warning"
-    with psycopg.connect(shared_database, options=options, prepare_threshold=None) as connection:
+    with connect(shared_database) as connection:
         yield connection
 
 

@@ -15,7 +15,7 @@ from selenium.webdriver.remote.webelement import WebElement
 from selenium.webdriver.webkitgtk.service import Service
 
 from ops.servers.nginx import Gateway
-from tests.support.console import IS_IN_REACH, KEEP_SESSION, SCREEN
+from tests.support.console import IS_IN_REACH, KEEP_SESSION, SCREEN, STORE
 from tests.support.nginx import Front, running_gateway
 from tests.support.ports import free_port
 from tests.support.waiting import wait_for
@@ -66,13 +66,12 @@ class WebKitPhone:
 
     def sign_in(self) -> None:
         """Open /walk with a stored login session, skipping the sign-in dialog."""
-        self.open("/walk")
-        self.control("Sign in")  # The page has now created its IndexedDB database.
+        self.open(STORE)
         token = self.walker.headers["Authorization"].removeprefix("Bearer ")
         ends = (time.time() + 600) * 1000
         session = {"access": token, "person": self.walker.person, "ends": ends}
         self.run(f"return ({KEEP_SESSION})(arguments[0]).then(() => null)", session)
-        self.driver.refresh()
+        self.open("/walk")
 
     def move(self, lon: float, lat: float) -> None:
         coords = {"longitude": lon, "latitude": lat}

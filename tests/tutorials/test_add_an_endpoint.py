@@ -5,7 +5,6 @@ import shutil
 import sys
 from pathlib import Path
 
-import psycopg
 import pytest
 from jsonschema import validate
 
@@ -72,7 +71,7 @@ def test_the_tutorial_adds_a_working_endpoint(clone: Path, primary: Primary, tem
             clone / "tests/sql/accounts/my_places_near.sql",
             REPOSITORY / "tests/sql/rules.sql",
         ):
-            with psycopg.connect(where, prepare_threshold=None) as session:
+            with test_pgtap.connect(where) as session:
                 test_pgtap.test_pgtap(file, session)
 
     assert_shows(output, blocks(TUTORIAL, "text"))
