@@ -132,7 +132,7 @@ class Scene:
         load.goes_on()
         load.workload.stop()
         with self.primary() as db:
-            wait_for(lambda: unsent(db) == 0, "every delivery made", ARRIVES_S)
+            _wait_until_sent(db)
             load.workload.wait_until_shown(inboxes(db), ARRIVES_S)
             ledger = ledger_of(db)
         ledger.forget(earlier)
@@ -256,6 +256,18 @@ class Load:
         notice, because there is no event to wait for.
         """
         time.sleep(seconds)
+
+
+def _wait_until_sent(db: psycopg.Connection) -> None:
+    """Wait until no delivery is queued. The error tells a backlog from a stuck delivery."""
+    at_first = unsent(db)
+    left = """select attempts, error, count(*) from core.alert_deliveries
+        where state = 'queued' group by 1, 2"""
+    wait_for(
+        lambda: unsent(db) == 0,
+        lambda: f"all of {at_first} deliveries made; left: {db.execute(left).fetchall()}",
+        ARRIVES_S,
+    )
 
 
 def is_well(ask: Callable[[], httpx.Response]) -> bool:
