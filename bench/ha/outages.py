@@ -156,23 +156,27 @@ def _silence(history: History, kinds: tuple[str, ...], since: float) -> float:
 
 def results() -> list[Result]:
     """Return the median and range of each outage, over the recorded runs."""
-    lines = []
-    for what, fault in (FAULTS | VARIANTS).items():
-        made = runs.of(what)
-        for name, of, goal in (
-            ("calls for help", "sos", fault.goal),
-            ("any write", "any write", None),
-            ("host list", "host list", None),
-            ("reads", "any read", None),
-        ):
-            found = [run.seconds[of] for run in made if of in run.seconds]
-            if found:
-                lines.append(_line(f"{what}: outage of {name}", found, goal))
+    return [
+        line
+        for what, fault in (FAULTS | VARIANTS).items()
+        for name, made in runs.series(what).items()
+        for line in _lines(name, made, fault.goal)
+    ]
+
+
+def _lines(what: str, made: list[Run], goal: str | None) -> Iterator[Result]:
+    for name, of in (
+        ("calls for help", "sos"),
+        ("any write", "any write"),
+        ("host list", "host list"),
+        ("reads", "any read"),
+    ):
+        if found := [run.seconds[of] for run in made if of in run.seconds]:
+            yield _line(f"{what}: outage of {name}", found, goal if of == "sos" else None)
+    if made[0].what in FAULTS:
         errors = sum(run.counts.get("reads without an answer", 0) for run in made)
-        if made and what in FAULTS:
-            measure = f"{what}: reads without an answer"
-            lines.append(Result(measure, errors, "reads", goal="<= 0", rounds=len(made)))
-    return lines
+        measure = f"{what}: reads without an answer"
+        yield Result(measure, errors, "reads", goal="<= 0", rounds=len(made))
 
 
 def _line(measure: str, found: list[float], goal: str | None) -> Result:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from bench.report import origin
+from ops.plan.origin import machine
 
 FILE = Path(__file__).parent / "runs.jsonl"
 
@@ -46,8 +47,22 @@ def known() -> list[Run]:
 
 
 def of(what: str) -> list[Run]:
-    """Return the recorded runs of one kind."""
-    return [run for run in known() if run.what == what]
+    """Return the runs of one kind that were recorded on this machine."""
+    return [run for run in known() if (run.what, run.origin["machine"]) == (what, machine())]
+
+
+def series(what: str) -> dict[str, list[Run]]:
+    """Return the runs of one kind by machine, because times of different machines do not mix.
+
+    The first machine's series is named `what`, and each further one `what on <machine>`.
+    """
+    found: dict[str, list[Run]] = {}
+    for run in known():
+        if run.what == what:
+            name = run.origin["machine"]
+            is_first = not found or found[what][0].origin["machine"] == name
+            found.setdefault(what if is_first else f"{what} on {name}", []).append(run)
+    return found
 
 
 def keep(run: Run) -> None:
@@ -72,7 +87,9 @@ def origin_of(measure: str) -> dict[str, Any]:
 
     Using the oldest run ensures that no figure looks more recent than its data.
     """
-    return min(of(measure.partition(":")[0]) or known(), key=lambda run: run.at).origin
+    name = measure.partition(":")[0]
+    behind = series(name.partition(" on ")[0]).get(name) or known()
+    return min(behind, key=lambda run: run.at).origin
 
 
 def missing(wanted: dict[str, int]) -> list[str]:
