@@ -74,7 +74,7 @@ LABELS = {
         "postmaster killed on *calls for help": "the crash on an overloaded Xeon",
         "host dead on *calls for help": "the dead host there",
         "switchover on *calls for help": "the switchover there",
-        "other rules of the checker": "runs with messages still queued a minute after recovery",
+        "other rules of the checker": "runs on that Xeon whose messages were over a minute late",
         "acknowledged calls for help or journeys lost": "SOS calls or walks lost in failovers",
         "positions lost of a million": "positions lost in them, per million",
         "nginx: CPU per call, record_points": "nginx's CPU per upload of positions",
