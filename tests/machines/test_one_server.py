@@ -23,7 +23,7 @@ from common.system.paths import REPOSITORY
 from ops.servers import sizing
 from tests.machines.machine import Machine, copies
 from tests.matrix.chroot import CACHE, Chroot, chroot, mirror
-from tests.migration.releases import NEEDS_RESTART
+from tests.migration.releases import NEEDS_RESTART, PREVIOUS, code_of
 from tests.support import named_town
 from tests.support.certificates import write_certificate
 from tests.support.shared import SHARED, shared
@@ -40,6 +40,8 @@ the folder.
 """
 STATE = "/var/lib/saferoute/server"
 WHEELS = "/root/wheels"
+EARLIER = (NEEDS_RESTART, PREVIOUS)
+"""The releases that the server is upgraded from."""
 ACME = "--acme-url https://localhost:14000/dir --acme-ca /etc/pebble/fullchain.pem"
 MAIL = "SAFEROUTE_SMTP_URL=smtp://127.0.0.1:2525 SAFEROUTE_MAIL_FROM=alerts@walks.example"
 STREETS = "data/osm/washington-dc-nw.osm.pbf"
@@ -106,6 +108,11 @@ def install(system: Chroot) -> None:
     steps = "deploy/local/packages.sh server && make .venv/.serving"
     # An upgrade installs the clone again, for which pip needs its build backend.
     steps += f" && .venv/bin/pip download --quiet --dest {WHEELS} setuptools"
+    # Earlier releases need packages that this one has dropped, and the server has no network.
+    for release in EARLIER:
+        lock = f"/root/{release}.lock"
+        shutil.copy(code_of(release) / "requirements/serving.lock", system.root / lock.lstrip("/"))
+        steps += f" && .venv/bin/pip download --quiet --no-deps --dest {WHEELS} -r {lock}"
     system.run("env", f"PIP_CERT=/{trusted}", "sh", "-c", f"cd {CLONE} && {steps}")
 
 
@@ -282,13 +289,15 @@ def test_status_fails_when_the_server_is_down(server: Machine) -> None:
     assert "Down: primary" in server.run("saferoute stack status && exit 2 || test $? = 1")
 
 
+@pytest.mark.parametrize("release", EARLIER)
 def test_an_earlier_release_is_upgraded_under_calls_and_with_an_open_alert(
-    server: Machine,
+    server: Machine, release: str
 ) -> None:
     clone, log = server.root / CLONE.lstrip("/"), server.root / "root/calls"
     offline = f"export PIP_NO_INDEX=1 PIP_FIND_LINKS={WHEELS}; cd {CLONE}"
     server.run(f"test ! -e {STATE} || saferoute stack clean --yes", 200)
-    check_out(clone, NEEDS_RESTART)
+    log.unlink(missing_ok=True)
+    check_out(clone, release)
     write_certificate(server.root / "root/previous", "walks.example")
     town = named_town.write(server.root / "root").name
     server.run(
@@ -313,9 +322,10 @@ def test_an_earlier_release_is_upgraded_under_calls_and_with_an_open_alert(
     assert not failed(calls(log))
     assert "installing Python packages" in said
     assert "nothing to apply" in server.run("saferoute migrate --dry-run")
-    assert "saferoute stack up --restart" in said
 
-    assert "must restart" in server.run("saferoute stack up --restart 2>&1", 300)
+    if release == NEEDS_RESTART:
+        assert "saferoute stack up --restart" in said
+        assert "must restart" in server.run("saferoute stack up --restart 2>&1", 300)
     assert ask(server, "select count(*) from pg_settings where pending_restart") == "0"
     assert ask(server, "select state from core.alerts where journey_id is not null") == "active"
 
