@@ -10,7 +10,8 @@ from bench.alerts.platform import Platform
 from bench.harness.figures import percentile
 from bench.harness.processes import PYTHON, Process
 from bench.report import Result
-from tests.ha.outcome import inboxes, key_of, unsent
+from tests.ha import outcome
+from tests.ha.outcome import inboxes, key_of
 from tests.ha.people import Caller
 
 POINTS = 2000  # Positions per second.
@@ -135,8 +136,5 @@ def all_shown(running: Platform, watchers: Process) -> dict[str, list[list[objec
 
 
 def wait_until_sent(running: Platform, seconds: float) -> None:
-    """Wait until no delivery is queued."""
-    deadline = time.monotonic() + seconds
-    while (left := unsent(running.db)) > 0:
-        assert time.monotonic() < deadline, f"{left} deliveries were not sent"
-        time.sleep(0.2)
+    """Wait until no delivery is queued. It asks seldom, because counting takes the workers' CPU."""
+    outcome.wait_until_sent(running.db, seconds, pause_s=0.2)

@@ -48,7 +48,8 @@ def known() -> list[Run]:
 
 def of(what: str) -> list[Run]:
     """Return the runs of one kind that were recorded on this machine."""
-    return [run for run in known() if (run.what, run.origin["machine"]) == (what, machine())]
+    here = machine()
+    return [run for run in known() if run.what == what and run.origin["machine"] == here]
 
 
 def series(what: str) -> dict[str, list[Run]]:

@@ -10,6 +10,8 @@ from typing import Any
 
 import psycopg
 
+from tests.support.waiting import wait_for
+
 # Counts the contacts' channels for which no delivery was recorded as made.
 _MISSING = """
 select count(*)
@@ -122,6 +124,19 @@ def inboxes(db: psycopg.Connection) -> dict[str, list[int]]:
 def unsent(db: psycopg.Connection) -> int:
     """Count the deliveries that are waiting to be sent."""
     return count(db, "select count(*) from core.alert_deliveries where state = 'queued'")
+
+
+def wait_until_sent(db: psycopg.Connection, seconds: float, pause_s: float = 0.1) -> None:
+    """Wait until no delivery is queued. The error tells a backlog from a stuck delivery."""
+    at_first = unsent(db)
+    left = """select attempts, error, count(*) from core.alert_deliveries
+        where state = 'queued' group by 1, 2"""
+    wait_for(
+        lambda: unsent(db) == 0,
+        lambda: f"all of {at_first} deliveries made; left: {db.execute(left).fetchall()}",
+        seconds,
+        pause_s,
+    )
 
 
 def count(db: psycopg.Connection, query: str) -> int:

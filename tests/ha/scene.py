@@ -23,7 +23,7 @@ from tests.ha.checker import Figures, figures, report, violations
 from tests.ha.faults import Faults, ask
 from tests.ha.history import Call, History
 from tests.ha.ledger import ledger_of
-from tests.ha.outcome import inboxes, unsent
+from tests.ha.outcome import inboxes, wait_until_sent
 from tests.ha.people import People, settle
 from tests.ha.workload import Plan, Workload, prepare
 from tests.support.waiting import wait_for
@@ -132,7 +132,7 @@ class Scene:
         load.goes_on()
         load.workload.stop()
         with self.primary() as db:
-            _wait_until_sent(db)
+            wait_until_sent(db, ARRIVES_S)
             load.workload.wait_until_shown(inboxes(db), ARRIVES_S)
             ledger = ledger_of(db)
         ledger.forget(earlier)
@@ -256,18 +256,6 @@ class Load:
         notice, because there is no event to wait for.
         """
         time.sleep(seconds)
-
-
-def _wait_until_sent(db: psycopg.Connection) -> None:
-    """Wait until no delivery is queued. The error tells a backlog from a stuck delivery."""
-    at_first = unsent(db)
-    left = """select attempts, error, count(*) from core.alert_deliveries
-        where state = 'queued' group by 1, 2"""
-    wait_for(
-        lambda: unsent(db) == 0,
-        lambda: f"all of {at_first} deliveries made; left: {db.execute(left).fetchall()}",
-        ARRIVES_S,
-    )
 
 
 def is_well(ask: Callable[[], httpx.Response]) -> bool:

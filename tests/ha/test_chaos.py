@@ -2,7 +2,6 @@
 
 import asyncio
 import random
-import time
 import uuid
 from collections.abc import Iterator
 from contextlib import aclosing
@@ -15,7 +14,7 @@ import pytest
 
 from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
-from tests.ha.outcome import inboxes, outcome, unsent
+from tests.ha.outcome import inboxes, outcome, wait_until_sent
 from tests.ha.people import Caller, People, settle
 from tests.ha.stack import Stack, stack_on
 from tests.ha.watchers import Watcher
@@ -89,7 +88,7 @@ async def test_every_alert_arrives_once_whatever_is_killed(
         async with asyncio.timeout(ARRIVES_S):
             for watcher in watchers:
                 await watcher.until_shown(len(entries[watcher.account]))
-        await asyncio.to_thread(wait_until_sent, database)
+        await asyncio.to_thread(wait_until_sent, database, ARRIVES_S)
         for task in watching:
             task.cancel()
 
@@ -139,11 +138,3 @@ async def raise_all(
             for each in rest:
                 tasks.create_task(call(*each))
     return answers
-
-
-def wait_until_sent(db: psycopg.Connection) -> None:
-    """Wait until no delivery is waiting to be sent."""
-    deadline = time.monotonic() + ARRIVES_S
-    while (left := unsent(db)) > 0:
-        assert time.monotonic() < deadline, f"{left} deliveries were not sent"
-        time.sleep(0.1)
