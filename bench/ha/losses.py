@@ -2,9 +2,9 @@
 
 import time
 from collections.abc import Callable
-from dataclasses import replace
 from functools import partial
 from itertools import cycle, islice
+from typing import Any
 
 from bench.ha import runs
 from bench.ha.outages import FAULTS, VARIANTS
@@ -18,7 +18,6 @@ from tests.support.waiting import wait_for
 IN_A_RUN = 5
 """Failovers in one run, under continuous load. Each begins with a healthy cluster."""
 RUNS = {"replication stalled": 4, "partition": 4}
-LOSSES = ("lost", "two primaries")
 POINTS = ("points", "points lost")
 _STALLED_S = 2.0
 _WHOLE_S = 120.0
@@ -79,25 +78,32 @@ def run(scene: Scene, what: str) -> Run:
     return Run(what, IN_A_RUN, {}, counts)
 
 
-def results() -> list[Result]:
+def entries() -> list[dict[str, Any]]:
     """Summarise all recorded failovers, including those of the outage measurements."""
     made = [run for run in runs.known() if run.what in FAULTS | VARIANTS | STRIKES]
     if not made:
         return []
-    failovers = sum(run.failovers for run in made)
+
+    def figure(measure: str, value: float, goal: str | None = None) -> dict[str, Any]:
+        return runs.entry(Result(measure, value, "", goal=goal, rounds=len(made)), made)
+
+    def violations(measure: str, rules: set[str]) -> dict[str, Any]:
+        """Count the violations of these rules. Any that occurred give the figure its origin."""
+        count = sum(run.broken.get(rule, 0) for run in made for rule in rules)
+        behind = [run for run in made if rules & run.broken.keys()] or made
+        return runs.entry(Result(measure, count, "", goal="<= 0", rounds=len(made)), behind)
+
     of_stalled = sum(run.failovers for run in made if run.what == "replication stalled")
     of_partitions = sum(run.failovers for run in made if run.what == "partition")
-    lost, split = (sum(run.broken.get(rule, 0) for run in made) for rule in LOSSES)
-    others = sum(sum(run.broken.values()) for run in made) - lost - split
+    others = {rule for run in made for rule in run.broken} - {"lost", "two primaries"}
     points, gone = (sum(run.counts.get(name, 0) for run in made) for name in POINTS)
-    lines = [
-        Result("failovers", failovers, "", goal=">= 50"),
-        Result("failovers with replication stalled", of_stalled, "", goal=">= 20"),
-        Result("partitions", of_partitions, "", goal=">= 20"),
-        Result("calls for help acknowledged", sum(run.counts.get("sos", 0) for run in made), ""),
-        Result("acknowledged calls for help or journeys lost", lost, "", goal="<= 0"),
-        Result("writes of an old primary", split, "", goal="<= 0"),
-        Result("other rules of the checker broken", others, "", goal="<= 0"),
-        Result("positions lost of a million acknowledged", gone / max(points, 1) * 1e6, ""),
+    return [
+        figure("failovers", sum(run.failovers for run in made), ">= 50"),
+        figure("failovers with replication stalled", of_stalled, ">= 20"),
+        figure("partitions", of_partitions, ">= 20"),
+        figure("calls for help acknowledged", sum(run.counts.get("sos", 0) for run in made)),
+        violations("acknowledged calls for help or journeys lost", {"lost"}),
+        violations("writes of an old primary", {"two primaries"}),
+        violations("other rules of the checker broken", others),
+        figure("positions lost of a million acknowledged", gone / max(points, 1) * 1e6),
     ]
-    return [replace(line, rounds=len(made)) for line in lines]

@@ -154,13 +154,13 @@ def _silence(history: History, kinds: tuple[str, ...], since: float) -> float:
     return max(b - a for a, b in pairwise([before, *(at for at in ended if at > since)]))
 
 
-def results() -> list[Result]:
+def entries() -> list[dict[str, Any]]:
     """Return the median and range of each outage, over the recorded runs."""
     return [
-        line
+        runs.entry(line, made)
         for what, fault in (FAULTS | VARIANTS).items()
-        for name, made in runs.series(what).items()
-        for line in _lines(name, made, fault.goal)
+        for machine, made in runs.by_machine(what).items()
+        for line in _lines(f"{what} on {machine}", made, fault.goal)
     ]
 
 

@@ -9,8 +9,9 @@ import re
 import signal
 import sys
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import fields, replace
 from pathlib import Path
+from typing import Any
 
 import httpx
 import psycopg
@@ -36,7 +37,7 @@ def main() -> None:
     parser.add_argument("--only", choices=PARTS, action="append", help="a part; may be repeated")
     parser.add_argument("--told", action="store_true", help="only summarise runs.jsonl")
     parser.add_argument(
-        "--again", action="store_true", help="discard the recorded runs of these parts first"
+        "--again", action="store_true", help="discard this machine's runs of these parts first"
     )
     parser.add_argument(
         "--runs", type=int, default=outages.RUNS, help="runs of each fault in the part outages"
@@ -47,11 +48,11 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     measured = {}
     if "scale" in parts:
-        measured["scale"] = scale()
+        measured["scale"] = entries_of(scale(), origin())
     if "gateway" in parts:
-        measured["gateway"] = gateway()
+        measured["gateway"] = entries_of(gateway(), origin())
     break_things(parts, given.runs, again=given.again)
-    record(measured | {"outages": outages.results(), "loss": losses.results()})
+    record(measured | {"outages": outages.entries(), "loss": losses.entries()})
 
 
 def break_things(parts: Sequence[str], outage_runs: int, *, again: bool) -> None:
@@ -94,16 +95,12 @@ def attempt(scene: Scene, what: str) -> Run:
         return replace(failed, failovers=losses.IN_A_RUN if what in losses.STRIKES else 1)
 
 
-def record(measured: dict[str, list[Result]]) -> None:
+def record(measured: dict[str, list[dict[str, Any]]]) -> None:
     """Write the result. Parts that were not measured keep their recorded figures."""
-    found = {part: results for part, results in measured.items() if results}
-    show("High availability", [each for of in found.values() for each in of])
-    entries = [entry for entry in recorded(HERE) if entry["part"] not in found]
-    for part, results in found.items():
-        for entry in entries_of(results, origin() | {"part": part}):
-            is_of_runs = part in ("outages", "loss")
-            entries.append(entry | runs.origin_of(entry["measure"]) if is_of_runs else entry)
-    save(HERE, sorted(entries, key=lambda entry: PARTS.index(entry["part"])))
+    new = [entry | {"part": part} for part, entries in measured.items() for entry in entries]
+    show("High availability", [Result(*(e[f.name] for f in fields(Result))) for e in new])
+    kept = [entry for entry in recorded(HERE) if not measured.get(entry["part"])]
+    save(HERE, sorted(kept + new, key=lambda entry: PARTS.index(entry["part"])))
 
 
 if __name__ == "__main__":

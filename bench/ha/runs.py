@@ -8,7 +8,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
-from bench.report import origin
+from bench.report import Result, origin
 from ops.plan.origin import machine
 
 FILE = Path(__file__).parent / "runs.jsonl"
@@ -48,21 +48,15 @@ def known() -> list[Run]:
 
 def of(what: str) -> list[Run]:
     """Return the runs of one kind that were recorded on this machine."""
-    here = machine()
-    return [run for run in known() if run.what == what and run.origin["machine"] == here]
+    return by_machine(what).get(machine(), [])
 
 
-def series(what: str) -> dict[str, list[Run]]:
-    """Return the runs of one kind by machine, because times of different machines do not mix.
-
-    The first machine's series is named `what`, and each further one `what on <machine>`.
-    """
+def by_machine(what: str) -> dict[str, list[Run]]:
+    """Return the runs of one kind by machine, because times of different machines do not mix."""
     found: dict[str, list[Run]] = {}
     for run in known():
         if run.what == what:
-            name = run.origin["machine"]
-            is_first = not found or found[what][0].origin["machine"] == name
-            found.setdefault(what if is_first else f"{what} on {name}", []).append(run)
+            found.setdefault(run.origin["machine"], []).append(run)
     return found
 
 
@@ -78,19 +72,18 @@ def keep(run: Run) -> None:
 
 
 def forget(kinds: Collection[str]) -> None:
-    """Remove the recorded runs of these kinds, so that they are made again."""
-    kept = [asdict(run) for run in known() if run.what not in kinds]
-    FILE.write_text("".join(json.dumps(run, ensure_ascii=False) + "\n" for run in kept))
+    """Remove this machine's runs of these kinds, so that they are made again."""
+    here = machine()
+    kept = [run for run in known() if run.what not in kinds or run.origin["machine"] != here]
+    FILE.write_text("".join(json.dumps(asdict(run), ensure_ascii=False) + "\n" for run in kept))
 
 
-def origin_of(measure: str) -> dict[str, Any]:
-    """Return the commit, machine and date of the oldest run that a figure is based on.
+def entry(result: Result, behind: Collection[Run]) -> dict[str, Any]:
+    """Return the entry of result.json for a figure that is based on these runs.
 
-    Using the oldest run ensures that no figure looks more recent than its data.
+    It carries the commit, machine and date of the oldest, so it never looks newer than its data.
     """
-    name = measure.partition(":")[0]
-    behind = series(name.partition(" on ")[0]).get(name) or known()
-    return min(behind, key=lambda run: run.at).origin
+    return asdict(result) | min(behind, key=lambda run: run.at).origin
 
 
 def missing(wanted: dict[str, int]) -> list[str]:

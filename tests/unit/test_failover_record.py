@@ -1,0 +1,35 @@
+"""The failover benchmark keeps the runs of different machines apart."""
+
+import json
+from dataclasses import asdict
+
+import pytest
+
+from bench.ha import losses, outages, runs
+from bench.ha.runs import Run
+from ops.plan.origin import machine
+
+
+@pytest.fixture(autouse=True)
+def record(tmp_path, monkeypatch):
+    made = [
+        Run("switchover", seconds={"sos": 3}, at=1, origin={"machine": machine()}),
+        Run("switchover", seconds={"sos": 9}, at=2, origin={"machine": "slow", "commit": "old"}),
+        Run("switchover", seconds={"sos": 9}, at=3, origin={"machine": "slow", "commit": "new"}),
+        Run("host dead", 0, broken={"did not end": 1}, at=4, origin={"machine": "late"}),
+    ]
+    monkeypatch.setattr(runs, "FILE", tmp_path / "runs.jsonl")
+    runs.FILE.write_text("".join(json.dumps(asdict(run)) + "\n" for run in made))
+
+
+def test_measuring_again_leaves_the_figures_of_other_machines_as_they_were():
+    others = [entry for entry in outages.entries() if entry["machine"] != machine()]
+    runs.forget(["switchover"])
+    assert outages.entries() == others
+    assert (others[0]["value"], others[0]["commit"]) == (9, "old")
+
+
+def test_a_violation_names_the_machine_on_which_it_happened():
+    by_measure = {entry["measure"]: entry["machine"] for entry in losses.entries()}
+    assert by_measure["other rules of the checker broken"] == "late"
+    assert by_measure["writes of an old primary"] == machine()
