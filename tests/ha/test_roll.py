@@ -21,7 +21,7 @@ from tests.ha import workload
 from tests.ha.checker import report, violations
 from tests.ha.history import History
 from tests.ha.ledger import ledger_of
-from tests.ha.outcome import inboxes, outcome, unsent
+from tests.ha.outcome import inboxes, outcome, wait_until_sent
 from tests.ha.people import LAT, LON, People, settle, token
 from tests.ha.stack import SECRET, Stack, stack_on
 from tests.ha.workload import Plan, Workload
@@ -213,8 +213,7 @@ async def test_a_rolling_restart_replaces_every_process_without_client_errors(
         async with asyncio.timeout(20):
             await walk.until_shown()
         watching.cancel()
-        while unsent(database):
-            await asyncio.sleep(0.1)
+        await asyncio.to_thread(wait_until_sent, database, 60)
 
     assert all(stack[name].pid != pid for name, pid in before.items())
     calls = [call for call in history.calls if call.kind != "watch"]
