@@ -15,6 +15,10 @@ START, HOME = (-77.034, 38.9), (-77.027, 38.907)
 SOS = "SOS: alert my contacts"
 TIMER = "Check on me in 20 minutes"
 DISTANCE = "select st_distance(%s::geography, st_point(%s, %s)::geography)"
+WALKERS_LOCKED = """(
+    select count(core.lock_walker(w.user_id))
+    from (select distinct user_id from core.watches order by user_id) as w
+) as locked"""
 
 
 def settle_in(town: Town, walker: Walk) -> str:
@@ -78,10 +82,14 @@ def alerts(town: Town, phone: Phone) -> list[str]:
 
 
 def sweep(town: Town, minutes: float) -> None:
-    """Run the workers' periodic check of journeys as if this many minutes had passed."""
+    """Run the workers' periodic check of journeys as if this many minutes had passed.
+
+    A check leaves a walker whose own call is running to the next one. Here no next one follows, so
+    it waits for those calls.
+    """
     later = "now() + %s * interval '1 minute'"
-    town.one(f"select core.sweep_journeys({later}, 1000)", minutes)
-    while town.one(f"select tasks.sound_alarm({later})", minutes):
+    town.one(f"select core.sweep_journeys({later}, 1000) from {WALKERS_LOCKED}", minutes)
+    while town.one(f"select tasks.sound_alarm({later}) from {WALKERS_LOCKED}", minutes):
         pass
 
 

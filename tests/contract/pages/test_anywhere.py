@@ -29,7 +29,8 @@ BEGIN_EARLIER = (
     "update core.watches set starts_at = starts_at - interval '10 min', heard_at = null,"
     " checked_in_at = null, located_at = null, last_position = null where journey_id = %s",
 )
-LET_QUEUED_DEADLINE_PASS = """() => new Promise(resolve => {
+# Without the lock, a retry that is under way could still send the old deadline.
+LET_QUEUED_DEADLINE_PASS = """() => navigator.locks.request("outbox", () => new Promise(resolve => {
   indexedDB.open("saferoute").onsuccess = opened => {
     const change = opened.target.result.transaction("outbox", "readwrite");
     change.oncomplete = resolve;
@@ -38,7 +39,7 @@ LET_QUEUED_DEADLINE_PASS = """() => new Promise(resolve => {
       call.update(call.value);
     };
   };
-})"""
+}))"""
 ALARM_LINK = """
 select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link' from core.alert_deliveries
 where address = %s and channel = 'sms' order by due_at limit 1
@@ -191,6 +192,7 @@ async def test_a_timer_that_runs_out_before_it_is_confirmed_is_still_watched(
     await page.evaluate(LET_QUEUED_DEADLINE_PASS)
     await page.context.unroute("**/rpc/watch_journey")
     await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "count(*)"))
+    assert of_watch(town, phone, MINUTES_LEFT) == 0
     sweep(town, 1)
     assert of_watch(town, phone, "state") == "late"
 
