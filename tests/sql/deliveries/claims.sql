@@ -1,7 +1,7 @@
 -- Tests how a worker claims a delivery (one alert message to one contact) and records its outcome, and that no step
 -- takes effect twice. A claim is a lease that reserves the delivery for that worker. A periodic sweep finds the
 -- deliveries that are due and unclaimed.
-select plan(55);
+select plan(56);
 
 create function pg_temp.delivery(p_channel text) returns core.alert_deliveries language sql security definer
 set search_path = core, public as $$
@@ -35,6 +35,7 @@ select core.enqueue_task(q, 'sweep', '[]', '-5 s') from unnest('{alarm,default}'
 select is(tasks.nudge(100), 0, 'the sweep does not repeat the tasks that still wait for a worker');
 delete from pgmq.q_alarm;
 select core.enqueue_task('alarm', 'sweep', '[]');
+select is(tasks.nudge(1), 0, 'the sweep replaces no task while the queue is as long as its limit');
 select is(tasks.nudge(100), 2, 'the sweep replaces lost tasks although a newer one waits');
 update pgmq.q_alarm set vt = now() + interval '30 s';
 select is(tasks.nudge(100), 2, 'the sweep replaces the tasks that a dead worker had taken');
