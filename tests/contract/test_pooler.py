@@ -12,6 +12,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import httpx
+import psutil
 import psycopg
 import pytest
 
@@ -55,9 +56,7 @@ def test_a_missing_pgbouncer_is_rejected() -> None:
 
 
 CONNECTIONS, PROCESSES = 14, 5
-OURS = (
-    "select count(*) from pg_stat_activity where usename = 'authenticator' and datname = 'pooled'"
-)
+OURS = "from pg_stat_activity where usename = 'authenticator' and datname = 'pooled'"
 
 
 @contextmanager
@@ -86,6 +85,10 @@ def running(port: int, primary: Primary, folder: Path) -> Iterator[Settings]:
             process.kill()
 
 
+def wait_until_all_answer(clients: list[httpx.Client]) -> None:
+    eventually(lambda: all(client.get("/rpc/nothing").status_code == 200 for client in clients))
+
+
 @pytest.mark.servers
 def test_many_processes_share_few_connections(primary: Primary, template, tmp_path: Path) -> None:
     if version() < (1, 21):
@@ -108,8 +111,7 @@ def test_many_processes_share_few_connections(primary: Primary, template, tmp_pa
         ]
         pool_of_one = stack.enter_context(ThreadPoolExecutor(1))
         clients = [stack.enter_context(httpx.Client(base_url=api.url)) for api in apis]
-        for client in clients:  # PgBouncer connects only on demand.
-            eventually(lambda: client.get("/rpc/nothing").status_code == 200)  # noqa: B023
+        wait_until_all_answer(clients)  # PgBouncer connects only on demand.
         counts = []
         stop = threading.Event()
 
@@ -117,7 +119,7 @@ def test_many_processes_share_few_connections(primary: Primary, template, tmp_pa
             where = primary.conninfo("postgres")
             with psycopg.connect(where, autocommit=True) as connection:
                 while not stop.is_set():
-                    row = connection.execute(OURS).fetchone()
+                    row = connection.execute(f"select count(*) {OURS}").fetchone()
                     counts.append(row[0] if row else 0)
 
         def call(number: int) -> list[int]:
@@ -160,10 +162,9 @@ def test_many_processes_share_few_connections(primary: Primary, template, tmp_pa
             assert_error(written.result(), 503, "PGRST000")
         finally:
             set_standbys(database, "")
-        # After the server connections are killed, calls that are safe to retry succeed.
-        database.execute(
-            "select pg_terminate_backend(pid) from pg_stat_activity"
-            " where usename = 'authenticator' and datname = 'pooled'"
-        )
-        eventually(lambda: clients[1].get("/rpc/echo", params={"words": "z"}).status_code == 200)
+        # After the server connections are killed, all kinds of calls succeed again. Each process
+        # refuses reads until its own monitoring connection is back.
+        killed = database.execute(f"select pid, pg_terminate_backend(pid) {OURS}").fetchall()
+        eventually(lambda: not any(psutil.pid_exists(pid) for pid, _ in killed))
+        wait_until_all_answer(clients)
         assert call(2) == [200, 200, 200, 204, 200]
