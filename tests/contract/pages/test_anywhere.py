@@ -170,7 +170,7 @@ async def test_a_start_without_a_response_is_repeated(
     await expect(page.locator("#watch-state")).to_contain_text("may not be watched yet")
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("may not be watched yet")
-    await page.context.unroute("**/rpc/watch_journey")
+    await page.context.unroute_all(behavior="wait")
     await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "max(note)"))
     await wake(page)
     await expect(page.locator("#watch-state")).to_contain_text("we alert Mum.")
@@ -190,7 +190,7 @@ async def test_a_timer_that_runs_out_before_it_is_confirmed_is_still_watched(
     await phone.tap("Start")
     await expect(page.locator("#watch-state")).to_contain_text("may not be watched yet")
     await page.evaluate(LET_QUEUED_DEADLINE_PASS)
-    await page.context.unroute("**/rpc/watch_journey")
+    await page.context.unroute_all(behavior="wait")
     await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "count(*)"))
     assert of_watch(town, phone, MINUTES_LEFT) == 0
     sweep(town, 1)

@@ -178,7 +178,7 @@ async def test_an_offline_sos_offers_an_sms_and_is_sent_later(town: Town, phone:
     await page.context.route("**/rpc/my_watch*", lambda call: call.abort())
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("confirm that your walk")
-    await page.context.unroute("**/rpc/my_watch*")
+    await page.context.unroute_all(behavior="wait")
     await page.context.set_offline(True)
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("No connection")
