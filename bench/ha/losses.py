@@ -4,11 +4,10 @@ import time
 from collections.abc import Callable
 from functools import partial
 from itertools import cycle, islice
-from typing import Any
 
 from bench.ha import runs
 from bench.ha.outages import FAULTS, VARIANTS
-from bench.ha.runs import Run
+from bench.ha.runs import Figure, Run
 from bench.report import Result
 from ops.deployment.ha.cluster import is_whole
 from ops.deployment.ha.inventory import POSTGRES_PORT, Host
@@ -78,20 +77,20 @@ def run(scene: Scene, what: str) -> Run:
     return Run(what, IN_A_RUN, {}, counts)
 
 
-def entries() -> list[dict[str, Any]]:
+def results() -> list[Figure]:
     """Summarise all recorded failovers, including those of the outage measurements."""
     made = [run for run in runs.known() if run.what in FAULTS | VARIANTS | STRIKES]
     if not made:
         return []
 
-    def figure(measure: str, value: float, goal: str | None = None) -> dict[str, Any]:
-        return runs.entry(Result(measure, value, "", goal=goal, rounds=len(made)), made)
+    def figure(measure: str, value: float, goal: str | None = None) -> Figure:
+        return Result(measure, value, "", goal=goal, rounds=len(made)), runs.origin_of(made)
 
-    def violations(measure: str, rules: set[str]) -> dict[str, Any]:
+    def violations(measure: str, rules: set[str]) -> Figure:
         """Count the violations of these rules. Any that occurred give the figure its origin."""
         count = sum(run.broken.get(rule, 0) for run in made for rule in rules)
         behind = [run for run in made if rules & run.broken.keys()] or made
-        return runs.entry(Result(measure, count, "", goal="<= 0", rounds=len(made)), behind)
+        return Result(measure, count, "", goal="<= 0", rounds=len(made)), runs.origin_of(behind)
 
     of_stalled = sum(run.failovers for run in made if run.what == "replication stalled")
     of_partitions = sum(run.failovers for run in made if run.what == "partition")

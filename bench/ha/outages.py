@@ -11,7 +11,7 @@ from typing import Any
 
 from bench.ha import etcd, host_list, runs
 from bench.ha.etcd import Seen
-from bench.ha.runs import Run
+from bench.ha.runs import Figure, Run
 from bench.harness.processes import temporary_folder
 from bench.report import Result
 from ops.deployment.ha.files import DCS
@@ -154,10 +154,10 @@ def _silence(history: History, kinds: tuple[str, ...], since: float) -> float:
     return max(b - a for a, b in pairwise([before, *(at for at in ended if at > since)]))
 
 
-def entries() -> list[dict[str, Any]]:
+def results() -> list[Figure]:
     """Return the median and range of each outage, over the recorded runs."""
     return [
-        runs.entry(line, made)
+        (line, runs.origin_of(made))
         for what, fault in (FAULTS | VARIANTS).items()
         for machine, made in runs.by_machine(what).items()
         for line in _lines(f"{what} on {machine}", made, fault.goal)

@@ -9,9 +9,9 @@ import re
 import signal
 import sys
 from collections.abc import Callable, Sequence
-from dataclasses import fields, replace
+from dataclasses import replace
+from itertools import repeat
 from pathlib import Path
-from typing import Any
 
 import httpx
 import psycopg
@@ -20,9 +20,9 @@ from rich.progress import Progress
 from bench.ha import losses, outages, runs
 from bench.ha.gateway import gateway
 from bench.ha.platform import platform
-from bench.ha.runs import Run
+from bench.ha.runs import Figure, Run
 from bench.ha.scale import scale
-from bench.report import Result, entries_of, origin, recorded, save, show
+from bench.report import entries_of, origin, recorded, save, show
 from ops.shared.errors import OperatorError
 from tests.ha.scene import Scene
 
@@ -46,13 +46,13 @@ def main() -> None:
     parts = () if given.told else given.only or PARTS
     # Exit normally on SIGTERM, so that the simulated hosts are removed.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    measured = {}
+    measured: dict[str, list[Figure]] = {}
     if "scale" in parts:
-        measured["scale"] = entries_of(scale(), origin())
+        measured["scale"] = list(zip(scale(), repeat(origin())))
     if "gateway" in parts:
-        measured["gateway"] = entries_of(gateway(), origin())
+        measured["gateway"] = list(zip(gateway(), repeat(origin())))
     break_things(parts, given.runs, again=given.again)
-    record(measured | {"outages": outages.entries(), "loss": losses.entries()})
+    record(measured | {"outages": outages.results(), "loss": losses.results()})
 
 
 def break_things(parts: Sequence[str], outage_runs: int, *, again: bool) -> None:
@@ -95,12 +95,14 @@ def attempt(scene: Scene, what: str) -> Run:
         return replace(failed, failovers=losses.IN_A_RUN if what in losses.STRIKES else 1)
 
 
-def record(measured: dict[str, list[dict[str, Any]]]) -> None:
+def record(measured: dict[str, list[Figure]]) -> None:
     """Write the result. Parts that were not measured keep their recorded figures."""
-    new = [entry | {"part": part} for part, entries in measured.items() for entry in entries]
-    show("High availability", [Result(*(e[f.name] for f in fields(Result))) for e in new])
-    kept = [entry for entry in recorded(HERE) if not measured.get(entry["part"])]
-    save(HERE, sorted(kept + new, key=lambda entry: PARTS.index(entry["part"])))
+    show("High availability", [result for figures in measured.values() for result, _ in figures])
+    entries = [entry for entry in recorded(HERE) if not measured.get(entry["part"])]
+    for part, figures in measured.items():
+        for result, measured_on in figures:
+            entries += entries_of([result], measured_on | {"part": part})
+    save(HERE, sorted(entries, key=lambda entry: PARTS.index(entry["part"])))
 
 
 if __name__ == "__main__":

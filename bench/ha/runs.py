@@ -12,6 +12,8 @@ from bench.report import Result, origin
 from ops.plan.origin import machine
 
 FILE = Path(__file__).parent / "runs.jsonl"
+Figure = tuple[Result, dict[str, Any]]
+"""A result, and the commit, machine and date on which it was measured."""
 
 
 @dataclass(frozen=True)
@@ -78,12 +80,9 @@ def forget(kinds: Collection[str]) -> None:
     FILE.write_text("".join(json.dumps(asdict(run), ensure_ascii=False) + "\n" for run in kept))
 
 
-def entry(result: Result, behind: Collection[Run]) -> dict[str, Any]:
-    """Return the entry of result.json for a figure that is based on these runs.
-
-    It carries the commit, machine and date of the oldest, so it never looks newer than its data.
-    """
-    return asdict(result) | min(behind, key=lambda run: run.at).origin
+def origin_of(behind: Collection[Run]) -> dict[str, Any]:
+    """Return the oldest run's origin, so that no figure looks more recent than its data."""
+    return min(behind, key=lambda run: run.at).origin
 
 
 def missing(wanted: dict[str, int]) -> list[str]:

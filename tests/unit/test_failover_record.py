@@ -23,13 +23,14 @@ def record(tmp_path, monkeypatch):
 
 
 def test_measuring_again_leaves_the_figures_of_other_machines_as_they_were():
-    others = [entry for entry in outages.entries() if entry["machine"] != machine()]
+    others = [(result, on) for result, on in outages.results() if on["machine"] != machine()]
     runs.forget(["switchover"])
-    assert outages.entries() == others
-    assert (others[0]["value"], others[0]["commit"]) == (9, "old")
+    assert outages.results() == others
+    result, on = others[0]
+    assert (result.value, on["commit"]) == (9, "old")
 
 
 def test_a_violation_names_the_machine_on_which_it_happened():
-    by_measure = {entry["measure"]: entry["machine"] for entry in losses.entries()}
+    by_measure = {result.measure: on["machine"] for result, on in losses.results()}
     assert by_measure["other rules of the checker broken"] == "late"
     assert by_measure["writes of an old primary"] == machine()
