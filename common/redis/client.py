@@ -25,7 +25,6 @@ import time
 from collections import defaultdict
 from collections.abc import Awaitable
 from functools import partialmethod
-from itertools import groupby
 from typing import Any, NoReturn
 
 from redis import exceptions
@@ -215,8 +214,10 @@ class Redis(RedisCluster):
 
         redis-py would use a pipeline for this, but this client refuses pipelines.
         """
-        slots = groupby(sorted(keys, key=self.keyslot), self.keyslot)
-        return sum([await self.execute_command(command, *alike) for _, alike in slots])
+        slots: dict[int, list[KeyT]] = {}
+        for key in keys:
+            slots.setdefault(self.keyslot(key), []).append(key)
+        return sum([await self.execute_command(command, *alike) for alike in slots.values()])
 
     delete = partialmethod(_run_by_slot, "DEL")
     exists = partialmethod(_run_by_slot, "EXISTS")
