@@ -19,6 +19,7 @@ import typer
 from common.settings import settings
 from ops.command import main
 from tests.support.forked import Forked, forks
+from tests.support.postgres import quick_verifier
 
 get_command = cache(typer.main.get_command)
 """Typer's function that builds the command tree.
@@ -53,7 +54,7 @@ def owners_environment(db: psycopg.Connection) -> dict[str, str]:
     """Set a password for `saferoute_owner`, and return the environment variables with which the
     `saferoute` command connects to this database.
     """
-    db.execute("alter role saferoute_owner password 'owner'")
+    db.execute(f"alter role saferoute_owner password '{quick_verifier('owner')}'")
     db.commit()
     return {
         "SAFEROUTE_DATABASE_HOSTS": f"{db.info.host}:{db.info.port}",

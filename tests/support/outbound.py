@@ -10,7 +10,6 @@ import psycopg
 import pytest
 
 from common.settings import settings
-from ops.database.schema import sources
 from tests.support.postgres import Primary
 from worker.runtime import database
 
@@ -28,7 +27,7 @@ def workers_environment(primary: Primary, dbname: str) -> dict[str, str]:
 @contextmanager
 def as_worker(primary: Primary, dbname: str) -> Iterator[None]:
     """Connect this process to the database as a worker, until the block ends."""
-    sources.set_passwords(primary.conninfo(dbname), {"worker": primary.password})
+    primary.let_in("worker")
     with pytest.MonkeyPatch.context() as patch:
         for name, value in workers_environment(primary, dbname).items():
             patch.setenv(name, value)

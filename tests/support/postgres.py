@@ -71,6 +71,12 @@ class Primary:
             f"password={self.password} dbname={dbname}"
         )
 
+    def let_in(self, role: str) -> None:
+        """Give a role the superuser's password, stored so that a login takes little time."""
+        name, verifier = sql.Identifier(role), quick_verifier(self.password)
+        with psycopg.connect(self.conninfo("postgres")) as connection:
+            connection.execute(sql.SQL("alter role {} password {}").format(name, verifier))
+
     @contextmanager
     def copy(self, template: NoopExecutor | str, dbname: str) -> Iterator[None]:
         """Create the database `dbname` as a copy of `template`, and drop it when the `with` block
@@ -164,12 +170,11 @@ def _make_installed_server(primary: Primary) -> None:
     janitor = template_of(primary)
     janitor.init()
     janitor.load(install)
-    with psycopg.connect(primary.conninfo("postgres")) as connection:
-        connection.execute(f"alter role postgres password '{_quick_verifier(primary.password)}'")
+    primary.let_in("postgres")
     primary.server.stop()
 
 
-def _quick_verifier(password: str) -> str:
+def quick_verifier(password: str) -> str:
     """Return a SCRAM verifier with one round instead of 4,096, as tests log in very often."""
     key = hashlib.pbkdf2_hmac("sha256", password.encode(), b"salt", 1)
     client, server = (hmac.digest(key, name, "sha256") for name in (b"Client Key", b"Server Key"))

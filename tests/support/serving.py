@@ -18,7 +18,6 @@ import psycopg
 
 from api.shared import redis_pipeline
 from common.redis import client as redis
-from ops.database.schema import sources
 from tests.support.forked import Forked, main_of
 from tests.support.ports import free_port
 from tests.support.postgres import RUN_FOLDER, Primary
@@ -122,7 +121,7 @@ def database_to_serve(primary: Primary, template, name: str) -> Iterator[psycopg
     """Create a database that the API can log in to, and connect to it as the superuser."""
     where = primary.conninfo(name)
     with primary.copy(template, name), psycopg.connect(where, autocommit=True) as connection:
-        sources.set_passwords(where, {"authenticator": primary.password})
+        primary.let_in("authenticator")
         raise_limits(connection)
         yield connection
 

@@ -11,11 +11,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.database.schema import sources
 from tests.fixtures.recorder import Recorder
 from tests.fixtures.stand_ins import StandIns
 from tests.support.forked import Forked, main_of
-from tests.support.postgres import RUN_FOLDER, Primary, conninfo
+from tests.support.postgres import RUN_FOLDER, Primary
 from tests.support.waiting import PATIENCE_S, ask_until
 
 wait_until = partial(ask_until, seconds=PATIENCE_S, pause_s=0.02)
@@ -59,7 +58,7 @@ class Workers:
 
 @pytest.fixture
 def workers(db: psycopg.Connection, primary: Primary, tmp_path: Path) -> Iterator[Workers]:
-    sources.set_passwords(conninfo(db), {"worker": primary.password})
+    primary.let_in("worker")
     db.autocommit = True
     db.execute(PROBE)
     environment = {
