@@ -6,7 +6,6 @@ import shlex
 import psycopg
 import pytest
 
-from ops.database.schema import sources
 from ops.loading.crimes.names import map_command
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.models import model_stand_in
@@ -117,7 +116,7 @@ def test_a_models_suggestions_count_only_once_they_are_accepted(own_db, owner, p
     rename = "update core.crime_data set published_category = 'Kidnp kidna' where source_id ^@ 'ZX'"
     own_db.execute(rename)
     own_db.commit()
-    sources.set_passwords(primary.conninfo(own_db.info.dbname), {"worker": primary.password})
+    primary.let_in("worker")
     assert "no model is configured" in saferoute_here("crime-names", "suggest", **owner).stderr
 
     with model_stand_in() as model:

@@ -11,11 +11,9 @@ import sys
 import pytest
 
 from common.system.paths import REPOSITORY
-from ops.database.schema import sources
 from routing import reader
 from routing.engine import Engine
 from tests.support.ports import free_port
-from tests.support.postgres import conninfo
 from tests.support.waiting import eventually
 
 TRIP = {"from_lon": -1.991, "from_lat": 51.213, "to_lon": -1.972, "to_lat": 51.226}
@@ -42,7 +40,7 @@ def test_the_engine_finds_the_same_walks_on_a_processor_without_avx2(demo_db, pr
     # Clear the precomputed node order, because an import on a processor without AVX2 cannot compute
     # it.
     demo_db.execute("update core.node_orders set node_order = ''")
-    sources.set_passwords(conninfo(demo_db), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     environment = {
         **os.environ,
         "SAFEROUTE_ENV_FILE": os.devnull,

@@ -31,7 +31,7 @@ def niceness(pid: int) -> int:
 @pytest.fixture
 def api_session(db, primary):
     db.autocommit = True
-    db.execute(f"alter role authenticator password '{primary.password}'")
+    primary.let_in("authenticator")
     with psycopg.connect(conninfo(db), user="authenticator") as connection:
         yield connection
 

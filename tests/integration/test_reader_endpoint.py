@@ -9,7 +9,6 @@ import contextlib
 from api.database.server import Server
 from api.database.states import ServerGoneError
 from common.settings import Settings
-from ops.database.schema import sources
 from ops.deployment.install import addresses
 from tests.support.balancer import balancer
 from tests.support.postgres import wait_for_replay
@@ -36,7 +35,7 @@ def test_install_needs_the_primarys_address_and_refuses_a_load_balanced_one(
 async def test_behind_a_load_balancer_the_api_reads_only_from_the_server_that_it_monitors(
     primary, standby, db, tmp_path, caplog
 ):
-    sources.set_passwords(primary.conninfo("postgres"), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     wait_for_replay(primary, standby)
     with balancer(tmp_path, [standby.port, primary.port]) as endpoint:
         login = {"database": db.info.dbname, "authenticator_password": primary.password}

@@ -9,7 +9,6 @@ import pytest
 from api.database.server import Server
 from api.database.states import ServerGoneError
 from common.settings import Settings
-from ops.database.schema import sources
 from tests.support.postgres import Primary
 
 # An identifier longer than 63 characters makes the server send a notice while it parses the
@@ -35,7 +34,7 @@ class Cut(Server):
 
 @pytest.fixture
 async def server(db: psycopg.Connection, primary: Primary) -> AsyncIterator[Server]:
-    sources.set_passwords(primary.conninfo(db.info.dbname), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     settings = Settings(database=db.info.dbname, authenticator_password=primary.password)
     server = Cut((db.info.host, db.info.port), settings, lambda: None, lambda: None)
     await server.look()

@@ -103,7 +103,7 @@ def standby_of(primary: Primary) -> Iterator[Primary]:
     if GIVEN_SERVER:
         pytest.skip("the server of SAFEROUTE_TEST_SERVER gets no standby")
     server = Server(primary.server.data.with_name("standby"), free_port())
-    sources.set_passwords(primary.conninfo("postgres"), {"replicator": primary.password})
+    primary.let_in("replicator")
     server.create_standby(primary.server, primary.password, "standby", OPTIONS)
     server.start()
     try:

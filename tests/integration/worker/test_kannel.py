@@ -2,13 +2,12 @@
 
 import pytest
 
-from ops.database.schema import sources
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support import kannel
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
-from tests.support.postgres import Primary, conninfo
+from tests.support.postgres import Primary
 from tests.support.serving import serve
 
 SECRET = "the-callback-secret-of-kannel-0123456789"
@@ -30,7 +29,7 @@ def test_an_sos_reaches_a_contact_whose_ok_acknowledges_it(
     workers: Workers, primary: Primary, note: str
 ) -> None:
     db, port, api_port = workers.db, free_port(), free_port()
-    sources.set_passwords(conninfo(db), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     (file := workers.folder / "providers.toml").write_text(
         ENTRY.format(name="wrong", port=port, password="wrong", secret=SECRET[::-1])
         + ENTRY.format(name="kannel", port=port, password=kannel.PASSWORD, secret=SECRET)

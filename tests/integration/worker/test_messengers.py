@@ -11,13 +11,11 @@ from urllib.parse import urlsplit
 import httpx
 import pytest
 
-from ops.database.schema import sources
 from tests.fixtures import telegram
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import wait_until
 from tests.support.ports import free_port
-from tests.support.postgres import conninfo
 from tests.support.serving import serve
 
 BEN = "ben@mail.example"
@@ -29,7 +27,7 @@ def site(workers, primary):
     """Serve the API with no SMS provider at all, and yield its URL and the stand-ins."""
     port = free_port()
     url = f"http://127.0.0.1:{port}"
-    sources.set_passwords(conninfo(workers.db), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     workers.db.execute("update core.site set public_url = %s", [url])
     shared = {"SAFEROUTE_PUBLIC_URL": url, "SAFEROUTE_TELEGRAM_BOT_TOKEN": telegram.TOKEN}
     database = workers.db.info.dbname
@@ -94,7 +92,7 @@ def test_a_contact_connects_telegram_and_acknowledges_with_the_button(workers, s
 
 
 def test_a_forged_update_is_logged_with_its_remedy(workers, primary):
-    sources.set_passwords(conninfo(workers.db), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     with serve([primary.port], workers.db.info.dbname, primary.password) as api:
         assert httpx.post(f"{api.url}/callbacks/telegram/update", json={}).status_code == 403
         wait_until(lambda: "request.refused" in api.log.read_text())

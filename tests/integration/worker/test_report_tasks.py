@@ -12,10 +12,9 @@ import httpx
 import psycopg
 import pytest
 
-from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.ports import free_port
-from tests.support.postgres import Primary, conninfo
+from tests.support.postgres import Primary
 from tests.support.queries import call_as
 from tests.support.route_engine import engine
 
@@ -34,7 +33,7 @@ as_walker = partial(call_as, WALKER)
 def town(workers: Workers, primary: Primary, tmp_path) -> Workers:
     """Record a walk along High Street, and give the workers the owner's password for exports."""
     db = workers.db
-    sources.set_passwords(conninfo(db), {"saferoute_owner": primary.password})
+    primary.let_in("saferoute_owner")
     workers.environment |= {
         "SAFEROUTE_OWNER_PASSWORD": primary.password,
         "SAFEROUTE_ARCHIVE_DIRECTORY": str(tmp_path),
@@ -101,7 +100,7 @@ def test_a_route_safety_report_has_the_same_walks_with_and_without_the_route_eng
     town: Workers, primary: Primary
 ) -> None:
     db = town.db
-    sources.set_passwords(conninfo(db), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     times = [f"2026-06-05T{hour}:30:00Z" for hour in (20, 21, 22)]
     routes = [{"route": route(db, 10, 0, 590, 0), "at": at} for at in times]
     routes += [{"route": route(db, 0, 0, 0, -300)}, {"route": "no line at all"}]

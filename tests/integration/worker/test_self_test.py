@@ -10,12 +10,11 @@ import pytest
 
 from common.security import own_tokens, signing_keys
 from common.settings import Settings
-from ops.database.schema import sources
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.http_server import respond, serve_http
 from tests.support.nginx import running_gateway
 from tests.support.ports import free_port
-from tests.support.postgres import Primary, conninfo
+from tests.support.postgres import Primary
 from tests.support.serving import Api, serve
 
 
@@ -39,7 +38,7 @@ def api(workers: Workers, primary: Primary, tmp_path: Path) -> Iterator[Api]:
     signing_keys.add(tmp_path / "keys")
     keys = {"SAFEROUTE_SIGNING_KEYS_DIRECTORY": str(tmp_path / "keys")}
     workers.environment |= keys | {"SAFEROUTE_WORKER_METRICS_PORT": str(free_port())}
-    sources.set_passwords(conninfo(workers.db), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     with serve([primary.port], workers.db.info.dbname, primary.password, **keys) as served:
         yield served
 

@@ -13,9 +13,8 @@ from prometheus_client import CollectorRegistry, generate_latest
 
 from bench.ai.budget import raced
 from common.settings import settings
-from ops.database.schema import sources
 from tests.support.command import owners_environment
-from tests.support.postgres import Primary, conninfo
+from tests.support.postgres import Primary
 from worker.analyses import spending
 from worker.analyses.spending import spend
 from worker.models import Usage
@@ -31,7 +30,7 @@ def budget(
     db: psycopg.Connection, primary: Primary, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[psycopg.Connection]:
     """Connect this process as a worker, and set every budget to ten dollars."""
-    sources.set_passwords(conninfo(db), {"worker": primary.password})
+    primary.let_in("worker")
     db.autocommit = True
     db.execute("update core.ai_budgets set amount = 10")
     monkeypatch.setenv("SAFEROUTE_DATABASE_HOSTS", f"127.0.0.1:{primary.port}")

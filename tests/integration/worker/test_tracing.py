@@ -10,13 +10,12 @@ from contextlib import contextmanager
 import httpx
 import pytest
 
-from ops.database.schema import sources
 from tests.fixtures import vonage
 from tests.fixtures.stand_ins import StandIns
 from tests.integration.worker import calls
 from tests.integration.worker.conftest import Workers, wait_until
 from tests.support.collector import attributes, collector
-from tests.support.postgres import Primary, conninfo
+from tests.support.postgres import Primary
 from tests.support.serving import bearer, serve
 
 POSITION = {"lon": -77.0312, "lat": 38.9045}
@@ -26,7 +25,7 @@ POSITION = {"lon": -77.0312, "lat": 38.9045}
 def platform(workers: Workers, primary: Primary, **settings: str) -> Iterator[httpx.Client]:
     """Run an API process and an alarm worker, and stop both so that they export their spans."""
     calls.add_contact(workers.db, calls.MUM)
-    sources.set_passwords(conninfo(workers.db), {"authenticator": primary.password})
+    primary.let_in("authenticator")
     worker = workers.start("alarm", **settings)
     with (
         serve([primary.port], workers.db.info.dbname, primary.password, **settings) as api,
