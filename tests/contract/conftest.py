@@ -18,7 +18,7 @@ from ops.loading.demo.command import INCIDENT_LOG
 from ops.loading.streets import command as osm
 from tests.support.postgres import Primary, standby_of, wait_for_replay
 from tests.support.redis_cluster import TestCluster
-from tests.support.serving import FUNCTIONS, Api, database_to_serve, serve
+from tests.support.serving import FUNCTIONS, Api, consistent_client, database_to_serve, serve
 
 
 @pytest.fixture(scope="package")
@@ -45,6 +45,13 @@ def api(database: psycopg.Connection, primary: Primary, standby: Primary) -> Ite
 @pytest.fixture(scope="package")
 def client(api: Api) -> Iterator[httpx.Client]:
     with httpx.Client(base_url=api.url) as connected:
+        yield connected
+
+
+@pytest.fixture
+def app(api: Api) -> Iterator[httpx.Client]:
+    """A client for tests that read what they have written, which the standby may still lack."""
+    with consistent_client(api) as connected:
         yield connected
 
 

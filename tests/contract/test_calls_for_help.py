@@ -110,15 +110,15 @@ def test_an_sos_is_never_blocked_by_its_idempotency_key(client: httpx.Client) ->
     ],
 )
 def test_raise_sos_raises_one_alert_despite_unusable_arguments(
-    client: httpx.Client, arguments: dict[str, object], left_out: list[str]
+    app: httpx.Client, arguments: dict[str, object], left_out: list[str]
 ) -> None:
     alert = {"alert_id": str(uuid.uuid4()), "message": "help", **arguments}
     person = bearer(sub=str(uuid.uuid4()))
-    first, again = (call(client, json.dumps(alert), "raise_sos", **person) for _ in range(2))
+    first, again = (call(app, json.dumps(alert), "raise_sos", **person) for _ in range(2))
     assert (first["alert_id"], first["message"]) == (alert["alert_id"], "help")
     assert first["left_out"] == again["left_out"] == left_out
     assert first["raised_at"] == again["raised_at"]
-    mine = client.post("/rpc/alerts_since", json={"seq": 0}, headers=person).json()["alerts"]
+    mine = app.post("/rpc/alerts_since", json={"seq": 0}, headers=person).json()["alerts"]
     assert {entry["alert_id"] for entry in mine} == {alert["alert_id"]}
 
 

@@ -15,7 +15,7 @@ import pytest
 from tests.support.answers import assert_error
 from tests.support.postgres import Primary, wait_for_replay
 from tests.support.redis_cluster import TestCluster
-from tests.support.serving import bearer, no_texts_to, serve
+from tests.support.serving import bearer, consistent_client, no_texts_to, serve
 from tests.support.waiting import eventually
 
 TOKEN = "A" * 43
@@ -70,7 +70,7 @@ def client(
         serve(
             ports, "contract", primary.password, awaits_redis=True, **redis_cluster.settings
         ) as served,
-        httpx.Client(base_url=served.url) as connected,
+        consistent_client(served) as connected,
     ):
         yield connected
 

@@ -48,7 +48,7 @@ def test_anonymous_callers_and_walkers_are_refused(client: httpx.Client, name: s
     assert_error(client.post(f"/rpc/{name}", json=arguments, headers=walker), 403, "42501")
 
 
-def test_an_incident_is_moderated(client: httpx.Client, database: psycopg.Connection) -> None:
+def test_an_incident_is_moderated(app: httpx.Client, database: psycopg.Connection) -> None:
     report_id = str(uuid4())
     database.execute("select tests.add_town()")
     row = database.execute(
@@ -58,24 +58,24 @@ def test_an_incident_is_moderated(client: httpx.Client, database: psycopg.Connec
     told = {"report_id": report_id, "kind": "followed", "note": "<b>He</b> ran."}
     told |= dict(zip(("lon", "lat", "occurred_at"), row, strict=True))
     headers = bearer("authenticated", sub=str(WALKER))
-    sent = client.post("/rpc/report_incident", json=told, headers=headers)
+    sent = app.post("/rpc/report_incident", json=told, headers=headers)
     assert sent.status_code == 200, sent.text
 
-    [waiting] = call(client, "incidents_to_moderate")["incidents"]
+    [waiting] = call(app, "incidents_to_moderate")["incidents"]
     assert (waiting["report_id"], waiting["note"]) == (report_id, "<b>He</b> ran.")
     refusal = {"report_ids": [report_id], "state": "refused"}
-    answer = client.post("/rpc/decide_incidents", json=refusal, headers=bearer("web_operator"))
+    answer = app.post("/rpc/decide_incidents", json=refusal, headers=bearer("web_operator"))
     # Refusing an incident report without giving a reason is an error.
     assert_error(answer, 400, "22023")
     unknown = {"report_ids": [str(uuid4())], "state": "accepted"}
-    answer = client.post("/rpc/decide_incidents", json=unknown, headers=bearer("web_operator"))
+    answer = app.post("/rpc/decide_incidents", json=unknown, headers=bearer("web_operator"))
     assert_error(answer, 404, "SR163")
 
-    decided = call(client, "decide_incidents", **refusal, reason="We found no such street.")
+    decided = call(app, "decide_incidents", **refusal, reason="We found no such street.")
     assert decided == [
         {"report_id": report_id, "kind": "followed", "was": "waiting", "state": "refused"}
     ]
-    [refused] = call(client, "incidents_to_moderate", state="refused")["incidents"]
+    [refused] = call(app, "incidents_to_moderate", state="refused")["incidents"]
     assert [one["by"] for one in refused["decisions"]] == ["Kim"]
     database.execute("delete from core.incident_reports")
     database.execute("delete from core.cities where name = 'Gridton'")

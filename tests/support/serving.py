@@ -117,6 +117,18 @@ def _awaiting_redis(module: str) -> None:
 
 
 @contextmanager
+def consistent_client(api: Api) -> Iterator[httpx.Client]:
+    """Yield a client that keeps the newest consistency token, so that it reads its own writes."""
+
+    def keep_token(response: httpx.Response) -> None:
+        if token := response.headers.get("X-Consistency-Token"):
+            client.headers["X-Consistency-Token"] = token
+
+    with httpx.Client(base_url=api.url, event_hooks={"response": [keep_token]}) as client:
+        yield client
+
+
+@contextmanager
 def database_to_serve(primary: Primary, template, name: str) -> Iterator[psycopg.Connection]:
     """Create a database that the API can log in to, and connect to it as the superuser."""
     where = primary.conninfo(name)
