@@ -83,7 +83,7 @@ def analysed(primary: Primary, demo: NoopExecutor) -> Iterator[str]:
             db.execute(PERIODS, [MONTHS])
             db.execute(WALKS, [PEOPLE, MONTHS])
             db.execute("select pg_stat_force_next_flush()")
-            db.execute("alter role saferoute_owner password 'owner'")
+        primary.let_in("saferoute_owner")
         passwords = {"analyst": PASSWORD, "operator": PASSWORD}
         sources.set_passwords(primary.conninfo("postgres"), passwords)
         primary.server.admit(f"host {DATABASE} analyst 127.0.0.1/32 scram-sha-256\n{HBA}")
@@ -101,7 +101,7 @@ def environment(primary: Primary) -> dict[str, str]:
     return {
         "SAFEROUTE_DATABASE_HOSTS": address,
         "SAFEROUTE_DATABASE": DATABASE,
-        "SAFEROUTE_OWNER_PASSWORD": "owner",
+        "SAFEROUTE_OWNER_PASSWORD": primary.password,
         "SAFEROUTE_ANALYST_ADDRESS": address,
         "SAFEROUTE_ANALYST_PASSWORD": PASSWORD,
     }

@@ -12,13 +12,12 @@ import httpx
 import psycopg
 import pytest
 
-from ops.database.schema import sources
 from tests.fixtures.stand_ins import StandIns
 from tests.ha.outcome import inboxes, outcome, wait_until_sent
 from tests.ha.people import Caller, People, settle
 from tests.ha.stack import Stack, stack_on
 from tests.ha.watchers import Watcher
-from tests.support.postgres import Primary, conninfo, wait_for_replay
+from tests.support.postgres import Primary, wait_for_replay
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import database_to_serve
 
@@ -35,7 +34,7 @@ ARRIVES_S = 60
 @pytest.fixture(scope="module")
 def database(primary: Primary, standby: Primary, template) -> Iterator[psycopg.Connection]:
     with database_to_serve(primary, template, "chaos") as connection:
-        sources.set_passwords(conninfo(connection), {"worker": primary.password})
+        primary.let_in("worker")
         yield connection
 
 

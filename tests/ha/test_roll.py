@@ -12,7 +12,6 @@ import httpx
 import psycopg
 import pytest
 
-from ops.database.schema import sources
 from ops.servers.roll import Member, roll
 from ops.shared.errors import OperatorError
 from saferoute_client import LiveClient, Position, Snapshot
@@ -26,7 +25,7 @@ from tests.ha.people import LAT, LON, People, settle, token
 from tests.ha.stack import SECRET, Stack, stack_on
 from tests.ha.workload import Plan, Workload
 from tests.support.nginx import Front, running_gateway
-from tests.support.postgres import Primary, conninfo, wait_for_replay
+from tests.support.postgres import Primary, wait_for_replay
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import database_to_serve
 
@@ -148,7 +147,7 @@ class Walk:
 @pytest.fixture(scope="module")
 def database(primary: Primary, standby: Primary, template) -> Iterator[psycopg.Connection]:
     with database_to_serve(primary, template, "roll") as connection:
-        sources.set_passwords(conninfo(connection), {"worker": primary.password})
+        primary.let_in("worker")
         workload.prepare(connection)
         yield connection
 

@@ -11,7 +11,7 @@ import psycopg
 import pytest
 
 from ops.servers.postgres import Server, run
-from tests.support.command import saferoute_here
+from tests.support.command import owners_environment, saferoute_here
 from tests.support.postgres import TEMPLATE, installed_server
 from tests.support.queries import authenticate
 
@@ -65,13 +65,7 @@ class TimeMachine:
     def environment(self, archive: Path) -> dict[str, str]:
         """The environment with which the `saferoute` command reaches this server."""
         with psycopg.connect(self.conninfo) as connection:
-            connection.execute("alter role saferoute_owner password 'owner'")
-        return {
-            "SAFEROUTE_DATABASE_HOSTS": f"127.0.0.1:{self.server.port}",
-            "SAFEROUTE_DATABASE": TEMPLATE,
-            "SAFEROUTE_OWNER_PASSWORD": "owner",
-            "SAFEROUTE_ARCHIVE_DIRECTORY": str(archive),
-        }
+            return owners_environment(connection) | {"SAFEROUTE_ARCHIVE_DIRECTORY": str(archive)}
 
     def health(self) -> tuple[str, str]:
         """Return the health state and the problems that are reported for the partitioned table of

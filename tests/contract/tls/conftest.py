@@ -15,7 +15,6 @@ import httpx
 import psycopg
 import pytest
 
-from ops.database.schema import sources
 from ops.deployment.ha import certificates
 from ops.deployment.ha.certificates import Certificate
 from ops.servers import redis_cluster
@@ -119,8 +118,8 @@ def town(primary: Primary, template, folder: Path) -> Iterator[Town]:
         pytest.skip("the server of SAFEROUTE_TEST_SERVER gets no certificate")
     with database_to_serve(primary, template, NAME) as plain:
         plain.execute(FUNCTIONS.read_bytes())
-        roles = ("saferoute_owner", "worker")
-        sources.set_passwords(primary.conninfo(NAME), dict.fromkeys(roles, primary.password))
+        primary.let_in("saferoute_owner")
+        primary.let_in("worker")
         good, bad = _certify(folder)
         town = Town(primary, plain, folder / "ours" / "ca.crt", good, bad)
         plain.execute("alter system set ssl = on")
