@@ -52,7 +52,10 @@ class Providers(BaseSettings):
     provider is configured.
     """
 
-    model_config = SettingsConfigDict(env_prefix="SAFEROUTE_", extra="ignore")
+    # Without `dotenv_filtering`, each line of the settings file is compared with each field.
+    model_config = SettingsConfigDict(
+        env_prefix="SAFEROUTE_", extra="ignore", dotenv_filtering="only_existing"
+    )
 
     outbox_directory: Path | None = Field(
         default=None,
