@@ -1,5 +1,6 @@
 """Configuration files of other programs, rendered from the templates of `deploy`."""
 
+from functools import cache
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
@@ -14,8 +15,14 @@ def header(advice: str) -> str:
 
 def render(template: Path, **values: object) -> str:
     """Render a template with these values. An undefined variable is an error."""
+    return _templates_in(template.parent).get_template(template.name).render(values)
+
+
+@cache
+def _templates_in(folder: Path) -> Environment:
+    """Return the folder's environment, which compiles a template again only if it has changed."""
     templates = Environment(
-        loader=FileSystemLoader([template.parent, FILES / "deploy"]),
+        loader=FileSystemLoader([folder, FILES / "deploy"]),
         undefined=StrictUndefined,
         keep_trailing_newline=True,
         autoescape=False,  # noqa: S701  # the output is not HTML
@@ -23,4 +30,4 @@ def render(template: Path, **values: object) -> str:
     templates.policies["json.dumps_kwargs"] = {"sort_keys": False}
     # Escape percent signs, which start an expansion in supervisord's configuration.
     templates.filters["literal"] = lambda value: str(value).replace("%", "%%")
-    return templates.get_template(template.name).render(values)
+    return templates

@@ -42,7 +42,7 @@ class Source:
     @cached_property
     def name(self) -> str:
         """The file's path relative to `sql/`."""
-        return self.path.relative_to(SQL).as_posix()
+        return str(self.path).removeprefix(f"{SQL}/")
 
     @cached_property
     def text(self) -> str:

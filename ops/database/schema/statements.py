@@ -62,7 +62,8 @@ def all_made(text: str) -> list[tuple[str, str]]:
 
     Only a `create` at the start of a line is recognized.
     """
-    begins = re.finditer(r"^create ", text, re.MULTILINE)
+    # A search for a fixed text is much faster than one for `^`, and there are 1,500 files.
+    begins = re.finditer("\ncreate ", f"\n{text}")
     found = (made(text[begin.start() :]) for begin in begins)
     return [each for each in found if each]
 
