@@ -12,10 +12,15 @@ with exact as materialized (
 asked as materialized (
     select e.name, core.crime_words(e.name) as words from exact as e where e.category is null
 ),
+known as materialized (
+    select core.crime_words(c.published_name) as words, c.published_name, c.category
+    from core.crime_category_names as c
+    where exists (select from asked)
+),
 same as (
     select distinct on (n.words) n.words, n.category
-    from (select core.crime_words(c.published_name) as words, c.* from core.crime_category_names as c) as n
-    where n.words <> '{}' and exists (select from asked)
+    from known as n
+    where n.words <> '{}'
     order by n.words, n.published_name
 ),
 hints as materialized (
