@@ -11,16 +11,13 @@ from typing import Any
 import psycopg
 from psycopg import sql
 
-from tests.life_cycle.town import Catalogue
+from tests.life_cycle.town import Catalogue, vacuum
 from tests.support.postgres import TEMPLATE, Primary
 
 _TRANSITIONS = """
 select concat_ws(' ', 'alert', state, event, actor) from evening.alert_transitions
 union all select concat_ws(' ', 'watch', state, event, actor) from evening.watch_transitions
 """
-_WRITTEN = (
-    "select string_agg(relid::regclass::text, ',') from pg_stat_user_tables where n_tup_del > 0"
-)
 
 
 class Server(Catalogue):
@@ -44,8 +41,8 @@ class Server(Catalogue):
         """Remove everybody, and reset the clock."""
         self._cleaner.execute("select evening.clear()")
         self._evenings += 1
-        if self._evenings % 25 == 0 and (tables := self._cleaner.execute(_WRITTEN).fetchone()[0]):
-            self._cleaner.execute(f"vacuum (truncate false) {tables}")
+        if self._evenings % 25 == 0:
+            vacuum(self._cleaner)
         self.now, self.transitions, self.warnings = 0.0, Counter(), []
 
     def time(self, seconds: float) -> str:

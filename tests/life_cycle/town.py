@@ -23,6 +23,9 @@ from pg_proc as p
 where p.pronamespace::regnamespace::text in ('api', 'tasks', 'auth', 'ops')
 """
 _PUBLISHED = "'[' || coalesce(current_setting('response.publications', true), '') || ']'"
+_WITH_DELETED_ROWS = (
+    "select string_agg(relid::regclass::text, ',') from pg_stat_user_tables where n_tup_del > 0"
+)
 # The order is fixed, so that the ledgers of two walkers can be compared.
 _DUE = {
     ("tasks.claim_delivery", "tasks.note_sent"): """
@@ -89,6 +92,7 @@ class Town(Catalogue):
         """A session without triggers, which would protect the ledger from being restored. Switching
         them off and on in one session would discard all its query plans each time.
         """
+        self._restores = 0
         restorer.execute("set session_replication_role = replica")
         database.execute((Path(__file__).parent / "harness.sql").read_bytes())
         self.clear()
@@ -109,6 +113,9 @@ class Town(Catalogue):
     def restore(self) -> None:
         """Put everybody's rows back as they were at the last `save`."""
         self.restorer.execute("select life_cycle.restore()")
+        self._restores += 1
+        if self._restores % 200 == 0:
+            vacuum(self.restorer)
 
     def column(self, query: str, *values: Any) -> list[Any]:
         return [row[0] for row in self.database.execute(query, values or None)]
@@ -154,6 +161,12 @@ class Town(Catalogue):
 
     def sent_to(self, *addresses: str) -> list[dict[str, Any]]:
         return [message for message in self.sent if message["address"] in addresses]
+
+
+def vacuum(connection: psycopg.Connection) -> None:
+    """Remove the deleted rows, which slow every scan long before autovacuum comes."""
+    if tables := connection.execute(_WITH_DELETED_ROWS).fetchone()[0]:
+        connection.execute(f"vacuum (truncate false) {tables}")
 
 
 def _result_sets(cursor: psycopg.Cursor) -> Iterator[psycopg.Cursor]:

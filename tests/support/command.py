@@ -47,7 +47,13 @@ def _start(
 ) -> Forked:
     words = ["saferoute", *map(str, arguments)]
     known = {**os.environ, "SAFEROUTE_ENV_FILE": os.devnull, **environment}
-    return Forked(main, *words, environment=known, stdout=stdout, stderr=stderr)
+    return Forked(_main, *words, environment=known, stdout=stdout, stderr=stderr)
+
+
+def _main() -> None:
+    """Run the command with the tree that `preloaded.py` has built."""
+    typer.main.get_command = get_command
+    main()
 
 
 def owners_environment(db: psycopg.Connection) -> dict[str, str]:

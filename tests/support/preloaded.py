@@ -6,8 +6,11 @@ worker.app and the modules with tasks are left out, because they read the settin
 import gc
 from importlib import import_module
 
+from ops.command import app
+from tests.support.command import get_command
+
 MODULES = """
-api.app api.http.process api.http.server api.live.gateway tests.support.command
+api.app api.http.process api.http.server api.live.gateway common.system.logs
 tests.support.serving celery.apps.beat celery.apps.worker celery.worker.consumer
 genai_prices.data google.genai gpxpy jinja2 pgmq worker.channels.clients
 pyproj scipy.sparse.csgraph shapely
@@ -16,6 +19,7 @@ pyproj scipy.sparse.csgraph shapely
 gc.disable()
 for name in MODULES.split():
     import_module(name)
+get_command(app)
 # Otherwise each child's garbage collector would scan these modules, and so copy their memory.
 gc.freeze()
 gc.enable()

@@ -16,6 +16,16 @@ from tests.support.serving import database_to_serve, serve
 from tests.support.waiting import PATIENCE_S
 
 ADDRESSES = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+FLAGS = (
+    f"--host-resolver-rules={ADDRESSES}",
+    "--disable-background-networking",
+    # These flags save the messages between Chromium's processes.
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2",
+    "--disable-audio-output",
+    # A test's page is closed before its optimized scripts would repay their compilation.
+    "--js-flags=--max-lazy,--no-opt,--no-maglev",
+)
 TERMS, PRIVACY = "https://walks.example/terms?a=1&b=2", "https://walks.example/privacy"
 # Disables WebGL but keeps the 2D canvas, which axe uses to check contrast.
 ONLY_2D = """{
@@ -77,8 +87,7 @@ async def browser(request: pytest.FixtureRequest) -> AsyncIterator[Browser]:
     program = getattr(request, "param", "chromium-headless-shell")
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(
-            executable_path=f"/usr/bin/{program}",
-            args=[f"--host-resolver-rules={ADDRESSES}", "--disable-background-networking"],
+            executable_path=f"/usr/bin/{program}", args=FLAGS
         )
         expect.set_options(timeout=PATIENCE_S * 1000)
         yield browser

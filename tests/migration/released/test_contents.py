@@ -92,7 +92,7 @@ def test_a_migrated_release_equals_a_new_installation(
     differences = [
         line
         for part, wanted in installed.items()
-        if part not in OPERATORS_OWN.get(upgrade.name, ())
+        if wanted != found.get(part) and part not in OPERATORS_OWN.get(upgrade.name, ())
         for line in difflib.unified_diff(
             wanted.splitlines(),
             found.get(part, "").splitlines(),
