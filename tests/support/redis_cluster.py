@@ -147,11 +147,6 @@ def start_cluster(
             cluster.start(node)
         redis_cluster.create(nodes, cluster.password)
         cluster.wait_until_whole()
-        if dead_ms == LATE_MS:
-            # Six idle nodes use 1.3 % of a core at the default of 10 checks a second.
-            for node in nodes:
-                with node.connect(cluster.password) as client:
-                    client.config_set("hz", 2)
     # Stop the nodes on failure, because the caller gets no cluster object to stop them with.
     except BaseException:
         for process in cluster.processes.values():
