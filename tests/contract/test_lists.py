@@ -11,7 +11,7 @@ import pytest
 from postgrest import CountMethod, SyncPostgrestClient
 
 from tests.support.answers import assert_error
-from tests.support.serving import Api, bearer
+from tests.support.serving import Api, bearer, consistent_client
 
 WALKS = [str(uuid.uuid4()) for _ in range(25)]
 """Journey ids, oldest first. There are more than 20, so that the list exceeds one page."""
@@ -21,7 +21,8 @@ NAMES = ['=HYPERLINK("x")', 'Sam, "the" elder', "Zoë"]
 @pytest.fixture(scope="module")
 def walker(api: Api, database) -> Iterator[httpx.Client]:
     user_id = str(uuid.uuid4())
-    with httpx.Client(base_url=api.url, headers=bearer(sub=user_id)) as client:
+    with consistent_client(api) as client:
+        client.headers.update(bearer(sub=user_id))
         for number, name in enumerate(NAMES):
             database.execute(
                 "insert into core.contacts (contact_id, user_id, name, from_name, channel, address,"
@@ -32,7 +33,7 @@ def walker(api: Api, database) -> Iterator[httpx.Client]:
             began = datetime.now(UTC) - timedelta(hours=30 - number)
             given = {"from_lon": number, "from_lat": 51, "started_at": began.isoformat()}
             answer = client.post("/rpc/start_journey", json={"journey_id": walk, **given})
-            client.headers["X-Consistency-Token"] = answer.headers["X-Consistency-Token"]
+            assert "X-Consistency-Token" in answer.headers, answer.text
         yield client
 
 
