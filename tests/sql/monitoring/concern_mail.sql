@@ -1,5 +1,5 @@
 -- Tests when the operator is e-mailed about a concern, and when not.
-select plan(19);
+select plan(20);
 
 update core.self_test set started_at = now();
 -- Plays a worker's look at this minute, and returns its news. "Replicas" depends on the test server, and is left out.
@@ -29,6 +29,7 @@ $$;
 update core.self_test set failures = 2;
 select is(pg_temp.look(0), '', 'a concern that one look has seen may be a restart');
 select is(pg_temp.look(0), 'not due', 'a second scheduler causes no second look');
+select ok(core.begin_concern_look(now() - interval '1 s') is null, 'a transaction that began first but arrives second causes none either');
 select is(pg_temp.look(1, p_is_sent => false), 'began Self-test of the alarm', 'a concern that lasts is mailed');
 select is(pg_temp.look(2), 'not due', 'a look that is still sending is not doubled');
 select is(pg_temp.look(6), 'began Self-test of the alarm', 'an e-mail that failed is sent again');
