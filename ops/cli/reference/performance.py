@@ -50,7 +50,9 @@ LABELS = {
     "alerts": {
         "median of runs: call until its texts": "SOS until its SMS are sent, p99, median of "
         "several runs",
-        "call until its texts are at the provider, p99": "the same in a single run",
+        "median of runs: call until every": "SOS until online contacts see it, p99, in those runs",
+        "call until its texts are at the provider, p99": "SOS until its SMS are sent, p99, on an "
+        "overloaded Xeon",
         "call until every online contact has it, p99": "SOS until online contacts see it, p99, in "
         "that run",
         "*hangs: SOS to SMS": "SOS until SMS if one provider hangs, p99",
