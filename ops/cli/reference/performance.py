@@ -51,8 +51,8 @@ LABELS = {
         "median of runs: call until its texts": "SOS until its SMS are sent, p99, median of "
         "several runs",
         "median of runs: call until every": "SOS until online contacts see it, p99, in those runs",
-        "call until its texts are at the provider, p99": "SOS until its SMS are sent, p99, on an "
-        "overloaded Xeon",
+        "call until its texts are at the provider, p99": "SOS until its SMS are sent, p99, in a "
+        "single run",
         "call until every online contact has it, p99": "SOS until online contacts see it, p99, in "
         "that run",
         "*hangs: SOS to SMS": "SOS until SMS if one provider hangs, p99",
