@@ -11,7 +11,7 @@ from ops.plan import calibration, formulas, model, origin
 from ops.plan.model import Model, Range, likeliest
 from ops.plan.wishes import Wish
 from tests.support.command import owners_environment, saferoute_here
-from tests.support.plans import asked, refusal, rows
+from tests.support.plans import asked, priced_as_in, refusal, rows
 
 
 @pytest.fixture
@@ -28,6 +28,7 @@ def known(shared_database: str) -> Model:
 def test_the_sql_and_python_models_give_the_same_values(
     shared_db: psycopg.Connection, known: Model
 ) -> None:
+    known = priced_as_in(shared_db, known)
     every = [(tier, name, "aws") for tier in known.tiers for name in known.scenarios]
     for tier, name, provider in [*every, ("1M", "storm", "gcp"), ("1k", "storm", "hetzner")]:
         query = "select quantity, value from ops.plan(%s, %s, %s)"

@@ -10,7 +10,7 @@ from ops.plan import model
 from ops.plan.model import likeliest
 from ops.plan.model_prices import with_listed_prices
 from tests.support.command import owners_environment, saferoute_here
-from tests.support.plans import asked, refusal, rows
+from tests.support.plans import asked, priced_as_in, refusal, rows
 from worker.models.gemini import Gemini
 
 NOW = datetime(2026, 12, 26, tzinfo=UTC)
@@ -47,6 +47,7 @@ def test_the_cost_table_begins_with_the_total(where):
 
 
 def test_sql_and_python_agree_on_every_shape(shared_db, known):
+    known = priced_as_in(shared_db, known)
     for name, shape in known.shapes.items():
         query = "select quantity, value from ops.plan('1M', 'storm', 'gcp', %s)"
         theirs = dict(shared_db.execute(query, [name]).fetchall())

@@ -3,7 +3,18 @@
 import json
 from typing import Any
 
+import psycopg
+
+from common.settings import Settings
+from ops.plan.model import Model
+from ops.plan.model_prices import with_listed_prices
 from tests.support.command import saferoute_here
+
+
+def priced_as_in(connection: psycopg.Connection, model: Model) -> Model:
+    """Return the model with the prices of the day that `ops.plan` uses in this transaction."""
+    [now] = connection.execute("select now()").fetchone()
+    return with_listed_prices(model, Settings(), now)
 
 
 def asked(where: dict[str, str], *words: str) -> dict[str, Any]:
