@@ -85,6 +85,7 @@ lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pag
 	@command -v npm >/dev/null || deploy/local/packages.sh test
 	web/lint/run.sh
 	@$(MAKE) -s $(VENV)/.linted-sql
+	$(BIN)/python -m tests.lint.function_bodies
 	$(if $(IN_TRANSACTION),$(BIN)/squawk $(IN_TRANSACTION))
 	$(if $(WITHOUT_TRANSACTION),$(BIN)/squawk --no-assume-in-transaction $(WITHOUT_TRANSACTION))
 
