@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# packages.sh python|run|server|ha|test|test-servers|chaos|bench: installs the missing Debian packages for .venv,
-# `make up`, a public server, `make ha-up`, `make test`, `make test-servers`, `make chaos` or `make bench`. It lists
-# them first, and prints nothing if none are missing. Without root or sudo, it lists them and exits with code 2.
+# packages.sh python|run|server|ha|test|test-servers|chaos|bench|clock: installs the missing Debian packages for .venv,
+# `make up`, a public server, `make ha-up`, `make test`, `make test-servers`, `make chaos`, `make bench` or
+# tests/clock/run_at.sh. It lists them first, and prints nothing if none are missing. Without root or sudo, it lists
+# them and exits with code 2.
 set -euo pipefail
 
 readonly minimum=15
@@ -29,12 +30,30 @@ postgresql_major() {
     echo "$major"
 }
 
+# Succeed if apt has package lists, but no Chromium in them, as on Ubuntu. The browser tests then say that it is missing.
+lacks_chromium() {
+    ! is_installed chromium-headless-shell && is_offered postgresql && ! is_offered chromium-headless-shell
+}
+
+is_installed() {
+    [[ $'\n'$installed$'\n' == *$'\n'$1$'\n'* ]]
+}
+
+is_offered() {
+    [[ $(apt-cache show "$1" 2>/dev/null) == *Filename:* ]]
+}
+
 # wanted TARGET MAJOR: print the packages that a target needs.
 wanted() {
     if [ "$1" = test-servers ]; then
         wanted test "$2"
         echo webkit2gtk-driver xvfb # for the browser tests in Safari's engine
         echo kannel kannel-extras # an SMS gateway, and its fake SMS centre
+        return
+    fi
+    if [ "$1" = clock ]; then
+        wanted test "$2"
+        echo gcc libc6-dev
         return
     fi
     echo python3 python3-venv
@@ -56,7 +75,7 @@ wanted() {
         return
     fi
     echo "postgresql-$2-pgtap" "postgresql-$2-plpgsql-check" faketime nftables
-    [ "$1" != test ] || echo chromium chromium-headless-shell # for the browser tests
+    [ "$1" != test ] || lacks_chromium || echo chromium chromium-headless-shell # for the browser tests
     [ "$1" != test ] || echo prometheus qemu-user # promtool; emulation of old processors
     [ "$1" != test ] || echo git # for the tests of migrations and of the wheel
     # npm builds the TypeScript client. A Node.js that is not Debian's already includes it.
@@ -67,7 +86,7 @@ wanted() {
 missing() {
     local package
     for package in $(wanted "$@"); do
-        [[ $'\n'$installed$'\n' == *$'\n'$package$'\n'* ]] || echo "$package"
+        is_installed "$package" || echo "$package"
     done
 }
 
@@ -128,7 +147,7 @@ add() {
     for package in "${services[@]}"; do as_root update-rc.d "${package/etcd-server/etcd}" disable; done
 }
 
-target=${1:?Name a set of packages: python, run, server, ha, test, test-servers, chaos or bench}
+target=${1:?Name a set of packages: python, run, server, ha, test, test-servers, chaos, bench or clock}
 remove_leftovers
 command -v apt-get >/dev/null || fail "This system has no apt-get. Install the programs listed in docs/how-to/run-it-on-one-machine.md yourself."
 
@@ -146,4 +165,4 @@ fi
 if [ "$target" != python ] && [ "${major:-0}" -lt "$minimum" ]; then
     fail "PostgreSQL $minimum or newer is needed, but apt offers ${major:+PostgreSQL }${major:-none}. Add the repository apt.postgresql.org."
 fi
-add "${needed[@]}"
+[ ${#needed[@]} = 0 ] || add "${needed[@]}"

@@ -267,7 +267,7 @@ class Faults:
         etcd is not affected, because Go programs bypass that library.
         """
         library = self.cluster.state / "clock.so"
-        source = Path(__file__).parent / "clock.c"
+        source = Path(__file__).parents[1] / "clock" / "clock.c"
         subprocess.run(["cc", "-shared", "-fPIC", "-o", library, source], check=True)
         self._restart(host, {"LD_PRELOAD": str(library), "CLOCK_OFFSET_S": str(offset_s)})
         try:

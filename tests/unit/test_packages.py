@@ -86,6 +86,15 @@ def test_the_test_mode_installs_only_the_test_packages_that_are_missing(tmp_path
     assert machine.added == ["postgresql-15-pgtap", "postgresql-15-plpgsql-check", "faketime"]
 
 
+@pytest.mark.parametrize("absent", ["nothing", "chromium-headless-shell"])
+def test_chromium_is_installed_only_if_apt_has_it(tmp_path, absent) -> None:
+    machine = Machine(tmp_path, 16, PYTHON + server(16))
+    machine._program("apt-cache", f'[ "$2" != {absent} ] && echo "Filename: pool/$2.deb"')
+    assert machine.add("test").returncode == 0
+    assert "postgresql-16-pgtap" in machine.added
+    assert ("chromium" in " ".join(machine.commands)) == (absent == "nothing")
+
+
 def test_a_newer_postgresql_that_is_already_installed_is_used(tmp_path) -> None:
     machine = Machine(tmp_path, 15, [*PYTHON, *server(15), "postgresql-17"])
     machine.add("run")
