@@ -11,7 +11,7 @@ INSTALL := pip install --quiet --disable-pip-version-check
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
 
-.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-servers test-matrix test-machines bench migration lock units
+.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration lock units
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -100,10 +100,16 @@ check: ## run the linters, unit tests and SQL tests (about two minutes)
 quick-tests:
 	$(BIN)/pytest tests/unit tests/sql
 
-test: ## run the main test suite on temporary servers (PROCESSES=3)
+test: ## run the unit and SQL tests, and end-to-end tests of each part, on temporary servers (PROCESSES=3)
+test-all: ## run the whole main suite
+test-rest: ## run the tests of the main suite that `make test` leaves out
+test: TIER := --tier=first
+test-rest: TIER := --tier=second
+test-all: TIER :=
+test test-all test-rest:
 	@deploy/local/packages.sh test
 	@$(MAKE) -s venv
-	$(BIN)/pytest --numprocesses $(or $(PROCESSES),3) --dist loadgroup --no-loadscope-reorder \
+	$(BIN)/pytest $(TIER) --numprocesses $(or $(PROCESSES),3) --dist loadgroup --no-loadscope-reorder \
 		-o faulthandler_timeout=600 -o faulthandler_exit_on_timeout=true
 
 test-servers: ## run the tests that kill, stop or promote servers, have a time limit, or need WebKit (root, idle machine)

@@ -19,6 +19,7 @@ import gc
 import os
 import shutil
 import tempfile
+import time
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -35,6 +36,7 @@ from ops.loading.crimes import loading as crime_import
 from ops.loading.demo import command as demo_files
 from ops.loading.streets import command as osm
 from ops.servers.postgres import Server
+from tests import tiers
 from tests.support import people as town
 from tests.support import skips
 from tests.support.postgres import (
@@ -65,6 +67,27 @@ MEMORY_NEEDED = 8 * 2**30
 
 # The default of 700 makes the collector scan the growing heap again and again during imports.
 gc.set_threshold(20_000)
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption(
+        "--tier", choices=("first", "second"), help="run the tests of `make test`, or the others"
+    )
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Mark the tests that name a real city's fixture, directly or as a parameter."""
+    parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
+    names = {*item.fixturenames, *(each for each in parameters if isinstance(each, str))}
+    if names & {"monaco", "monaco_db", "washington", "washington_db"}:
+        item.add_marker("outside")
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup() -> None:
+    """Start no test just before midnight (UTC), when daily limits, budgets and partitions turn."""
+    if (seconds_left := -time.time() % 86_400) < 60:
+        time.sleep(seconds_left + 1)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -121,8 +144,9 @@ def pytest_configure(config: pytest.Config) -> None:
     The OS user postgres must be able to enter it. It lies in memory if there is room, because a run
     copies and drops hundreds of databases.
     """
+    config.pluginmanager.register(skips)
+    config.pluginmanager.register(tiers)
     if not hasattr(config, "workerinput"):
-        config.pluginmanager.register(skips)
         end_killed_runs()
         # OpenBLAS would stop and restart its threads at every fork, and they spin while they wait.
         os.environ["OPENBLAS_NUM_THREADS"] = "1"

@@ -3,6 +3,7 @@ name: CI
 
 on:
   push:
+  pull_request:
   schedule:
     - cron: "17 2 * * *"
 
@@ -24,7 +25,7 @@ jobs:
           persist-credentials: false
       # The runner's user owns the checkout, and the container's root reads its history.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - if: github.event_name == 'push'
+      - if: github.event_name != 'schedule'
         run: .ci/run
       - if: github.event_name == 'schedule'
         run: .ci/nightly

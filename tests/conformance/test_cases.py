@@ -25,6 +25,7 @@ def served(primary: Primary, template: NoopExecutor) -> Iterator[None]:
 
 
 @pytest.mark.parametrize("config", CONFIGS)
+@pytest.mark.outside
 def test_responses_match_postgrest(primary: Primary, config: str) -> None:
     found = cases(shared("conformance/postgrest_cases.jsonl"))
     assert {case.config for case in found} == {*CONFIGS}

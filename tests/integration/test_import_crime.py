@@ -128,6 +128,7 @@ def test_the_same_file_again_changes_nothing(washington_db: psycopg.Connection) 
     assert scalar(washington_db, "select count(*) from core.crime_key where xmax <> 0") == 0
 
 
+@pytest.mark.outside
 def test_northern_irelands_file_can_be_imported_reimported_and_corrected(
     cities: psycopg.Connection, tmp_path: Path
 ) -> None:

@@ -236,6 +236,7 @@ def test_the_command_prints_a_summary_or_a_one_line_error(
     assert contents(db) == before
 
 
+@pytest.mark.outside
 def test_a_real_file_cut_in_the_middle_changes_nothing(
     db: psycopg.Connection, tmp_path: Path
 ) -> None:

@@ -95,6 +95,7 @@ def test_a_walk_is_stored_and_returned_whole(walker: psycopg.Connection, name: s
     assert feature["properties"]["length_m"] / duration < 15
 
 
+@pytest.mark.outside
 def test_berlin_traces_keep_every_position(walker: psycopg.Connection) -> None:
     for trace in itertools.islice(berlin_traces(), 15):
         journey_id = start(walker, trace[0])
@@ -113,7 +114,7 @@ def test_berlin_traces_keep_every_position(walker: psycopg.Connection) -> None:
 
 
 def test_a_track_may_cross_midnight_and_cells(walker: psycopg.Connection) -> None:
-    midnight = NOW.replace(hour=0, minute=0, second=0)
+    midnight = (NOW - datetime.timedelta(hours=1)).replace(hour=0, minute=0, second=0)
     # Add one point a minute earlier and one a minute later, each in an adjacent geohash cell, so
     # that the journey spans more days and cells.
     line = [(13.40, 52.50), (13.45, 52.50), (13.50, 52.50)]

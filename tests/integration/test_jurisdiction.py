@@ -49,6 +49,7 @@ def covered(db, folder, places):
     return shapely.from_wkb(db.execute("select area from core.crime_coverage").fetchone()[0])
 
 
+@pytest.mark.outside
 def test_chicagos_police_covers_none_of_its_neighbours(db, tmp_path):
     with gzip.open(shared(f"{RECORDED}/chicago-positions.csv.gz"), "rt") as file:
         places = [(float(r["longitude"]), float(r["latitude"])) for r in csv.DictReader(file)]
@@ -120,6 +121,7 @@ def server(monkeypatch):
         ("Brescia", "nord-ovest"),
     ],
 )
+@pytest.mark.outside
 def test_a_recorded_answer_gives_the_city_and_its_map(server, name, extract):
     portal, client = server
     places, index = recorded("nominatim")[name], recorded("geofabrik")

@@ -5,6 +5,7 @@ import json
 from typing import Any
 
 import psycopg
+import pytest
 
 from tests.support.shared import shared
 
@@ -14,6 +15,7 @@ def _rows(name: str) -> list[dict[str, str]]:
         return list(csv.DictReader(stream))
 
 
+@pytest.mark.outside
 def test_geohash_encode(shared_db: psycopg.Connection) -> None:
     rows = _rows("geohash_encode")
     query = """select st_geohash(st_point(lon, lat), 12), st_geohash(st_point(lon, lat), 5)
@@ -23,6 +25,7 @@ def test_geohash_encode(shared_db: psycopg.Connection) -> None:
         assert found == (row["geohash12"], row["geohash12"][:5]), row
 
 
+@pytest.mark.outside
 def test_geohash_decode_bbox(shared_db: psycopg.Connection) -> None:
     rows = _rows("geohash_decode_bbox")
     query = """select st_xmin(b), st_ymin(b), st_xmax(b), st_ymax(b), st_srid(b)
@@ -36,6 +39,7 @@ def test_geohash_decode_bbox(shared_db: psycopg.Connection) -> None:
         assert all(abs(a - b) < 1e-9 for a, b in zip(found, box, strict=True)), row
 
 
+@pytest.mark.outside
 def test_polyline(shared_db: psycopg.Connection) -> None:
     vectors: list[dict[str, Any]] = json.loads(
         shared("data/vectors/polyline_vectors.json").read_text()

@@ -30,7 +30,7 @@ from tests.support.shared import SHARED, shared
 from tests.support.upgrading import TRAFFIC, calls, check_out, failed, summary
 from tests.support.waiting import wait_for
 
-pytestmark = pytest.mark.machines
+pytestmark = [pytest.mark.machines, pytest.mark.outside]
 URL = "https://walks.example"
 CLONE = "/root/safe-route"
 """The repository clone.

@@ -28,6 +28,7 @@ from tests.support import named_town
 from tests.support.ports import free_port
 from tests.support.postgres import OPTIONS, RUN_FOLDER, Primary, copied_server
 from tests.support.shared import shared
+from tests.support.skips import require_mark
 
 RELEASES = {
     # Maps each release's commit to the Python import statements that load its schema installer and
@@ -50,9 +51,14 @@ ALERT = "00000000-0000-4000-8000-0000000000a1"
 START = {"lon": named_town.WEST, "lat": named_town.SOUTH}
 
 
-@cache
 def code_of(release: str) -> Path:
     """Unpack a release from the git history and return its folder. Skip without a history."""
+    require_mark()
+    return _unpacked(release)
+
+
+@cache
+def _unpacked(release: str) -> Path:
     archive = subprocess.run(
         ["git", "archive", release], cwd=REPOSITORY, capture_output=True, check=False
     )
@@ -91,9 +97,11 @@ def environment() -> dict[str, str]:
 @contextmanager
 def server_of(name: str, data: Path) -> Iterator[Primary]:
     """Run a server whose DATABASE is that of a release. `name` is one of RELEASES or DUMPS."""
+    # Skip the test before a server is made, whose folder would be in the way of the next test.
+    source = shared(f"released/{name}") if name in DUMPS else code_of(name)
     with _copy_of(_previous_server() if name == PREVIOUS else _empty_server(), data) as primary:
         if name in DUMPS:
-            _restore(primary, shared(f"released/{name}"))
+            _restore(primary, source)
         elif name != PREVIOUS:
             _install(primary, name)
         yield primary
@@ -120,7 +128,6 @@ def _empty_server() -> Primary:
 @cache
 def _previous_server() -> Primary:
     """Install the previous release once, because several tests need it."""
-    code_of(PREVIOUS)  # This skips the test if there is no history.
     empty = _empty_server()
     with _copy_of(empty, empty.server.data.with_name(PREVIOUS), "fast") as primary:
         _install(primary, PREVIOUS)

@@ -9,7 +9,7 @@ from ops.database.schema.migrations import known
 from ops.database.schema.upgrade import bring_up_to_date
 from tests.migration.releases import ALERT, DATABASE, WALKER, call, server_of
 
-pytestmark = pytest.mark.xdist_group("releases")
+pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
 FOUND = """select
     (select array_agg(name || ' ' || state order by name) from core.contacts),

@@ -31,7 +31,7 @@ from tests.support.redis_cluster import TestCluster
 from tests.support.serving import SECRET, bearer, raise_limits
 from tests.support.waiting import PATIENCE_S, wait_for
 
-pytestmark = pytest.mark.xdist_group("releases")
+pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
 PROGRAMS = (("api",), ("api.live",), ("worker", "alarm"), ("worker", "default"))
 TRIP = {

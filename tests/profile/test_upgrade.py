@@ -24,7 +24,7 @@ from tests.support.stack import Stack, four_ports
 from tests.support.upgrading import TRAFFIC, Call, calls, check_out, failed, summary
 from tests.support.waiting import wait_for
 
-pytestmark = pytest.mark.servers
+pytestmark = [pytest.mark.servers, pytest.mark.outside]
 STAKE = "Watched walks: 1."
 
 

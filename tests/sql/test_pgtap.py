@@ -5,7 +5,10 @@ states its plan and its assertions.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from datetime import UTC, date, datetime
+from functools import cache
 from pathlib import Path
 
 import psycopg
@@ -25,10 +28,23 @@ def connect(conninfo: str) -> psycopg.Connection:
 
 
 @pytest.fixture(scope="module")
-def session(shared_database: str) -> Iterator[psycopg.Connection]:
+def session_on(primary, renew_template) -> Iterator[Callable[[date], psycopg.Connection]]:
+    """A function that returns a session in a database with the partitions of the current day."""
+    with ExitStack() as stack:
+
+        @cache
+        def session_on(day: date) -> psycopg.Connection:
+            name = f"pgtap_{day:%Y%m%d}"
+            stack.enter_context(primary.copy(renew_template(), name))
+            return stack.enter_context(connect(primary.conninfo(name)))
+
+        yield session_on
+
+
+@pytest.fixture
+def session(session_on) -> psycopg.Connection:
     """The session of all files. Like one of the API's pool, it keeps its compiled functions."""
-    with connect(shared_database) as connection:
-        yield connection
+    return session_on(datetime.now(UTC).date())
 
 
 def lines(session: psycopg.Connection, path: Path) -> Iterator[str]:

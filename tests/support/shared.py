@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from common.system.paths import REPOSITORY
+from tests.support.skips import require_mark, skip_outside_ci
 
 SHARED = Path(os.environ.get("SAFEROUTE_SHARED", REPOSITORY.parent / "shared"))
 
@@ -15,12 +16,10 @@ def shared(relative: str) -> Path:
 
     In CI, a file that is missing from an existing folder fails the test instead.
     """
+    require_mark()
     if not SHARED.exists():
         pytest.skip(f"real data and release dumps need the folder {SHARED}")
     path = SHARED / relative
     if not path.exists():
-        reason = f"{path} does not exist (SAFEROUTE_SHARED names the folder; see CONTRIBUTING.md)"
-        if os.environ.get("CI", "").lower() not in ("", "0", "false"):
-            pytest.fail(f"CI needs every data file: {reason}", pytrace=False)
-        pytest.skip(f"no real data: {reason}")
+        skip_outside_ci(f"{path} does not exist (SAFEROUTE_SHARED names the folder)")
     return path

@@ -6,12 +6,14 @@ from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
 
+import pytest
+
 from tests.support.shared import shared
 
 Position = tuple[float, float]
 MADE_UP = "made_up"
-ON_FOOT = [MADE_UP, "movingpandas_walk_2019-02-18"]
-WALKS = [*ON_FOOT, "graphhopper_test1"]
+ON_FOOT = [MADE_UP, pytest.param("movingpandas_walk_2019-02-18", marks=pytest.mark.outside)]
+WALKS = [*ON_FOOT, pytest.param("graphhopper_test1", marks=pytest.mark.outside)]
 
 
 def point(at: datetime.datetime, position: Position) -> dict[str, Any]:

@@ -17,8 +17,9 @@ SKIP, FAIL = pytest.skip.Exception, pytest.fail.Exception
     ("folder", "ci", "outcome"), [("absent", "true", SKIP), (".", "", SKIP), (".", "true", FAIL)]
 )
 def test_a_missing_file_fails_only_in_ci_and_if_its_folder_exists(
-    folder: str, ci: str, outcome: type, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    folder, ci, outcome, tmp_path, monkeypatch, request
 ) -> None:
+    request.applymarker("outside")
     monkeypatch.setenv("CI", ci)
     monkeypatch.setattr(shared, "SHARED", tmp_path / folder)
     with pytest.raises((SKIP, FAIL), match="absent") as caught:
@@ -41,8 +42,14 @@ def test_a_missing_release_fails_only_in_a_clone_with_the_whole_history(
     subprocess.run(["sh", "-ec", script], cwd=tmp_path, check=True, env={"PATH": "/usr/bin"})
     monkeypatch.setattr(releases, "REPOSITORY", tmp_path / copy)
     with pytest.raises((SKIP, FAIL), match="history") as caught:
-        releases.code_of.__wrapped__(releases.PREVIOUS)
+        releases._unpacked.__wrapped__(releases.PREVIOUS)
     assert caught.type is outcome
+
+
+@pytest.mark.parametrize("need", [shared.shared, releases.code_of])
+def test_a_test_that_needs_more_than_the_sources_must_say_so(need) -> None:
+    with pytest.raises(FAIL, match="Add @pytest"):
+        need(releases.PREVIOUS)
 
 
 def test_the_last_line_of_a_run_counts_the_skipped_tests_by_reason(tmp_path: Path) -> None:

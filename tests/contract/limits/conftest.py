@@ -19,7 +19,7 @@ from tests.support.waiting import eventually
 
 CLASSES = ("reads", "reports", "codes", "sos")
 WINDOW = 86_400
-"""The rate limit window in seconds. It is a whole day, so that a test rarely runs across the end of
+"""The rate limit window in seconds. It is a whole day, so that no test runs across the end of
 a window (midnight UTC), where extra requests would be admitted.
 """
 MANY = {"SAFEROUTE_API_PROCESSES": "6"}

@@ -1,6 +1,7 @@
 """Fixtures: an API whose links point to itself, and a browser that can reach no other host."""
 
 from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -13,6 +14,7 @@ from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town
 from tests.support.serving import database_to_serve, serve
+from tests.support.skips import skip_outside_ci
 from tests.support.waiting import PATIENCE_S
 
 ADDRESSES = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
@@ -84,11 +86,11 @@ async def browser(request: pytest.FixtureRequest) -> AsyncIterator[Browser]:
 
     The shell has no notifications, so a test that needs them passes the parameter "chromium".
     """
-    program = getattr(request, "param", "chromium-headless-shell")
+    program = Path("/usr/bin", getattr(request, "param", "chromium-headless-shell"))
+    if not program.exists():
+        skip_outside_ci(f"the browser tests need Debian's package {program.name}")
     async with async_playwright() as playwright:
-        browser = await playwright.chromium.launch(
-            executable_path=f"/usr/bin/{program}", args=FLAGS
-        )
+        browser = await playwright.chromium.launch(executable_path=program, args=FLAGS)
         expect.set_options(timeout=PATIENCE_S * 1000)
         yield browser
         await browser.close()

@@ -187,6 +187,7 @@ def test_after_an_upgrade_a_refresh_may_correct_every_crime(db, portal, run):
 
 @pytest.mark.servers
 @pytest.mark.parametrize("kind", ["arcgis", "socrata", "carto", "opendatasoft"])
+@pytest.mark.outside
 def test_a_refresh_of_washington_equals_a_whole_import(db, portal, run, tmp_path, kind):
     serve_washington(portal)
     since = f"{date.today().year - 2}-01-02"
@@ -209,6 +210,7 @@ def test_a_refresh_of_washington_equals_a_whole_import(db, portal, run, tmp_path
 
 
 @pytest.mark.servers
+@pytest.mark.outside
 def test_police_uk_equals_its_file_month_after_month(db, portal, run, tmp_path, monkeypatch):
     monkeypatch.setattr(police_uk, "PAUSE_S", 0)
     with gzip.open(shared("data/crime/uk-police-northern-ireland-2017q4.csv.gz"), "rt") as file:
@@ -247,6 +249,7 @@ def test_police_uk_equals_its_file_month_after_month(db, portal, run, tmp_path, 
 
 
 @pytest.mark.servers
+@pytest.mark.outside
 def test_washington_is_the_same_from_every_kind_of_portal(db, portal, run, tmp_path):
     serve_washington(portal)
     run("import", "osm", shared("data/osm/washington-dc-nw.osm.pbf"), "--city", "Town")

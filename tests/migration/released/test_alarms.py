@@ -6,7 +6,7 @@ import pytest
 from tests.migration.released.upgrades import only
 from tests.migration.releases import ALERT, RELEASES, WALKER, call
 
-pytestmark = pytest.mark.xdist_group("releases")
+pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
 ROBIN = "01a29226-f64b-7725-8a30-c6d4f5c85cc1"
 ZOE = "6d80c10b-11d2-4afc-9a8c-43479b1b2afd"

@@ -6,7 +6,7 @@ import pytest
 from tests.migration.awkward_rows import HOURS
 from tests.migration.released.upgrades import Upgrade, only
 
-pytestmark = pytest.mark.xdist_group("releases")
+pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
 CORNER = """
 select a.name, b.name, st_x(st_endpoint(a.geom)), st_y(st_endpoint(a.geom))

@@ -15,7 +15,7 @@ from tests.migration.dump import roles, rows, schema_text
 from tests.migration.released.upgrades import Upgrade, only, table_rows
 from tests.migration.releases import DATABASE
 
-pytestmark = pytest.mark.xdist_group("releases")
+pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
 
 RENEWED = {
     # Reference data that each release replaces. Customized rows are tested separately.
