@@ -38,6 +38,8 @@ RELEASES = {
     "9f1e343": "from ops.schema.sources import install; from ops.streets.command import load",
     "a8386df": "from ops.database.schema.sources import install; "
     "from ops.loading.streets.command import load",
+    "42625d8": "from ops.database.schema.sources import install; "
+    "from ops.loading.streets.command import load",
 }
 PREVIOUS = list(RELEASES)[-1]
 NEEDS_RESTART = "9f1e343"
