@@ -1,6 +1,7 @@
 """Places, addresses and the base map, from the import of an OSM file to the API's responses."""
 
 import math
+from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -124,13 +125,14 @@ def test_a_position_is_in_the_town_whose_boundary_contains_it(
 @pytest.mark.parametrize(
     ("at", "expected"),
     [
-        ("2026-01-10 01:00+02", {"<b>Anchor": "open", "Vague": "unknown"}),
-        ("2026-07-10 09:00+03", {"Summer": "open", "Vague": "unknown"}),
+        ("01-10 01:00+02", {"<b>Anchor": "open", "Vague": "unknown"}),
+        ("07-10 09:00+03", {"Summer": "open", "Vague": "unknown"}),
     ],
 )
 def test_nearby_help_is_filtered_by_opening_hours(
     shared_db: psycopg.Connection, at: str, expected: dict[str, str]
 ) -> None:
+    at = f"{date.today().year + 1}-{at}"  # An import knows seasons only from its own year on.
     places = ask(shared_db, "api.help_nearby(%s, %s, %s)", LON, LAT, at)["places"]
     assert {place["name"]: place["status"] for place in places} == expected
 

@@ -125,6 +125,7 @@ def test_a_formula_may_contain_only_arithmetic(formula: str) -> None:
 def test_the_planner_commands_warn_about_a_price_older_than_a_year(
     db: psycopg.Connection, edited: dict[str, str]
 ) -> None:
+    db.execute("update core.plan_prices set as_of = current_date")
     db.execute("update core.plan_prices set as_of = '2020-02-02' where item = 'sms_us'")
     db.commit()
     for words in (["cost"], ["traffic"], ["compare"], ["optimise"], ["sensitivity"]):
