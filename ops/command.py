@@ -47,7 +47,7 @@ from ops.people import alerts, api_keys, expiry, keys, messages, token
 from ops.people import command as users
 from ops.plan import command as plan
 from ops.servers import pgbouncer as pooler
-from ops.shared import logins
+from ops.shared import logins, upkeep
 from ops.shared.console import printable
 from ops.shared.errors import OperatorError
 
@@ -185,6 +185,11 @@ def main() -> None:
         _exit_with_error(str(error))
     except psycopg.OperationalError as error:
         _exit_with_error(logins.explain_failure(error))
+    except psycopg.Error as error:
+        if error.sqlstate is None:
+            raise
+        # A DBA's own constraint, trigger or view can make PostgreSQL refuse any statement.
+        _exit_with_error(f"PostgreSQL refused a statement: {upkeep.explain(error)}")
 
 
 def _exit_with_error(message: str) -> NoReturn:

@@ -16,7 +16,7 @@ from functools import partial
 import orjson
 import psycopg
 
-from common.settings import Settings
+from common.settings import Settings, sessions
 from common.system import heap
 from common.system.memory import total_memory
 from routing import reader, searchers
@@ -184,6 +184,6 @@ class Keeper:
                 application_name="saferoute-routing",
                 # Raise the timeout, because loading a large city can take longer than the role's
                 # usual 15 s.
-                options="-c statement_timeout=5min",
+                options=sessions.options(statement_timeout="5min"),
             )
         return self._connection

@@ -3,7 +3,7 @@
 from typing import Any
 
 from common.security import tls
-from common.settings import Settings
+from common.settings import Settings, sessions
 
 APPLICATION = "saferoute_api"
 """The name of our sessions in pg_stat_activity and in the server's log."""
@@ -27,29 +27,22 @@ def direct(settings: Settings, address: tuple[str, int]) -> dict[str, Any]:
         "database": settings.database,
         "timeout": CONNECT_TIMEOUT,
         "ssl": tls.for_database(settings),
-        "server_settings": {
-            "application_name": APPLICATION,
-            # Put only pg_catalog on the search path, so that PostgreSQL includes the schema
-            # whenever it prints the name of one of our types.
-            "search_path": "pg_catalog",
-            # Have the server send warnings, because a warning is how we learn that a commit did not
-            # wait for the standbys.
-            "client_min_messages": "warning",
-        },
+        "server_settings": {"application_name": APPLICATION, **sessions.API},
     }
 
 
 def for_calls(settings: Settings, address: tuple[str, int], *, is_priority: bool) -> dict[str, Any]:
     """Return the arguments of asyncpg.connect for API calls, through the pooler if there is one.
 
-    The pooler sets the search path and the message level itself, so they are left out.
+    The pooler makes the session settings itself, except for the few that it keeps for each client.
     """
     known = direct(settings, address)
     if settings.pooler_port is None:
         return known
+    tracked = {name: sessions.API[name] for name in sessions.TRACKED_BY_PGBOUNCER}
     return {
         **known,
         "port": settings.pooler_port,
         "database": f"{settings.database}{FIRST if is_priority else ''}",
-        "server_settings": {"application_name": APPLICATION},
+        "server_settings": {"application_name": APPLICATION, **tracked},
     }

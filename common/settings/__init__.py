@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, Field, SecretStr, ValidationError, model_validator
 
+from common.settings import sessions
 from common.settings.addresses import (
     PGMQ,
     broker_address,
@@ -318,6 +319,7 @@ class Settings(ProcessSettings, OwnServers, Providers):
             "user": user,
             "target_session_attrs": "read-write" if primary else "prefer-standby",
             "connect_timeout": "5",
+            "options": sessions.options(),
         }
         if password is not None:
             parts["password"] = password.get_secret_value()

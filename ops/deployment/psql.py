@@ -65,6 +65,7 @@ def _variables(server: str, role: str) -> dict[str, str]:
         "analyst": values.analyst_password,
     }
     parts = conninfo_to_dict(values.conninfo(role, passwords.get(role)))
+    del parts["options"]  # This is the DBA's session, so their defaults apply.
     named = {} if server in _SERVERS else _named_servers()
     if server in named or server == "analysts":
         host, port = named.get(server) or values.analyst_host

@@ -11,7 +11,7 @@ from typing import Annotated
 
 import typer
 
-from common.settings import Settings, settings
+from common.settings import Settings, sessions, settings
 from common.settings.addresses import host_and_port
 from common.system.paths import FILES
 from ops.servers import private, templates
@@ -117,6 +117,11 @@ def render(settings: Settings, server: tuple[str, int], folder: Path) -> dict[st
             },
             database=settings.database,
             server=server,
+            session={
+                name: value
+                for name, value in sessions.API.items()
+                if name not in sessions.TRACKED_BY_PGBOUNCER
+            },
             settings=settings,
             folder=folder,
             clients=settings.api_processes * _CLIENTS_PER_PROCESS + 100,

@@ -4,7 +4,7 @@ import re
 
 import psycopg
 
-from common.settings import settings
+from common.settings import sessions, settings
 from ops.shared.errors import OperatorError
 
 
@@ -25,6 +25,7 @@ def server_conninfo(port: int) -> str:
         password=password("admin_password"),
         dbname="postgres",
         connect_timeout=5,
+        options=sessions.options(),
         **settings().libpq_tls,
     )
 

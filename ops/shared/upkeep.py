@@ -16,7 +16,7 @@ import psycopg
 from psycopg.rows import class_row, dict_row
 from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_random
 
-from common.settings import settings
+from common.settings import sessions, settings
 from ops.shared.errors import OperatorError
 
 LOCK_TIMEOUT = 40
@@ -26,13 +26,10 @@ on the table are blocked while the attempt waits.
 ATTEMPTS = 100
 """How often a statement is tried before the command gives up. Attempts are 50 to 300 ms apart."""
 _KEY = "saferoute upkeep"
-_OPTIONS = (
-    # Have the server check every second that we are still connected, so that the locks of a killed
-    # command are released quickly.
-    "-c client_connection_check_interval=1000 -c timezone=UTC -c client_min_messages=warning "
-    # Turn JIT off: compiling our catalogue views took 8 s, while running them took 0.4 s.
-    "-c jit=off"
-)
+OPTIONS = sessions.options(client_connection_check_interval="1000")
+"""The server checks every second that we are still connected, so that it soon releases the locks of
+a killed command.
+"""
 _HOLDER = """
 select a.pid, a.backend_start from pg_locks as l inner join pg_stat_activity as a on a.pid = l.pid
 where l.locktype = 'advisory' and l.granted and l.objsubid = 1
@@ -102,36 +99,60 @@ def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:
     )
     return psycopg.connect(
         psycopg.conninfo.make_conninfo(settings().owner_conninfo, **where),
-        options=_OPTIONS,
+        options=OPTIONS,
         application_name="saferoute upkeep",
         autocommit=True,
     )
 
 
-def patiently(connection: psycopg.Connection, what: str, action: Callable[[], Outcome]) -> Outcome:
+def patiently(
+    connection: psycopg.Connection,
+    what: str,
+    action: Callable[[], Outcome],
+    attempts: int | None = None,
+) -> Outcome:
     """Run `action` with a lock timeout of `LOCK_TIMEOUT`, and retry it if it cannot get a lock.
 
-    After `ATTEMPTS` failures, raise an OperatorError whose message starts with `what`. `action`
-    must be safe to retry, so it should be one transaction or a single statement.
+    After `attempts` failures, by default `ATTEMPTS`, raise an OperatorError whose message starts
+    with `what`. `action` must be safe to retry, so it should be one transaction or statement.
     """
     connection.execute(f"set lock_timeout = {LOCK_TIMEOUT}")
-    attempts = Retrying(
+    attempts = attempts or ATTEMPTS
+    retrying = Retrying(
         retry=retry_if_exception_type(
             (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
         ),
-        stop=stop_after_attempt(ATTEMPTS),
+        stop=stop_after_attempt(attempts),
         wait=wait_random(0.05, 0.3),
         reraise=True,
     )
     try:
-        return attempts(action)
+        return retrying(action)
     except (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected) as error:
         raise OperatorError(
-            f"{what}: timed out waiting for a database lock ({ATTEMPTS} attempts of "
+            f"{what}: timed out waiting for a database lock ({attempts} attempts of "
             f"{LOCK_TIMEOUT} ms). Try again, or find the blocking session in pg_stat_activity"
         ) from error
     finally:
         connection.execute("reset lock_timeout")
+
+
+def explain(error: OperatorError | psycopg.Error) -> str:
+    """Return an error as one line, with PostgreSQL's detail unless that may quote a row."""
+    message = str(error).strip().partition("\n")[0]
+    if isinstance(error, OperatorError | psycopg.IntegrityError | psycopg.DataError):
+        return message
+    detail = error.diag.message_detail
+    return f"{message} ({'; '.join(detail.splitlines())})" if detail else message
+
+
+@contextmanager
+def noting_failure(problems: list[str], subject: str | None = None) -> Iterator[None]:
+    """Add an error of the block to `problems`, so that the caller can go on with its other work."""
+    try:
+        yield
+    except (OperatorError, psycopg.Error) as error:
+        problems.append(f"{subject}: {explain(error)}" if subject else explain(error))
 
 
 def refuse_lagging_replica(connection: psycopg.Connection) -> None:

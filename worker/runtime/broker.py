@@ -11,6 +11,8 @@ from kombu.transport import pgmq
 from pgmq import PGMQueue
 from psycopg_pool import ConnectionPool
 
+from common.settings import sessions
+
 _CONNECTIONS = 3
 """The pool size. One connection is busy polling for tasks, for up to a second per query. The other
 two delete finished tasks.
@@ -63,7 +65,7 @@ class Transport(pgmq.Transport):
                 "autocommit": True,
                 # Turn off synchronous commit. A failover may then lose the record that a task was
                 # read or deleted, but running a task twice is harmless.
-                "options": "-c synchronous_commit=off",
+                "options": sessions.options(synchronous_commit="off"),
                 "application_name": "saferoute queues",
             },
         )

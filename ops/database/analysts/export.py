@@ -11,7 +11,7 @@ import psycopg
 import typer
 from psycopg import sql
 
-from common.settings import settings
+from common.settings import sessions, settings
 from ops.database.analysts.view import View
 from ops.shared import logins, optional
 from ops.shared.errors import OperatorError
@@ -80,6 +80,7 @@ def analysts_conninfo() -> str:
         password=logins.password("analyst_password"),
         dbname=settings().database,
         connect_timeout=5,
+        options=sessions.options(sessions.RESULTS),
         **settings().libpq_tls,
     )
 

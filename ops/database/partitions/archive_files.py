@@ -21,6 +21,7 @@ import psycopg
 from common.settings import settings
 from common.system.paths import HOME
 from ops.database.partitions import client_programs
+from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 
 UNFINISHED = ".unfinished"
@@ -181,7 +182,7 @@ def _login(connection: psycopg.Connection) -> dict[str, str]:
         "PGDATABASE": info.dbname,
         "PGPASSWORD": info.password,
         "PGAPPNAME": "saferoute archive",
-        "PGOPTIONS": "-c client_connection_check_interval=1000",
+        "PGOPTIONS": upkeep.OPTIONS,
     }
 
 

@@ -25,6 +25,7 @@ from tenacity import (
     wait_random,
 )
 
+from common.settings import sessions
 from ops.database.schema import drift, installed, migrations, queues, sources
 from ops.database.schema.locks import NeededLocks
 from ops.database.schema.migrations import Applied, Migration
@@ -205,7 +206,7 @@ def _locked_session(conninfo: str, on_progress: OnProgress) -> Iterator[psycopg.
         autocommit=True,
         prepare_threshold=None,
         application_name="saferoute migrate",
-        options="-c timezone=UTC -c client_min_messages=warning",
+        options=sessions.options(),
     ) as connection:
         # Poll for the lock instead of blocking on it, to avoid a deadlock. The lock's holder may
         # run CREATE INDEX CONCURRENTLY, which waits for all running statements to finish. That

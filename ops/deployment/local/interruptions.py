@@ -5,7 +5,7 @@ import sys
 import psycopg
 import typer
 
-from common.settings import settings
+from common.settings import sessions, settings
 from ops.deployment.local.profile import Profile
 
 RESTART_NOW = "saferoute stack up --restart"
@@ -26,7 +26,9 @@ def at_stake(profile: Profile) -> str | None:
     if profile.primary.name not in running:
         return None
     try:
-        with psycopg.connect(settings().admin_conninfo, options="-c statement_timeout=5s") as admin:
+        with psycopg.connect(
+            settings().admin_conninfo, options=sessions.options(statement_timeout="5s")
+        ) as admin:
             alerts, walks = admin.execute(_COUNT).fetchone() or (0, 0)
     except psycopg.errors.UndefinedTable:
         return None
