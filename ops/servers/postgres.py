@@ -212,6 +212,17 @@ class Server:
         text = "".join([header, *lines, f"include_if_exists '../{OWN_SETTINGS}'\n"])
         return private.write(self.data / "saferoute.conf", text, "postgres")
 
+    def override(self, options: Mapping[str, str]) -> None:
+        """Add settings that take precedence over the operator's, until the next `configure`."""
+        path = self.data / "saferoute.conf"
+        lines = "".join(f"{name} = '{value}'\n" for name, value in options.items())
+        private.write(path, path.read_text() + lines, "postgres")
+
+    @property
+    def is_overridden(self) -> bool:
+        """Whether `override` has added a setting."""
+        return not (self.data / "saferoute.conf").read_text().endswith(f"{OWN_SETTINGS}'\n")
+
     def written(self, names: tuple[str, ...]) -> set[str]:
         """Return the lines of the generated settings that set one of `names`."""
         path = self.data / "saferoute.conf"
@@ -233,9 +244,13 @@ class Server:
 
         If they are invalid, raise OperatorError with a message that begins with `failure`.
         """
+        self.inspect("postgres", "-C", "port", failure=failure)
+
+    def inspect(self, program: str, *arguments: str, failure: str) -> str:
+        """Run a program of this server's version on its data folder, and return the output."""
         version = (self.data / "PG_VERSION").read_text().strip()
-        programs.run(
-            [f"/usr/lib/postgresql/{version}/bin/postgres", "-D", self.data, "-C", "port"],
+        return programs.run(
+            [f"/usr/lib/postgresql/{version}/bin/{program}", "-D", self.data, *arguments],
             failure,
             user=programs.owner(self.data),
             env={"PATH": os.environ["PATH"], "LANG": "C.UTF-8"},

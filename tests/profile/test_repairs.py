@@ -214,6 +214,23 @@ def test_a_restore_to_after_the_mistake_is_undone_and_later_writes_can_be_restor
     assert run("restore", "--discard-copy").returncode == 0
 
 
+def test_a_limit_that_is_lowered_while_all_is_down_stops_no_standby_and_no_restore(stack):
+    def limit(server):
+        with stack.connect("admin", server) as session:
+            return session.execute("show max_connections").fetchone()[0]
+
+    assert saferoute("backup", "--full", **stack.environment).returncode == 0
+    stack.run("down")
+    own = Path(stack.setting("SAFEROUTE_SERVERS"), "postgresql.local.conf")
+    own.write_text("max_connections = 190\n")
+    stack.up("--restart")
+    assert [limit(server) for server in ("primary", "replica", "analysts")] == ["190"] * 3
+    saferoute("restore", "--discard-old", "--yes", **stack.environment)
+    restored = saferoute("restore", "--to", "latest", "--yes", **stack.environment)
+    assert restored.returncode == 0, restored.stderr
+    assert limit("replica") == "190"
+
+
 def _some_key(node: redis.Redis, port: int) -> str:
     """Return a key that hashes to the master at this port."""
     shards = node.execute_command("CLUSTER SLOTS")

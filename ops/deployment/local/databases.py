@@ -9,6 +9,7 @@ from common.settings import settings
 from ops.database.backups import archiving
 from ops.database.schema import sources
 from ops.deployment.local.profile import Profile
+from ops.servers import standby_limits
 from ops.servers.nodes import Node
 from ops.shared import logins
 from ops.shared.errors import OperatorError
@@ -16,6 +17,7 @@ from ops.shared.progress import step
 
 _NEEDED_AT_ONCE = ("port", "archive_mode", "shared_preload_libraries")
 """The settings whose change restarts a server, because the platform does not work without them."""
+_REPLAY_S = 20
 
 
 def start_primary(profile: Profile) -> None:
@@ -44,6 +46,7 @@ def start_standby(profile: Profile, node: Node) -> None:
         with step(f"Copying the primary database to {node.name}"):
             node.drop_slot(primary)
             node.copy(profile.primary.server, logins.password("replicator_password"))
+            standby_limits.hold(node.server, profile.primary.server)
     with step(f"Standby {node.name!r} on 127.0.0.1:{node.server.port}, streaming"):
         supervisor.start_process(node.name)
         supervisor.wait(node.name, lambda: node.lag(primary) is not None)
@@ -101,6 +104,8 @@ def configure(profile: Profile, node: Node) -> None:
     before = node.server.written(_NEEDED_AT_ONCE)
     node.configure(primary, logins.password("replicator_password"))
     node.server.check_settings()
+    if primary:
+        standby_limits.hold(node.server, primary)
     node.server.admit(node.hba)
     if node.server.written(_NEEDED_AT_ONCE) != before:
         profile.supervisor.stop_process(node.name)
@@ -117,8 +122,9 @@ def pending_restart(node: Node) -> list[str]:
         # Reading this view parses the files, so the answer does not depend on a finished reload.
         connection.execute("select count(*) from pg_file_settings")
         query = "select name from pg_settings where pending_restart order by name"
-        # A restore resets its recovery target, which has no effect on a running server.
-        return [name for (name,) in connection.execute(query) if "recovery_target" not in name]
+        # A restore resets its settings for the recovery, which have no effect on a primary.
+        unused = ("recovery_target", "hot_standby")
+        return [name for (name,) in connection.execute(query) if not name.startswith(unused)]
 
 
 def must_stop(profile: Profile) -> bool:
@@ -130,6 +136,35 @@ def must_stop(profile: Profile) -> bool:
     values = {**node.options, "port": str(node.server.port)}
     wanted = {f"{name} = '{values[name]}'" for name in _NEEDED_AT_ONCE if name in values}
     return node.server.written(_NEEDED_AT_ONCE) != wanted
+
+
+def restart_pending(profile: Profile) -> None:
+    """Restart the servers whose settings need it, so that no standby's limit is ever too low.
+
+    A limit rises on the standbys first, and falls there last. If one rises and another falls, the
+    standbys restart twice.
+    """
+    for node in (*profile.standbys, profile.primary):
+        if pending_restart(node):
+            restart(profile, node)
+    release_limits(profile)
+    for node in profile.standbys:
+        if pending_restart(node):
+            restart(profile, node)
+
+
+def release_limits(profile: Profile) -> None:
+    """Let the standbys take the limits that the primary has lowered, at their next restart."""
+    wanted = standby_limits.recorded(profile.primary.server)
+
+    def has_replayed(standby: Node) -> bool:
+        return standby_limits.recorded(standby.server) == wanted
+
+    for node in (each for each in profile.standbys if each.server.is_overridden):
+        # A standby that is far behind keeps its higher limits for now, which does no harm.
+        with suppress(OperatorError):
+            profile.supervisor.wait(node.name, partial(has_replayed, node), _REPLAY_S)
+        configure(profile, node)
 
 
 def restart(profile: Profile, node: Node) -> None:

@@ -126,6 +126,8 @@ def _replace(profile: Profile, old: Path | None, way: Way) -> None:
         primary.adopt()
     with step("Replaying the WAL up to the requested time"):
         databases.configure(profile, profile.primary)
+        # A hot standby would refuse WAL from before a limit such as max_connections was lowered.
+        primary.override({"hot_standby": "off"})
         log = supervisor.log(name)
         begin = log.stat().st_size if log.exists() else 0
         supervisor.start_process(name)
@@ -136,6 +138,7 @@ def _replace(profile: Profile, old: Path | None, way: Way) -> None:
             )
         except OperatorError as error:
             raise OperatorError(f"{error} (see {log})") from error
+        databases.configure(profile, profile.primary)
 
 
 def _finish(profile: Profile, changed: bool) -> None:

@@ -84,20 +84,18 @@ def _make_room(profile: Profile, restart: bool | None) -> None:
     if is_short and "max_connections" in databases.pending_restart(profile.primary):
         what = "PostgreSQL must restart to allow more connections. Meanwhile even an SOS fails."
         _require_consent(profile, what, restart)
-        for node in (*profile.standbys, profile.primary):
-            databases.restart(profile, node)
+        databases.restart_pending(profile)
     connections.admit_workers(budget.workers)
 
 
 def _restart_databases(profile: Profile, restart: bool | None) -> None:
     """Restart the PostgreSQL servers whose new settings need it, if the operator allows that."""
-    # The standbys come first, because a standby stops replaying if limits such as max_connections
-    # are lower than the primary's.
+    databases.release_limits(profile)
     nodes = (*profile.standbys, profile.primary)
-    pending = [(node, names) for node in nodes if (names := databases.pending_restart(node))]
+    pending = {name for node in nodes for name in databases.pending_restart(node)}
     if not pending:
         return
-    changed = ", ".join(sorted({name for _, names in pending for name in names}))
+    changed = ", ".join(sorted(pending))
     what = f"PostgreSQL must restart to apply {changed}. Meanwhile requests fail, even an SOS."
     if not interruptions.is_allowed(profile, what, restart):
         typer.echo(
@@ -106,8 +104,7 @@ def _restart_databases(profile: Profile, restart: bool | None) -> None:
             err=True,
         )
         return
-    for node, _ in pending:
-        databases.restart(profile, node)
+    databases.restart_pending(profile)
     with step("Waiting for the processes to reconnect"):
         for member in members(profile):
             profile.supervisor.wait(member.program, member.is_ready)
