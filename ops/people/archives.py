@@ -111,7 +111,7 @@ def _rewrite(
     # restores the dump by hand would get a table that is not crash-safe.
     connection.execute(
         sql.SQL(
-            "create table {} (like {} including defaults including constraints including storage)"
+            "create table {} (like {} including all excluding indexes excluding identity)"
         ).format(draft, parent)
     )
     try:

@@ -21,15 +21,16 @@ select provider, item, price::float8, unit, detail, source, as_of
 from (
     select *, 1 as precedence from core.plan_city_prices()
     union all
-    select *, 2 from core.plan_prices
+    select provider, item, price, unit, detail, source, as_of, 2 from core.plan_prices
 ) as p
 order by precedence, provider, item
 """
 _LIMITS = """
-select * from core.plan_limits left join core.plan_evidence using (quantity) order by quantity
+select quantity, most, meaning, remedy, scale, measured, source
+from core.plan_limits left join core.plan_evidence using (quantity) order by quantity
 """
 _SHAPES = """
-select s.*, coalesce(
+select s.shape, s.default_from_users, s.ignored_limits, s.meaning, coalesce(
     (
         select jsonb_object_agg(f.quantity, f.formula) from core.plan_shape_formulas as f
         where f.shape = s.shape
@@ -224,10 +225,14 @@ def read(conninfo: str) -> Model:
         hours = connection.execute("select share from core.plan_hours order by week_hour")
         shares = np.array([share for (share,) in hours], dtype=np.float64)
         with connection.cursor(row_factory=class_row(Input)) as cursor:
-            inputs = cursor.execute("select * from core.plan_inputs order by name").fetchall()
+            inputs = cursor.execute(
+                "select name, low, likely, high, unit, meaning, source, as_of, is_measured"
+                " from core.plan_inputs order by name"
+            ).fetchall()
         with connection.cursor(row_factory=class_row(Quantity)) as cursor:
             quantities = cursor.execute(
-                "select * from core.plan_quantities order by place"
+                "select quantity, place, component, unit, formula, meaning"
+                " from core.plan_quantities order by place"
             ).fetchall()
         with connection.cursor(row_factory=class_row(Price)) as cursor:
             prices = cursor.execute(_PRICES).fetchall()
@@ -242,7 +247,9 @@ def read(conninfo: str) -> Model:
             ).fetchone()
         with connection.cursor(row_factory=dict_row) as cursor:
             tiers = cursor.execute("select * from core.plan_tiers order by users").fetchall()
-            scenarios = cursor.execute("select * from core.plan_scenarios").fetchall()
+            scenarios = cursor.execute(
+                "select scenario, busiest_hour, meaning, source from core.plan_scenarios"
+            ).fetchall()
             factors = cursor.execute("select * from core.plan_factors").fetchall()
     if len(shares) != 168 or shares.sum() <= 0:
         raise OperatorError(

@@ -39,7 +39,7 @@ _PARTS = {
 # filled in the same order. The rows are inserted repeatedly, until the table's fixed overhead is
 # negligible.
 _COPY = """
-create temporary table plan_copy (like core.journey_points including all);
+create temporary table plan_copy (like core.journey_points including all excluding generated);
 create temporary table plan_points as
 select p.* from core.journey_points as p
 where p.recorded_at >= to_timestamp({since}) and p.recorded_at < to_timestamp({until});
@@ -47,7 +47,7 @@ where p.recorded_at >= to_timestamp({since}) and p.recorded_at < to_timestamp({u
 _MIN_ROWS = 50_000
 _REPEAT_ROWS = """
 update plan_points set recorded_at = recorded_at + make_interval(secs => {seconds});
-insert into plan_copy select * from plan_points order by recorded_at;
+insert into plan_copy overriding system value select * from plan_points order by recorded_at;
 """
 
 

@@ -23,6 +23,11 @@ select relname from pg_class
 where relnamespace = 'pgmq'::regnamespace and relname = any(%s)
     and ('vacuum_truncate=off' = any(reloptions)) is not true
 """
+_WITHOUT_IDENTITY = """
+select relname from pg_class
+where relnamespace = 'pgmq'::regnamespace and relkind = 'r' and relreplident = 'd'
+    and oid not in (select indrelid from pg_index where indisprimary)
+"""
 
 
 def install(connection: psycopg.Connection) -> None:
@@ -43,6 +48,10 @@ def install(connection: psycopg.Connection) -> None:
         for [name] in connection.execute(_TRUNCATED, [tables]).fetchall():
             keep = sql.SQL("alter table pgmq.{} set (vacuum_truncate = off)")
             connection.execute(keep.format(sql.Identifier(name)))
+        # A published table needs a replica identity for updates and deletions.
+        for [name] in connection.execute(_WITHOUT_IDENTITY).fetchall():
+            identify = sql.SQL("alter table pgmq.{} replica identity full")
+            connection.execute(identify.format(sql.Identifier(name)))
 
 
 def _replace(connection: psycopg.Connection, script: str, version: str) -> None:

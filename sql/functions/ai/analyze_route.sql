@@ -32,7 +32,13 @@ begin
     v_analysis.asked_at := clock_timestamp();
     -- Commit asynchronously, for speed. A crash may lose the latest analyses, but clients simply request them again.
     perform set_config('synchronous_commit', 'off', true);
-    insert into core.route_analyses select v_analysis.* on conflict (analysis_id) do nothing;
+    insert into core.route_analyses (
+        analysis_id, user_id, city_id, language, walked_at, week_part, data_period, stretches, asked_at
+    )
+    select
+        v_analysis.analysis_id, v_analysis.user_id, v_analysis.city_id, v_analysis.language, v_analysis.walked_at,
+        v_analysis.week_part, v_analysis.data_period, v_analysis.stretches, v_analysis.asked_at
+    on conflict (analysis_id) do nothing;
     if not found then
         select a.* into v_known from core.route_analyses as a where a.analysis_id = p_analysis_id and a.user_id = p_user_id;
         if v_known.analysis_id is null or v_known.language <> p_language

@@ -18,7 +18,7 @@ begin
                 where p_reads_walk and j.journey_id = p_alert.journey_id)
                 -- Read the usable positions separately, because a run of useless ones must not displace them.
                 || array(
-                    select row(null, f.recorded_at, null, null, f.geom, null, f.accuracy_m, f.battery_pct)::core.journey_points
+                    select core.journey_point(null, f.recorded_at, null, null, f.geom, null, f.accuracy_m, f.battery_pct)
                     from (values (true), (false)) as q (is_usable), lateral (
                         select l.* from core.alert_positions as l
                         where l.alert_id = p_alert.alert_id and (core.position_quality(l.accuracy_m) <> 'useless') = q.is_usable

@@ -1,4 +1,5 @@
-create or replace function core.alert_steps(p_alert core.alerts) returns setof core.escalation_steps
+create or replace function core.alert_steps(p_alert core.alerts)
+returns table (cause text, tier smallint, after interval, who text, channels text[])
 language sql stable parallel safe security invoker
 as $$
 select

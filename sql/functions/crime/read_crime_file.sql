@@ -60,7 +60,13 @@ begin
         )];
     end if;
 
-    insert into core.crime_files select v_file.*
+    insert into core.crime_files (
+        city_id, file_digest, read_at, is_day_first, has_hours, empty_clocks, notes, examples, placeholders, time_unit,
+        merges_repeats, left_out
+    )
+    select
+        v_file.city_id, v_file.file_digest, v_file.read_at, v_file.is_day_first, v_file.has_hours, v_file.empty_clocks,
+        v_file.notes, v_file.examples, v_file.placeholders, v_file.time_unit, v_file.merges_repeats, v_file.left_out
     on conflict (city_id, file_digest) do update set
         read_at = excluded.read_at,
         is_day_first = excluded.is_day_first,

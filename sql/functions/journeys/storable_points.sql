@@ -1,6 +1,9 @@
 create or replace function core.storable_points(
     p_user_id uuid, p_journey_id uuid, p_points json, p_since timestamptz, p_until timestamptz, p_near box
-) returns setof core.journey_points
+) returns table (
+    journey_id uuid, recorded_at timestamptz, cell text, user_id uuid, geom geometry,
+    speed_mps real, accuracy_m real, battery_pct real
+)
 language sql stable parallel safe security invoker
 as $$
 select
@@ -18,5 +21,5 @@ where p.recorded_at >= p_since and p.recorded_at < p_until and point(p.lon, p.la
 $$;
 
 comment on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) is
-'Returns the points of a JSON array as rows of core.journey_points. It keeps only points that were recorded in [p_since, p_until) and lie within the box p_near (in degrees). The function sets no search_path, so that PostgreSQL can inline it.';
+'Returns the points of a JSON array with the columns of core.journey_points. It keeps only points that were recorded in [p_since, p_until) and lie within the box p_near (in degrees). The function sets no search_path, so that PostgreSQL can inline it.';
 grant execute on function core.storable_points(uuid, uuid, json, timestamptz, timestamptz, box) to saferoute_api;

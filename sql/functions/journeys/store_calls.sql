@@ -115,7 +115,7 @@ begin
 
     shown as (
         select distinct on (p.journey_id)
-            row(p.journey_id, p.recorded_at, p.cell, p.user_id, p.geom, p.speed_mps, p.accuracy_m, p.battery_pct)::core.journey_points as point
+            core.journey_point(p.journey_id, p.recorded_at, p.cell, p.user_id, p.geom, p.speed_mps, p.accuracy_m, p.battery_pct) as point
         from plain as p
         where core.supersedes(p.geom, p.recorded_at, p.accuracy_m, p.live_geom, p.live_at, p.live_accuracy_m)
         -- Choose the newest position, but prefer a good one to less accurate ones that are up to a minute newer.

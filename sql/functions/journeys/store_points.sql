@@ -13,25 +13,25 @@ begin
     -- that clause looks up every key twice, which accounts for a third of the time for a batch without duplicates.
     begin
         with stored as (
-            insert into core.journey_points
+            insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom, speed_mps, accuracy_m, battery_pct)
             select s.* from core.storable_points(p_user_id, p_journey_id, p_points, p_since, p_until, p_near) as s
-            order by s.recorded_at, s.cell
+            order by s.recorded_at, s.cell collate "C"
             returning recorded_at, cell, geom, speed_mps, accuracy_m
         )
 
         select
             count(*) as points, min(s.recorded_at) as since, max(s.recorded_at) as until, array_agg(distinct s.cell) as cells,
             array(
-                select row(p_journey_id, n.recorded_at, n.cell, p_user_id, n.geom, n.speed_mps, n.accuracy_m, null)::core.journey_points
+                select core.journey_point(p_journey_id, n.recorded_at, n.cell, p_user_id, n.geom, n.speed_mps, n.accuracy_m, null)
                 from (select l.* from stored as l order by l.recorded_at desc limit 10) as n
                 order by n.recorded_at
             ) as newest
         into v_stored from stored as s;
     exception when unique_violation then
         with stored as (
-            insert into core.journey_points
+            insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom, speed_mps, accuracy_m, battery_pct)
             select s.* from core.storable_points(p_user_id, p_journey_id, p_points, p_since, p_until, p_near) as s
-            order by s.recorded_at, s.cell
+            order by s.recorded_at, s.cell collate "C"
             on conflict do nothing
             returning recorded_at, cell, geom, speed_mps, accuracy_m
         )
@@ -39,7 +39,7 @@ begin
         select
             count(*) as points, min(s.recorded_at) as since, max(s.recorded_at) as until, array_agg(distinct s.cell) as cells,
             array(
-                select row(p_journey_id, n.recorded_at, n.cell, p_user_id, n.geom, n.speed_mps, n.accuracy_m, null)::core.journey_points
+                select core.journey_point(p_journey_id, n.recorded_at, n.cell, p_user_id, n.geom, n.speed_mps, n.accuracy_m, null)
                 from (select l.* from stored as l order by l.recorded_at desc limit 10) as n
                 order by n.recorded_at
             ) as newest
@@ -47,7 +47,7 @@ begin
         -- Many phones report only whole seconds, so two different positions can have the same timestamp. Store the
         -- second one with a timestamp some microseconds later. The offset is a hash of the position, so that a repeated
         -- upload gets the same timestamp and is recognised as a duplicate.
-        insert into core.journey_points
+        insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom, speed_mps, accuracy_m, battery_pct)
         select
             s.journey_id, s.recorded_at + (1 + (hashtext(st_astext(s.geom)) & 8191)) * interval '1 microsecond', s.cell, s.user_id,
             s.geom, s.speed_mps, s.accuracy_m, s.battery_pct

@@ -58,7 +58,7 @@ begin
             -- matches every street, and only some of the matches are returned, so 14th Street may be missing.
             v_found := v_found || core.search_candidates(v_query && v_numbered, p_lon, p_lat, v_count, false);
         end if;
-        exit when v_attempt = 0 and v_found <> '{}';
+        exit when v_attempt = 0 and cardinality(v_found) > 0;
     end loop;
     return v_found;
 end

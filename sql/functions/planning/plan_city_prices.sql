@@ -1,4 +1,5 @@
-create or replace function core.plan_city_prices() returns setof core.plan_prices
+create or replace function core.plan_city_prices()
+returns table (provider text, item text, price numeric, unit text, detail text, source text, as_of date)
 language sql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$

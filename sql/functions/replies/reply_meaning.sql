@@ -5,9 +5,11 @@ as $$
 declare
     v_words text := core.reply_words(p_text);
     v_phrases core.reply_phrases [] := array(
-        select distinct row(core.reply_words(replace(p.phrase, '{name}', n.name)), p.language, p.meaning, p.sender)::core.reply_phrases
+        select distinct on (w.phrase, p.language, p.meaning, p.sender)
+            jsonb_populate_record(p, jsonb_build_object('phrase', w.phrase))
         from core.reply_phrases as p
         cross join unnest(case when p.phrase like '%{name}%' then array[p_name, split_part(p_name, ' ', 1)] else '{""}' end) as n (name)
+        cross join core.reply_words(replace(p.phrase, '{name}', n.name)) as w (phrase)
         where p.sender in ('anybody', p_sender) and p.meaning not in ('home', 'own_help') and n.name is not null
     );
     v_harmless text;

@@ -34,7 +34,8 @@ begin
             raise warning 'Later changes are lost, because core.% %', v_batch.table, v_batch.problem;
         elsif v_batch.part = 'manual' then
             v_manual := v_manual || array(
-                select m from jsonb_populate_recordset(null::core.manual_changes, v_batch.rows) as m except select k from core.manual_changes as k
+                select m from jsonb_populate_recordset(null::core.manual_changes, v_batch.rows) as m
+                where to_jsonb(m) not in (select to_jsonb(k) from core.manual_changes as k)
             );
         elsif v_batch.table = 'sequences' then
             perform setval(format('%I.%I', s.schemaname, s.sequencename), k.last_value)

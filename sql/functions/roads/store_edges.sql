@@ -16,8 +16,17 @@ begin
     perform core.mark_isolation(p_city_id);
 
     with stored as (
-        insert into core.road_edges as e
-        select * from edge_batch as b order by b.edge_id
+        insert into core.road_edges as e (
+            edge_id, city_id, osm_way_id, source, target, highway, name, is_lit, walkable_direction, length_m,
+            is_connected, geom, component, level, has_sidewalk, is_sidewalk, sidewalk_of, isolation, isolation_reason,
+            road_contacts, speed_kmh, has_shops, crossing_share, privacy, estate, is_threshold
+        )
+        select
+            b.edge_id, b.city_id, b.osm_way_id, b.source, b.target, b.highway, b.name, b.is_lit, b.walkable_direction,
+            b.length_m, b.is_connected, b.geom, b.component, b.level, b.has_sidewalk, b.is_sidewalk, b.sidewalk_of,
+            b.isolation, b.isolation_reason, b.road_contacts, b.speed_kmh, b.has_shops, b.crossing_share, b.privacy,
+            b.estate, b.is_threshold
+        from edge_batch as b order by b.edge_id
         returning
             e.edge_id, e.source, e.target, e.walkable_direction, e.length_m, e.component, st_transform(e.geom, v_srid) as line,
             e.estate, e.is_threshold,

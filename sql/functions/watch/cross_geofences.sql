@@ -15,7 +15,7 @@ begin
         foreach v_crossing in array v_after.crossings loop
             p_watch := core.note_journey_event(p_watch, 'geofence', null, v_before.kind, v_crossing, p_now);
         end loop;
-        if v_after.geofence is distinct from v_before then
+        if v_after.geofence *<> v_before then
             update core.geofences as g set
                 is_inside = (v_after.geofence).is_inside,
                 crossed_at = (v_after.geofence).crossed_at

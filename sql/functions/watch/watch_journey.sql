@@ -43,7 +43,7 @@ begin
     v_new.battery_floor := p_battery_floor;
     v_new.tell_arrival := coalesce(p_tell_arrival, false);
     v_new := core.with_route(v_new, v_journey, p_route, p_deviation_m);
-    if v_new is not distinct from v_old and v_old.last_seq > 0 then
+    if v_new::text is not distinct from v_old::text and v_old.last_seq > 0 then
         return core.watch_summary(v_old);
     end if;
     perform core.check_watch_settings(v_old, v_new, p_now);
