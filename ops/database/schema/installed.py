@@ -36,6 +36,7 @@ select %(path)s, '', array(
 _FUNCTIONS = """
 select format('%%s.%%s', pronamespace::regnamespace, proname), oid
 from pg_proc where pronamespace::regnamespace::text = any(%s)
+order by proowner::regrole::text like 'saferoute%%', oid desc
 """
 _PUBLIC_FUNCTIONS = """
 select oid::regprocedure::text from pg_proc
@@ -70,6 +71,8 @@ select
             then format('view %%s.%%s', c.relnamespace::regnamespace, c.relname)
         when p.oid is not null
             then format('function %%s.%%s', p.pronamespace::regnamespace, p.proname)
+        when u.classid in ('pg_policy'::regclass, 'pg_trigger'::regclass)
+            then (select type || ' ' || identity from pg_identify_object(u.classid, u.objid, 0))
     end
 from used_by as u
 left join pg_class as c on u.classid = 'pg_class'::regclass and c.oid = u.objid
@@ -78,7 +81,7 @@ where (u.classid, u.objid) <> (%(classid)s::regclass, %(objid)s::oid)
 """
 _DROPPED = ("policy", "trigger", "view", "function", "procedure")
 _ON_TABLE = re.compile(r"\bon (?:only )?(\w+)\.")
-_ALWAYS_OURS = ("pg_rewrite", "pg_type", "pg_policy", "pg_trigger")
+_PARTS = ("pg_rewrite", "pg_type")
 _CANNOT_REPLACE = (
     psycopg.errors.InvalidFunctionDefinition,
     psycopg.errors.InvalidTableDefinition,
@@ -123,7 +126,7 @@ def obsolete(connection: psycopg.Connection, found: Sequence[Source]) -> list[st
 
 def run(connection: psycopg.Connection, changed: Sequence[Source]) -> None:
     """Rerun these files. The caller must have opened a transaction."""
-    before: dict[str, int] = dict(connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall())
+    before: list[tuple[str, int]] = connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()
     every = sources.files()
     ours = _recorded_objects(connection) | _created_objects(every)
     found = changed
@@ -172,7 +175,10 @@ def _has_missing_function(source: Source, functions: set[str]) -> bool:
 
 
 def _run_all(
-    connection: psycopg.Connection, found: Sequence[Source], before: dict[str, int], ours: set[str]
+    connection: psycopg.Connection,
+    found: Sequence[Source],
+    before: list[tuple[str, int]],
+    ours: set[str],
 ) -> bool:
     """Run the files. Return whether anything had to be dropped."""
     first = [_run(connection, source, ours) for source in found if not source.is_last]
@@ -243,21 +249,21 @@ def _refuse_missing_columns(connection: psycopg.Connection, table: str, text: st
 
 
 def _drop_old_functions(
-    connection: psycopg.Connection, before: dict[str, int], ours: set[str]
+    connection: psycopg.Connection, before: list[tuple[str, int]], ours: set[str]
 ) -> bool:
     """Drop the old version of each function whose arguments changed.
 
     Return whether any was dropped.
 
-    If the arguments differ, `create or replace` adds an overload and keeps the old function. We
-    never overload functions on purpose, so a second function of the same name is always a new
-    version. `before` maps each function's name to its OID before the files were run.
+    If the arguments differ, `create or replace` adds an overload and keeps the old function.
+    `before` has the name and OID of each function before the files were run. If a DBA has
+    overloaded a name, ours comes last. Their overloads stay.
     """
-    now = connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall()
-    oids = {oid for _, oid in now}
-    old = [name for name, oid in now if before.get(name, oid) != oid and before[name] in oids]
-    for name in old:
-        row = connection.execute("select %s::regprocedure::text", [before.pop(name)]).fetchone()
+    now = set(connection.execute(_FUNCTIONS, [list(SCHEMAS)]).fetchall())
+    renewed = {name for name, _ in now.difference(before)}
+    old = [oid for name, oid in dict(before).items() if name in renewed and (name, oid) in now]
+    for oid in old:
+        row = connection.execute("select %s::regprocedure::text", [oid]).fetchone()
         assert row is not None
         _drop_old(connection, "function", row[0], ours)
     return bool(old)
@@ -267,7 +273,7 @@ def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[st
     """Drop a function or view, together with the objects from `sql/` that depend on it.
 
     `ours` lists the objects from `sql/`. If any other object depends on the function or view, raise
-    OperatorError and drop nothing. Dependent policies and triggers are always assumed to come from
+    OperatorError and drop nothing. Policies and triggers in our schemas are assumed to come from
     `sql/`.
     """
     catalogue, find = (
@@ -280,7 +286,8 @@ def _drop_old(connection: psycopg.Connection, kind: str, name: str, ours: set[st
         return
     found = connection.execute(_DEPENDENTS, {"classid": catalogue, "objid": row[0]}).fetchall()
     for users_catalogue, description, user in found:
-        if users_catalogue not in _ALWAYS_OURS and user not in ours:
+        table = _ON_TABLE.search(user or "")
+        if not (users_catalogue in _PARTS or user in ours or (table and table[1] in SCHEMAS)):
             raise OperatorError(
                 f"the migration must replace {kind} {name}, but {description} uses it: drop that "
                 "first, and create it again afterwards"
