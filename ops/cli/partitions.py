@@ -1,9 +1,9 @@
 """`saferoute partitions`: `list` and `maintain`, and the subcommands of other modules."""
 
 from dataclasses import asdict
+from itertools import groupby
 from typing import Annotated
 
-import psycopg
 import typer
 from psycopg.rows import dict_row
 
@@ -62,10 +62,10 @@ def maintain(
     """Run the daily maintenance of partitions.
 
     It creates the upcoming time partitions, stores the positions that were quarantined because
-    their partition did not exist, and retires expired partitions. It also finishes erasing the
-    accounts and walks that people have deleted, and deletes the archives and other personal data
-    whose retention has passed. Run it at least once a day. If maintenance fails for one partitioned
-    table, the others are still processed, and the exit code is 2.
+    their partition did not exist, and has pg_partman retire expired partitions. It also finishes
+    erasing the accounts and walks that people have deleted, and deletes the archives and other
+    personal data whose retention has passed. Run it at least once a day. If a table or a period
+    fails, the others are still processed, and the exit code is 2.
     """
     with upkeep.connect() if dry_run else upkeep.exclusive() as connection:
         entries = [upkeep.find_set(connection, name)] if name else None
@@ -84,17 +84,26 @@ def maintain(
                 ("retention", expiry.apply_rules),
             )
             for what, step in steps:
-                try:
+                with upkeep.noting_failure(problems, what):
                     step(connection)
-                except (OperatorError, psycopg.Error) as error:
-                    problems.append(f"{what}: {str(error).splitlines()[0]}")
-    shown = [asdict(run) for run in runs]
-    if not as_json:
-        shown = [{**row, "problem": "yes, below" if row["problem"] else None} for row in shown]
-    console.show(shown, as_json)
+    if as_json:
+        console.show([asdict(run) for run in runs], as_json)
+    else:
+        _show(runs)
     problems += [f"{run.set}: {run.problem}" for run in runs if run.problem]
     if problems:
         raise OperatorError("; ".join(problems))
+
+
+def _show(runs: list[maintenance.Run]) -> None:
+    """Print the counts, and then who retired which periods."""
+    rows = [{**asdict(run), "problem": "yes, below" if run.problem else None} for run in runs]
+    for row in rows:
+        del row["retired_by"]
+    console.show(rows, as_json=False)
+    for run in runs:
+        for who, periods in groupby(run.retired_by, run.retired_by.get):
+            typer.echo(f"{run.set} {', '.join(periods)}: retired by {who}.")
 
 
 app.command()(retention.retire)

@@ -1,12 +1,10 @@
-create or replace function core.add_leaf(p_period regclass, p_prefix text) returns bigint
-language plpgsql volatile strict security invoker
+create or replace function core.add_leaf(p_period regclass, p_prefix text, p_parent regclass default null) returns bigint
+language plpgsql volatile security invoker
 set search_path = core, public, pg_temp
-set role = 'saferoute_owner' -- saferoute_owner must own the new table in order to archive it later.
 set lock_timeout = '5s'
 as $$
 declare
-    v_schema text;
-    v_name text;
+    v_leaf regclass;
     v_default regclass;
     v_moved bigint := 0;
 begin
@@ -19,16 +17,12 @@ begin
     ) then
         return 0;
     end if;
-    select n.nspname, c.relname into v_schema, v_name
-    from pg_catalog.pg_class as c inner join pg_catalog.pg_namespace as n on n.oid = c.relnamespace
-    where c.oid = p_period;
     select l.leaf into v_default from core.leaves(p_period) as l where l.lower_cell is null;
 
-    execute format(
-        'create table %1$I.%2$I (like %1$I.%3$I including defaults including constraints including storage)',
-        v_schema, v_name || '_' || p_prefix, v_name
+    v_leaf := core.create_partition(
+        coalesce(p_parent, pg_partition_root(p_period)), p_period,
+        (select c.relname || '_' || p_prefix from pg_catalog.pg_class as c where c.oid = p_period)
     );
-    perform core.sample_lightly(format('%I.%I', v_schema, v_name || '_' || p_prefix)::regclass);
     if v_default is not null then
         -- Lock the whole time partition, not only its default partition. With a narrower lock, an insert could be
         -- routed to the default partition just before the new leaf partition is attached. It would then fail, because
@@ -36,18 +30,18 @@ begin
         execute format('lock table only %s in access exclusive mode', p_period);
         execute format('lock table %s in access exclusive mode', v_default);
         execute format(
-            'with moved as (delete from %1$s where cell >= $1 and cell < $2 returning *) insert into %2$I.%3$I select * from moved',
-            v_default, v_schema, v_name || '_' || p_prefix
+            'with moved as (delete from %1$s where cell >= $1 and cell < $2 returning *) insert into %2$s (%3$s) select %3$s from moved',
+            v_default, v_leaf, core.writable_columns(v_leaf)
         ) using p_prefix, p_prefix || '~';
         get diagnostics v_moved = row_count;
     end if;
     execute format(
-        'alter table %s attach partition %I.%I for values from (%L) to (%L)',
-        p_period, v_schema, v_name || '_' || p_prefix, p_prefix, p_prefix || '~'
+        'alter table %s attach partition %s for values from (%L) to (%L)',
+        p_period, v_leaf, p_prefix, p_prefix || '~'
     );
     return v_moved;
 end
 $$;
 
-comment on function core.add_leaf(regclass, text) is
-'Adds a leaf partition to the time partition p_period, for the geohash cells that begin with p_prefix, and moves their rows out of the default partition. Returns the number of rows moved. Does nothing if a leaf partition already covers these cells. It blocks readers and writers of the time partition until the transaction ends, so use it only for time partitions that are not in use yet. For the others, run `saferoute partitions regions fill`.';
+comment on function core.add_leaf(regclass, text, regclass) is
+'Adds a leaf partition to the time partition p_period, for the geohash cells that begin with p_prefix, and moves their rows out of the default partition. Returns the number of rows moved. p_parent names the partition set if p_period is not attached yet. Does nothing if a leaf partition already covers these cells. It blocks readers and writers of the time partition until the transaction ends, so use it only for time partitions that are not in use yet. For the others, run `saferoute partitions regions fill`.';

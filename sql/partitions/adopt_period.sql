@@ -8,9 +8,6 @@ declare
     v_set core.partition_sets;
     v_lower timestamptz;
     v_upper timestamptz;
-    v_schema text;
-    v_base text;
-    v_name text;
     v_period regclass;
     v_is_empty boolean;
     v_has_row boolean;
@@ -18,22 +15,14 @@ begin
     select * into strict v_set from core.partition_sets as s where s.parent = p_parent;
     select p.lower_bound, p.upper_bound into strict v_lower, v_upper
     from core.periods(p_parent) as p where p.period = p_plain;
-    select n.nspname, c.relname into v_schema, v_base
-    from pg_catalog.pg_class as c inner join pg_catalog.pg_namespace as n on n.oid = c.relnamespace
-    where c.oid = p_parent;
-    v_name := v_base || core.period_suffix(p_parent, v_lower);
 
     -- Do all slow work before locking the parent table. If the old table has rows, create no leaf partitions for
     -- regions here: the old table becomes the default partition and at first holds all rows. Each region's rows are
     -- moved out of it later.
-    execute format(
-        'create table %1$I.%2$I (like %1$I.%3$I including defaults including constraints including storage) partition by range (cell)',
-        v_schema, v_name, v_base
-    );
-    v_period := format('%I.%I', v_schema, v_name)::regclass;
+    v_period := core.create_partition(p_parent, p_parent, core.period_name(p_parent, v_lower));
     execute format('select not exists (select from %s)', p_plain) into v_is_empty;
     if v_is_empty then
-        perform core.add_leaf(v_period, u.prefix) from unnest(core.prefixes_in_use(p_parent)) as u (prefix);
+        perform core.add_leaf(v_period, u.prefix, p_parent) from unnest(core.prefixes_in_use(p_parent)) as u (prefix);
     end if;
 
     -- Lock the parent table before its partition, as inserts do. The opposite order would deadlock with them.

@@ -23,7 +23,7 @@ begin
     returning repartition_id into v_id;
     select * into v_parts from core.repartition_parts(v_id);
 
-    execute format('create table %s (like %s) partition by range (cell)', v_parts.staging, p_period);
+    execute format('create table %s (like %s including generated) partition by range (cell)', v_parts.staging, p_period);
     execute format('comment on table %s is %L', v_parts.staging, format('New leaves of %s, until they take their place.', p_period));
     perform core.stage_leaf(v_id, u.prefix) from unnest(p_prefixes) as u (prefix);
     if v_has_default then
@@ -32,6 +32,8 @@ begin
 
     -- The log table must not be UNLOGGED, because a crash would empty it and lose the recorded changes.
     execute format('create table %s as select %s from %s with no data', v_parts.log, v_parts.key, v_parent);
+    -- Without a replica identity, a publication of all tables would forbid deleting from the log.
+    execute format('alter table %s replica identity full', v_parts.log);
     execute format('comment on table %s is %L', v_parts.log, format('Keys of rows of %s that changed while its leaves are replaced.', p_period));
     for v_writer in
         select distinct r.rolname

@@ -32,8 +32,8 @@ begin
         -- When restoring into the partitioned table, insert through that table instead of into the partition, because
         -- its triggers record the changes for the next risk refresh.
         execute format(
-            'insert into %s select * from %s on conflict do nothing',
-            case when p_is_beside then stands_as else v_archive.parent end, p_table
+            'insert into %1$s (%3$s) overriding system value select %3$s from %2$s on conflict do nothing',
+            case when p_is_beside then stands_as else v_archive.parent end, p_table, core.writable_columns(p_table)
         );
         get diagnostics brought_back = row_count;
         execute format('drop table %s', p_table);

@@ -8,28 +8,20 @@ set timezone = 'UTC'
 as $$
 declare
     v_set core.partition_sets;
-    v_schema text;
-    v_base text;
     v_period regclass;
 begin
     select * into strict v_set from core.partition_sets where parent = p_parent;
-    select n.nspname, c.relname into v_schema, v_base
-    from pg_catalog.pg_class as c inner join pg_catalog.pg_namespace as n on n.oid = c.relnamespace
-    where c.oid = p_parent;
-    -- Create the indexes and the bounds check now, so that attaching the filled table builds nothing. Omit the foreign
-    -- keys, because ATTACH adds and validates them itself. If they already existed, ATTACH would merge them with the
-    -- parent's, which locks the referenced table against readers.
+    v_period := core.create_partition(p_parent, p_parent, p_name);
+    -- With this check, attaching the filled table scans nothing.
     execute format(
-        'create table %1$I.%2$I (
-            like %1$I.%3$I including defaults including constraints including storage including indexes,
-            constraint period_bounds check (%4$I >= %5$L and %4$I < %6$L)
-        ) partition by range (cell)',
-        v_schema, p_name, v_base, v_set.control, p_lower, p_lower + ('1 ' || v_set.unit)::interval
+        'alter table %1$s add constraint period_bounds check (%2$I >= %3$L and %2$I < %4$L)',
+        v_period, v_set.control, p_lower, p_lower + ('1 ' || v_set.unit)::interval
     );
-    v_period := format('%I.%I', v_schema, p_name)::regclass;
-    execute format('create table %1$I.%2$I partition of %1$I.%3$I default', v_schema, p_name || '_default', p_name);
-    perform core.sample_lightly(format('%I.%I', v_schema, p_name || '_default')::regclass);
-    perform core.add_leaf(v_period, u.prefix) from unnest(p_prefixes) as u (prefix);
+    execute format(
+        'alter table %s attach partition %s default',
+        v_period, core.create_partition(p_parent, v_period, p_name || '_default')
+    );
+    perform core.add_leaf(v_period, u.prefix, p_parent) from unnest(p_prefixes) as u (prefix);
     return v_period;
 end
 $$;

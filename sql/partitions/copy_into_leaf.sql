@@ -10,6 +10,7 @@ declare
     v_prefixes text [];
     v_rows bigint;
     v_part record;
+    v_tablespace constant text := current_setting('default_tablespace');
 begin
     select * into v_parts from core.repartition_parts(p_repartition_id);
     select l.lower_cell, l.upper_cell into strict v_lower, v_upper
@@ -32,23 +33,25 @@ begin
     -- Build the indexes after loading the rows, which is twice as fast. They match the indexes of the time partition,
     -- so ATTACH reuses them and builds nothing.
     for v_part in
-        select format('add %s', pg_catalog.pg_get_constraintdef(c.oid)) as definition
-        from pg_catalog.pg_constraint as c where c.conrelid = v_parts.period and c.contype in ('p', 'u')
-        order by c.contype desc, c.conname
-    loop
-        execute format('alter table %s %s', p_leaf, v_part.definition);
-    end loop;
-    for v_part in
-        select pg_catalog.pg_get_indexdef(i.indexrelid) as definition, i.indisunique
+        select coalesce(t.spcname, v_tablespace) as tablespace, case
+            when k.oid is not null then format('alter table %s add %s', p_leaf, pg_catalog.pg_get_constraintdef(k.oid))
+            else format(
+                'create %s index on %s %s', case when i.indisunique then 'unique' end, p_leaf,
+                substring(pg_catalog.pg_get_indexdef(i.indexrelid), ' USING .*')
+            )
+        end as statement
         from pg_catalog.pg_index as i
+        inner join pg_catalog.pg_class as c on c.oid = i.indexrelid
+        left join pg_catalog.pg_tablespace as t on t.oid = c.reltablespace
+        left join pg_catalog.pg_constraint as k on k.conindid = i.indexrelid and k.contype <> 'f'
         where i.indrelid = v_parts.period
-            and not exists (select from pg_catalog.pg_constraint as c where c.conindid = i.indexrelid)
+        order by i.indexrelid
     loop
-        execute format(
-            'create %s index on %s %s', case when v_part.indisunique then 'unique' end, p_leaf,
-            substr(v_part.definition, position(' USING ' in v_part.definition))
-        );
+        perform set_config('default_tablespace', v_part.tablespace, true);
+        execute v_part.statement;
     end loop;
+    perform set_config('default_tablespace', v_tablespace, true);
+    perform core.finish_partition(pg_partition_root(v_parts.period), p_leaf);
     return v_rows;
 end
 $$;

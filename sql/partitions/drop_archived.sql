@@ -23,7 +23,7 @@ begin
     end if;
     perform core.give_alerts_their_positions(p_period);
     delete from core.known_periods as k where k.period = p_period;
-    execute format('drop table %s', p_period);
+    perform core.dispose_of_period(v_archive.parent, p_period, v_archive.upper_bound);
     update core.partition_archives set dropped_at = now() where archive_id = p_archive_id;
     return true;
 end

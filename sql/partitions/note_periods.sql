@@ -3,8 +3,15 @@ language plpgsql volatile strict security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    delete from core.known_periods as k
-    where k.parent = p_parent and not exists (select from pg_catalog.pg_class as c where c.oid = k.period);
+    with dropped as (
+        delete from core.known_periods as k
+        where k.parent = p_parent and not exists (select from pg_catalog.pg_class as c where c.oid = k.period)
+        returning k.lower_bound
+    )
+
+    insert into core.incomplete_crime_months (lower_bound)
+    select d.lower_bound from dropped as d where p_parent = 'core.crime_data'::regclass
+    on conflict do nothing;
     -- Keep the entry of a detached time partition until its table is dropped, even if another table has since been
     -- attached for the same time range.
     insert into core.known_periods as k (parent, lower_bound, upper_bound, period)

@@ -4,9 +4,9 @@ language sql stable parallel safe security definer
 rows 2
 set search_path = core, public, pg_temp
 as $$
-select c.parent_table::regclass, c.premake, c.retention::interval
+select s.parent, c.premake, c.retention::interval
 from partman.part_config as c
-inner join core.partition_sets as s on s.parent = c.parent_table::regclass
+inner join core.partition_sets as s on core.qualified_name(s.parent) = c.parent_table
 $$;
 
 comment on function ops.part_config() is

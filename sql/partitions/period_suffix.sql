@@ -10,7 +10,7 @@ select '_p' || to_char(p_lower, coalesce(c.datetime_string, case
 end))
 from core.partition_sets as s
 cross join pg_catalog.pg_extension as e
-left join partman.part_config as c on c.parent_table::regclass = s.parent
+left join partman.part_config as c on c.parent_table = core.qualified_name(s.parent)
 where s.parent = p_parent and e.extname = 'pg_partman'
 $$;
 

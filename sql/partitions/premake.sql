@@ -19,7 +19,7 @@ begin
         greatest(coalesce(c.premake, case s.unit when 'day' then 7 else 2 end), 2) as premake
     into strict v_set
     from core.partition_sets as s
-    left join partman.part_config as c on c.parent_table::regclass = s.parent
+    left join partman.part_config as c on c.parent_table = core.qualified_name(s.parent)
     where s.parent = p_parent;
     select format('%I.%I', n.nspname, c.relname) into v_name
     from pg_catalog.pg_class as c inner join pg_catalog.pg_namespace as n on n.oid = c.relnamespace

@@ -9,10 +9,10 @@ declare
 begin
     select * into v_parts from core.repartition_parts(p_repartition_id);
     -- Use one statement, and so one snapshot. A change and its log entry are then either both visible or both
-    -- invisible.
+    -- invisible. Compare bytes, because a DBA's column may have a type without equality, such as json.
     execute format(
         'select count(*) from %1$s as o full join %2$s as n using (%3$s)
-         where row(%4$s) is distinct from row(%5$s)
+         where record_image_ne(row(%4$s), row(%5$s))
              and not exists (select from %6$s as l where (%7$s) = (%3$s))',
         v_parts.source, v_parts.staging, v_parts.key,
         (select string_agg('o.' || c, ', ') from unnest(string_to_array(v_parts.columns, ', ')) as c),

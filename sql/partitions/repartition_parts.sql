@@ -14,9 +14,7 @@ begin
     staging := format('core.repartition_%s', p_repartition_id);
     log := format('core.repartition_%s_log', p_repartition_id);
 
-    select string_agg(quote_ident(a.attname), ', ' order by a.attnum) into columns
-    from pg_catalog.pg_attribute as a
-    where a.attrelid = v_repartition.parent and a.attnum > 0 and not a.attisdropped and a.attgenerated = '';
+    columns := core.writable_columns(v_repartition.parent);
 
     select
         string_agg(quote_ident(a.attname), ', ' order by k.n),

@@ -9,19 +9,20 @@ declare
     v_control text;
     v_lower timestamptz;
     v_upper timestamptz;
-    v_schema text;
+    v_parent regclass;
+    v_leaf regclass;
     v_name text;
     v_cells text;
 begin
     select * into v_parts from core.repartition_parts(p_repartition_id);
-    select s.control, p.lower_bound, p.upper_bound into strict v_control, v_lower, v_upper
+    select s.parent, s.control, p.lower_bound, p.upper_bound into strict v_parent, v_control, v_lower, v_upper
     from core.repartitions as r
     inner join core.partition_sets as s on s.parent = r.parent
     cross join lateral core.periods(r.parent) as p
     where r.repartition_id = p_repartition_id and p.period = r.period;
-    select n.nspname, c.relname || '_' || coalesce(nullif(p_prefix, ''), 'default_' || p_repartition_id)
-    into v_schema, v_name
-    from pg_catalog.pg_class as c inner join pg_catalog.pg_namespace as n on n.oid = c.relnamespace
+    select c.relname || '_' || coalesce(nullif(p_prefix, ''), 'default_' || p_repartition_id)
+    into v_name
+    from pg_catalog.pg_class as c
     where c.oid = v_parts.period;
 
     -- The check constraint must match the partition bounds, so that ATTACH need not scan the new partition while it
@@ -43,12 +44,13 @@ begin
             where r.repartition_id = p_repartition_id
         ) as l (lower_cell, upper_cell);
     end if;
+    v_leaf := core.create_partition(v_parent, v_parts.period, v_name, p_is_filled_first => true);
     execute format(
-        'create table %I.%I (like %s including all excluding comments excluding indexes, constraint repartition_bounds check (%I >= %L and %4$I < %6$L and %7$s))',
-        v_schema, v_name, v_parts.period, v_control, v_lower, v_upper, v_cells
+        'alter table %1$s add constraint repartition_bounds check (%2$I >= %3$L and %2$I < %4$L and %5$s)',
+        v_leaf, v_control, v_lower, v_upper, v_cells
     );
     execute format(
-        'alter table %s attach partition %I.%I %s', v_parts.staging, v_schema, v_name,
+        'alter table %s attach partition %s %s', v_parts.staging, v_leaf,
         case when p_prefix = '' then 'default' else format('for values from (%L) to (%L)', p_prefix, p_prefix || '~') end
     );
 end

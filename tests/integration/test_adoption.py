@@ -133,6 +133,7 @@ def test_partitions_created_in_another_time_zone_are_corrected(owner: psycopg.Co
     owner.execute(
         "drop table core.crime_data" + suffix(owner, 2) + ", core.crime_data" + suffix(owner, 1)
     )
+    owner.execute(INSERT, ["0 days", 1])  # pg_partman 5.0.1 does not extend an empty table.
     before = bounds_and_names(owner, "core.journey_points")
     owner.execute("set timezone = 'America/New_York'")
     owner.execute(HAND_RUN)
@@ -155,7 +156,7 @@ def test_partitions_created_in_another_time_zone_are_corrected(owner: psycopg.Co
         rows = bounds_and_names(owner, name)
         assert all(named for _, _, named in rows)
         assert all(ends == begins for (_, ends, _), (begins, _, _) in itertools.pairwise(rows))
-    assert count(owner) == 10
+    assert count(owner) == 11
     assert owner.execute(PLAIN).fetchone() == (0,)
 
 
@@ -207,33 +208,23 @@ def test_partman_changes_nothing_while_a_detach_is_unfinished(
     assert owner.execute("select core.premake('core.journey_points')").fetchone() == (5,)
 
 
-def test_partman_bookkeeping_never_detaches_a_partition(owner: psycopg.Connection) -> None:
-    """Our wrapper around pg_partman refuses to run while a time partition is due for retirement,
-    and does not touch partitions that are on hold.
-    """
-    owner.execute("update partman.part_config set retention = '10 days'")
-    with pytest.raises(psycopg.errors.ObjectNotInPrerequisiteState, match="19 expired partitions"):
-        owner.execute("select core.partman_bookkeeping('core.journey_points')")
-    owner.execute(
-        "insert into core.partition_archives (parent, lower_bound, upper_bound, file_name,"
-        " file_digest, file_bytes, row_count, leaf_rows, keep_until)"
-        " select parent, lower_bound, upper_bound, lower_bound::text, '', 0, 0, '{}',"
-        " now() + interval '1 day' from ops.partition_periods"
-        " where parent = 'core.journey_points'::regclass and is_due"
-    )
-    before = bounds_and_names(owner, "core.journey_points")
-    owner.execute("select core.partman_bookkeeping('core.journey_points')")
-    assert bounds_and_names(owner, "core.journey_points") == before
-    assert owner.execute(
-        "select retention from partman.part_config where parent_table = 'core.journey_points'"
-    ).fetchone() == ("10 days",)
+def test_a_small_partition_created_by_a_superuser_is_replaced_with_its_rows(db, owner) -> None:
+    fall_behind(owner, 4)
+    owner.execute(INSERT, ["0 days", 1])
+    db.execute(HAND_RUN)
+    db.commit()
+    owner.execute(INSERT, ["6 days", 10])
+    assert adopt(owner) >= 3
+    assert (count(owner), owner.execute(PLAIN).fetchone()) == (11, (0,))
 
 
-def test_a_partition_created_by_a_superuser_gives_an_error_that_says_to_change_its_owner(
+def test_a_large_partition_created_by_a_superuser_gives_an_error_that_says_to_change_its_owner(
     db: psycopg.Connection, owner: psycopg.Connection
 ) -> None:
     fall_behind(owner, 6)
+    owner.execute(INSERT, ["0 days", 1])
     db.execute(HAND_RUN)
     db.commit()
+    owner.execute(INSERT, ["7 days", 12_000])
     with pytest.raises(OperatorError, match="owner to saferoute_owner"):
         adopt(owner)

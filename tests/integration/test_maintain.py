@@ -45,11 +45,11 @@ def test_maintain_previews_its_work_and_then_leaves_nothing_to_do(
         ).fetchone()[0]
     )
     wanted = {"set": "journey_points", "premade": 1, "replayed": 0, "retired": 1, "problem": None}
-    for options in (["--dry-run"], []):
+    for options, who in ((["--dry-run"], {}), ([], {f"{START:%F}": "pg_partman"})):
         done = saferoute_here("partitions", "maintain", "journey_points", "--json", *options)
-        assert json.loads(done.stdout) == [wanted]
+        assert json.loads(done.stdout) == [{**wanted, "retired_by": who}]
     done = saferoute_here("partitions", "maintain", "journey_points", "--json")
-    assert json.loads(done.stdout) == [{**wanted, "premade": 0, "retired": 0}]
+    assert json.loads(done.stdout) == [{**wanted, "premade": 0, "retired": 0, "retired_by": {}}]
 
 
 def test_maintenance_creates_a_missing_partition_and_stores_its_quarantined_points(
@@ -102,7 +102,6 @@ def test_a_lagging_replica_postpones_heavy_writes(
             (run,) = json.loads(done.stdout)
             assert (done.returncode, run["premade"], run["retired"]) == (2, 1, 0)
             assert "behind" in run["problem"]
-            assert "pg_partman" not in run["problem"], "it is not run beside what is due"
             assert state(db, START) == "attached"
             tolerant = {**limit, "SAFEROUTE_LAG_TOLERANT_REPLICAS": "standby, walreceiver"}
             assert saferoute_here("partitions", "retire", **tolerant).returncode == 0

@@ -6,7 +6,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.database.partitions import archive, detaching, restore
+from ops.database.partitions import archive, partman_retention, restore
 from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 from tests.support.command import saferoute_here, saferoute_killed
@@ -128,7 +128,7 @@ def test_maintenance_finishes_an_interrupted_detach(
 
 
 @pytest.mark.parametrize(
-    "moment", ["database.partitions.detaching.detach", "database.partitions.retention._drop"]
+    "moment", ["database.partitions.retention._take_out", "database.partitions.retention._drop"]
 )
 def test_maintenance_finishes_a_retirement_that_was_killed(
     db: psycopg.Connection, environment: dict[str, str], moment: str
@@ -137,7 +137,7 @@ def test_maintenance_finishes_a_retirement_that_was_killed(
     before = fingerprint(db, POINTS)
     saferoute_killed(moment, "partitions", "maintain")
     assert state(db, START) == (
-        "attached" if moment == "database.partitions.detaching.detach" else "detached"
+        "attached" if moment == "database.partitions.retention._take_out" else "detached"
     )
     assert saferoute_here("partitions", "maintain").returncode == 0
     assert state(db, START) == "archived"
@@ -173,13 +173,13 @@ def test_rows_that_change_after_the_archive_are_archived_again(
     change: str,
 ) -> None:
     period = make_day(db, START, 300)
-    detach = detaching.detach
+    detach = partman_retention.retire
 
-    def change_and_detach(*arguments: object) -> None:
+    def change_and_detach(*arguments: object) -> str | None:
         db.execute(change.format(period))
-        detach(*arguments)
+        return detach(*arguments)
 
-    monkeypatch.setattr(detaching, "detach", change_and_detach)
+    monkeypatch.setattr(partman_retention, "retire", change_and_detach)
     retire(owner, points)
     (kept,) = archive.archives(owner, POINTS)
     restore.restore_period(owner, points, START, WEEK)

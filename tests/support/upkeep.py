@@ -14,6 +14,7 @@ import psycopg
 import pytest
 
 from common.settings import settings
+from ops.database.partitions import partman_retention
 from tests.support.command import owners_environment
 from tests.support.postgres import conninfo
 from tests.support.waiting import wait_for
@@ -117,7 +118,8 @@ def interrupted_detach(db: psycopg.Connection) -> Iterator[None]:
         with psycopg.connect(conninfo(db), autocommit=True) as session:
             wait_for(lambda: session.execute(INTERRUPT).fetchone(), "a detach that waits")
 
-    with ThreadPoolExecutor(1) as thread:
+    with ThreadPoolExecutor(1) as thread, pytest.MonkeyPatch.context() as patch:
+        patch.setattr(partman_retention, "ATTEMPTS", 2)
         interruption = thread.submit(interrupt)
         yield
         interruption.result()

@@ -23,15 +23,15 @@ where c.relkind = 'r' order by p.lower_bound
 def adopt(connection: psycopg.Connection, entry: upkeep.PartitionSet) -> int:
     """Subpartition each plain time partition by region, and return how many were converted.
 
-    Rows are copied only if a partition's time bounds are misaligned. Such a partition is first
-    replaced by partitions with the correct bounds.
+    Rows are copied only if a partition's time bounds are misaligned, or if another role created
+    it. Such a partition is replaced.
     """
-    plain = _plain(connection, entry)
+    plain = connection.execute(_PLAIN, {"parent": entry.parent}).fetchall()
     if not plain:
         return 0
     upkeep.patiently(
         connection,
-        f"partitions of {entry.name} with misaligned dates could not be replaced",
+        f"partitions of {entry.name} that pg_partman created could not be replaced",
         lambda: connection.execute("select core.realign_periods(%s)", [entry.parent]),
     )
     # Rename all plain tables before converting any of them, because a table may currently have the

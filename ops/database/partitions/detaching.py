@@ -35,18 +35,29 @@ def detach(
     connection: psycopg.Connection, entry: PartitionSet, table: str, patience: float = PATIENCE
 ) -> None:
     """Detach the time partition `table` from its parent without blocking readers or writers."""
-    _alter(connection, entry, table, "concurrently", patience)
+    if _pending(connection, entry) is None:
+        _alter(connection, entry, table, "concurrently", patience)
+        return
+    # A table can have only one concurrent detach, and that one may wait for a reader of its own
+    # period alone. An ordinary detach still works if nobody holds the whole table.
+    statement = f"alter table {entry.parent} detach partition {table}"
+    what = f"the partition {table} could not be detached"
+    upkeep.patiently(connection, what, lambda: connection.execute(statement), attempts=5)
 
 
 def finish(connection: psycopg.Connection, entry: PartitionSet, patience: float = PATIENCE) -> None:
     """Finish an interrupted detach, if there is one, because it prevents further detaches."""
+    if table := _pending(connection, entry):
+        _alter(connection, entry, table, "finalize", patience)
+
+
+def _pending(connection: psycopg.Connection, entry: PartitionSet) -> str | None:
     row = connection.execute(
         "select inhrelid::regclass::text from pg_inherits"
         " where inhparent = %s::regclass and inhdetachpending",
         [entry.parent],
     ).fetchone()
-    if row is not None:
-        _alter(connection, entry, row[0], "finalize", patience)
+    return row[0] if row else None
 
 
 def free(connection: psycopg.Connection, table: str) -> None:

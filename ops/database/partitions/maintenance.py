@@ -1,12 +1,11 @@
 """The daily maintenance of one partitioned table."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 import psycopg
 
 from ops.database import quarantine
-from ops.database.partitions import adoption, detaching, regions, retention
+from ops.database.partitions import adoption, detaching, regions, restore, retention
 from ops.shared import upkeep
 from ops.shared.errors import OperatorError
 from ops.shared.upkeep import PartitionSet
@@ -21,6 +20,8 @@ class Run:
     replayed: int = 0
     retired: int = 0
     problem: str | None = None
+    retired_by: dict[str, str] = field(default_factory=dict)
+    """Maps each retired period to `Retired.retired_by`."""
 
 
 def maintain_set(
@@ -38,19 +39,12 @@ def maintain_set(
     assert row is not None
     problems: list[str] = []
 
-    def attempt(step: Callable[[], None]) -> bool:
-        try:
-            step()
-        except (OperatorError, psycopg.Error) as error:
-            problems.append(str(error).splitlines()[0])
-            return False
-        return True
-
     def premake() -> None:
         run.premade = _premake(connection, entry)
 
     def adopt() -> None:
         adoption.adopt(connection, entry)
+        restore.reattach_held(connection, entry)
 
     def replay() -> None:
         # Store the positions that were quarantined because their time partition did not exist yet.
@@ -59,33 +53,30 @@ def maintain_set(
             for number in quarantine.replay_points(connection, "period"):
                 run.replayed += number
 
-    def retire_due() -> None:
+    def finish_detach() -> None:
         detaching.finish(connection, entry, patience)
+
+    def retire_due() -> None:
+        [(config,)] = connection.execute("select core.partman_config(%s)", [entry.parent])
+        if config is None:
+            raise OperatorError("pg_partman does not know this table: see `saferoute check`")
         due = retention.due_periods(connection, entry)
         if due:
             upkeep.refuse_lagging_replica(connection)
-        for each in due:
-            retention.retire_period(connection, entry, each, patience)
-            run.retired += 1
-
-    def bookkeep() -> None:
-        try:
-            connection.execute("select core.partman_bookkeeping(%s::regclass)", [entry.parent])
-        finally:
-            # Reset search_path, because pg_partman changes it for the whole session.
-            connection.execute("reset search_path")
+        done = retention.retire_periods(connection, entry, due, patience, problems)
+        run.retired = len(done)
+        run.retired_by = {each.period: each.retired_by for each in done if each.retired_by}
 
     def fill() -> None:
         regions.fill_leaves(connection, entry.parent)
 
-    for step in (premake, adopt, replay):
-        attempt(step)
-    # Run pg_partman's bookkeeping only if all expired time partitions were dropped.
-    # pg_partman would otherwise detach the remaining ones itself, and block all inserts while doing
-    # so.
-    if attempt(retire_due):
-        attempt(bookkeep)
-    attempt(fill)
+    def count() -> None:
+        if entry.name == "crime_data":
+            connection.execute("select core.note_lost_crimes()")
+
+    for step in (premake, adopt, replay, finish_detach, retire_due, fill, count):
+        with upkeep.noting_failure(problems):
+            step()
     run.problem = "; ".join(problems) or None
     connection.execute(
         "update core.maintenance_runs set ended_at = clock_timestamp(), premade = %s,"

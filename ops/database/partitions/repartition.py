@@ -96,15 +96,21 @@ def abandon_unfinished(connection: psycopg.Connection) -> int:
 
 
 def carry_out(connection: psycopg.Connection, steps: Sequence[Step]) -> int:
-    """Run the steps in order, committing each separately, and return the number of rows copied."""
-    copied = 0
+    """Run the steps in order, committing each separately, and return the number of rows copied.
+
+    A failed step does not stop the others. The failures are raised together as an OperatorError.
+    """
+    copied, problems = 0, list[str]()
     with progress() as bars:
         periods = bars.add_task("Periods", total=len(steps))
         for step in steps:
             bars.update(periods, description=step.period.rpartition(".")[2])
-            copied += repartition(connection, step)
+            with upkeep.noting_failure(problems):
+                copied += repartition(connection, step)
             bars.advance(periods)
     _drop_checks(connection)
+    if problems:
+        raise OperatorError("; ".join(problems))
     return copied
 
 
@@ -123,9 +129,9 @@ def repartition(connection: psycopg.Connection, step: Step) -> int:
         if not connection.closed:
             _abandon(connection, number)
         if isinstance(error, psycopg.Error) and not connection.closed:
-            reason = str(error).splitlines()[0]
+            reason = upkeep.explain(error)
             raise OperatorError(
-                f"could not repartition {step.period} ({reason}). Its partitions are unchanged, "
+                f"could not repartition {step.period}: {reason}. Its partitions are unchanged, "
                 "so you can run the command again"
             ) from error
         raise

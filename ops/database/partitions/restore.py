@@ -7,6 +7,7 @@ killed before that, the next run drops the new table.
 
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Annotated
 
 import psycopg
@@ -22,6 +23,12 @@ from ops.shared.upkeep import PartitionSet
 
 KEEP_DAYS = 7
 _SUFFIX = "_restoring"
+_DETACHED_EARLY = """
+select p.lower_bound, p.period::text
+from ops.partition_periods as p inner join ops.part_config() as c using (parent)
+where parent = %s::regclass and p.state = 'detached' and not p.is_due
+    and p.upper_bound < now() - c.retention
+"""
 
 
 @dataclass(frozen=True)
@@ -106,6 +113,15 @@ def restore_period(
     if done and not beside:
         risk.refresh(connection)
     return done
+
+
+def reattach_held(connection: psycopg.Connection, entry: PartitionSet) -> None:
+    """Attach the restored periods that pg_partman, run by hand, has detached too early."""
+    query = "select core.attach_period(%s::regclass, %s, %s::regclass)"
+    for lower, table in connection.execute(_DETACHED_EARLY, [entry.parent]).fetchall():
+        detaching.free(connection, table)
+        attach = partial(connection.execute, query, [entry.parent, lower, table])
+        upkeep.patiently(connection, f"{table} could not be attached again", attach)
 
 
 def _is_restored(kept: Archive, state: str, *, beside: bool) -> bool:

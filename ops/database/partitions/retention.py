@@ -1,12 +1,12 @@
 """`saferoute partitions retire`: detach and drop expired time partitions, and expire archives.
 
 If a partition needs an archive, archiving comes first, so that nothing is changed if the disk is
-full. The partition is then detached without blocking reads or writes. Finally, one transaction
-checks that its rows still match the archive, and drops it. If a run is killed, the next run finds
-out where to resume from PostgreSQL's catalogue and `core.partition_archives`.
+full. pg_partman then drops or detaches the partition, and a concurrent detach stands in if it
+cannot. An archived partition is dropped by a transaction that checks that its rows still match the
+archive. If a run is killed, the next one resumes from the catalogue and `core.partition_archives`.
 """
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime
 from typing import Annotated
 
@@ -15,7 +15,7 @@ import typer
 from psycopg.rows import class_row
 
 from ops.database import risk
-from ops.database.partitions import archive, archive_files, detaching
+from ops.database.partitions import archive, archive_files, detaching, partman_retention
 from ops.database.partitions.archive import Archive, Watch
 from ops.shared import console, upkeep
 from ops.shared.errors import OperatorError
@@ -23,6 +23,7 @@ from ops.shared.progress import bar
 from ops.shared.upkeep import PartitionSet
 
 _ATTEMPTS = 3
+PARTMAN = "pg_partman"
 
 Patience = Annotated[
     float,
@@ -53,6 +54,8 @@ class Retired:
     rows: int
     bytes: int
     archive: str | None
+    retired_by: str | None = None
+    """PARTMAN, or "Safe Route" with the reason why pg_partman did not remove the period."""
 
 
 def retire(
@@ -85,24 +88,38 @@ def retire(
         done: list[Retired] = []
         problems: list[str] = []
         for entry in entries:
-            try:
-                if not dry_run:
+            if not dry_run:
+                with upkeep.noting_failure(problems):
                     detaching.finish(connection, entry, patience)
-                for each in _chosen(connection, entry, period, early):
-                    if each.state == "archived":
-                        _print_already_retired(entry, each)
-                    elif dry_run:
-                        done.append(_would_retire(connection, entry, each))
-                    else:
-                        done.append(retire_period(connection, entry, each, patience))
-            except OperatorError as error:
-                problems.append(str(error))
+            chosen = _chosen(connection, entry, period, early)
+            if period and chosen[0].state == "archived":
+                _print_already_retired(entry, chosen[0])
+            elif dry_run:
+                done += [_would_retire(connection, entry, each) for each in chosen]
+            else:
+                done += retire_periods(connection, entry, chosen, patience, problems)
         if done and not dry_run:
             risk.refresh(connection)
     if done or not (period or problems):
         console.show([asdict(each) for each in done], as_json)
     if problems:
         raise OperatorError("; ".join(problems))
+
+
+def retire_periods(
+    connection: psycopg.Connection,
+    entry: PartitionSet,
+    chosen: list[Period],
+    patience: float,
+    problems: list[str],
+) -> list[Retired]:
+    """Retire each period that can be retired, and add the errors of the others to `problems`."""
+    done = []
+    # `detaching.finish` has already reported a period that is still being detached.
+    for period in (each for each in chosen if each.state != "detaching"):
+        with upkeep.noting_failure(problems, upkeep.label(entry, period.lower_bound)):
+            done.append(retire_period(connection, entry, period, patience))
+    return done
 
 
 def retire_period(
@@ -124,15 +141,20 @@ def retire_period(
     with bar(f"Archiving {entry.name} {label}") as watch:
         kept = archive.current(connection, entry.parent, period.lower_bound, table)
         kept = kept or _archive(connection, entry, period, watch)
-        if period.state == "attached":
-            detaching.detach(connection, entry, table, patience)
-        detaching.free(connection, table)
+        table, retired_by = _take_out(connection, entry, period, patience)
+        assert table is not None
         for _ in range(_ATTEMPTS):
             if _drop(connection, kept, table):
                 return Retired(
-                    entry.name, label, "archived", kept.row_count, kept.file_bytes, kept.file_name
+                    entry.name,
+                    label,
+                    "archived",
+                    kept.row_count,
+                    kept.file_bytes,
+                    kept.file_name,
+                    retired_by,
                 )
-            kept = _archive(connection, entry, period, watch)
+            kept = _archive(connection, entry, replace(period, period=table), watch)
     raise OperatorError(
         f"the detached partition {table} is still being written to, so it was not dropped: stop "
         "the writer, then run the command again"
@@ -236,17 +258,37 @@ def _archive(
     )
 
 
+def _take_out(
+    connection: psycopg.Connection, entry: PartitionSet, period: Period, patience: float
+) -> tuple[str | None, str]:
+    """Remove a period from its partitioned table.
+
+    Return the detached table's name, or None if pg_partman has dropped it, and who did the work.
+    """
+    assert period.period is not None
+    connection.execute("select core.note_periods(%s::regclass)", [entry.parent])
+    [(oid,)] = connection.execute("select %s::regclass::oid", [period.period])
+    obstacle: str | None = "it was detached already"
+    if period.state == "attached":
+        obstacle = partman_retention.retire(connection, entry, period.period, patience)
+        if obstacle:
+            detaching.detach(connection, entry, period.period, patience)
+    # pg_partman may have moved the table to part_config.retention_schema.
+    query = "select min(oid::regclass::text) from pg_class where oid = %s"
+    [(table,)] = connection.execute(query, [oid])
+    if table:
+        detaching.free(connection, table)
+    return table, f"Safe Route, because {obstacle}" if obstacle else PARTMAN
+
+
 def _delete(
     connection: psycopg.Connection, entry: PartitionSet, period: Period, patience: float
 ) -> Retired:
-    """Detach and drop a day of positions without an archive."""
+    """Retire a day of positions without an archive."""
     table = period.period
     assert table is not None
     ((rows,),) = connection.execute(f"select count(*) from {table}").fetchall()  # noqa: S608
-    connection.execute("select core.note_periods(%s::regclass)", [entry.parent])
-    if period.state == "attached":
-        detaching.detach(connection, entry, table, patience)
-    detaching.free(connection, table)
+    table, retired_by = _take_out(connection, entry, period, patience)
 
     def drop() -> None:
         connection.execute("select core.drop_positions(%s::regclass)", [table])
@@ -254,12 +296,15 @@ def _delete(
     def premake() -> None:
         connection.execute("select core.premake(%s::regclass)", [entry.parent])
 
-    upkeep.patiently(connection, f"{table} could not be dropped", drop)
+    if table:
+        upkeep.patiently(connection, f"{table} could not be dropped", drop)
     if not period.is_due:
         # Phones may still upload positions of this day, so it needs an empty partition.
         upkeep.patiently(connection, f"{table} could not be created again", premake)
     label = upkeep.label(entry, period.lower_bound)
-    return Retired(entry.name, label, "deleted", rows, period.bytes or 0, None)
+    [(is_kept,)] = connection.execute("select core.keeps_retired_tables(%s)", [entry.parent])
+    state = "kept" if is_kept and period.is_due else "deleted"
+    return Retired(entry.name, label, state, rows, period.bytes or 0, None, retired_by)
 
 
 def _drop(connection: psycopg.Connection, kept: Archive, table: str) -> bool:

@@ -12,10 +12,8 @@ begin
         raise exception using errcode = 'object_not_in_prerequisite_state', message = format('Cannot drop the partition %s, because it must be archived first. Use `saferoute partitions retire`', p_period);
     end if;
     perform core.give_alerts_their_positions(p_period);
-    update core.partition_archives as a set dropped_at = coalesce(a.dropped_at, now()), restored_at = null, keep_until = null
-    where a.parent = v_period.parent and a.lower_bound = v_period.lower_bound and a.restored_as is null;
-    delete from core.known_periods as k where k.period = p_period;
-    execute format('drop table %s', p_period);
+    perform core.dispose_of_period(v_period.parent, p_period, v_period.upper_bound);
+    perform core.forget_positions(v_period);
 end
 $$;
 

@@ -57,3 +57,7 @@ comment on column core.maintenance_runs.ended_at is 'When the run ended. It is n
 comment on column core.maintenance_runs.replayed is 'The number of quarantined rows that the run stored. These rows had been quarantined because their time partition was missing.';
 comment on column core.maintenance_runs.problem is 'Why the run did not finish maintaining the table; null if it did finish.';
 create index if not exists maintenance_runs_parent on core.maintenance_runs (parent, began_at desc);
+
+create table if not exists core.incomplete_crime_months (lower_bound timestamptz primary key);
+comment on table core.incomplete_crime_months is 'The months in which crimes may have been lost. ops.lost_crimes counts only these again, because counting all months is slow.';
+comment on column core.incomplete_crime_months.lower_bound is 'Start of the month (UTC).';

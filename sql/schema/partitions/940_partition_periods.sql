@@ -3,16 +3,13 @@ with standing as (
     select
         i.inhparent as parent,
         i.inhrelid as period,
-        bounds[1]::timestamptz as lower_bound,
-        bounds[2]::timestamptz as upper_bound,
+        bounds[1] as lower_bound,
+        bounds[2] as upper_bound,
         case when i.inhdetachpending then 'detaching' else 'attached' end as state
     from core.partition_sets as s
     inner join pg_catalog.pg_inherits as i on s.parent = i.inhparent
-    inner join pg_catalog.pg_class as c on i.inhrelid = c.oid
-    cross join
-        lateral regexp_match(
-            pg_catalog.pg_get_expr(c.relpartbound, c.oid), 'FROM \(''([^'']+)''\) TO \(''([^'']+)''\)'
-        ) as bounds
+    cross join lateral core.period_bounds(i.inhrelid) as bounds
+    where bounds is not null
     union all
     select
         k.parent,

@@ -284,6 +284,16 @@ problems as (
             )
         ) as p (severity, applies, sentence)
     where p.applies
+    union all
+    select
+        'core.crime_data'::regclass,
+        2,
+        format(
+            'Crimes are gone without an archive (%s, of %s). Import their files again, or see docs/how-to/keep-partitions-healthy.md.',
+            sum(l.crimes), string_agg(to_char(l.lower_bound at time zone 'UTC', 'YYYY-MM'), ', ')
+        )
+    from ops.lost_crimes() as l
+    having count(*) > 0
 )
 
 select
@@ -332,7 +342,7 @@ left join (
 ) as p on f.parent = p.parent;
 
 comment on view ops.partition_health is 'The health of each partitioned table, with advice on each problem.';
-comment on column ops.partition_health.state is 'One of red (inserts fail or will fail within days, or maintenance is not running), yellow (needs attention) or green.';
+comment on column ops.partition_health.state is 'One of red (inserts fail or will fail within days, crimes have been lost, or maintenance is not running), yellow (needs attention) or green.';
 comment on column ops.partition_health.problems is 'The problems, red before yellow, each with the `saferoute partitions` command that fixes it.';
 comment on column ops.partition_health.periods is 'The number of attached time partitions (periods).';
 comment on column ops.partition_health.bytes is 'The total size of the partitions, attached or not, including indexes.';

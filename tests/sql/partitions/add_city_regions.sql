@@ -21,7 +21,8 @@ select ok(
     'the added regions are four-character geohash cells that intersect the city'
 );
 select results_eq(
-    'select lower_bound, prefixes from core.fill_plan()', $$values ('1950-01-01 00:00+00'::timestamptz, '{dqcj}'::text[])$$,
+    $$select lower_bound, prefixes from core.fill_plan() where parent = 'core.crime_data'::regclass$$,
+    $$values ('1950-01-01 00:00+00'::timestamptz, '{dqcj}'::text[])$$,
     'fill_plan lists a new leaf partition only for the month that has data in the region'
 );
 select is_empty(

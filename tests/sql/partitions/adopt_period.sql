@@ -1,7 +1,6 @@
 -- pg_partman 4.7 and 5 create each time partition ("period") as a plain table without sub-partitions. Adoption converts
--- such a table into one that has leaf partitions by region. When we run pg_partman's maintenance ourselves, through
--- core.partman_bookkeeping, it must not create or detach any partition.
-select plan(10);
+-- such a table into one that has leaf partitions by region.
+select plan(7);
 set local role saferoute_owner;
 set local client_min_messages = 'error';
 
@@ -35,6 +34,9 @@ end
 $$;
 
 call pg_temp.drop_days(2);
+-- pg_partman 5.0.1 creates no partition for an empty table.
+insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom)
+values (gen_random_uuid(), now(), 'dqcjr', gen_random_uuid(), 'srid=4326;point(-77 38.9)');
 select partman.run_maintenance(p_parent_table := 'core.journey_points');
 select ok((select count(*) from pg_temp.plain()) between 5 and 6, 'pg_partman''s maintenance creates plain tables');
 insert into core.journey_points (journey_id, recorded_at, cell, user_id, geom)
@@ -53,7 +55,7 @@ select is_empty(
           or (select count(*) from core.leaves(p.period) as l where l.lower_cell is null) <> 1$$,
     'each adopted time partition has the standard name and one default leaf partition'
 );
-select is((select count(*) from core.journey_points), 10::bigint, 'adoption keeps the rows');
+select is((select count(*) from core.journey_points), 11::bigint, 'adoption keeps the rows');
 select results_eq(
     $$select lower_bound, upper_bound, period::oid from core.known_periods
       where parent = 'core.journey_points'::regclass order by 1$$,
@@ -63,28 +65,6 @@ select results_eq(
 
 update partman.part_config set retention = '10 days'
 where parent_table = 'core.journey_points';
-select throws_like(
-    $$select core.partman_bookkeeping('core.journey_points')$$, '%19 expired partitions are still attached%',
-    'partman_bookkeeping refuses to run while expired partitions are still attached'
-);
-insert into core.partition_archives (parent, lower_bound, upper_bound, file_name, file_digest, file_bytes, row_count, leaf_rows, keep_until)
-select
-    parent,
-    lower_bound,
-    upper_bound,
-    lower_bound::text,
-    '',
-    0,
-    0,
-    '{}',
-    now() + interval '1 day'
-from ops.partition_periods
-where parent = 'core.journey_points'::regclass and is_due;
-call pg_temp.drop_days(1);
-select core.partman_bookkeeping('core.journey_points');
-select is((select count(*) from core.periods('core.journey_points')), 37::bigint, 'partman_bookkeeping detaches nothing');
-select is_empty('select pg_temp.plain()', 'partman_bookkeeping creates no plain table');
-
 select core.choose_retention(365);
 select partman.run_maintenance(p_parent_table := 'core.journey_points');
 select is(
