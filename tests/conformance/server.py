@@ -21,6 +21,8 @@ def functions(primary: Primary, template: NoopExecutor | str, fixtures: Path) ->
     """Create a temporary database with the functions of this SQL file."""
     try:
         with database_to_serve(primary, template, DATABASE) as connection:
+            # The cases assume PostgreSQL's default, that anybody may call a new function.
+            connection.execute("drop event trigger saferoute_require_grant")
             connection.execute(fixtures.read_bytes())
             # Unregister our own endpoints, because some cases reuse their names.
             connection.execute("delete from core.endpoints")

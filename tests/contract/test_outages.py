@@ -111,6 +111,7 @@ def test_retryable_calls_wait_for_the_new_primary(pair: Pair) -> None:
         database.execute("insert into core.endpoints values ('write_note', 'writes', true)")
         # The API learns of that row with its next catalogue, which this function makes visible.
         database.execute("create function api.marker() returns integer return 1")
+        database.execute("grant execute on function api.marker() to web_anon")
         database.execute("notify saferoute_catalogue")
     eventually(lambda: httpx.post(pair.api.rpc("marker"), json={}).status_code != 404)
     pair.replayed()

@@ -1,4 +1,6 @@
 -- API functions for the contract tests. Each has one trait to test, such as an argument type or an error.
+-- Anybody may call them, and the functions that tests add later, unless a statement revokes that.
+alter default privileges in schema api grant execute on functions to public;
 create function api.where_read() returns json
 language sql stable security definer set search_path = pg_catalog
 as $$
