@@ -14,6 +14,7 @@ import typer
 from psycopg.rows import dict_row
 
 from common.redis.client import RedisGoneError
+from ops.database.partitions import adoption
 from ops.people import deletions, erasure, sessions
 from ops.people.export import export as write_export
 from ops.shared import console, upkeep
@@ -118,6 +119,11 @@ def erase(
                 "notified. Look at `saferoute alerts list` first.",
                 err=True,
             )
+        unregistered: dict[str, str] = dict(
+            connection.execute("select * from ops.unregistered_user_data()").fetchall()
+        )
+    for table, remedy in unregistered.items():
+        typer.echo(f"The erasure does not reach your table {table}: {remedy}.", err=True)
     if dry_run:
         with upkeep.connect() as connection:
             console.show(erasure.count(connection, user_id), as_json)
@@ -127,6 +133,8 @@ def erase(
     if not yes:
         console.confirm("Erase this person? It cannot be undone.")
     with upkeep.exclusive() as connection:
+        # A day that pg_partman has just made for another role could not be searched.
+        adoption.adopt(connection, upkeep.find_set(connection, "journey_points"))
         try:
             receipt, out_of_reach = erasure.erase(connection, user_id, wait)
         except psycopg.errors.InsufficientPrivilege as error:
@@ -135,7 +143,7 @@ def erase(
                 "belong to saferoute_owner: drop it or change its owner, then run the command "
                 "again"
             ) from error
-    _show(receipt, as_json)
+    _show(receipt, list(unregistered), as_json)
     if save is not None:
         _write_new(save, json.dumps(receipt, indent=2) + "\n")
     if out_of_reach:
@@ -275,7 +283,7 @@ def _write_new(path: Path, text: str) -> None:
         file.write(text)
 
 
-def _show(found: dict[str, Any], as_json: bool) -> None:
+def _show(found: dict[str, Any], unregistered: list[str], as_json: bool) -> None:
     if as_json:
         typer.echo(json.dumps(found, indent=2))
         return
@@ -287,6 +295,11 @@ def _show(found: dict[str, Any], as_json: bool) -> None:
     ]
     console.show(rows, as_json=False, title=f"Receipt {found['erasure_id']}")
     asked = ["the primary", *(f"the standby {name}" for name in found["proof"]["asked"])]
-    typer.echo(f"Checked {' and '.join(asked)}: nothing of this person is left.")
+    verdict = "nothing of this person is left"
+    if unregistered:
+        verdict = (
+            f"the registered tables are clean, but rows may remain in {', '.join(unregistered)}"
+        )
+    typer.echo(f"Checked {' and '.join(asked)}: {verdict}.")
     for name, lsn in found["proof"]["replayed"].items():
         typer.echo(f"Replica {name} has replayed the erasure (at WAL position {lsn}).")

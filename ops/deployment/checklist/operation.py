@@ -20,10 +20,12 @@ _CONCERNS = {
 are shown only while they are red.
 """
 _SELF_TEST = "select passed_at, age_s, duration_s, problem from ops.self_test"
-# A restore resets its recovery target, which has no effect on a running server.
+# A restore resets its settings for the recovery, which have no effect on a primary.
 _PENDING_RESTART = """
-select string_agg(name, ', ') from pg_settings where pending_restart and name !~ '^recovery_target'
+select string_agg(name, ', ') from pg_settings
+where pending_restart and name !~ '^(recovery_target|hot_standby)'
 """
+_TABLESPACES = "select spcname from pg_tablespace where pg_tablespace_location(oid) like '/%'"
 _FAILURES_IN_A_ROW = 3
 """A channel is broken if its last messages failed for this many recipients. One or two failures may
 be mistyped addresses.
@@ -85,6 +87,24 @@ def schema(_: Settings) -> Verdicts:
             yield "problem", drift.summary(found)
         else:
             yield "ok", "nothing that was installed is missing or altered"
+
+
+def own_changes(_: Settings) -> Verdicts:
+    """Name a DBA's own objects, rights and settings that are unsafe or cannot be honoured."""
+    with connect() as connection:
+        if connection.execute("select to_regproc('ops.own_changes')").fetchone() == (None,):
+            yield "warning", "not checked, because the schema is old: run `saferoute migrate`"
+            return
+        found = connection.execute("select level, says from ops.own_changes()").fetchall()
+        spaces = connection.execute(_TABLESPACES).fetchall() if own_profile() else []
+    for (name,) in spaces:
+        text = (
+            f"every standby and restored copy on this machine would share the folder of the "
+            f"tablespace {name} with the primary. Move its tables back, and drop it: see "
+            "docs/how-to/keep-partitions-healthy.md"
+        )
+        found.append(("problem", text))
+    yield from found or [("ok", "no added object, right or setting endangers alerts or privacy")]
 
 
 def concerns(_: Settings) -> Iterator[Finding]:

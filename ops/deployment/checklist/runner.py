@@ -23,7 +23,7 @@ def findings() -> list[Finding]:
         **_of_subjects({"server files": configuration.server_settings}),
         "public address": site.public_address,
         **_of_subjects({"database": operation.database, "schema": operation.schema}),
-        **_of_subjects({"channels": providers.channels}),
+        **_of_subjects({"own changes": operation.own_changes, "channels": providers.channels}),
         **_of_subjects({each.subject: each.examine for each in providers.PROVIDERS}),
         **_of_subjects({"messages": operation.messages}),
         "concerns": operation.concerns,

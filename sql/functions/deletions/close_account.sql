@@ -33,7 +33,7 @@ begin
     for v_entry in
         select d.* from core.user_data as d
         inner join pg_catalog.pg_class as c on c.oid = d.relation
-        where c.relname in (
+        where d.erase_order < 0 or c.relname in (
             'trackers', 'journey_shares', 'watches', 'check_in_links', 'notification_endpoints', 'inbox_entries', 'inboxes',
             'saved_places', 'access_notices', 'users'
         )

@@ -5,7 +5,7 @@ as $$
 declare
     v_rows bigint;
 begin
-    execute format('select count(*) from only %s where %I = $1', p_table, p_user_column) into v_rows using p_user_id;
+    execute format('select count(*) from %s where %I = $1', p_table, p_user_column) into v_rows using p_user_id;
     return v_rows;
 end
 $$;

@@ -5,7 +5,7 @@ set search_path = core, public, pg_temp
 as $$
 select
     d.relation,
-    c.relname,
+    case when d.erase_order < 0 then translate(core.qualified_name(c.oid), '/\', '__') else c.relname::text end,
     core.geometry_column(d.relation) is not null,
     d.description,
     (

@@ -8,7 +8,9 @@ declare
     v_removed bigint;
 begin
     execute format(
-        'delete from only %1$s where ctid = any(array(select ctid from only %1$s where %2$I = $1 limit $2))',
+        -- A DBA's table may be partitioned, and a ctid is unique only within a partition. IS TRUE keeps the planner from
+        -- reading the index a second time.
+        'delete from %1$s where ctid = any(array(select ctid from %1$s where %2$I = $1 limit $2)) and (%2$I = $1) is true',
         p_table, p_user_column
     ) using p_user_id, p_limit;
     get diagnostics v_removed = row_count;

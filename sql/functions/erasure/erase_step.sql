@@ -7,7 +7,12 @@ declare
     v_entry core.user_data;
     v_left bigint := p_limit;
 begin
-    for v_entry in select d.* from core.user_data as d order by d.erase_order loop
+    for v_entry in
+        select d.* from core.user_data as d
+        -- A DBA may have dropped a table of their own since they registered it.
+        where d.erase_order >= 0 or core.qualified_name(d.relation) is not null
+        order by d.erase_order
+    loop
         for leaf, removed in
             execute case
                 when v_entry.erase_with is null then 'select $3, core.erase_rows($3, $4, $1, $2)'

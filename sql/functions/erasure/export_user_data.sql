@@ -10,7 +10,7 @@ declare
     v_columns text;
     v_source text := coalesce(
         (select format('core.%I', d.shown_as) from core.user_data as d where d.relation = p_table and d.shown_as is not null),
-        format('only %s', p_table)
+        p_table::text
     );
 begin
     -- Export any geometry column after the first as a property. Use ST_AsGeoJSON, because a cast to JSON adds a `crs`
@@ -25,6 +25,8 @@ begin
         end, ', ' order by a.attnum
     ) into v_columns
     from pg_catalog.pg_attribute as a
+    -- A view lacks the columns that a DBA has added to its table. They might show what the view is there to hide.
+    inner join pg_catalog.pg_attribute as s on s.attrelid = v_source::regclass and s.attname = a.attname
     where a.attrelid = p_table and a.attnum > 0 and not a.attisdropped and not exists (
         select from core.user_data as d where d.relation = p_table and a.attname = any(d.secrets)
     );

@@ -6,7 +6,7 @@ declare
     v_entry core.user_data;
     v_user_id uuid;
 begin
-    for v_entry in select d.* from core.user_data as d order by d.erase_order desc loop
+    for v_entry in select d.* from core.user_data as d where core.qualified_name(d.relation) is not null order by d.erase_order desc loop
         execute format(
             'select t.%1$I from %2$s as t where core.user_digest(t.%1$I) = $1 limit 1', v_entry.user_column, v_entry.relation
         ) into v_user_id using p_user_digest;

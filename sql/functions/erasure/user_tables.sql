@@ -39,7 +39,7 @@ shaped as materialized (
 select d.relation, d.relation, d.user_column, null, null, null, null
 from core.user_data as d
 inner join pg_catalog.pg_class as c on d.relation = c.oid
-where c.relkind = 'r'
+where d.relation not in (select s.parent from core.partition_sets as s)
 union all
 select
     t.relation,

@@ -11,7 +11,7 @@ create table if not exists core.user_data (
 );
 comment on table core.user_data is 'All tables that hold personal data. Erasure and export process the tables listed here.';
 comment on column core.user_data.user_column is 'The uuid column that identifies the user who owns a row.';
-comment on column core.user_data.erase_order is 'The order of erasure, lowest first. Rows that are needed to find others (as a journey is for its points) are erased after them.';
+comment on column core.user_data.erase_order is 'The order of erasure, lowest first. Rows that are needed to find others (as a journey is for its points) are erased after them. A DBA''s own tables have negative numbers (ops.register_user_data).';
 comment on column core.user_data.erase_with is 'The function in schema core that erases up to p_limit rows of p_user_id and returns (leaf, removed). If it is null, rows are deleted by the user column, which is indexed.';
 comment on column core.user_data.secrets is 'Columns that are omitted from exports, because anyone who found the file could misuse them.';
 comment on column core.user_data.shown_as is 'The name of a view in schema core that an export reads instead of the table; null to read the table itself. The view has the same columns, but hides what an attacker must not learn by forcing the user to export their data.';

@@ -1,0 +1,19 @@
+create or replace function ops.own_changes() returns table (level text, says text)
+language sql stable security definer
+set search_path = core, public, pg_temp
+set jit = off
+as $$
+select * from core.open_doors()
+union all
+select * from core.partition_findings()
+union all
+select * from core.own_object_findings()
+union all
+select * from core.session_findings()
+order by 1, 2
+$$;
+
+comment on function ops.own_changes() is
+'Returns what `saferoute check` says about a DBA''s own objects, rights and settings. The level is problem or '
+'warning.';
+grant execute on function ops.own_changes() to operator;
