@@ -59,7 +59,7 @@ PREFIX = "saferoute-test-"
 TESTS = Path(__file__).parent
 LONG = (
     *("contract", "contract/pages", "washington", "life_cycle", "releases", "profile", "install"),
-    "sql/test_pgtap.py",
+    *("dba/test_peculiar_database.py", "sql/test_pgtap.py"),
 )
 """The xdist groups that take longest."""
 MEMORY = Path("/dev/shm")

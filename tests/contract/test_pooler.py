@@ -168,3 +168,29 @@ def test_many_processes_share_few_connections(primary: Primary, template, tmp_pa
         eventually(lambda: not any(psutil.pid_exists(pid) for pid, _ in killed))
         wait_until_all_answer(clients)
         assert call(2) == [200, 200, 200, 204, 200]
+
+
+def test_the_databases_defaults_do_not_reach_calls_through_the_pooler(primary, template, tmp_path):
+    if version() < (1, 21):
+        pytest.skip(f"{PROGRAM} is older than 1.21: `make test-matrix` runs this test")
+    port = free_port()
+    with database_to_serve(primary, template, "pooled") as database:
+        database.execute("""
+            create function api.formats() returns text language plpgsql as $$ begin
+                return concat_ws(' | ', to_timestamp(86400), interval '26 hours 1 day',
+                    1.234567::float8, 'é'::bytea, quote_ident('a'), length('\\n'),
+                    current_setting('transaction_isolation'));
+            end $$;
+            grant execute on function api.formats() to web_anon""")
+        database.execute((Path(__file__).parents[1] / "dba/defaults.sql").read_bytes())
+        with (
+            running(port, primary, tmp_path),
+            serve(
+                [primary.port], "pooled", primary.password, SAFEROUTE_POOLER_PORT=str(port)
+            ) as api,
+        ):
+            eventually(lambda: httpx.post(api.rpc("formats"), json={}).status_code == 200)
+            assert httpx.post(api.rpc("formats"), json={}).json().split(" | ") == [
+                *("1970-01-02 00:00:00+00", "1 day 26:00:00", "1.234567"),
+                *("\\xc3a9", "a", "2", "read committed"),
+            ]

@@ -18,11 +18,15 @@ MAINTENANCE = (
     *("pruning", "quarantine", "regions", "restored_partitions", "retention", "retired_crimes"),
     *("standby", "without_maintenance"),
 )
+_DBA = [f"tests/dba/test_{name}.py" for name in ("new_partitions", "own_objects", "partman")]
 _CLONE = "srv/saferoute"
 _VENV = "/srv/venv"
 _PYTHON = f"{_VENV}/bin/python"
-_POOLER_WORKS = "tests/contract/test_pooler.py::test_many_processes_share_few_connections"
-_POOLER_IS_REJECTED = "tests/contract/test_pooler.py::test_an_old_pgbouncer_is_rejected"
+_POOLER_WORKS = (
+    "test_many_processes_share_few_connections",
+    "test_the_databases_defaults_do_not_reach_calls_through_the_pooler",
+)
+_POOLER_IS_REJECTED = ("test_an_old_pgbouncer_is_rejected",)
 _PYTEST = ("-m", "pytest", "-q", "-p", "no:cacheprovider", "-m", "not chaos and not machines")
 _AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt"
 _PIP_SETTINGS = ("PIP_INDEX_URL", "PIP_DEFAULT_TIMEOUT", "HTTPS_PROXY", "https_proxy")
@@ -83,7 +87,8 @@ def run_partitions(system: Chroot) -> Tally:
     """Run the maintenance tests and the PgBouncer test inside the chroot."""
     is_supported = tuple(map(int, pgbouncer_version(system).split("."))) >= (1, 21)
     pooler = _POOLER_WORKS if is_supported else _POOLER_IS_REJECTED
-    tests = [*(f"tests/integration/test_{name}.py" for name in MAINTENANCE), pooler]
+    tests = [*(f"tests/integration/test_{name}.py" for name in MAINTENANCE), *_DBA]
+    tests += [f"tests/contract/test_pooler.py::{name}" for name in pooler]
     report = f"/{_CLONE}/report.xml"
     inside = (
         *("env", "-i", "HOME=/root", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"),
