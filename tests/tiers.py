@@ -7,6 +7,39 @@ import pytest
 
 FIRST = {
     "unit and SQL tests": ("unit/", "sql/"),
+    "a whole profile, from a route to an answered SOS": (
+        "profile/test_readme.py",
+        "profile/test_up.py::test_the_demo_walk_is_watched_and_its_sos_delivered",
+        "profile/test_up.py::test_each_role_can_connect_only_to_its_servers",
+        "profile/test_up.py::test_status_shows_each_standbys_lag",
+    ),
+    "calls": ("contract/test_rpc.py", "contract/test_roles.py", "contract/test_tokens.py"),
+    "more hosts": ("contract/gateway/",),
+    "WebSockets": ("contract/live/", "contract/test_publications.py"),
+    "read replicas": (
+        "contract/test_calls.py",
+        "integration/test_reader_endpoint.py",
+        "integration/test_replication.py",
+    ),
+    "partitions": (
+        "dba/test_partman.py::test_pg_partman_drops",
+        "dba/test_new_partitions.py::test_every_new_leaf",
+        "integration/test_health.py",
+        "integration/test_maintain.py",
+        "integration/test_partitions.py",
+        "integration/test_pruning.py",
+        "integration/test_retention.py::test_a_partition_is_not_dropped",
+    ),
+    "Redis Cluster": ("integration/test_redis.py", "contract/accounts/test_sessions.py"),
+    "rate limits": ("contract/limits/", "contract/test_api_keys.py"),
+    "AI usage": ("integration/test_ai_cost.py", "integration/worker/test_spending.py"),
+    "cost and traffic": ("integration/test_plan.py", "integration/test_plan_costs.py"),
+    "an SOS up to its SMS": (
+        "contract/test_calls_for_help.py",
+        "integration/worker/test_deliveries.py",
+    ),
+    "evenings": ("evenings/test_evenings.py::test_seeded_evenings",),
+    "a walk in a browser": ("contract/pages/test_console.py::test_a_user_plans_and_shares_a_walk",),
 }
 """The first tier, by subject. Each entry is the beginning of a test's id below `tests/`."""
 _PREFIXES = tuple(f"tests/{entry}" for entries in FIRST.values() for entry in entries)
