@@ -12,7 +12,8 @@ from rich import box
 from rich.console import Console
 from rich.table import Table
 
-from ops.plan.origin import git, machine
+from common.system.paths import REPOSITORY
+from ops.plan.origin import UNKNOWN, git, machine
 
 
 @dataclass(frozen=True)
@@ -54,11 +55,13 @@ def origin() -> dict[str, str | int]:
     """Return the commit, machine and date that are saved with every result.
 
     `commit_number` is the number of commits up to and including HEAD. It lets docs/performance.md
-    show how many commits old a result is, without access to the git history.
+    show how many commits old a result is, without access to the git history. A source archive has
+    no commits, so its results count as the oldest.
     """
+    is_clone = (REPOSITORY / ".git").exists()
     return {
-        "commit": commit(),
-        "commit_number": int(git("rev-list", "--count", "HEAD")),
+        "commit": commit() if is_clone else UNKNOWN,
+        "commit_number": int(git("rev-list", "--count", "HEAD")) if is_clone else 0,
         "machine": machine(),
         "date": datetime.now(UTC).date().isoformat(),
     }

@@ -94,3 +94,11 @@ def test_a_written_result_records_everything_that_the_page_shows(tmp_path):
     (tmp_path / "rpc").mkdir()
     write_result(tmp_path / "rpc", "Calls", [Result(CALLS, 1, "1/s")])
     assert "not recorded" not in performance.page(tmp_path)
+
+
+def test_a_result_is_saved_in_a_source_archive(tmp_path, monkeypatch):
+    monkeypatch.setattr("bench.report.REPOSITORY", tmp_path)
+    monkeypatch.setattr("ops.plan.origin.REPOSITORY", tmp_path)
+    write_result(tmp_path, "Calls", [Result(CALLS, 1, "1/s")])
+    (saved,) = json.loads((tmp_path / "result.json").read_text())
+    assert (saved["value"], saved["commit"]) == (1, "unknown")
