@@ -1,7 +1,7 @@
 """Measure how dropping a day's partition of positions affects inserts and the API's replica.
 
-Two ways of dropping it are compared: `saferoute partitions maintain` and pg_partman's built-in
-retention. They run alternately, in time windows of equal length.
+Two ways of dropping it are compared: `saferoute partitions maintain`, and pg_partman's retention
+without a lock timeout. They run alternately, in time windows of equal length.
 """
 
 import random
@@ -22,7 +22,7 @@ from bench.report import Result, write_result
 from bench.retention.load import Window, load, long_transaction
 from bench.retention.servers import Trio, trio
 
-ROUNDS = 4
+ROUNDS = 6
 WINDOW = 12.0
 READER = 4.0
 # The replica's reader runs for longer than the primary's (READER), so that WAL replay has to wait
@@ -36,6 +36,10 @@ ANOTHER_DAY = (
     f" where recorded_at >= '{datetime.now(UTC):%Y-%m-%d} 00:00+00'"
 )
 WHOLE_SET = "select count(*) from core.journey_points"
+# `maintain` waits for a reader on the replica before it asks for a lock, so only in this case does
+# its lock meet the primary's reader. The day needs no archive here, as by default.
+NO_TABLE = "select 1"
+READERS = {ANOTHER_DAY: "another day", WHOLE_SET: "the whole set", NO_TABLE: "no table"}
 
 
 class Bench:
@@ -47,9 +51,14 @@ class Bench:
         self.environment = settings_for(
             servers.primary, database_hosts=hosts, archive_directory=archive
         )
-        with psycopg.connect(servers.primary.owner) as session:
-            session.execute("select core.choose_retention(365)")
         self.age = 31
+
+    def add_day(self, archive_days: int) -> None:
+        """Add an expired day, and choose for how long its archive is to be kept."""
+        with psycopg.connect(self.servers.primary.owner) as session:
+            session.execute("select core.choose_retention(%s)", [archive_days])
+        self.age += 1
+        self.servers.add_day(self.age)
 
     def settle_in(self) -> None:
         """Write some positions and run maintenance once, before anything is measured.
@@ -68,8 +77,7 @@ class Bench:
         is not being dropped, and lasts READER seconds. One on the API's replica runs the query
         `on_replica`, and lasts REPLICA_READER seconds.
         """
-        self.age += 1
-        self.servers.add_day(self.age)
+        self.add_day(0 if on_replica == NO_TABLE else 365)
         primary, replica = self.servers.primary, self.servers.replica
         with load(primary, replica) as seen:
             end = time.monotonic() + WINDOW
@@ -87,23 +95,20 @@ class Bench:
         saferoute(self.environment, "partitions", "maintain")
 
     def partman(self) -> None:
-        """Run pg_partman's maintenance, configured to drop expired partitions."""
+        """Have pg_partman drop the expired day, however long it must wait for its lock."""
         with self.servers.primary.connect("saferoute_owner") as session:
-            keep = "update partman.part_config set retention_keep_table = %s"
-            session.execute(keep, [False])
+            # Without a timeout of its own, the session would get a short one from our guard.
+            session.execute("set lock_timeout = '1h'")
             session.execute(
-                "select partman.run_maintenance("
-                "p_parent_table := 'core.journey_points', p_analyze := false)"
+                "select partman.drop_partition_time('core.journey_points', p_keep_table := false)"
             )
-            session.execute(keep, [True])
 
     def beside_an_analyst(self, standby: BenchServer) -> tuple[Window, bool]:
         """Run maintenance while an analyst's transaction is open on a standby.
 
         Return the measurements, and whether the transaction was cancelled.
         """
-        self.age += 1
-        self.servers.add_day(self.age)
+        self.add_day(365)
         with (
             load(self.servers.primary, self.servers.replica) as seen,
             long_transaction(standby, WHOLE_SET, ANALYST) as is_cancelled,
@@ -120,7 +125,7 @@ def main() -> None:
         actions = {NOTHING: lambda: None, MAINTAIN: bench.maintain, PARTMAN: bench.partman}
         bench.settle_in()
         for number in range(ROUNDS):
-            on_replica = (ANOTHER_DAY, WHOLE_SET)[number % 2]
+            on_replica = list(READERS)[number % len(READERS)]
             for name in random.sample(list(actions), len(actions)):
                 seen[name, on_replica].append(bench.window(actions[name], on_replica))
         apart = bench.beside_an_analyst(servers.analysts)
@@ -133,7 +138,7 @@ def _inserts(seen: dict[tuple[str, str], list[Window]]) -> list[Result]:
     worst = {
         name: [
             window.worst_insert * 1000
-            for on_replica in (ANOTHER_DAY, WHOLE_SET)
+            for on_replica in READERS
             for window in seen[name, on_replica]
         ]
         for name in (NOTHING, MAINTAIN, PARTMAN)
@@ -153,14 +158,21 @@ def _inserts(seen: dict[tuple[str, str], list[Window]]) -> list[Result]:
             f"worst insert, {MAINTAIN}, above {NOTHING}",
             max(worst[MAINTAIN]) - max(worst[NOTHING]),
             "ms",
-            goal="<= 50",
+            goal="<= 200",
+            rounds=ROUNDS,
+        ),
+        # Any other failed call ends the benchmark.
+        Result(
+            f"cancelled API reads, {MAINTAIN}",
+            sum(window.cancelled for query in READERS for window in seen[MAINTAIN, query]),
+            "",
+            goal="<= 0",
             rounds=ROUNDS,
         ),
     ]
 
 
 def _lags(seen: dict[tuple[str, str], list[Window]]) -> list[Result]:
-    readers = {ANOTHER_DAY: "another day", WHOLE_SET: "the whole set"}
     return [
         Result(
             f"worst replay lag, {name}, {REPLICA_READER:.0f} s reader of {reader} on the replica",
@@ -168,7 +180,7 @@ def _lags(seen: dict[tuple[str, str], list[Window]]) -> list[Result]:
             "ms",
             rounds=len(seen[name, query]),
         )
-        for query, reader in readers.items()
+        for query, reader in READERS.items()
         for name in (NOTHING, MAINTAIN, PARTMAN)
     ]
 

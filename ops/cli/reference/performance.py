@@ -160,7 +160,7 @@ _SEPARATE_PEERS = {
     "p99 until it is there, 1 x 1,000": ("p99, 1 x 1,000, socket.io", "socket.io"),
     "worst insert of a window, saferoute partitions maintain, worst": (
         "worst insert of a window, pg_partman's drop, worst",
-        "pg_partman",
+        "pg_partman without a lock timeout",
     ),
 }
 """For measurements whose peer has an entry of its own: that entry's name, and the peer's."""
