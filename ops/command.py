@@ -183,13 +183,16 @@ def main() -> None:
         app()
     except (OperatorError, TlsError) as error:
         _exit_with_error(str(error))
-    except psycopg.OperationalError as error:
-        _exit_with_error(logins.explain_failure(error))
     except psycopg.Error as error:
+        # psycopg counts a table's unfit state, such as a missing replica identity, as operational.
+        if isinstance(error, psycopg.OperationalError) and error.sqlstate != "55000":
+            _exit_with_error(logins.explain_failure(error))
         if error.sqlstate is None:
             raise
         # A DBA's own constraint, trigger or view can make PostgreSQL refuse any statement.
-        _exit_with_error(f"PostgreSQL refused a statement: {upkeep.explain(error)}")
+        _exit_with_error(
+            f"PostgreSQL refused a statement: {upkeep.explain(error)}. See `saferoute check`"
+        )
 
 
 def _exit_with_error(message: str) -> NoReturn:

@@ -8,15 +8,22 @@ cross join lateral core.partman_config(s.parent) as c (config)
 left join pg_catalog.pg_class as t on t.oid = core.partition_template(s.parent)
 cross join lateral (values
     (
-        'problem', c.config is null,
-        'pg_partman does not know %1$s, so nothing expires. Run `select core.register_partitions(%1$L)`'
+        'problem', c.config ->> 'retention_schema' is not null and not exists (
+            select from pg_catalog.pg_namespace as n
+            where n.nspname = c.config ->> 'retention_schema' and has_schema_privilege(n.oid, 'usage')
+                and has_schema_privilege(n.oid, 'create')
+        ),
+        'periods of %1$s cannot move to their retention_schema. Grant usage and create on it to saferoute_owner'
     ),
     (
         'problem', (c.config ->> 'partition_interval')::interval <> ('1 ' || s.unit)::interval,
         'a period of %1$s is always one %2$s. Set its partition_interval in partman.part_config back to ''1 %2$s'''
     ),
     (
-        'problem', core.needs_archive(s.parent, now(), now()) and c.config ->> 'retention_keep_table' = 'false',
+        'problem', c.config ->> 'retention_keep_table' = 'false' and (
+            s.parent <> 'core.journey_points'::regclass
+            or (select r.archive_days is distinct from 0 from core.retention_choice as r)
+        ),
         'if it is run by hand, pg_partman drops periods of %1$s without an archive. Run '
         '`update partman.part_config set retention_keep_table = true where parent_table = %1$L`'
     ),
@@ -53,6 +60,10 @@ cross join lateral (values
     )
 ) as f (level, applies, says)
 where f.applies
+union
+select 'problem', m.says
+from core.partition_sets as s cross join lateral core.retention_mistake(s.parent) as m (says)
+where m.says is not null
 union
 select 'problem', format(
     'new partitions cannot use the tablespace %1$I. Run `grant create on tablespace %1$I to saferoute_owner`', t.spcname

@@ -13,7 +13,7 @@ declare
     v_made integer := 0;
 begin
     select
-        s.unit, s.keep_behind, c.retention::interval as retention,
+        s.unit, s.keep_behind, case when core.retention_mistake(p_parent) is null then c.retention::interval end as retention,
         -- Create at least two future time partitions. If there were only one, pg_partman's rounding would make it
         -- create the second itself, without subpartitions.
         greatest(coalesce(c.premake, case s.unit when 'day' then 7 else 2 end), 2) as premake

@@ -167,6 +167,8 @@ begin
             -- Make analysts' sessions read-only, so that a write is rejected before it is planned, even on a server
             -- that is not a standby.
             ('analyst', 'default_transaction_read_only', 'on'),
+            -- A standby refuses every query of a serializable transaction, which a DBA may have made the default.
+            ('analyst', 'default_transaction_isolation', 'read committed'),
             -- End analysts' sessions that are left idle in a transaction, because they would delay WAL replay on the
             -- analysts' standby for hours.
             ('analyst', 'idle_in_transaction_session_timeout', '10min'),
@@ -188,8 +190,8 @@ begin
             );
         exception when insufficient_privilege then
             -- Ignore a failure to change a logging setting, which only a superuser may do. `saferoute install` and
-            -- `saferoute check` warn about it instead.
-            if v_setting.name not like 'log%' then
+            -- `saferoute check` warn about it instead. The isolation level is only a precaution.
+            if v_setting.name !~ '^log|_isolation$' then
                 raise;
             end if;
         end;

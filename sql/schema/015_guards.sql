@@ -18,7 +18,7 @@ begin
 end
 $$;
 
--- The functions of the two event triggers stand in public and belong to the superuser, because they run with the rights
+-- The functions of the event triggers stand in public and belong to the superuser, because they run with the rights
 -- of whoever changes the schema.
 do $guards$
 declare
@@ -72,6 +72,25 @@ begin
     end
     $$;
 
+    -- PostgreSQL accepts a row filter or a list of columns that then makes every update of the table fail.
+    create or replace function public.saferoute_guard_publications() returns event_trigger
+    language plpgsql volatile security invoker
+    set search_path = pg_catalog, pg_temp
+    as $$
+    declare
+        v_reasons text;
+    begin
+        if pg_has_role('saferoute_owner', 'usage') then
+            select string_agg(w.reason, '; ') into v_reasons from ops.refused_writes() as w where not w.is_own;
+        end if;
+        if v_reasons is not null then
+            raise invalid_object_definition using
+                message = 'With this publication, calls to Safe Route would fail', detail = v_reasons,
+                hint = 'Filter only by the primary key and list its columns, or use publish = ''insert''.';
+        end if;
+    end
+    $$;
+
     -- An operator's existing functions keep working, also when they are replaced. `saferoute check` names them.
     for v_function in
         select p.oid from pg_catalog.pg_proc as p where p.pronamespace = to_regnamespace('api') and p.proacl is null
@@ -90,5 +109,11 @@ begin
     when tag in ('DROP TABLE', 'ALTER TABLE')
     execute function public.saferoute_guard_retention();
     comment on event trigger saferoute_guard_retention is 'Protects alerts if pg_partman''s retention is run by hand.';
+
+    drop event trigger if exists saferoute_guard_publications;
+    create event trigger saferoute_guard_publications on ddl_command_end
+    when tag in ('CREATE PUBLICATION', 'ALTER PUBLICATION')
+    execute function public.saferoute_guard_publications();
+    comment on event trigger saferoute_guard_publications is 'Refuses a publication that would stop updates.';
 end
 $guards$;

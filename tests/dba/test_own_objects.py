@@ -21,6 +21,16 @@ WITH_A_STATEMENT = [
     " create index on core.alerts (public.half(accuracy_m))",
 ]
 WITH_ADVICE = {
+    "create view a as select geom from core.journey_points; create view b as table a;"
+    " grant select on b to analyst": "people's rows in public.b.",
+    "create role anna in role analyst, pg_read_all_data": "the analyst anna",
+    "create table mine (user_id text)": "of type uuid",
+    "create table mine (user_id uuid); select ops.register_user_data('mine', '');"
+    " alter table mine rename user_id to person": "nobody can be erased",
+    "create publication p for table core.alerts;"
+    " alter table core.alerts replica identity nothing": "calls that change core.alerts fail",
+    "update partman.part_config set retention = '30 dyas' where premake = 7": "like '30 days'",
+    "update partman.part_config set retention_schema = 'public' where premake = 2": "Grant usage",
     "create materialized view mine as select user_id from core.users": "refresh or clear",
     "create table mine (walk uuid references core.journeys)": "on delete cascade",
     "alter table core.alerts add ticket text not null": "core.alerts.ticket",
@@ -74,6 +84,7 @@ def test_an_own_table_is_named_until_it_is_registered_and_is_then_erased(town, t
 def test_a_registered_foreign_key_does_not_keep_a_person_from_deleting_her_account(shared_db):
     shared_db.execute("""
         select tests.sign_up_zoe();
+        create publication warehouse for all tables;
         create table members (user_id uuid references core.users);
         select ops.register_user_data('members', 'Your membership.')""")
     [[zoe]] = shared_db.execute("insert into members select user_id from core.users returning *")
@@ -101,3 +112,13 @@ def test_every_function_still_compiles_if_every_table_has_further_columns(db):
     for [definition] in db.execute(in_sql).fetchall():
         db.execute(definition.encode())
     test_pgtap.test_pgtap(test_pgtap.HERE / "plpgsql_check.sql", db)
+
+
+@pytest.mark.parametrize("part", ["alerts where (not is_drill)", "journey_points (cell)"])
+def test_a_publication_that_would_stop_updates_is_refused(shared_db, part):
+    shared_db.execute(
+        f"create publication a for table core.{part}"
+        " with (publish = 'insert', publish_via_partition_root)"
+    )
+    with pytest.raises(psycopg.errors.InvalidObjectDefinition, match="replica identity"):
+        shared_db.execute("alter publication a set (publish = 'insert, update')")

@@ -50,6 +50,14 @@ def test_pg_partman_drops_the_expired_days_and_maintain_names_them(db, days):
     assert state(db, day(29)) == "attached"
 
 
+@pytest.mark.parametrize("retention", ["30", "30 dyas"])
+def test_a_mistyped_retention_drops_nothing_and_stops_no_new_day(db, days, retention):
+    db.execute(CONFIGURE.format(f"retention = '{retention}', premake = 8"))
+    assert "Write it like '30 days'" in maintain()[0]
+    db.execute(CONFIGURE.format("retention = null"))
+    assert [state(db, day(age)) for age in (2, -8)] == ["attached"] * 2
+
+
 def test_a_view_keeps_only_its_own_day_and_is_named(db, days):
     db.execute(f"create view busy_evening as select count(*) from {days[0]}")
     problem, who = maintain()

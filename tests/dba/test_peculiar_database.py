@@ -60,7 +60,7 @@ def stack(tmp_path_factory):
     stack = Stack(folder / "state", four_ports())
     try:
         stack.up("--osm", write_map(folder / "gridtown.osm.pbf", GRID))
-        script = "".join(re.findall(r"(?sm)^```sql\n(.*?)^```", HOW_TO.read_text())) + FURTHER
+        script = 2 * "".join(re.findall(r"(?sm)^```sql\n(.*?)^```", HOW_TO.read_text())) + FURTHER
         # Commit each table's change, or the workers could deadlock with it.
         script += (HERE / "columns.sql").read_text().replace("end loop", "commit; end loop")
         script += (HERE / "defaults.sql").read_text()
@@ -95,7 +95,7 @@ def test_the_function_table_view_and_index_of_the_how_to_work(stack):
     assert httpx.post(url, json={"hall": "Łódź"}, headers=token).json() == "Łódź"
     assert "nothing of this person is left" in run(stack, "users", "erase", person, "--yes")
     assert ask(stack, "select count(*) from campus.halls") == 0
-    ask(stack, "set role analyst; table campus.crimes_by_class", "analysts")
+    run(stack, "psql", "analysts", "-c", "table campus.crimes_by_class")
     assert ask(
         stack,
         "select bool_and(relid::text ~ 'campus_') from pg_partition_tree('core.campus_accuracy')"

@@ -57,9 +57,9 @@ def maintain_set(
         detaching.finish(connection, entry, patience)
 
     def retire_due() -> None:
-        [(config,)] = connection.execute("select core.partman_config(%s)", [entry.parent])
-        if config is None:
-            raise OperatorError("pg_partman does not know this table: see `saferoute check`")
+        [(mistake,)] = connection.execute("select core.retention_mistake(%s)", [entry.parent])
+        if mistake:
+            raise OperatorError(mistake)
         due = retention.due_periods(connection, entry)
         if due:
             upkeep.refuse_lagging_replica(connection)

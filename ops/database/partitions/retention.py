@@ -268,7 +268,7 @@ def _take_out(
     assert period.period is not None
     connection.execute("select core.note_periods(%s::regclass)", [entry.parent])
     [(oid,)] = connection.execute("select %s::regclass::oid", [period.period])
-    obstacle: str | None = "it was detached already"
+    obstacle: str | None = "pg_partman or somebody else had already detached it"
     if period.state == "attached":
         obstacle = partman_retention.retire(connection, entry, period.period, patience)
         if obstacle:

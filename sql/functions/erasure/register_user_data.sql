@@ -7,6 +7,7 @@ as $$
 declare
     v_table pg_catalog.pg_class;
     v_mistake text;
+    v_part regclass;
 begin
     select c.* into strict v_table from pg_catalog.pg_class as c where c.oid = relation;
     v_mistake := case
@@ -27,6 +28,14 @@ begin
         execute format('grant usage on schema %s to saferoute_owner', v_table.relnamespace::regnamespace);
     end if;
     execute format('grant select, delete on %s to saferoute_owner', relation);
+    -- A published table refuses deletions unless it has a replica identity.
+    for v_part in
+        select c.oid from pg_catalog.pg_class as c
+        where (c.oid = relation or c.oid in (select t.relid from pg_partition_tree(relation) as t))
+            and c.relkind = 'r' and c.relreplident = 'd' and pg_get_replica_identity_index(c.oid) is null
+    loop
+        execute format('alter table %s replica identity full', v_part);
+    end loop;
     delete from core.user_data as d where d.erase_order < 0 and core.qualified_name(d.relation) is null;
     insert into core.user_data (relation, user_column, erase_order, description, secrets)
     values (

@@ -6,6 +6,10 @@ select t.name, case
     when c.relkind in ('m', 'f') then 'refresh or clear it after each erasure'
     when core.hides_rows(c.oid) then format('row-level security hides its rows: run `alter table %s owner to '
         'saferoute_owner, no force row level security`, and register it', t.name)
+    when not exists (
+        select from pg_catalog.pg_attribute as a
+        where a.attrelid = c.oid and a.attname = 'user_id' and a.atttypid = 'uuid'::regtype
+    ) then 'register it with ops.register_user_data, and name a user_column of type uuid'
     else format('run `select ops.register_user_data(%L, ''What it holds'')`', t.name)
 end
 from pg_catalog.pg_class as c

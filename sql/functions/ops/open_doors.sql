@@ -35,14 +35,16 @@ where f.prosecdef and not f.reads_stats and has_function_privilege('public', f.o
     and has_schema_privilege('analyst', f.nspname, 'usage')
 union all
 select 'warning', format(
-    'the event trigger %s is missing or disabled, so %s. Have a superuser run the script of `saferoute install --sql`',
-    g.name, g.consequence
+    'event triggers are missing or disabled, so %s. Have a superuser run the script of `saferoute install --sql`',
+    string_agg(g.consequence, ', and ')
 )
 from (values
     ('saferoute_require_grant', 'a superuser''s new function in schema api can be called without a token'),
+    ('saferoute_guard_publications', 'a publication with a row filter can make an SOS fail'),
     ('saferoute_guard_retention', 'running the retention of pg_partman by hand can delay an SOS')
 ) as g (name, consequence)
 where not exists (select from pg_catalog.pg_event_trigger as t where t.evtname = g.name and t.evtenabled in ('O', 'A'))
+having count(*) > 0
 $$;
 
 comment on function core.open_doors() is

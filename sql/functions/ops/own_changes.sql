@@ -1,5 +1,5 @@
 create or replace function ops.own_changes() returns table (level text, says text)
-language sql stable security definer
+language sql volatile security definer
 set search_path = core, public, pg_temp
 set jit = off
 as $$
@@ -10,6 +10,14 @@ union all
 select * from core.own_object_findings()
 union all
 select * from core.session_findings()
+union all
+select * from core.analyst_findings()
+union all
+select 'problem', format(case
+    when w.is_own then 'nobody can be erased, because of your table %s: %s. Correct it, and register it again'
+    else 'calls that change %s fail: %s. Correct or drop its publication'
+end, w.relation, w.reason)
+from ops.refused_writes() as w
 order by 1, 2
 $$;
 
