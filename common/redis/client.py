@@ -332,7 +332,7 @@ class Redis(RedisCluster):
             self._clear_trouble(name)
         self.full.keep_only([node.name for node in masters])
         await asyncio.gather(*(self._probe(node) for node in masters))
-        self._is_known = bool(masters)
+        self._is_known = bool(masters and self.commands_parser.commands)
 
     async def _refresh_topology(self) -> None:
         """Query which master owns which slots, and reload redis-py's slot map if that has changed.
@@ -364,6 +364,11 @@ class Redis(RedisCluster):
         try:
             if node.name in {*self._troubles, *self._needs_reconnect} or not self._is_known:
                 await self._fill_pool(node)
+            if not self.commands_parser.commands:
+                # redis-py asks only one master for the table of commands, and that one may be down.
+                async with asyncio.timeout(8 * _NODE_TIMEOUT_S):
+                    await self.commands_parser.initialize(node)
+                self.set_default_node(node)
             with Deadline(BUDGET_S + patience.extra_s()):
                 await node.execute_command("PING")
         except CHECK_ERRORS as error:

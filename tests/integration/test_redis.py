@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import pytest
+from redis.crc import key_slot
 from redis.exceptions import ResponseError
 
 from api.shared.redis_pipeline import RedisPipeline
@@ -13,8 +14,8 @@ from api.streams.subscriber import Subscriber
 from common.redis.client import BUDGET_S, Redis, RedisGoneError
 from ops.servers.redis_cluster import OPTIONS
 from tests.support.migration import Migration, growing
-from tests.support.redis_cluster import TestCluster, client_of, wait_until_up
-from tests.support.waiting import PATIENCE_S
+from tests.support.redis_cluster import TestCluster, client_of, start_cluster, wait_until_up
+from tests.support.waiting import PATIENCE_S, eventually
 
 LONGEST_S = 0.15
 """The time allowed for a call, not counting stalls of the whole event loop."""
@@ -176,6 +177,28 @@ async def test_calls_fail_fast_without_redis_and_recover_when_it_starts(
         await asyncio.to_thread(redis_cluster.heal)
         await wait_until_up(client)
         assert await client.set("key", "after")
+
+
+@pytest.mark.usefixtures("unhurried")
+async def test_the_other_shards_serve_their_keys_if_a_whole_shard_is_lost(cluster_directory):
+    cluster = start_cluster(cluster_directory / "lost-shard")
+    try:
+        # A new client asks the master of the first slots for its table of commands.
+        lost, kept, _ = sorted(keys_of_every_master(cluster), key=lambda k: key_slot(k.encode()))
+        doomed, survivor = cluster.master_of(lost), cluster.master_of(kept)
+        replicas = [n for n in cluster.nodes if n.state(cluster.password).role == "replica"]
+        for node in (*replicas, doomed):
+            cluster.kill(node)
+        with survivor.connect(cluster.password) as direct:
+            eventually(lambda: int(direct.cluster("info")["cluster_slots_fail"]) > 0)
+        async with client_of(cluster) as client:
+            await wait_until_asked(client, kept)
+            with pytest.raises(RedisGoneError):
+                await client.get(lost)
+    finally:
+        for node in cluster.nodes:
+            if node.port in cluster.processes:
+                cluster.kill(node)
 
 
 async def test_one_address_of_the_cluster_is_enough(redis_cluster: TestCluster) -> None:
