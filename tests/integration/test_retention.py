@@ -198,6 +198,8 @@ def test_a_partition_is_not_dropped_if_its_rows_differ_from_the_archive(
     with pytest.raises(psycopg.errors.ObjectNotInPrerequisiteState):
         owner.execute(drop, [kept.archive_id, period])
     db.execute(f"alter table core.journey_points detach partition {period}")
+    db.execute(f"update {period} set battery_pct = 7 where cell = 's0000'")
+    assert owner.execute(drop, [kept.archive_id, period]).fetchone() == (False,)
     db.execute(f"delete from {period} where cell = 's0000'")
     assert owner.execute(drop, [kept.archive_id, period]).fetchone() == (False,)
     assert fingerprint(db, period)[0] == 200

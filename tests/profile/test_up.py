@@ -166,6 +166,14 @@ def test_logs_follows_a_log(stack: Stack, tmp_path: Path) -> None:
         process.wait()
 
 
+def test_status_warns_if_only_standbys_that_may_lag_could_take_over(stack: Stack) -> None:
+    warning = "primary: No standby could take over"
+    assert warning not in saferoute("replicas", "status", **stack.environment).stdout
+    lagging = stack.environment | {"SAFEROUTE_LAG_TOLERANT_REPLICAS": "replica,analysts"}
+    shown = saferoute("replicas", "status", **lagging)
+    assert (shown.returncode, warning in shown.stdout) == (1, True)
+
+
 def test_status_shows_each_standbys_lag(stack: Stack) -> None:
     shown = stack.run("status").stdout
     assert re.findall(r"^ *(\w+) .* [\d,.]+ MB, [\d.]+ s *$", shown, re.M) == EVERYTHING[1:3]

@@ -227,13 +227,14 @@ def test_errors_in_the_manual_exist() -> None:
 def test_database_objects_in_the_manual_exist() -> None:
     named = re.compile(r"(?<![\w/.])(?:core|ops|analytics|tasks)\.[a-z_]{4,}\b(?![/.])")
     known = sources("sql", "*.sql") + "".join(blocks("add-an-endpoint", "sh"))
+    readers_own = ("core.journey_points_from_tape", "core.campus_accuracy")
     found = {
         f"{page.name}: {name}"
         for page in MANUAL
         for line in in_code(page.read_text())
         if "python -m" not in line
         for name in named.findall(line)
-        if name not in known and name != "core.journey_points_from_tape"
+        if name not in known and name not in readers_own
     }
     assert not {name for name in found if "_p2" not in name}, "partitions are named by their day"
 

@@ -1,6 +1,7 @@
 """nginx spreads requests over the API processes, and retries safe ones if a process dies."""
 
 import contextlib
+import socketserver
 import threading
 from functools import partial
 from uuid import uuid4
@@ -10,7 +11,8 @@ import psycopg
 import pytest
 
 from tests.contract.gateway.conftest import ME, Apis, wait_for_more
-from tests.support.nginx import Front
+from tests.support.nginx import Front, running_gateway
+from tests.support.ports import free_port
 from tests.support.serving import bearer
 from tests.support.threads import in_background
 from tests.support.waiting import eventually
@@ -22,6 +24,38 @@ def test_calls_are_spread_over_the_processes(caller: httpx.Client, front: Front)
         assert caller.get("/rpc/echo?words=x", headers={"X-Request-Id": name}).status_code == 200
     asked = {front.logged(name)["process"] for name in names}
     assert asked == set(front.gateway.api)
+
+
+@pytest.fixture
+def half_broken(started):
+    """Yield a gateway with two processes, one of which reads each request and then hangs up."""
+    port = free_port()
+    with (
+        socketserver.TCPServer(("127.0.0.1", port), lambda peer, *_: peer.recv(65536)) as broken,
+        running_gateway(api=(port, started.ports[0])) as front,
+        in_background([partial(broken.serve_forever, 0.01)]),
+    ):
+        yield front
+        broken.shutdown()
+
+
+@pytest.mark.parametrize(
+    ("method", "call", "has_key", "statuses"),
+    [
+        ("GET", "echo?words=x", False, {200}),
+        ("POST", "count_call", True, {200}),
+        ("POST", "count_call", False, {200, 503}),
+    ],
+)
+def test_only_a_repeatable_call_is_retried_after_a_process_hangs_up(
+    half_broken, method, call, has_key, statuses
+):
+    def status(client):
+        key = {"Idempotency-Key": str(uuid4())} if has_key else {}
+        return client.request(method, f"/rpc/{call}", headers=bearer(sub=ME) | key).status_code
+
+    with httpx.Client(base_url=half_broken.url) as client:
+        assert {status(client) for _ in range(6)} == statuses
 
 
 @pytest.mark.servers

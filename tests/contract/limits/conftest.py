@@ -5,7 +5,7 @@ Each rate limit class allows three requests per day.
 
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import httpx
 import psycopg
@@ -131,3 +131,9 @@ def exhaust(client: httpx.Client, name: str, **headers: str) -> httpx.Response:
 
 def person() -> dict[str, str]:
     return bearer(sub=str(uuid4()))
+
+
+def api_key(database: psycopg.Connection, scope: str = "reads") -> tuple[UUID, dict[str, str]]:
+    query = "select api_key_id, api_key from ops.create_api_key('Maps', 'it@maps.example', %s)"
+    api_key_id, key = database.execute(query, [[scope]]).fetchone()
+    return api_key_id, {"x-api-key": key}

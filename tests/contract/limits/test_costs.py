@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import httpx
 import pytest
 
-from tests.contract.limits.conftest import person, set_limits, two_processes
+from tests.contract.limits.conftest import api_key, person, set_limits, two_processes
 from tests.support.answers import assert_error
 
 
@@ -19,6 +19,7 @@ def clients(functions, redis_cluster, primary, standby) -> Iterator[list[httpx.C
 
 @pytest.mark.parametrize("is_hard", [False, True])
 def test_a_60_minute_reachable_area_counts_as_fifty_calls(clients, database, is_hard: bool) -> None:
+    _, with_key = api_key(database, "routes")
     change = "update core.rate_limits set amount = 120, is_hard = %s and class = 'routes'"
     set_limits(database, clients, f"{change} where class in ('reads', 'routes')", [is_hard])
 
@@ -30,8 +31,8 @@ def test_a_60_minute_reachable_area_counts_as_fifty_calls(clients, database, is_
     # No city is loaded, so a call that is admitted gets 422.
     assert [status(60) for _ in range(3)] == [422, 422, 429]
     assert [status(15) for _ in range(6)] == [422] * 5 + [429]
-    signed_in = person()
-    assert [status(60, **signed_in) for _ in range(3)] == [422] * 3
+    for known in (person(), with_key):
+        assert [status(60, **known) for _ in range(3)] == [422] * 3
     database.execute("update core.rate_limits set is_hard = false where class = 'routes'")
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from contextlib import ExitStack
-from uuid import UUID
 
 import httpx
 import psycopg
@@ -11,6 +10,7 @@ import pytest
 from tests.contract.limits.conftest import (
     MANY,
     WINDOW,
+    api_key,
     call,
     exhaust,
     person,
@@ -125,12 +125,6 @@ def test_an_api_key_can_have_its_own_rate_limit(
     assert statuses.count(429) >= 1
     # Waiting for the new policy above used up one of the five allowed requests.
     assert statuses[:3] == [200] * 3
-
-
-def api_key(database: psycopg.Connection) -> tuple[UUID, dict[str, str]]:
-    query = "select api_key_id, api_key from ops.create_api_key('Maps', 'it@maps.example', %s)"
-    api_key_id, key = database.execute(query, [["reads"]]).fetchone()
-    return api_key_id, {"x-api-key": key}
 
 
 def test_a_call_for_help_is_never_limited(client: httpx.Client) -> None:

@@ -1,6 +1,6 @@
 -- Tests the capacity and cost forecast that ops.plan computes from the most likely input values, and the inputs that it
 -- refuses. A tier is a number of users, such as 100k.
-select plan(16);
+select plan(17);
 
 select is_empty(
     $$select t.tier, s.scenario, e.quantity
@@ -42,6 +42,13 @@ create temporary table before as select pg_temp.value('positions') as positions;
 update core.plan_inputs set low = 12, likely = 12, high = 12
 where name = 'positions_a_minute';
 select is(pg_temp.value('positions'), 2 * b.positions, 'a changed input changes the forecast') from before as b;
+
+update core.plan_inputs set low = 0, likely = 0, high = 0
+where name = 'watched_share';
+select results_eq(
+    $$select value from ops.plan('100k') where quantity in ('positions', 'connections', 'watches', 'deliveries')$$,
+    '{0,0,0,0}'::float8[], 'walks that nobody watches cause no positions and no WebSockets'
+);
 
 select throws_ok($$select * from ops.plan('5k')$$, 'SR018', null, 'an unknown tier is refused');
 select throws_ok($$select * from ops.plan('1k', 'flood')$$, 'SR018', null, 'an unknown scenario is refused');

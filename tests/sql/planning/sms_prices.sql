@@ -1,5 +1,5 @@
 -- The SMS price that a forecast uses depends on the countries of the imported cities.
-select plan(6);
+select plan(7);
 
 create function pg_temp.text_price() returns numeric
 language sql stable
@@ -21,6 +21,8 @@ call pg_temp.add_city('Porto', 'Europe/Lisbon');
 select is(pg_temp.text_price(), 0.03, 'with cities in two countries, the average of their prices applies');
 call pg_temp.add_city('Kingston', 'America/Jamaica');
 select is(pg_temp.text_price(), 0.1667, 'Jamaica has its own price although it shares the calling code +1 with the United States');
+call pg_temp.add_city('Boston', 'America/New_York');
+select is(pg_temp.text_price(), 0.1275, 'a country counts once for each of its cities');
 update core.plan_inputs set low = 1, likely = 1, high = 1
 where name = 'share_gb';
 select is(pg_temp.text_price(), 0.05, 'if an operator sets the share of users per country, the imported cities are ignored');
