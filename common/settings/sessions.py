@@ -9,19 +9,16 @@ from collections.abc import Mapping
 RESULTS = {
     # These decide how values are read and printed.
     "client_encoding": "UTF8",
-    "datestyle": "ISO,MDY",
+    "datestyle": "ISO, MDY",
     "intervalstyle": "postgres",
     "timezone": "UTC",
     "timezone_abbreviations": "Default",
     "extra_float_digits": "1",
     "bytea_output": "hex",
-    "lc_monetary": "C",
     "lc_numeric": "C",
-    "lc_time": "C",
     "quote_all_identifiers": "off",
     # These decide what a statement means.
     "standard_conforming_strings": "on",
-    "backslash_quote": "safe_encoding",
     "array_nulls": "on",
     "transform_null_equals": "off",
     "gin_fuzzy_search_limit": "0",
@@ -46,7 +43,12 @@ API = _COMMON | {"search_path": "pg_catalog"}
 """The API's settings. With this search path, PostgreSQL prints our types with their schema. The
 statement timeout is that of the role `authenticator`.
 """
-PROGRAMS = _COMMON | {"search_path": "public", "statement_timeout": "0"}
+PROGRAMS = _COMMON | {
+    "search_path": "public",
+    "statement_timeout": "0",
+    # An archive may hold a DBA's column of type money, which must be read as it was written.
+    "lc_monetary": "C",
+}
 """The settings of workers and commands."""
 TRACKED_BY_PGBOUNCER = (
     "client_encoding",

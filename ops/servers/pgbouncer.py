@@ -117,14 +117,22 @@ def render(settings: Settings, server: tuple[str, int], folder: Path) -> dict[st
             },
             database=settings.database,
             server=server,
-            session={
-                name: value
-                for name, value in sessions.API.items()
-                if name not in sessions.TRACKED_BY_PGBOUNCER
-            },
+            connect_query=connect_query(),
             settings=settings,
             folder=folder,
             clients=settings.api_processes * _CLIENTS_PER_PROCESS + 100,
         ),
         "userlist.txt": f'"authenticator" "{password}"\n',
     }
+
+
+def connect_query() -> str:
+    """Return the statements that give a new server connection the API's session settings.
+
+    They are written tersely, because PgBouncer opens no connection if they exceed 506 bytes.
+    """
+    return ";".join(
+        f"set {name}={value}" if re.fullmatch("[a-z0-9_]+", value) else f'set {name}="{value}"'
+        for name, value in sessions.API.items()
+        if name not in sessions.TRACKED_BY_PGBOUNCER
+    )

@@ -55,6 +55,13 @@ def test_a_missing_pgbouncer_is_rejected() -> None:
         pooler.check("/nonexistent/pgbouncer")
 
 
+def test_the_connect_query_is_valid_and_fits_into_pgbouncers_buffer(db):
+    assert len(pooler.connect_query()) <= 506
+    db.execute("set default_transaction_isolation = serializable")
+    db.execute(pooler.connect_query())
+    assert db.execute("show transaction_isolation").fetchone() == ("read committed",)
+
+
 CONNECTIONS, PROCESSES = 14, 5
 OURS = "from pg_stat_activity where usename = 'authenticator' and datname = 'pooled'"
 
