@@ -17,7 +17,11 @@ from common.system.paths import REPOSITORY
 
 LONGEST_LINE = 120
 OLDER = Path(__file__).with_name("older_functions.txt")
-_CREATES = re.compile(r"(?im)^\s*create\s+(?:or\s+replace\s+)?(?:function|procedure)\s+([\w.]+)")
+_CREATES = re.compile(r'(?im)^\s*create\s+(?:or\s+replace\s+)?(?:function|procedure)\s+([\w."]+)')
+_OUR_TYPES = re.compile(
+    r"\b(?:(?:analytics|api|core|ops|partman|public|routing|tasks)\.[\w.]+(?:%(?:row)?type)?"
+    r"|(?:geometry|geography|box2d|hstore)\b(?: ?\(\w+, ?\d+\))?)"
+)
 _QUERIES = {"select", "insert", "update", "delete", "merge", "with", "perform"}
 _BEFORE_A_QUERY = {";", "(", "begin", "then", "else", "loop", "query", "in", "for"}
 _NOT_FOR_BODIES = "LT02,LT08,LT09,LT10,LT12,LT13,LT14,RF01,ST09"
@@ -48,24 +52,44 @@ def _check_function(text: str) -> Iterator[Finding]:
     if type(raw.stmt).__name__ != "CreateFunctionStmt" or raw.stmt.sql_body:
         return
     options = {option.defname: option.arg for option in raw.stmt.options}
-    body, language = options["as"][0].sval, getattr(options.get("language"), "sval", "sql")
+    language = getattr(options.get("language"), "sval", None)
+    if "as" not in options or language not in ("sql", "plpgsql"):
+        yield 1, "A function needs a body in the language sql or plpgsql."
+        return
+    body = options["as"][0].sval
     first = text.count("\n", 0, max(text.find(body), 0))
-    queries = [(0, body)] if language == "sql" else _queries(body) if language == "plpgsql" else []
+    try:
+        queries = [(0, body)] if language == "sql" else list(_queries(body))
+    except parser.ParseError as error:
+        line, what = _syntax_error(body, error)
+        yield first + line, what
+        return
     found = [
         (first + body.count("\n", 0, start) + line, what)
         for start, query in queries
         for line, what in _check_query(query)
     ]
     yield from found
-    if language == "plpgsql" and not found:
-        try:
-            # This parser has no catalogue. It knows none of our schemas, and misjudges their types.
-            parser.parse_plpgsql_json(
-                re.sub(r"\b(core|api|ops|partman|routing)\.", "public.", text)
-            )
-        except parser.ParseError as error:
-            if re.match("syntax error|mismatched|missing|unexpected", error.args[0]):
-                yield first + 1, f"PostgreSQL cannot parse this body: {error.args[0]}"
+    if language == "plpgsql" and not found and (message := _plpgsql_error(text)):
+        # The parser names no place, so find the shortest beginning that fails in the same way.
+        lines = body.rstrip().split("\n")
+        for count in range(1, len(lines) + 1):
+            if _plpgsql_error(text.replace(body, "\n".join([*lines[:count], "{"]))) == message:
+                break
+        yield first + count, f"PostgreSQL cannot parse this body: {message}"
+
+
+def _plpgsql_error(text: str) -> str | None:
+    """Return the parser's first objection to a PL/pgSQL function.
+
+    The parser has no catalogue, so our types are replaced by `text`, and fields by their variable.
+    """
+    plain = re.sub(r"\b([a-z_]\w*)(?:\.\w+)+(?![\w%.])", r"\1", _OUR_TYPES.sub("text", text))
+    try:
+        parser.parse_plpgsql_json(plain)
+    except parser.ParseError as error:
+        return error.args[0]
+    return None
 
 
 def _queries(body: str) -> Iterator[tuple[int, str]]:
@@ -74,6 +98,8 @@ def _queries(body: str) -> Iterator[tuple[int, str]]:
     words = [body[token.start : token.end + 1].lower() for token in tokens]
     end = 1
     for first, word in enumerate(words):
+        if first >= end and word in ("create", "alter", "grant", "revoke"):
+            end = _end_of_query(words, first)
         if first < end or word not in _QUERIES or words[first - 1] not in _BEFORE_A_QUERY:
             continue
         end = _end_of_query(words, first)
@@ -137,7 +163,7 @@ def problems(folder: Path, older: set[str]) -> Iterator[str]:
     """Yield a line for each finding in the files that create a function which is not `older`."""
     gone = set(older)
     for path in sorted(folder.rglob("*.sql")):
-        text = path.read_text()
+        text = path.read_text("utf-8-sig", errors="replace")
         created = set(_CREATES.findall(text))
         gone -= created
         if created - older:

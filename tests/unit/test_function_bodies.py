@@ -5,7 +5,7 @@ import pytest
 from tests.lint.function_bodies import findings, problems
 
 GOOD = """declare
-    v_city core.cities;
+    v_city core.cities; v_all core.cities[]; v_row core.users%rowtype; v_at geometry(point, 4326);
     v_count bigint := (select count(*) from core.cities);
 begin
     -- A comment may say SELECT; so may the text 'größer'.
@@ -16,6 +16,9 @@ begin
     end loop;
     insert into core.regions (prefix) values ('u') on conflict (prefix) do update set label = ''
     returning 1 into v_count;
+    v_row.user_id := null;
+    select null, 1 into v_at, v_count;
+    create policy own on core.cities for select using (true);
 end"""
 
 
@@ -33,14 +36,19 @@ def test_a_tidy_body_passes():
         ("sql", "SELECT a,b FrOm x WHERE (((;", 3, "cannot parse"),
         ("sql", "select a\nFROM x", 4, "CP01"),
         ("sql", f"select 1\n-- {'x' * 118}", 4, "121 characters"),
-        ("plpgsql", "garbage", 2, "cannot parse"),
-        ("plpgsql", GOOD.replace("end loop;", ""), 2, "cannot parse"),
+        ("plpgsql", "garbage", 3, "cannot parse"),
+        ("plpgsql", GOOD.replace("end loop;", ""), 18, "cannot parse"),
+        ("plpgsql", GOOD.replace("select null,", "garbage"), 16, "garbage"),
+        ("plpgsql", GOOD.replace(":= null", ":= 1 +"), 15, "cannot parse"),
+        ("plpgsql", GOOD.replace("v_row.user_id", "v_typo"), 15, "not a known variable"),
+        ("plpgsql", GOOD.replace(":= null", ":= 'open"), 15, "unterminated"),
+        ("plpgsq", GOOD, 2, "language"),
         ("plpgsql", GOOD.replace("count(*)", "COUNT(*)"), 5, "CP03"),
         ("plpgsql", GOOD.replace("as c where", "c where"), 9, "AL01"),
         ("plpgsql", GOOD.replace("city_id)", "city_id,1)"), 11, "LT01"),
         ("plpgsql", GOOD.replace("('u')", "(('u')"), 13, "cannot parse"),
     ],
-    ids=range(9),
+    ids=range(14),
 )
 def test_a_mistake_in_a_body_is_named_with_its_line(language, body, line, words):
     [(found_line, message)] = findings(function(language, body))
