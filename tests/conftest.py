@@ -37,8 +37,8 @@ from ops.loading.demo import command as demo_files
 from ops.loading.streets import command as osm
 from ops.servers.postgres import Server
 from tests import tiers
+from tests.support import leftovers, skips
 from tests.support import people as town
-from tests.support import skips
 from tests.support.postgres import (
     GIVEN_SERVER,
     RUN_FOLDER,
@@ -122,15 +122,8 @@ def end_killed_runs() -> None:
     """Kill the servers that earlier, killed runs left behind, and remove their files."""
     pattern = f"{PREFIX}[0-9]*-*"
     for folder in (*MEMORY.glob(pattern), *Path(tempfile.gettempdir()).glob(pattern)):
-        if psutil.pid_exists(int(folder.name.removeprefix(PREFIX).partition("-")[0])):
-            continue
-        for process in psutil.process_iter():
-            with contextlib.suppress(psutil.Error):
-                # Redis overwrites its command line and its environment.
-                cwd = process.cwd() if process.name() == "redis-server" else ""
-                if folder.name in " ".join([cwd, *process.cmdline(), *process.environ().values()]):
-                    process.kill()
-        shutil.rmtree(folder, ignore_errors=True)
+        if not psutil.pid_exists(int(folder.name.removeprefix(PREFIX).partition("-")[0])):
+            leftovers.remove(folder)
 
 
 def pytest_asyncio_loop_factories() -> dict[str, Callable[[], asyncio.AbstractEventLoop]]:
@@ -159,7 +152,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def pytest_unconfigure(config: pytest.Config) -> None:
     if not hasattr(config, "workerinput"):
-        shutil.rmtree(os.environ[RUN_FOLDER], ignore_errors=True)
+        leftovers.remove(Path(os.environ[RUN_FOLDER]))
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -11,6 +11,7 @@ import redis
 from ops.servers.ports import is_free, listens
 from ops.servers.processes import FURTHER_PORTS
 from tests.support.command import saferoute
+from tests.support.leftovers import remember_installation
 from tests.support.ports import free_port
 
 REDIS = [f"redis-{number}" for number in range(1, 7)]
@@ -57,6 +58,7 @@ class Stack:
         return saferoute("stack", *arguments, **self.environment)
 
     def up(self, *arguments: object) -> str:
+        remember_installation(self.folder / "saferoute.env")
         result = self.run("up", *arguments)
         assert result.returncode == 0, result.stderr
         return result.stdout
