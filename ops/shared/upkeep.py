@@ -97,12 +97,18 @@ def connect(address: tuple[str, int] | None = None) -> psycopg.Connection:
         if address
         else {}
     )
-    return psycopg.connect(
+    connection = psycopg.connect(
         psycopg.conninfo.make_conninfo(settings().owner_conninfo, **where),
         options=OPTIONS,
         application_name="saferoute upkeep",
         autocommit=True,
     )
+    # Commands delete files and check standbys after a commit, so it must be on disk by then.
+    connection.execute(
+        "select set_config('synchronous_commit', 'local', false)"
+        " where current_setting('synchronous_commit') = 'off'"
+    )
+    return connection
 
 
 def patiently(

@@ -32,6 +32,10 @@ begin
         set_config('application_name', p_application, true),
         set_config('transaction_read_only', p_read_only::text, true),
         set_config('role', p_role, true);
+    -- A consistency token is the flushed WAL position, so a DBA's default must not let the commit return earlier.
+    if not p_read_only and current_setting('synchronous_commit') = 'off' then
+        perform set_config('synchronous_commit', 'local', true);
+    end if;
     -- Run the request in a separate statement from the one that sets the role. Within that same statement, privileges
     -- would still be checked against the login role (authenticator).
     execute p_statement into body, row_count, total_count using p_arguments;
