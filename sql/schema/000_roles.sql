@@ -167,12 +167,12 @@ begin
             -- Make analysts' sessions read-only, so that a write is rejected before it is planned, even on a server
             -- that is not a standby.
             ('analyst', 'default_transaction_read_only', 'on'),
-            -- A standby refuses every query of a serializable transaction, which a DBA may have made the default.
-            ('analyst', 'default_transaction_isolation', 'read committed'),
             -- End analysts' sessions that are left idle in a transaction, because they would delay WAL replay on the
             -- analysts' standby for hours.
             ('analyst', 'idle_in_transaction_session_timeout', '10min'),
             ('analyst', 'search_path', 'analytics, public'),
+            -- A standby refuses every query of a serializable transaction, which a DBA may have made the default.
+            ('analyst', 'default_transaction_isolation', 'read committed'),
             -- Detect a dead client host after 11 s. With the default keepalive settings, it would keep its connection
             -- slots for two hours.
             ('authenticator', 'tcp_keepalives_idle', '5'), ('worker', 'tcp_keepalives_idle', '5'),
