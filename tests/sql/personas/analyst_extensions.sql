@@ -1,4 +1,4 @@
--- What an analyst can execute or read outside our schemas. A function in SQL or PL/pgSQL that runs with its caller's
+-- This file tests the analysts' rights outside our schemas. A function in SQL or PL/pgSQL that runs with its caller's
 -- rights cannot get past table rights. One in C, or one that runs with its owner's rights, can, so each is listed here.
 select plan(9);
 create extension if not exists pg_stat_statements schema public;
