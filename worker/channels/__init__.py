@@ -45,7 +45,9 @@ class Message:
     others with the same wording.
     """
     keys: Mapping[str, str] = field(default_factory=dict, repr=False)
-    """The browser's `p256dh` and `auth` for web push, or the `secret` of a webhook."""
+    """The browser's `p256dh` and `auth` for web push, the `secret` of a webhook, or `takes_data`
+    for a native app that shows its notifications itself.
+    """
     event: Mapping[str, Any] = field(default_factory=dict, repr=False)
     """The machine-readable payload: a webhook's JSON, or a notification's data."""
     not_after: datetime | None = None

@@ -5,16 +5,16 @@ default credentials or a metadata server.
 """
 
 import json
+import re
 import threading
 import time
-from datetime import UTC, datetime
 from http import HTTPStatus
 from typing import Any
 
 from common.providers.firebase import KeyFileError, read_account
 from common.settings import Settings
 from worker.channels import Message, Sent
-from worker.channels.web_push import notification_content
+from worker.channels.web_push import notification_content, time_to_live_s
 from worker.outside.breakers import Service, turn
 from worker.outside.errors import RefusedError, TakenLaterError, TryAgainError
 from worker.outside.http import TOTAL_S, Answer, Outgoing
@@ -22,8 +22,8 @@ from worker.outside.http import TOTAL_S, Answer, Outgoing
 PROVIDER = "fcm"
 _SERVICE = Service(PROVIDER)
 _RENEW_BEFORE_S = 300
-_TTL_S = 4 * 3600
-"""How long FCM keeps a message for a phone that is offline."""
+_INSTALLATION_ID = re.compile(r"[\w-]{22}")
+"""A Firebase installation ID. A registration token is much longer."""
 _QUOTA_WAIT_S = 60
 """The retry delay that Google's documentation asks for after a 429 response without Retry-After."""
 
@@ -111,27 +111,26 @@ def _fcm_message(message: Message) -> dict[str, Any]:
     content = json.loads(notification_content(message))
     notification = {name: content.pop(name) for name in ("title", "body")}
     data = content.pop("event", {}) | content
-    ttl_s = _TTL_S
-    if message.not_after is not None:
-        ttl_s = max(min(ttl_s, int((message.not_after - datetime.now(UTC)).total_seconds())), 0)
+    ttl_s = time_to_live_s(message)
+    android: dict[str, Any] = {"priority": "high", "ttl": f"{ttl_s}s"}
+    aps: dict[str, Any] = {"sound": "default", "interruption-level": "time-sensitive"}
+    shown = {}
+    if message.keys.get("takes_data"):
+        # For an offline Android phone, FCM keeps only the last notification, but all data messages.
+        android["data"] = _as_strings(data | notification)
+        aps["alert"] = notification
+    else:
+        shown["notification"] = notification
+        android["notification"] = {
+            "tag": message.idempotency_key,
+            "channel_id": "alerts",
+            "sound": "default",
+        }
     return {
-        "token": message.address,
-        "notification": notification,
-        # FCM accepts only strings as data values, so encode the others as JSON.
-        "data": {
-            name: value if isinstance(value, str) else json.dumps(value)
-            for name, value in data.items()
-            if value is not None
-        },
-        "android": {
-            "priority": "high",
-            "ttl": f"{ttl_s}s",
-            "notification": {
-                "tag": message.idempotency_key,
-                "channel_id": "alerts",
-                "sound": "default",
-            },
-        },
+        "fid" if _INSTALLATION_ID.fullmatch(message.address) else "token": message.address,
+        **shown,
+        "data": _as_strings(data),
+        "android": android,
         "apns": {
             "headers": {
                 "apns-push-type": "alert",
@@ -139,8 +138,17 @@ def _fcm_message(message: Message) -> dict[str, Any]:
                 "apns-expiration": str(int(time.time()) + ttl_s),
                 "apns-collapse-id": message.idempotency_key,
             },
-            "payload": {"aps": {"sound": "default", "interruption-level": "time-sensitive"}},
+            "payload": {"aps": aps},
         },
+    }
+
+
+def _as_strings(data: dict[str, Any]) -> dict[str, str]:
+    """Encode the values that are no strings as JSON, because FCM accepts only strings."""
+    return {
+        name: value if isinstance(value, str) else json.dumps(value)
+        for name, value in data.items()
+        if value is not None
     }
 
 

@@ -2,6 +2,8 @@
 
 import json
 import time
+from datetime import UTC, datetime
+from functools import lru_cache
 from http import HTTPStatus
 from operator import itemgetter
 from typing import Any
@@ -17,15 +19,17 @@ from worker.channels import Message, Sent
 from worker.channels.shortening import shortened
 from worker.channels.webhook import host_of, raise_unless_taken
 from worker.outside.breakers import Service, turn
-from worker.outside.errors import RefusedError
+from worker.outside.errors import RefusedError, TryAgainError
 from worker.outside.http import TOTAL_S, Answer, Outgoing
 
 PROVIDER = "web_push"
 _SERVICE = Service(PROVIDER)
 _LIFETIME_S = 12 * 3600
 """Lifetime of the VAPID signature. Push services accept at most a day."""
+_RENEW_EVERY_S = 6 * 3600
+"""Apple asks for a new signature at most once an hour."""
 _TTL_S = 4 * 3600
-"""How long a push service keeps a notification for a browser that is offline."""
+"""How long a push service keeps a notification for a device that is offline."""
 _MOST_BYTES = 2_744 - 103
 """The largest payload before encryption, which adds 103 bytes. We use the lowest limit of any push
 service: Mozilla's 2,744 bytes for Firefox on Android (4,096 once encoded in base64).
@@ -47,6 +51,8 @@ class WebPush:
         self._vapid = Vapid02.from_string(key.get_secret_value())
         self._contact = contact
         self._outgoing = outgoing
+        self._started_at = time.time()
+        self._signature = lru_cache(64)(self._sign)
 
     def send(self, message: Message) -> Sent:
         """Post the notification. Raises TryAgainError, or RefusedError if it is rejected."""
@@ -64,21 +70,19 @@ class WebPush:
         """
         return None
 
+    def _sign(self, origin: str, _period: float) -> str:
+        claims = {"aud": origin, "exp": int(time.time()) + _LIFETIME_S, "sub": self._contact}
+        return str(self._vapid.sign(claims)["Authorization"])
+
     def _post(self, message: Message, content: bytes, within_s: float) -> Answer:
         """Post `content` and return the response, which is a 2xx or a 413. Other statuses raise."""
         parts = urlsplit(message.address)
-        signed = self._vapid.sign(
-            {
-                "aud": f"{parts.scheme}://{parts.netloc}",
-                "exp": int(time.time()) + _LIFETIME_S,
-                "sub": self._contact,
-            }
-        )
+        period = (time.time() - self._started_at) // _RENEW_EVERY_S
         headers = {
-            "Authorization": str(signed["Authorization"]),
+            "Authorization": self._signature(f"{parts.scheme}://{parts.netloc}", period),
             "Content-Encoding": "aes128gcm",
             "Content-Type": "application/octet-stream",
-            "TTL": str(_TTL_S),
+            "TTL": str(time_to_live_s(message)),
             "Urgency": "high" if message.is_alarm else "normal",
             # Every attempt has the same Topic, so that a retry replaces a notification that the
             # push service has not delivered yet.
@@ -90,9 +94,21 @@ class WebPush:
             answer = self._outgoing.post_to_endpoint(
                 message.address, encrypted, headers, within_s=within_s
             )
+            if (
+                answer.status == HTTPStatus.NOT_ACCEPTABLE
+            ):  # Microsoft's service throttles with 406.
+                reason = "the push service is throttling us (HTTP 406)"
+                raise TryAgainError(reason, answer.retry_after_s, is_limit=True)
             if answer.status != HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
                 raise_unless_taken(answer)
         return answer
+
+
+def time_to_live_s(message: Message) -> int:
+    """Return how long a push service may keep the message, which is at most until it expires."""
+    if message.not_after is None:
+        return _TTL_S
+    return max(min(_TTL_S, int((message.not_after - datetime.now(UTC)).total_seconds())), 0)
 
 
 def notification_content(message: Message, *, has_event: bool = True) -> bytes:

@@ -1,5 +1,7 @@
 """Tests the webhook and Web Push channels against stand-ins."""
 
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import httpx
@@ -46,6 +48,21 @@ def test_a_push_is_encrypted_for_its_browser(stand_ins, channels) -> None:
         "high",
         message.idempotency_key.replace("-", ""),
     )
+
+
+def test_pushes_share_a_signature_and_expire_with_their_warning(stand_ins, channels) -> None:
+    message = to(stand_ins, "web_push")
+    channels.send(message)
+    channels.send(replace(message, not_after=datetime.now(UTC) + timedelta(minutes=2)))
+    alert, warning = stand_ins.recorder.records("web_push")
+    assert 0 < int(warning["ttl"]) <= 120 < int(alert["ttl"])
+    assert alert["authorization"] == warning["authorization"]
+
+
+def test_a_push_that_is_throttled_with_406_is_retried(stand_ins, channels) -> None:
+    stand_ins.recorder.behave("refuse", status=406)
+    with pytest.raises(TryAgainError):
+        channels.send(to(stand_ins, "web_push"))
 
 
 LINK = "https://walks.example/alert#" + "t" * 43
