@@ -21,6 +21,9 @@ from api.schemas.types import Schema, nullable
 
 _METRES: Schema = {"type": "number"}
 _POINT: Schema = {**list_of({"type": "number"}), "description": "Longitude and latitude."}
+_WALK = record(
+    started_at=TIME, **nullables(_POINT, "start", "destination"), route=nullable(list_of(_POINT))
+)
 _ALERT: dict[str, Any] = {
     "alert_id": ID,
     "joined_alert_id": nullable(ID),
@@ -86,13 +89,8 @@ COMPONENTS: dict[str, Schema] = {
         message=nullable(TEXT),
         messages=list_of(record(at=TIME, text=TEXT)),
         battery_pct=nullable({"type": "number"}),
-        walk=nullable(
-            record(
-                started_at=TIME,
-                **nullables(_POINT, "start", "destination"),
-                route=nullable(list_of(_POINT)),
-            )
-        ),
+        **nullables(_WALK, "walk", "first_walk"),
+        concern_at=nullable(TIME),
         walk_note=nullable(TEXT),
         path=list_of(record(lon=LON, lat=LAT, at=nullable(TIME))),
     ),
@@ -148,6 +146,13 @@ COMPONENTS: dict[str, Schema] = {
         act_before=TIME,
     ),
     "ContactNews": record(type={"const": "contact"}, **_EVENT_FIELDS, contact_id=ID, name=TEXT),
+    "UnreachableAddress": record(
+        contact_id=nullable(ID),
+        name=nullable(TEXT),
+        channel=TEXT,
+        problem=one_of("undeliverable", "blocked"),
+        text_start_to=nullable(TEXT),
+    ),
     "AlertSettings": record(countdown_s=WHOLE, has_code=FLAG, reset_due_at=nullable(TIME)),
     "Contact": record(
         contact_id=ID,
@@ -161,6 +166,7 @@ COMPONENTS: dict[str, Schema] = {
         invited_at=nullable(TIME),
         answered_at=nullable(TIME),
         has_provider=nullable(FLAG),
+        is_undeliverable=FLAG,
         texts_blocked=FLAG,
         text_start_to=nullable(TEXT),
         is_asked_again=FLAG,
@@ -233,6 +239,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "set_alert_settings": ref("AlertSettings"),
     },
     "Emergency contacts": {
+        "my_unreachable_addresses": list_of(ref("UnreachableAddress")),
         "my_contacts": list_of(ref("Contact")),
         "add_contact": ref("Contact"),
         "update_contact": ref("Contact"),

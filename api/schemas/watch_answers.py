@@ -66,6 +66,7 @@ _WATCH: dict[str, Any] = {
     "note": nullable(TEXT),
     "to_lon": nullable(LON),
     "to_lat": nullable(LAT),
+    "unreachable": list_of(ref("UnreachableAddress")),
     "would_tell": list_of(record(contact_id=ID, name=TEXT, channel=TEXT)),
     "notice": nullable(TEXT),
 }

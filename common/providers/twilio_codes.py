@@ -4,10 +4,13 @@ import phonenumbers
 
 PASSING_ANSWERS = frozenset({20429, 21611, 22005})
 """Retryable API errors: too many concurrent requests, or a full queue of messages or calls."""
-PASSING_REPORTS = frozenset({14107, 30001, 30022})
+PASSING_REPORTS = frozenset({14107, 30001, 30003, 30017, 30022})
 """Retryable values of `ErrorCode` in the status callback of an SMS that Twilio had accepted. They
-mean too many messages between two numbers, a full queue, or a carrier's rate limit.
+mean too many messages between two numbers, a full queue, a phone that is off or out of reach, a
+congested network, or a carrier's rate limit.
 """
+DEAD_NUMBER = frozenset({21211, 21614})
+"""API errors which say that the number is invalid, or takes no SMS."""
 BLOCKED = 21610
 """The recipient has opted out by texting STOP. Twilio rejects messages to them from that sender
 until they text START.
@@ -23,8 +26,11 @@ _UNREACHABLE = (
     "the sender cannot reach {country}: set SAFEROUTE_TWILIO_CODES_NUMBER to a number that can, "
     "or add a provider for that country"
 )
+_DAILY_CAP = "a carrier's daily cap is used up: have it raised, and state it in ops.senders"
+_FRAUD_FILTER = "the fraud filter blocks this number for now: add it to Twilio's Global Safe List"
 _ACCOUNT_PROBLEMS = {
     **dict.fromkeys(map(str, WRONG_SENDER), _UNREACHABLE),
+    "10004": "too many calls at once: add a business profile, or state the limit in ops.senders",
     "20005": "the account is not active: add credit, or ask Twilio's support",
     "30002": "the account is suspended: add credit, or ask Twilio's support",
     "21215": "calls to {country} are blocked: allow them in Twilio's Voice Geo Permissions",
@@ -33,6 +39,11 @@ _ACCOUNT_PROBLEMS = {
     "30024": _UNREGISTERED + "complete its registration with the carriers",
     "30032": _UNREGISTERED + "complete its toll-free verification",
     "30034": _UNREGISTERED + "add it to an approved A2P 10DLC campaign",
+    "30023": _DAILY_CAP,
+    "30027": _DAILY_CAP,
+    "30036": "the SMS has expired in Twilio's queue: state the sender's rate in ops.senders",
+    "30450": _FRAUD_FILTER,
+    "30453": _FRAUD_FILTER,
     "63038": "the account's daily limit of messages is used up: wait, or have Twilio raise it",
 }
 

@@ -23,6 +23,12 @@ groups:
         labels: {severity: page}
         annotations:
           summary: An alert has reached no contact. Run `saferoute alerts dead-letters`.
+      # One or two alerts may only mean that phones are off.
+      - alert: SafeRouteReceiptsOverdue
+        expr: max(saferoute_alerts_unconfirmed) >= 3
+        labels: {severity: page}
+        annotations:
+          summary: The SMS of alerts may be waiting at the provider. Check its rate in ops.senders.
       - alert: SafeRouteDeliveriesLate
         expr: max(saferoute_deliveries_oldest_seconds) > 15
         labels: {severity: page}

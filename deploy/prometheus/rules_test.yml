@@ -131,6 +131,8 @@ tests:
         values: 1x80
       - series: 'saferoute_alerts_unreached'
         values: 0x39 1x40
+      - series: 'saferoute_alerts_unconfirmed'
+        values: 2x39 3x40
       - series: 'saferoute_dead_letters'
         values: 0x39 3x40
     promql_expr_test:
@@ -141,6 +143,7 @@ tests:
         eval_time: 10m15s
         exp_samples:
           - {labels: '{alertname="SafeRouteAlertReachedNobody"}', value: 1}
+          - {labels: '{alertname="SafeRouteReceiptsOverdue"}', value: 1}
 
   - name: walks that are not checked page although the workers run
     interval: 15s

@@ -227,7 +227,7 @@ def read(conninfo: str) -> Model:
         with connection.cursor(row_factory=class_row(Input)) as cursor:
             inputs = cursor.execute(
                 "select name, low, likely, high, unit, meaning, source, as_of, is_measured"
-                " from core.plan_inputs order by name"
+                " from core.plan_assumptions order by name"
             ).fetchall()
         with connection.cursor(row_factory=class_row(Quantity)) as cursor:
             quantities = cursor.execute(

@@ -132,6 +132,7 @@ def savings(model: Model, wish: Wish) -> Iterator[dict[str, object]]:
         ("half the positions a minute", "positions_a_minute", 0.5),
         ("codes by e-mail instead of texts, for half of the people", "codes_a_user", 0.5),
         ("half the texts to each contact of an alert", "texts_a_contact", 0.5),
+        ("half the warnings by push instead of texts", "warnings_a_walk", 0.5),
         ("no review by the strong model", "ai_review_share", 0.0),
     ):
         known = wish.given.get(name, model.inputs[name])

@@ -11,6 +11,10 @@ from tests.fixtures.webhooks import signature
 from tests.support.serving import bearer
 
 PUBLIC = "https://walks.example/app"
+_SECOND_TIER = """
+select core.queue_deliveries(core.apply_alert_event(a, 'tier_due', 'time', '{"tier": 2}'))
+from core.alerts as a where alert_id = %s and tier < 2
+"""
 
 
 class Alert:
@@ -44,9 +48,6 @@ class Alert:
     def claim(self, channel: str) -> Any:
         """Claim the delivery as a worker does, without recording an outcome yet."""
         self.database.execute(
-            "update core.alerts set tier = 2 where alert_id = %s and tier < 2", [self.alert_id]
-        )
-        self.database.execute(
             "update core.alert_deliveries set next_attempt_at = now() where delivery_id = %s",
             [self.delivery(channel)],
         )
@@ -56,6 +57,8 @@ class Alert:
         return self.database.execute(query, arguments).fetchone()[0]
 
     def delivery(self, channel: str) -> uuid.UUID:
+        if channel == "voice":
+            self.database.execute(_SECOND_TIER, [self.alert_id])
         query = (
             "select delivery_id from core.alert_deliveries"
             " where alert_id = %s and channel = %s order by tier limit 1"

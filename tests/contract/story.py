@@ -159,6 +159,7 @@ class Story:
         for name in ("decline_contact", "accept_contact", "withdraw_contact"):
             self.anybody.call(name, token=rui["token"])
         self.robin.call("my_contacts")
+        self.robin.call("my_unreachable_addresses")
         self.robin.call("remove_contact", contact_id=ids[2])
         again = self._invited("Zoë")
         self.robin.call("resend_contact_invitation", contact_id=again["contact_id"])

@@ -161,7 +161,7 @@ def test_a_text_from_an_unregistered_sender_is_sent_again(alert: Alert) -> None:
     assert error.endswith("not registered for US (+1): add it to an approved A2P 10DLC campaign")
 
 
-@pytest.mark.parametrize("code", ["14107", "30001", "30022"])
+@pytest.mark.parametrize("code", ["14107", "30001", "30003", "30022"])
 def test_a_text_that_failed_temporarily_is_sent_again(alert: Alert, code: str) -> None:
     for _ in range(2):  # Twilio may send the same callback twice.
         assert alert.status("failed", ErrorCode=code).status_code == 204
@@ -178,15 +178,13 @@ def test_a_text_that_failed_temporarily_is_sent_again(alert: Alert, code: str) -
     assert alert.delivery_state() == "sent"
 
 
-def test_retries_stop_at_the_attempt_limit(alert: Alert) -> None:
-    policy = "select attempts from core.delivery_policies where channel = 'sms'"
-    (attempts,) = alert.database.execute(policy).fetchone()
-    for number in range(1, attempts):
-        alert.status("failed", ErrorCode="30001")
-        alert.sid = f"SM{number}{uuid.uuid4().hex}"
-        assert alert.send()["attempts"] == number + 1
-    alert.status("failed", ErrorCode="30001")
-    assert alert.delivery_state() == "failed"
+@pytest.mark.parametrize("code", ["10004", "30003", "30023", "30027", "30036", "30450", "30453"])
+def test_a_temporary_refusal_is_retried_while_the_alert_is_open(alert: Alert, code: str) -> None:
+    for _ in range(10):
+        alert.status("failed", ErrorCode=code)
+        assert alert.delivery_state() == "queued"
+        alert.sid = f"SM{uuid.uuid4().hex}"
+        assert alert.send()["template"] == "alert_sos"
 
 
 def test_a_failed_text_is_not_retried_after_the_alert_ends(alert: Alert) -> None:

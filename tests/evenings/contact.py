@@ -1,6 +1,7 @@
 """A person with an account, and what she does as somebody's contact."""
 
 import hashlib
+import math
 from functools import partial
 
 from tests.evenings.evening import Evening
@@ -24,7 +25,7 @@ class Contact:
         self.phone = f"+44207946010{NAMES.index(name)}"
         self.address = f"{name.lower()}@mail.example" if traits.get("email") else self.phone
         self.code = CANCEL_CODE if traits.get("code") else None
-        self.invitations, self._trackers = {}, {}
+        self.invitations, self._trackers, self._is_asleep = {}, {}, False
         evening.owners |= {self.phone: name, self.address: name}
         self.server.run(_SIGN_UP, self.user_id, self.phone)
         if self.code:
@@ -80,6 +81,8 @@ class Contact:
 
     def read(self, about, templates, is_call=False, is_old=False) -> Message | None:
         """Return the message that she answers. A call can be answered for a minute."""
+        if self._is_asleep and about != self.name:
+            return None
         since = self.evening.now - (60 if is_call else _OLDEST_S)
         sent = self.record.sent(about, templates, self.name, since)
         found = [
@@ -88,6 +91,17 @@ class Contact:
             if (m.channel == "voice") == is_call and (is_call or m.token or m.template in ARRIVALS)
         ]
         return found[0 if is_old else -1] if found else None
+
+    def switches_off(self, seconds=math.inf):
+        """Become unreachable for alerts. Without an end, her number is dead."""
+        if self.address == self.phone:
+            self.evening.provider.switch_off(self.name, seconds)
+
+    def falls_asleep(self):
+        """Answer no call and no alarm for the rest of a long night."""
+        self._is_asleep = True
+        self.evening.provider.ignore_calls(self.name)
+        self.evening.last_until(self.evening.now + 3000)
 
     def accepts(self):
         for about in self.invitations:

@@ -1,4 +1,4 @@
-"""The course of an evening: its agenda, the network, the workers and the provider."""
+"""The course of an evening: its agenda, the network and the workers."""
 
 import heapq
 import math
@@ -6,14 +6,13 @@ from collections.abc import Callable
 from itertools import count
 from typing import Any
 
+from tests.evenings.provider import Provider
 from tests.evenings.record import Fact, Message, Record
 from tests.evenings.server import Server
 from tests.life_cycle.walker import LAT, LON
 
 _METRES = 111_195
 _EAST = _METRES * math.cos(math.radians(LAT))
-_REPORT_S = 20
-"""The provider reports a lost message after this time."""
 
 
 def degrees(place: complex) -> dict[str, float]:
@@ -29,7 +28,8 @@ class Evening:
         """Maps each address to the name of the person who reads it."""
         self._agenda: list[tuple[float, int, Callable[[], Any]]] = []
         self._numbers = count(1)
-        self._off_until, self._work_at, self._until_loss = 0.0, math.inf, -1
+        self._off_until, self._work_at = -math.inf, math.inf
+        self.provider = Provider(self, self._deliver)
 
     @property
     def now(self) -> float:
@@ -68,11 +68,8 @@ class Evening:
 
     def is_off(self, seconds: int = 100) -> None:
         self._off_until = self.now + seconds
-        self.record.delays.append((self.now, self._off_until + 90))
+        self.record.add_delay(self.now, self._off_until + 90)
         self.last_until(self._off_until + 200)
-
-    def loses(self, nth: int = 0) -> None:
-        self._until_loss = nth
 
     def run(self) -> None:
         while True:
@@ -84,16 +81,11 @@ class Evening:
             if at < work_at:
                 heapq.heappop(self._agenda)[2]()
             else:
-                sent, self._work_at = self.server.work()
+                sent, self._work_at = self.server.work(self.provider.is_up)
                 for claim in sent:
-                    self._deliver(claim)
+                    self.provider.take(claim)
 
     def _deliver(self, claim: dict[str, Any]) -> None:
-        if "delivery_id" in claim:
-            self._until_loss -= 1
-            if self._until_loss == -1:
-                self._lose(claim)
-                return
         to, given = self.owners[claim["address"]], claim["parameters"]
         place = given.get("lon") and complex(
             (given["lon"] - LON) * _EAST, (given["lat"] - LAT) * _METRES
@@ -105,18 +97,6 @@ class Evening:
                 token=(given.get("link") or "").partition("#")[2],
                 place=place,
                 key=claim["idempotency_key"],
-                is_retry=claim["attempts"] > 1,
+                says_at=given.get("raised_at") and self.server.seconds(given["raised_at"]),
             )
         )  # fmt: skip
-
-    def _lose(self, claim: dict[str, Any]) -> None:
-        report = {"p_provider": "twilio", "p_provider_id": claim["claim_id"], "p_status": "failed"}
-        self.record.delays.append((self.now, self.now + _REPORT_S + 15))
-        to, about = self.owners[claim["address"]], claim["parameters"]["from_name"]
-        self.note("lost", about, who=to)
-
-        def fail() -> None:
-            self.server.run("select setseed(0)")  # The delay of a retry is random.
-            self.server.call("tasks.note_provider_status", **report, p_retry_after_s=10)
-
-        self.send(fail, _REPORT_S)

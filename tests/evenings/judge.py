@@ -16,7 +16,9 @@ from tests.evenings.record import (
     CALLS,
     CONCERNS,
     ENDS,
+    ENDS_THAT_TELL_A_CALL,
     GRACE_S,
+    REPEATS,
     WARNINGS,
     Fact,
     Message,
@@ -68,13 +70,42 @@ def _taken_back(r: Record, press: Fact, until: float) -> bool:
     return any(f.kind == "said_home" or _walker_knew(r, f, press) for f in ends)
 
 
+def _reachable(r: Record, her: str, since: float, seconds: float) -> Iterator[tuple[str, float]]:
+    """Yield each contact who could be reached for that long after `since`, and by when."""
+    for who in r.contacts(her, since, since):
+        due = r.after(since, seconds, who)
+        if due <= r.until and who in r.contacts(her, since, due):
+            yield who, due
+
+
+def _alarms_go_on(r: Record, her: str) -> Findings:
+    acts = r.of(her, "helped", "chatted", "closed", "ended", "said_home", "withdrew")
+    until = min([r.until, *(f.at for f in acts + r.sent(her, ENDS | {"acknowledged"}))])
+    for first in r.sent(her, ALARMS)[:1]:
+        for who, due in _reachable(r, her, first.at + 700, 1300):
+            if due < until:
+                yield r.sent(her, ALARMS, who, first.at + 700, due), "an alarm gave up", due
+    presses = r.of(her, "pressed")
+    for press in presses[:1]:
+        due = r.after(press.at, 300)
+        is_alone = r.contacts(her, press.at, due) and not r.sent(her, ALARMS, until=due)
+        if is_alone and due < until and not any(f.is_silent for f in presses):
+            yield r.sent(her, {"nobody_reached"}), "she believed that help was coming", due
+        for m in r.sent(her, ALARMS)[:1] if not r.of(her, "lost") else ():
+            since = max(f.at for f in [press, *r.of(her, "accepted")]) + 35
+            ahead = {
+                name for at, channel, name in r.queue if channel == "sms" and since < at < m.at
+            }
+            yield not ahead & REPEATS, "a call for help waited behind repeats", m.at
+
+
 def calls_are_told(r: Record, her: str) -> Findings:
+    yield from _alarms_go_on(r, her)
     for press in r.of(her, "pressed"):
-        due = r.after(press.at, _SOON_S)
-        if due > r.until or _taken_back(r, press, due):
-            continue
-        for who in r.contacts(her, press.at, due):
-            told = r.sent(her, CALLS | {"resolved_after_call"}, who, press.at, due)
+        for who, due in _reachable(r, her, press.at, _SOON_S):
+            if _taken_back(r, press, due):
+                continue
+            told = r.sent(her, CALLS | ENDS_THAT_TELL_A_CALL, who, press.at, due)
             looks = [f for f in r.of(her, "looked") if f.who == who and press.at <= f.at <= due]
             yield told or looks, "a call for help was not told", press.at
             pages = [r.pages[m.alert] for m in told if m.alert in r.pages]
@@ -82,7 +113,7 @@ def calls_are_told(r: Record, her: str) -> Findings:
                 words = [each["text"] for page in pages for each in page["messages"]]
                 yield press.words in words, "her words were lost", press.at
     for joined in r.of(her, "accepted"):
-        due = r.after(joined.at, _SOON_S)
+        due = r.after(joined.at, _SOON_S, joined.who)
         ends = r.of(her, "ended", "closed", "said_home")
         since = max((f.at for f in ends if f.at <= due), default=0)
         is_open = any(
@@ -130,12 +161,15 @@ def missing_walkers_are_reported(r: Record, her: str) -> Findings:
         deadline = max(deadline, r.after(sign.at, 900 if sign.wants_time else 660))
     # The warnings begin again after she has passed her door, where she might have gone in.
     at_door = [f.at + 60 for f in r.of(her, "was_at") if abs(f.place) < 100]
-    due = r.after(max([deadline, *at_door]), 2 * GRACE_S + 90)
-    if due > r.until or any(f.at <= due for f in r.of(her, "got_home")):
-        return
+    for m in r.sent(her, CONCERNS, since=deadline) if r.of(her, "walked_before") else ():
+        if r.sent(her, CONCERNS, m.to, until=0):
+            yield m.says_at > 0, "an alarm described her earlier walk", m.at
     # A contact who closes the alarm after her arrival time has had the report.
     since = min(walk.due for walk in walks) if signs else deadline
-    for who in r.contacts(her, walks[0].at, due):
+    for who, due in _reachable(r, her, max([deadline, *at_door]), 2 * GRACE_S + 90):
+        is_home = any(f.at <= due for f in r.of(her, "got_home"))
+        if is_home or who not in r.contacts(her, walks[0].at, due):
+            continue
         reports = r.sent(her, ALARMS | {"ended_without_code"}, who, until=due)
         if any(f.who == who for f in r.of(her, "lost")):
             # An alarm that the provider lost is not sent again once another contact has closed it.
@@ -178,13 +212,10 @@ def good_news_is_true(r: Record, her: str) -> Findings:
     for m in r.sent(her, {"acknowledged"}):
         yield _is_vouched_for(r, m), "nobody who knew was helping", m.at
     for left in r.of(her, "withdrew"):
-        due = r.after(left.at, _SOON_S)
-        helpers = {f.who for f in r.of(her, "helped", "chatted", "closed") if f.at <= due}
-        for who in (
-            r.contacts(her, left.at, due) if helpers == {left.who} and due <= r.until else ()
-        ):
+        for who, due in _reachable(r, her, left.at, _SOON_S):
+            helpers = {f.who for f in r.of(her, "helped", "chatted", "closed") if f.at <= due}
             news = r.sent(her, ALARMS | ENDS | {"acknowledged"}, who, until=due)
-            if news:
+            if news and helpers == {left.who}:
                 yield news[-1].template != "acknowledged", "the only helper left unnoticed", left.at
 
 
@@ -228,12 +259,14 @@ def one_story(r: Record, her: str) -> Findings:
                         "a contact was woken twice",
                         next_one.at,
                     )
-        at_once = [(m.at, m.channel, m.alert) for m in alarms if not m.is_retry]
+        at_once = [(m.at, m.channel, m.alert) for m in alarms]
         for each in at_once:
             yield at_once.count(each) == 1, "messages came in a burst", each[0]
         for alert in dict.fromkeys(m.alert for m in alarms):
             ended = r.ended_at(her, alert)
-            if r.after(ended, _SOON_S) <= r.until:
+            late = [m for m in alarms if m.alert == alert and m.channel == "voice" and m.at > ended]
+            yield not late, "a call began after the end", ended
+            if r.after(ended, _SOON_S, who) <= r.until:
                 heard = [m for m in r.sent(her, ENDS, who) if m.alert == alert]
                 saw = [
                     f

@@ -10,9 +10,14 @@ from tests.evenings.record import ALARMS, Message, Record
 from tests.evenings.server import Server
 from tests.evenings.stories import Step, clock, shrink
 
+_EARLIER_WALK_S = 4000
+"""How long before the evening an earlier walk begins."""
+
 
 def play(server: Server, steps: list[Step]) -> tuple[Verdict, Record]:
     evening = Evening(server)
+    if any(step.does == "walked_before" for step in steps):
+        server.now = -_EARLIER_WALK_S
     people = {s.who: Caller(evening, s.who, **s.how) for s in steps if s.does == "joins"}
     walkers = [
         n
@@ -26,7 +31,7 @@ def play(server: Server, steps: list[Step]) -> tuple[Verdict, Record]:
     for person in people.values():
         if not person.traits.get("undecided"):
             person.accepts()
-    actors = {**people, "Server": evening, "Provider": evening}
+    actors = {**people, "Server": evening, "Provider": evening.provider}
     for step in steps:
         is_needless = (
             step.does == "accepts"
@@ -34,7 +39,8 @@ def play(server: Server, steps: list[Step]) -> tuple[Verdict, Record]:
             and not people[step.who].traits.get("undecided")
         )
         if step.does != "joins" and step.who in actors and not is_needless:
-            evening.plan(step.at, partial(getattr(actors[step.who], step.does), **step.how))
+            at = server.now if step.does == "walked_before" else step.at
+            evening.plan(at, partial(getattr(actors[step.who], step.does), **step.how))
             evening.last_until(
                 step.at + step.how.get("late", 0) + step.how.get("again_after", 0) + 120
             )

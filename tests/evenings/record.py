@@ -11,7 +11,8 @@ CONCERNS = {
     f"alert_{cause}"
     for cause in ("overdue", "silence", "deviation", "wrong_way", "stopped", "poor_positions")
 }
-ALARMS = CALLS | CONCERNS | {"escalated", "escalated_concern", "no_news", "helper_left", "wrote"}
+REPEATS = {"escalated", "escalated_concern"}
+ALARMS = CALLS | CONCERNS | REPEATS | {"no_news", "helper_left", "wrote"}
 ALL_CLEARS = {
     "cancelled",
     "resolved",
@@ -19,7 +20,8 @@ ALL_CLEARS = {
     "resolved_by_contact",
     "resolved_after_call",
 }
-ENDS = ALL_CLEARS | {"no_all_clear", "other_alarm_open", "lapsed"}
+ENDS = ALL_CLEARS | {"no_all_clear", "other_alarm_open", "other_alarm_after_call", "lapsed"}
+ENDS_THAT_TELL_A_CALL = {"resolved_after_call", "other_alarm_after_call"}
 ARRIVALS = {"arrived", "last_seen_at_destination"}
 WARNINGS = {"pre_warning", "pre_warning_alone", "arrival_due", "warning_call"}
 
@@ -42,15 +44,18 @@ class Message:
     token: str = ""
     place: complex | None = None
     key: str | None = None
-    is_retry: bool = False
+    says_at: float | None = None
+    """The time that the text gives for the alarm."""
 
 
 @dataclass
 class Record:
     facts: list[Fact] = field(default_factory=list)
     messages: list[Message] = field(default_factory=list)
-    delays: list[tuple[float, float]] = field(default_factory=list)
-    """The periods in which the server was off, or the provider held a message that it then lost."""
+    delays: list[tuple[float, float, str | None]] = field(default_factory=list)
+    """The periods in which no message could arrive, each with the only person concerned, if any."""
+    queue: list[tuple[float, str, str]] = field(default_factory=list)
+    """The time, channel and template of everything that has left a sender with a rate."""
     pages: dict[str, dict[str, Any]] = field(default_factory=dict)
     """Maps each alert's id to its page at the end of the evening, if a contact could open it."""
     until: float = 0
@@ -58,7 +63,9 @@ class Record:
     def of(self, about: str, *kinds: str) -> list[Fact]:
         return [fact for fact in self.facts if fact.kind in kinds and fact.about == about]
 
-    def sent(self, about, templates=None, to=None, since=0.0, until=math.inf) -> list[Message]:
+    def sent(
+        self, about, templates=None, to=None, since=-math.inf, until=math.inf
+    ) -> list[Message]:
         return [
             m
             for m in self.messages
@@ -68,12 +75,15 @@ class Record:
             and since <= m.at <= until
         ]
 
-    def after(self, start: float, seconds: float) -> float:
-        """Return when the server and the provider have worked for that long since `start`."""
+    def add_delay(self, since: float, until: float, who: str | None = None) -> None:
+        self.delays.append((since, until, who))
+
+    def after(self, start: float, seconds: float, who: str | None = None) -> float:
+        """Return when the server, the provider and this phone have worked for that long."""
         end = start + seconds
-        for since, until in sorted(self.delays):
+        for since, until in sorted(each[:2] for each in self.delays if each[2] in (None, who)):
             if since <= end and until > start:
-                end += until - max(since, start)
+                end, start = end + until - max(since, start), until
         return end
 
     def contacts(self, about: str, since: float, until: float) -> list[str]:

@@ -72,9 +72,9 @@ class Server(Catalogue):
             return {"code": error.sqlstate}
         return json.loads(result or "{}") if self.functions[name].returns_json else result
 
-    def work(self) -> tuple[list[dict[str, Any]], float]:
+    def work(self, is_provider_up: bool = True) -> tuple[list[dict[str, Any]], float]:
         """Let the workers run. Return what they sent, and when they next have work."""
-        sent, due = self.run("select evening.work(), evening.next_work()")
+        sent, due = self.run("select evening.work(%s), evening.next_work()", is_provider_up)
         return sent, max(due - self._began, self.now + 1) if due else float("inf")
 
     def _note(self, notice: psycopg.errors.Diagnostic) -> None:

@@ -62,7 +62,8 @@ def draw(seed: int) -> list[Step]:
     author = _Author if seed < FIRST_HECTIC_SEED else _HecticAuthor
     if seed >= FIRST_SEED_OF_RIDES:
         author = _AuthorOfRides
-    return sorted(author(seed).evening(), key=lambda step: step.at)
+    drawing = author(seed)
+    return sorted([*drawing.evening(), *drawing.troubles()], key=lambda step: step.at)
 
 
 class _Author(Random):
@@ -107,6 +108,24 @@ class _Author(Random):
             yield self.step(self.randint(20, 1300), "Server", "is_off", seconds=seconds)
         if self.maybe(0.15):
             yield self.step(self.randint(1, 600), "Provider", "loses", nth=self.randrange(5))
+
+    def troubles(self) -> Iterator[Step]:
+        """Yield what keeps messages from people, and an earlier walk."""
+        for who in self.people[1:]:
+            at = self.choice((0, self.randint(1, 900)))
+            if self.maybe(0.1):
+                yield self.step(at, who, "switches_off", seconds=self.maybe(0.7, 100, 300, 900))
+            elif self.maybe(0.04):
+                yield self.step(at, who, "falls_asleep")
+        at = self.randint(1, 900)
+        if self.maybe(0.08):
+            yield self.step(at // 2, "Provider", "loses", nth=self.randrange(5), for_good=True)
+        elif self.maybe(0.06):
+            yield self.step(at, "Provider", "is_down", seconds=self.choice((30, 200, 720)))
+        elif self.maybe(0.1):
+            yield self.step(1, "Provider", "is_crowded" if self.maybe(0.1) else "is_slow")
+        if self.maybe(0.06):
+            yield self.step(0, "Ana", "walked_before", left_alarm=self.maybe(0.6))
 
     def walk(self, who: str) -> Iterator[Step]:
         by_time = self.maybe(0.6)

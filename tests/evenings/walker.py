@@ -80,6 +80,19 @@ class Walker(Contact):
             self.ahead.append(-300j if route == "past_home" else 300)
         self.evening.plan(self.evening.now + _FIX_S, self._move)
 
+    def walked_before(self, left_alarm=False):
+        """Walk to the start before the evening begins, and perhaps forget to say so."""
+        walk, evening = self.evening.new_id(), self.evening
+        ends = [*degrees(START + 900j).values(), *degrees(START).values()]
+        named = dict(zip(("from_lon", "from_lat", "to_lon", "to_lat"), ends, strict=True))
+        self.rpc("start_journey", journey_id=walk, **named)
+        due = self.server.time(evening.now + 600)
+        self.rpc("watch_journey", journey_id=walk, expected_at=due, silence_after=None)
+        end = partial(self.rpc, "end_journey", journey_id=walk, code=self.code)
+        evening.send(lambda: None)
+        evening.send(partial(end, arrived=not left_alarm), -evening.now - 1 if left_alarm else 500)
+        evening.note("walked_before", self.name)
+
     def starts_again(self):
         if self._is_timer or self._is_in_taxi:  # Her laptop continues these instead.
             return

@@ -16,7 +16,7 @@ from tests.support.waiting import wait_for
 _MISSING = """
 select count(*)
 from core.alerts as a
-cross join lateral core.contact_channels(a.user_id) as w
+cross join lateral core.recipient_addresses(a.alert_id) as w
 where w.channel = any((select channels from core.escalation_steps where cause = '*')::text[])
     and a.user_id is distinct from core.self_test_user()
     and not exists (

@@ -13,6 +13,7 @@ from common.settings import Settings
 from common.system.paths import REPOSITORY
 from ops.deployment.checklist import configuration, runner
 from ops.deployment.install.findings import Finding
+from tests.fixtures.stand_ins import StandIns
 from tests.support.command import owners_environment, saferoute_here
 from tests.support.ports import free_port
 from tests.support.source_files import source_files
@@ -86,3 +87,18 @@ def test_failures_for_three_recipients_in_a_row_are_a_problem(own_db: psycopg.Co
     )
     assert after("cy", error="smtp: 554")[0] == "problem"
     assert after("di", error=None)[0] == "warning"
+
+
+def test_the_rates_of_senders_are_asked_for(own_db: psycopg.Connection) -> None:
+    own_db.execute("""insert into ops.senders (channel, provider, per_second)
+        values ('sms', 'twilio', 1), ('voice', 'twillio', 1)""")
+    own_db.commit()
+    environment = owners_environment(own_db) | {"SAFEROUTE_REDIS_HOSTS": f"127.0.0.1:{free_port()}"}
+    with StandIns() as stand_ins:
+        printed = saferoute_here("check", "--json", **environment | stand_ins.settings).stdout
+    found = [each for each in json.loads(printed) if each["subject"] == "senders"]
+    assert [(each["level"], each["text"].partition(",")[0]) for each in found] == [
+        ("ok", "twilio (sms) sends 1 a second"),
+        ("warning", "the rate of twilio (voice) is unknown"),
+        ("warning", "ops.senders has limits for twillio (voice)"),
+    ]

@@ -26,7 +26,7 @@ from tests.support.upkeep import day
 pytestmark = pytest.mark.xdist_group("people")
 
 OWNER_ONLY = 0o600
-WITHHELD = ("held_contacts", "contact_messengers", "left_trackers")
+WITHHELD = ("alert_recipients", "contact_messengers", "left_trackers")
 """The tables whose rows are erased but not exported. Held contacts would reveal that an open alert
 keeps its own copy of the contacts, and a messenger's topic lets its reader follow the alerts.
 A left tracker could reveal a hidden alert.

@@ -24,7 +24,7 @@ _REASONS = {
         tasks.sweep_reports, tasks.claim_segment_texts, tasks.note_segment_texts,
         tasks.prepare_segment_texts, tasks.put_back_segment_texts, tasks.note_text_batch,
         tasks.note_ai_trouble, tasks.offer_ai_model, tasks.reserve_ai_call, tasks.settle_ai_call,
-        tasks.offer_channel,
+        tasks.offer_channel, tasks.offer_senders,
         tasks.begin_outbound, tasks.end_outbound, tasks.claim_reply_look, tasks.note_reply_look,
         tasks.offer_messenger
     """,

@@ -129,7 +129,7 @@ begin
             ) as c
             where t.name in (
                 'alerts', 'alert_deliveries', 'alert_settings', 'owed_messages', 'watches', 'outbound_messages',
-                'inbox_entries', 'contacts', 'held_contacts'
+                'inbox_entries', 'contacts', 'alert_recipients'
             )
         ))
     );

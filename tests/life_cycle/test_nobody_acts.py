@@ -35,7 +35,9 @@ OPENINGS = (
 )
 FINAL = {"alerts": {"resolved", "cancelled", "lapsed"}, "watches": {"ended"}}
 MOST_MESSAGES = 20
-"""The most messages and calls that one person may get about one alert or one watch."""
+"""The most messages and calls that one person may get about one alert or watch, without repeats."""
+REPEATS = 14
+"""The repeats of an unanswered alert until it lapses. Each is an SMS and a call."""
 THREE_DAYS = [60] * 5 + [300] * 12 + [3600] * 3 + [4 * 3600] * 17
 """The seconds between two runs of the workers."""
 NOT_AN_END = ("alert", "duress", "updated", "acknowledged", "reminder")
@@ -71,7 +73,8 @@ def faults_at_the_end(town: Town, walker: Walker, alerts_before: int) -> list[st
         found.append(f"{counts['alerts'] - alerts_before} more alerts were raised")
     for name in ("Zoë", *CONTACTS):
         sent = town.sent_to(walker.address(name))
-        if len(sent) > MOST_MESSAGES * max(counts["watches" if name == "Zoë" else "alerts"], 1):
+        most = MOST_MESSAGES + (0 if name == "Zoë" else 2 * REPEATS)
+        if len(sent) > most * max(counts["watches" if name == "Zoë" else "alerts"], 1):
             found.append(f"{name} got {dict(Counter(one['template'] for one in sent))}")
     waiting = town.column(
         "select kind from core.alert_deliveries where user_id = %s and state = 'queued'",

@@ -77,8 +77,8 @@ class Platform:
         """
 
         def find() -> Path | None:
-            # No beat runs here, so repeat the task that skips a walker whom a worker has locked.
-            self.database.execute("select tasks.escalate()")
+            # No beat runs here, so do its work. An old worker sends only one message of a task.
+            self.database.execute("select tasks.escalate(), tasks.nudge(100)")
             paths = (p for p in self.outbox.glob("[!.]*.txt") if "/safety" not in p.read_text())
             return next((p for p in paths if p.read_text().startswith(f"To: {address}\n")), None)
 

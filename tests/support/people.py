@@ -58,7 +58,8 @@ EVERYWHERE = {
     "alert_aliases": 1,
     "alert_positions": 1,
     "check_in_links": 1,
-    "held_contacts": 1,
+    "alert_recipients": 1,
+    "failing_addresses": 1,
     "inbox_entries": 1,
     "inboxes": 1,
     "alert_events": 2,
@@ -227,6 +228,11 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
     db.execute(
         """select core.raise_alert(
             gen_random_uuid(), %s, null, 'sos', -77.03, 38.91, 'by the river', false, false)""",
+        [user_id],
+    )
+    db.execute(
+        """insert into core.failing_addresses (user_id, address)
+        select user_id, address from core.contacts where user_id = %s""",
         [user_id],
     )
     db.execute(

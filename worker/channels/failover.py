@@ -15,6 +15,7 @@ from common.providers.senders import Sender
 from worker.channels import Client, Message, Sent, telemetry
 from worker.outside.errors import (
     BlockedError,
+    DeadAddressError,
     HeldBackError,
     RefusedError,
     TryAgainError,
@@ -65,7 +66,7 @@ class Failover:
         its turn, so that one that hangs cannot hold up the others.
         """
         serving = self._serving(message)
-        return serving[0].client.find(serving[0].worded(message)) if len(serving) == 1 else None
+        return _find(serving[0], serving[0].worded(message)) if len(serving) == 1 else None
 
     def send(self, message: Message) -> Sent:
         """Send the message. Raises RefusedError only if every provider has refused it, or if the
@@ -83,7 +84,7 @@ class Failover:
             provider, has_fallback = tries.pop(0)
             own = replace(provider.worded(message), has_fallback=has_fallback)
             try:
-                found = provider.client.find(own) if message.is_retry else None
+                found = _find(provider, own) if message.is_retry else None
                 sent = found or _send(provider, own)
                 if not sent.is_delayed:
                     return sent
@@ -109,6 +110,16 @@ class Failover:
                 "no provider serves this country: add it to `countries` in SAFEROUTE_PROVIDERS_FILE"
             )
         return serving
+
+
+def _find(provider: Provider, message: Message) -> Sent | None:
+    """Look for an earlier attempt. If that fails, an alarm risks a duplicate instead of waiting."""
+    try:
+        return provider.client.find(message)
+    except (TryAgainError, RefusedError) as error:
+        if isinstance(error, HeldBackError) or not message.is_alarm:
+            raise
+        return None
 
 
 def _send(provider: Provider, message: Message) -> Sent:
@@ -177,7 +188,8 @@ def _combined(failures: dict[str, Failure], *, is_retry: bool) -> Failure:
     )
     temporary = [error for error in failures.values() if isinstance(error, TryAgainError)]
     if not temporary:
-        return RefusedError(reason)
+        is_dead = any(isinstance(error, DeadAddressError) for error in failures.values())
+        return (DeadAddressError if is_dead else RefusedError)(reason)
     soonest_s = min(error.retry_after_s or 0 for error in temporary)
     if all(isinstance(error, HeldBackError) for error in temporary):
         return HeldBackError(reason, soonest_s)

@@ -17,7 +17,13 @@ from common.providers.providers_file import MailServer
 from common.settings import Settings
 from worker.channels import Message, Sent
 from worker.outside.breakers import Service, turn
-from worker.outside.errors import RefusedError, TakenLaterError, TryAgainError, UnavailableError
+from worker.outside.errors import (
+    DeadAddressError,
+    RefusedError,
+    TakenLaterError,
+    TryAgainError,
+    UnavailableError,
+)
 from worker.outside.http import CONNECT_S
 
 PROVIDER = "smtp"
@@ -29,6 +35,9 @@ server might still deliver the e-mail, and our retry would be a duplicate.
 _HURRIED_REPLY_S = 30.0
 """The same timeout if another server can send a call for help. A duplicate is the lesser harm."""
 _NOT_AVAILABLE = 421
+_THROTTLED = 454
+"""Amazon SES gives this code both for its rate and for its daily quota."""
+_NO_MAILBOX = (550, 551, 553)
 _TRANSACTION_FAILED = 554
 _NOT_SIGNED_IN = (530, 534, 535, 538)
 _ACCOUNT_RETRY_S = 60
@@ -227,7 +236,10 @@ def _error(reply: tuple[int, bytes], *, is_about_us: bool) -> TryAgainError | Re
             return TakenLaterError(
                 f"{reason}, {_SENDER}", _ACCOUNT_RETRY_S, is_account_problem=True
             )
-        return RefusedError(reason)
+        is_dead = enhanced.startswith(("5.1.", "5.2.1")) or (code in _NO_MAILBOX and not enhanced)
+        return (DeadAddressError if is_dead else RefusedError)(reason)
+    if code == _THROTTLED and b"quota" in reply[1].lower():
+        return _account_problem(reason, _QUOTA)
     # Only 421 means that the whole server is unavailable, so only it counts for the circuit
     # breaker. Other codes concern a single e-mail, sender or mailbox.
     return TryAgainError(reason) if code == _NOT_AVAILABLE else TakenLaterError(reason)

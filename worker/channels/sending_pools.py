@@ -9,8 +9,8 @@ no other worker sends a duplicate. If this process dies, the leases expire withi
 import logging
 import threading
 import time
-from collections.abc import Callable, Mapping
-from concurrent.futures import ThreadPoolExecutor, wait
+from collections.abc import Callable, Iterable, Mapping
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -41,17 +41,22 @@ renewal does no harm.
 _LOG = logging.getLogger("saferoute.worker")
 
 
-def attempt(claim: Mapping[str, Any], begun: float, work: Callable[[float], None]) -> None:
-    """Start `work` for a claim in a thread pool. It may still be running when this returns.
+def start(
+    attempts: Iterable[tuple[Mapping[str, Any], Callable[[float], None]]], begun: float
+) -> None:
+    """Start each claim's `work` in a thread pool. It may still be running when this returns.
 
     `work` is passed the monotonic time from which to count its lease, so that it can tell whether
     there is still time to send. Normally that is `begun`. For a slow channel it is the time at
     which a pool thread starts the work, because the lease is renewed during the wait.
     """
-    if claim["channel"] in _PROMPT:
-        _ATTEMPTS.start_now(partial(work, begun))
-    else:
-        _ATTEMPTS.add(claim["channel"], UUID(claim["claim_id"]), work)
+    running: list[Future[None]] = []
+    for claim, work in attempts:
+        if claim["channel"] not in _PROMPT:
+            _ATTEMPTS.add(claim["channel"], UUID(claim["claim_id"]), work)
+        elif started := _ATTEMPTS.start_now(partial(work, begun)):
+            running.append(started)
+    wait(running, _FOLLOW_S)
 
 
 class _Attempts:
@@ -64,13 +69,13 @@ class _Attempts:
         self._prompt = ThreadPoolExecutor(_PROMPT_AT_ONCE, thread_name_prefix="prompt")
         self._free = threading.Semaphore(_PROMPT_AT_ONCE)
 
-    def start_now(self, work: Callable[[], None]) -> None:
+    def start_now(self, work: Callable[[], None]) -> Future[None] | None:
         if not self._free.acquire(blocking=False):
             work()  # Waiting for a thread would use up the lease.
-            return
+            return None
         running = self._prompt.submit(_logged, work)
         running.add_done_callback(lambda _: self._free.release())
-        wait([running], _FOLLOW_S)
+        return running
 
     def add(self, channel: str, claim_id: UUID, work: Callable[[float], None]) -> None:
         with self._lock:

@@ -14,9 +14,8 @@ _LOST = frozenset({"undelivered", "failed", "canceled"})
 _ALERT_LASTS_S = 30 * 60
 """How long an alert's SMS may wait in Twilio's queue before it is dropped.
 
-If it arrived later, the contact would mistake it for a new alert. Little is lost by dropping it,
-because an alert that is unanswered for this long has been escalated with two more SMS and with
-voice calls.
+If it arrived later, the contact would mistake it for a new alert. Twilio reports the expiry, and
+the message is then sent again with a current text.
 """
 _SHORTEST_S, _LONGEST_S = 10, 36_000
 """Bounds for ValidityPeriod. Twilio accepts 1 s to 10 hours, and recommends more than 5 s."""
@@ -36,6 +35,9 @@ class Sms:
             form["StatusCallback"] = callback
         if (seconds := valid_s(message)) is not None:
             form["ValidityPeriod"] = str(seconds)
+        if message.is_alarm:
+            # A surge of real alarms in one region looks like fraud to Twilio's filter.
+            form["RiskCheck"] = "disable"
         return Sent(PROVIDER, self._account.make("Messages", message, form))
 
     def find(self, message: Message) -> Sent | None:

@@ -21,6 +21,7 @@ from worker.channels.sms_parts import parts_of
 from worker.outside.breakers import Service, turn
 from worker.outside.errors import (
     BlockedError,
+    DeadAddressError,
     HeldBackError,
     RefusedError,
     TakenLaterError,
@@ -336,7 +337,7 @@ def _error(answer: Answer) -> TryAgainError | RefusedError:
         return TryAgainError(reason, answer.retry_after_s, is_limit=answer.status == 429)
     if code in twilio_codes.PASSING_ANSWERS:
         return TakenLaterError(reason, answer.retry_after_s)
-    return RefusedError(reason)
+    return (DeadAddressError if code in twilio_codes.DEAD_NUMBER else RefusedError)(reason)
 
 
 def _time(text: object) -> datetime | None:

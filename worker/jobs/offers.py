@@ -6,6 +6,7 @@ import logging
 from functools import cache
 
 from celery import signals
+from psycopg.types.json import Jsonb
 
 from common.providers.senders import senders
 from common.settings import settings
@@ -23,11 +24,23 @@ _EVERY_ADDRESS = ("",)
 
 @app.task(name="offer_channels")
 def offer_channels() -> None:
-    """Register the channels in the database, including those that have no provider."""
+    """Register the providers in the database, and also the channels that have none."""
     for channel in _CHANNELS:
         found = senders(settings(), channel)
         prefixes = {prefix for each in found for prefix in each.countries or _EVERY_ADDRESS}
         database.call("offer_channel", channel, sorted(prefixes))
+    listed = [
+        {
+            "channel": each.channel,
+            "provider": each.provider,
+            "place": place,
+            "prefixes": each.countries or _EVERY_ADDRESS,
+            "has_receipts": each.has_receipts,
+        }
+        for channel in (*_CHANNELS, "voice")
+        for place, each in enumerate(senders(settings(), channel), 1)
+    ]
+    database.call("offer_senders", Jsonb(listed))
 
 
 @app.task(name="offer_messengers")

@@ -24,6 +24,7 @@ from worker.channels.sms_parts import parts_of
 from worker.jobs import relay
 from worker.outside.errors import (
     BlockedError,
+    DeadAddressError,
     HeldBackError,
     RefusedError,
     TryAgainError,
@@ -50,9 +51,17 @@ _ALARMS_ONLY = threading.Semaphore(1)
 
 @app.task(name="deliver")
 def deliver(delivery_id: str) -> None:
-    """Send one message about an alert, unless it is already sent or claimed."""
-    claim, begun = _claimed("claim_delivery", delivery_id)
-    if claim is not None:
+    """Send the due messages of this delivery's alert, except those that are already claimed."""
+    try:
+        claims, begun = _claimed("claim_deliveries", delivery_id)
+    except psycopg.OperationalError:
+        raise
+    # One faulty message must not stop the others. The sweep queues a task for each of them.
+    except psycopg.DatabaseError:
+        claim, begun = _claimed("claim_delivery", delivery_id)
+        claims = [claim] if claim else []
+    attempts = []
+    for claim in claims:
         if claim["provider"] is not None:
             _LOG.warning(
                 "[message.unconfirmed] %s has not confirmed the delivery of an alert's message. "
@@ -61,7 +70,8 @@ def deliver(delivery_id: str) -> None:
                 claim["provider"],
             )
         attempt = partial(_attempt, claim, "note_sent", "note_failed")
-        sending_pools.attempt(claim, begun, telemetry.traced_attempt(claim, begun, attempt))
+        attempts.append((claim, telemetry.traced_attempt(claim, begun, attempt)))
+    sending_pools.start(attempts, begun)
 
 
 @app.task(name="send_message")
@@ -70,7 +80,7 @@ def send_message(message_id: str) -> None:
     claim, begun = _claimed("claim_message", message_id)
     if claim is not None:
         attempt = partial(_attempt, claim, "note_message_sent", "note_message_failed")
-        sending_pools.attempt(claim, begun, attempt)
+        sending_pools.start([(claim, attempt)], begun)
 
 
 @app.task(name="sweep")
@@ -129,9 +139,9 @@ def escalate() -> None:
 
 
 @database.patient
-def _claimed(function: str, row_id: str) -> tuple[dict[str, Any] | None, float]:
-    """Claim a row by calling `tasks.<function>`. Return the claim (None if the row cannot be
-    claimed) and the monotonic time just before the call, from which the lease is counted.
+def _claimed(function: str, row_id: str) -> tuple[Any, float]:
+    """Claim rows by calling `tasks.<function>`. Return its result, and the monotonic time just
+    before the call, from which the lease is counted.
     """
     begun = time.monotonic()
     return database.call(function, row_id), begun
@@ -173,6 +183,8 @@ def _attempt(claim: Mapping[str, Any], sent: str, failed: str, begun: float) -> 
         noted = database.call_retrying(failed, claim["claim_id"], error.reason, None, True)
         if isinstance(error, BlockedError):
             database.call_retrying("note_blocked_number", claim["address"], error.sender)
+        elif isinstance(error, DeadAddressError):
+            database.call_retrying("note_dead_address", claim["idempotency_key"])
     else:
         # For a message about an alert, pass the number of SMS parts, because its cost is charged to
         # the budget only when it has been sent. Other messages were charged when they were queued.
@@ -199,18 +211,12 @@ def _waits_for_provider(message: Message, error: TryAgainError) -> bool:
 
 
 def _send(claim: Mapping[str, Any], message: Message, begun: float) -> Sent:
-    # On a retry, first look for an earlier attempt: it may have reached the provider even though
-    # its worker saw a failure.
-    try:
-        if message.is_retry and (found := channels().find(message)) is not None:
-            return found
-    except TryAgainError as error:
-        if isinstance(error, HeldBackError) or error.is_account_problem:
-            raise
-        raise UnavailableError(error.reason, error.retry_after_s) from None
     if time.monotonic() - begun > _LEASE_S - TOTAL_S:
         raise TryAgainError("the worker was too slow to start sending, and will retry", 0)
-    return channels().send(message)
+    # On a retry, first look for an earlier attempt: it may have reached the provider even though
+    # its worker saw a failure.
+    found = channels().find(message) if message.is_retry else None
+    return found or channels().send(message)
 
 
 def _message(claim: Mapping[str, Any]) -> Message:

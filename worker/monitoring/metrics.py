@@ -124,6 +124,11 @@ _GAUGES = {
     ),
     "deliveries_claimed": ("deliveries", "claimed", "Those that a worker sends at the moment."),
     "deliveries_retried": ("deliveries", "retried", "Those whose last attempt has failed."),
+    "alerts_unconfirmed": (
+        "deliveries",
+        "unconfirmed",
+        "Unanswered alerts whose SMS have had no receipt for two minutes.",
+    ),
     "messages_due": ("messages", "due", "Codes and links that are due."),
     "messages_oldest_seconds": (
         "messages",

@@ -85,8 +85,8 @@ def turn(
       account: the unit with its own limits and breaker, such as a model or a webhook's host.
       within_s: the call's deadline, which the caller must enforce.
       is_alarm: alarms have their own quota, and are sent even if the database is down.
-      is_look: the call only reads. Its success does not close the breaker, because a provider
-        may list messages while it accepts none.
+      is_look: the call only reads. It neither opens nor closes the breaker, because a provider
+        may list messages while it accepts none, or the reverse.
       cost: how many calls this one counts as.
       patience_s: the longest wait for a turn.
       may_be_trial: whether the call may be the one that tests a service whose breaker is open.
@@ -103,12 +103,16 @@ def turn(
     if given.get("is_trial") and not may_be_trial:
         _end(service, account, given, "unused")
         raise HeldBackError(_REASONS["down"].format(service.name), 0.5)
-    time.sleep(given["wait_s"])
+    if given["wait_s"]:
+        time.sleep(given["wait_s"])
     answered = "unused" if is_look else "answered"
     try:
         yield
     except BaseException as error:
-        _end(service, account, given, _outcome(error) or answered, error)
+        outcome = _outcome(error) or answered
+        _end(
+            service, account, given, "unused" if is_look and outcome == "failed" else outcome, error
+        )
         raise
     _end(service, account, given, answered)
 

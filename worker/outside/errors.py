@@ -50,6 +50,10 @@ class RefusedError(Exception):
         self.reason = reason
 
 
+class DeadAddressError(RefusedError):
+    """The recipient's number or mailbox does not exist, or cannot take such a message."""
+
+
 class BlockedError(RefusedError):
     """The recipient has blocked our sender at the provider, for example by replying STOP."""
 

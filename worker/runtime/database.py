@@ -4,7 +4,7 @@ import os
 import select
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import lru_cache
+from functools import cache, lru_cache
 from threading import Lock
 from typing import Any
 
@@ -44,12 +44,15 @@ patient = retry(
 
 def call(function: str, *arguments: object) -> Any:
     """Call `tasks.<function>` once and return its result. Raises psycopg.Error."""
-    statement = sql.SQL("select tasks.{}({})").format(
-        sql.Identifier(function), sql.SQL(", ").join([sql.Placeholder()] * len(arguments))
-    )
     with _connection() as connection:
-        row = connection.execute(statement, arguments).fetchone()
+        row = connection.execute(_statement(function, len(arguments)), arguments).fetchone()
     return None if row is None else row[0]
+
+
+@cache
+def _statement(function: str, arguments: int) -> bytes:
+    places = sql.SQL(", ").join([sql.Placeholder()] * arguments)
+    return sql.SQL("select tasks.{}({})").format(sql.Identifier(function), places).as_bytes()
 
 
 call_retrying = patient(call)

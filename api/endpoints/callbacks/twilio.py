@@ -38,9 +38,10 @@ _STATUSES = {
     "read": "read",
     "undelivered": "failed",
     "failed": "failed",
-    # Voice calls. "completed" is not listed, because voicemail completes calls too. Only
+    # Voice calls. "completed" is no delivery, because voicemail completes calls too. Only
     # `AnsweredBy` ("human", "machine_...", "fax") shows whether a person was reached.
     "initiated": "sent",
+    "completed": "ended",
     "busy": "failed",
     "no-answer": "failed",
     "canceled": "failed",

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
+from common.providers.providers_file import ProvidersFileError
+from common.providers.senders import senders
 from common.settings import Settings
 from ops.database.schema import drift, installed, sources
 from ops.deployment import cluster_state
@@ -152,6 +154,30 @@ def messages(_: Settings) -> Verdicts:
             yield "warning", text
     if not any(row[2] for row in rows):
         yield "ok", f"{sum(row[1] for row in rows):,} sent in the last hour, and none failed"
+
+
+def sender_limits(values: Settings) -> Verdicts:
+    """Ask for the rate of each sender of SMS and calls, and name limits that apply to no sender."""
+    try:
+        known = {(each.channel, each.provider) for each in senders(values)}
+    except ProvidersFileError:
+        return  # The check of the channels reports it.
+    with connect() as connection:
+        if connection.execute("select to_regclass('core.senders')").fetchone() == (None,):
+            return  # The check of the schema asks for the migration.
+        query = "select channel, provider, per_second from core.senders where is_limited"
+        rates = {(channel, provider): rate for channel, provider, rate in connection.execute(query)}
+    manual = "docs/how-to/state-sender-limits.md"
+    for channel, provider in sorted(known | rates.keys()):
+        name = f"{provider} ({channel})"
+        if (channel, provider) not in known:
+            yield "warning", f"ops.senders has limits for {name}, which is not set up: see {manual}"
+        elif rate := rates.get((channel, provider)):
+            yield "ok", f"{name} sends {rate:g} a second, and the most urgent message leaves first"
+        elif channel in ("sms", "voice") and provider != "outbox":
+            harm = "so a new SOS can wait in its queue behind repeats"
+            remedy = f"State its rate and other limits in ops.senders: see {manual}"
+            yield "warning", f"the rate of {name} is unknown, {harm}. {remedy}"
 
 
 def hosts(_: Settings) -> Verdicts:

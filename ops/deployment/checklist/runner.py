@@ -25,7 +25,7 @@ def findings() -> list[Finding]:
         **_of_subjects({"database": operation.database, "schema": operation.schema}),
         **_of_subjects({"own changes": operation.own_changes, "channels": providers.channels}),
         **_of_subjects({each.subject: each.examine for each in providers.PROVIDERS}),
-        **_of_subjects({"messages": operation.messages}),
+        **_of_subjects({"messages": operation.messages, "senders": operation.sender_limits}),
         "concerns": operation.concerns,
         "Redis": checks.redis,
         **_of_subjects(

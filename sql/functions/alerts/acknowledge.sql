@@ -10,13 +10,13 @@ begin
     elsif not core.takes_answer(v_alert, p_contact_id, p_news) then
         return 'outdated';
     elsif not core.has_acknowledged(v_alert, p_contact_id) then
-        -- Mark this contact's deliveries as acknowledged, or cancel them if sending has not begun.
+        update core.alert_recipients as r set acknowledged_at = greatest(clock_timestamp(), v_alert.notice_at)
+        where r.alert_id = p_alert_id and r.contact_id = p_contact_id;
         update core.alert_deliveries as d set
-            state = case when d.attempts > 0 then 'acknowledged' else 'cancelled' end,
-            sent_at = case when d.attempts > 0 then coalesce(d.sent_at, clock_timestamp()) end,
-            acknowledged_at = case when d.attempts > 0 then clock_timestamp() end
-        where d.alert_id = p_alert_id and d.contact_id = p_contact_id and d.kind in (core.alert_kind(v_alert), 'updated', 'reminder')
-            and d.state in ('queued', 'sent', 'delivered', 'read');
+            state = 'acknowledged', sent_at = coalesce(d.sent_at, clock_timestamp()), acknowledged_at = clock_timestamp()
+        where d.alert_id = p_alert_id and d.contact_id = p_contact_id
+            and d.kind in (core.alert_kind(v_alert), 'updated', 'reminder')
+            and (d.state in ('sent', 'delivered', 'read') or d.state = 'queued' and d.claimed_until is not null);
         perform core.apply_alert_event(v_alert, 'acknowledged', 'contact', jsonb_build_object('contact_id', p_contact_id, 'means', p_means));
         perform core.enqueue_task('alarm', 'escalate', '[]');
     end if;

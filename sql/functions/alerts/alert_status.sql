@@ -21,10 +21,18 @@ begin
                 'channel', d.channel, 'tier', d.tier, 'state', d.state, 'due_at', d.due_at, 'attempts', d.attempts, 'sent_at', d.sent_at,
                 'delivered_at', d.delivered_at, 'read_at', d.read_at, 'acknowledged_at', d.acknowledged_at, 'error', d.error
             ) order by d.tier, d.channel, d.delivery_id) as deliveries
-            from core.shown_alerts as a
-            inner join core.shown_alert_deliveries as d using (alert_id)
+            from (
+                select
+                    s.contact_id, s.channel, s.tier, s.state, s.due_at, s.attempts, s.sent_at, s.delivered_at,
+                    s.read_at, s.acknowledged_at, s.error, s.delivery_id
+                from core.shown_alerts as a
+                inner join core.shown_alert_deliveries as s using (alert_id)
+                where a.alert_id = v_told.alert_id and s.kind = 'alert' and s.due_at < coalesce(a.ended_at, 'infinity')
+                union all
+                select p.contact_id, p.channel, p.tier, 'queued', p.due_at, 0, null, null, null, null, null, null
+                from core.planned_deliveries(v_told.alert_id) as p
+            ) as d
             left join core.contacts as c on d.contact_id = c.contact_id
-            where a.alert_id = v_told.alert_id and d.kind = 'alert' and d.due_at < coalesce(a.ended_at, 'infinity')
             group by d.contact_id
         ) as r
     ));

@@ -34,6 +34,8 @@ select json_build_object(
     'message', a.message,
     'messages', core.alert_messages(a.alert_id),
     'walk', a.kept_facts -> 'walk',
+    'first_walk', a.kept_facts -> 'first_walk',
+    'concern_at', a.kept_facts -> 'concern_at',
     'walk_note', (select string_agg(t.note, e'\n') from jsonb_array_elements_text(a.kept_facts -> 'notes') as t (note) where not a.is_drill),
     'path', case when a.ended_at is null then core.alert_path(a.alert_id) else '[]' end
 )

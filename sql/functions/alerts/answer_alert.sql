@@ -21,15 +21,13 @@ begin
         perform core.acknowledge(p_alert_id, p_contact_id, p_means, p_news);
     elsif core.takes_answer(v_alert, p_contact_id, p_news) then
         if v_alert.is_duress then
-            perform set_config('request.reads_contacts', 'on', true);
             select case
                 when count(distinct p.person) filter (where c.contact_id = any(v_alert.closed_by || p_contact_id))
                     >= least(2, count(distinct p.person)) then 'contacts'
                 when p_contact_id <> all(v_alert.closed_by) then 'contact'
             end into v_actor
-            from core.alert_contacts(v_alert.user_id, case when v_alert.holds_contacts then p_alert_id end) as c,
-                coalesce(c.contact_user_id, c.contact_id) as p (person);
-            perform set_config('request.reads_contacts', '', true);
+            from core.alert_recipients as c, coalesce(c.contact_user_id, c.contact_id) as p (person)
+            where c.alert_id = p_alert_id and c.state = 'accepted';
         end if;
         perform core.apply_alert_event(v_alert, 'resolved', v_actor, jsonb_build_object('contact_id', p_contact_id, 'means', p_means));
         perform core.enqueue_task('alarm', 'escalate', '[]');

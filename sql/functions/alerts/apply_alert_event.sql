@@ -12,6 +12,7 @@ declare
     v_is_call constant boolean := p_event in ('called', 'called_again');
     v_ends boolean;
     v_freezes boolean;
+    v_notice text;
 begin
     -- Commit synchronously, so that the event reaches a standby before we respond. A SET clause on the function would
     -- not work, because its effect ends before the commit.
@@ -30,16 +31,6 @@ begin
     -- Both codes end the alert on the walker's side in the same way, so that an onlooker cannot tell them apart.
     v_freezes := p_alert.shown_ended_at is null and (v_ends or p_event = 'duress_code');
 
-    if 'tier' = any(v_step.drops) then
-        update core.alert_deliveries as d set state = 'cancelled'
-        where d.alert_id = p_alert.alert_id and d.state = 'queued' and case
-            when v_ends or v_freezes then coalesce(d.claimed_until <= v_now, true)
-            -- The alert goes on, so the messages that are due now are still sent. Those that were only planned or
-            -- postponed (core.repeat_waits_until) are not.
-            else d.attempts = 0 and (d.error is null and d.next_attempt_at > v_now
-                or d.kind = core.alert_kind(p_alert) and d.tier > p_alert.tier)
-        end;
-    end if;
     if v_freezes then
         p_alert.shown_state := coalesce(p_content ->> 'shown', v_step.next_state);
         p_alert.shown_ended_at := case when v_is_new then '-infinity' else v_now end;
@@ -51,6 +42,16 @@ begin
         where d.alert_id = p_alert.alert_id;
     end if;
 
+    v_notice := case
+        when v_ends then v_step.next_state
+        when 'acknowledged' = any(v_step.owes) then 'acknowledged'
+        when p_event = 'reminder_due' then 'reminder'
+        when p_event = 'call_cancelled' and p_alert.call_news > 0 then p_event
+    end;
+    if v_notice is not null or v_step.headline is not null then
+        p_alert.notice := v_notice;
+        p_alert.notice_at := v_now;
+    end if;
     p_alert.state := case v_step.next_state when 'duress' then 'active' when 'duress_acknowledged' then 'acknowledged' else v_step.next_state end;
     p_alert.is_duress := p_alert.is_duress is true or p_event = 'duress_code';
     p_alert.tier := coalesce((p_content ->> 'tier')::smallint, p_alert.tier, 0);
@@ -97,6 +98,7 @@ begin
         p_alert.tier_offset := p_alert.tier;
         p_alert.headline := v_step.headline;
         p_alert.acknowledged_by := null;
+        update core.alert_recipients as r set acknowledged_at = null where r.alert_id = p_alert.alert_id;
         p_alert.closed_by := case when p_event in ('called', 'wrote') then '{}' else p_alert.closed_by end;
         p_alert.acknowledged_at := case when p_alert.is_duress then p_alert.acknowledged_at end;
     end if;
@@ -127,7 +129,8 @@ begin
             ended_by = p_alert.ended_by, ended_by_role = p_alert.ended_by_role, shown_state = p_alert.shown_state,
             shown_ended_at = p_alert.shown_ended_at, kept_facts = p_alert.kept_facts,
             news = p_alert.news, call_news = p_alert.call_news, concern = p_alert.concern, session_news = p_alert.session_news,
-            cause = p_alert.cause, is_silent = p_alert.is_silent, traceparent = p_alert.traceparent
+            cause = p_alert.cause, is_silent = p_alert.is_silent, traceparent = p_alert.traceparent,
+            notice = p_alert.notice, notice_at = p_alert.notice_at
         where a.alert_id = p_alert.alert_id;
     end if;
 

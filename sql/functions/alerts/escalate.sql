@@ -21,7 +21,8 @@ begin
         -- A concurrent run may have sent it since the list was read.
         continue when not exists (select from core.owed_messages as o where o.alert_id = v_due.alert_id and o.due_at <= clock_timestamp());
         begin
-            v_entries := v_entries || core.send_owed(core.lock_alert(v_due.alert_id));
+            v_entries := v_entries || core.send_owed(core.lock_alert(v_due.alert_id))
+                || core.report_nobody_reached(v_due.alert_id);
             v_alerts := v_alerts + 1;
         exception
             -- As in core.sweep_journeys, these are the classes of errors that one row's data can cause.

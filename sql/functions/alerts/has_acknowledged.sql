@@ -3,13 +3,10 @@ language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 begin
-    return (
-        select
-            coalesce(bool_or(d.state = 'acknowledged' and d.kind = core.alert_kind(p_alert) and d.tier > p_alert.tier_offset)
-                or p_alert.acknowledged_by = p_contact_id, false)
-            and bool_or(d.kind = 'reminder' and d.attempts > 0 and d.state in ('queued', 'sent', 'delivered', 'read')) is not true
-        from core.alert_deliveries as d
-        where d.alert_id = p_alert.alert_id and d.contact_id = p_contact_id
+    return exists (
+        select from core.alert_recipients as r
+        where r.alert_id = p_alert.alert_id and r.contact_id = p_contact_id
+            and r.acknowledged_at >= case p_alert.notice when 'reminder' then p_alert.notice_at else '-infinity' end
     );
 end
 $$;

@@ -6,10 +6,10 @@ set search_path = core, public, pg_temp
 as $$
 declare
     v_user_id uuid;
-    v_is_held boolean;
+    v_uses_recipients boolean;
     v_has_consent boolean;
 begin
-    select a.user_id, a.holds_contacts and (a.ended_at is null or p_is_sending) into v_user_id, v_is_held
+    select a.user_id, a.ended_at is null or a.holds_contacts and p_is_sending into v_user_id, v_uses_recipients
     from core.alerts as a
     where a.alert_id = p_alert_id;
     perform set_config('request.reads_contacts', 'on', true);
@@ -18,11 +18,11 @@ begin
         from (
             select c.contact_id, c.state, c.contact_user_id, c.address
             from core.contacts as c
-            where not v_is_held and c.user_id = v_user_id
+            where not v_uses_recipients and c.user_id = v_user_id
             union all
             select h.contact_id, h.state, h.contact_user_id, h.address
-            from core.held_contacts as h
-            where v_is_held and h.alert_id = p_alert_id
+            from core.alert_recipients as h
+            where v_uses_recipients and h.alert_id = p_alert_id
         ) as c
         where c.state = 'accepted' and c.contact_id = coalesce(p_contact_id, c.contact_id)
             -- Match the account or address as well as the id, because a contact keeps its id when its address changes,
@@ -34,5 +34,5 @@ begin
 end
 $$;
 comment on function core.has_consent(uuid, uuid, uuid, text, boolean) is
-'Returns whether the person with this account or address is currently an accepted contact of the alert''s walker. This function alone decides which contacts may see or change an alert. A null p_contact_id matches any contact. A contact who was removed but is still in the alert''s snapshot of contacts (core.held_contacts) counts as accepted until the alert ends. If p_is_sending is true, such a contact counts as accepted even after that, so that they get the all-clear message.';
+'Returns whether the person with this account or address is currently an accepted contact of the alert''s walker. This function alone decides which contacts may see or change an alert. A null p_contact_id matches any contact. A contact who was removed but is still in the alert''s snapshot of contacts (core.alert_recipients) counts as accepted until the alert ends. If p_is_sending is true, such a contact counts as accepted even after that, so that they can answer the all-clear.';
 grant execute on function core.has_consent(uuid, uuid, uuid, text, boolean) to saferoute_api, saferoute_tasks, saferoute_live;

@@ -10,7 +10,7 @@ begin
     end if;
     perform set_config('request.reads_contacts', 'on', true);
     v_is_listed := exists (
-        select from core.held_contacts as h
+        select from core.alert_recipients as h
         inner join core.contacts as c on h.user_id = c.user_id and h.address = c.address
         where h.alert_id = p_alert.alert_id and h.contact_id = p_contact_id
     );

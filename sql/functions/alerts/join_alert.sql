@@ -23,6 +23,10 @@ declare
         ));
     v_is_running boolean := not v_is_call and p_alert.state = 'acknowledged'
         or (p_alert.cause = 'sos' or not v_is_call) and exists (select from core.owed_messages as o where o.alert_id = p_alert.alert_id and o.kind = 'tier');
+    v_is_later_walk constant boolean := not v_is_call and exists (
+        select from core.journeys as j
+        where j.journey_id = p_alert.journey_id and j.started_at < (v_facts #>> '{walk,started_at}')::timestamptz
+    );
 begin
     p_call.due_at := case when v_is_running then p_alert.due_at else p_call.raised_at end;
     if not v_has_moved then
@@ -30,10 +34,15 @@ begin
     end if;
     update core.alerts as a set
         cause = case when v_is_call then 'sos' else a.cause end,
-        journey_id = coalesce(a.journey_id, p_call.journey_id),
-        kept_facts = core.with_walk_notes(
-            case when a.journey_id is null then a.kept_facts || (v_facts - 'phone' - 'notes') else a.kept_facts end, v_facts -> 'notes'
-        ),
+        journey_id = case when v_is_later_walk or a.journey_id is null then p_call.journey_id else a.journey_id end,
+        kept_facts = core.with_walk_notes(case
+            when a.journey_id is null then a.kept_facts || (v_facts - 'phone' - 'notes')
+            -- The first walk is kept too, because whoever holds her phone may have started the later one.
+            when v_is_later_walk then jsonb_build_object('first_walk', a.kept_facts -> 'walk') || a.kept_facts
+                || (v_facts - 'phone' - 'notes')
+            else a.kept_facts
+        end, v_facts -> 'notes')
+        || case when v_is_call then '{}' else jsonb_build_object('concern_at', p_call.raised_at) end,
         time_zone = coalesce(a.time_zone, p_call.time_zone),
         geom = case when v_has_moved then p_call.geom else a.geom end,
         position_at = case when v_has_moved then p_call.position_at else a.position_at end,
@@ -55,5 +64,5 @@ end
 $$;
 
 comment on function core.join_alert(core.alerts, core.alerts, text, text[]) is
-'Merges a further SOS call or a watch''s alarm into an open alert, and returns the alert. The alert takes the position and the message if they are newer, and keeps its walk. A call restarts the escalation unless the tiers of an SOS are running. An alarm restarts it only if the tiers have run out and nobody is helping.';
+'Merges a further SOS call or a watch''s alarm into an open alert, and returns the alert. The alert takes the position and the message if they are newer, and the walk of a later watch that raises an alarm. A call restarts the escalation unless the tiers of an SOS are running. An alarm restarts it only if the tiers have run out and nobody is helping.';
 grant execute on function core.join_alert(core.alerts, core.alerts, text, text[]) to saferoute_api, saferoute_tasks;

@@ -15,5 +15,5 @@ end
 $$;
 
 comment on function core.lock_walker(uuid, text) is
-'Takes a walker''s advisory lock until the transaction ends. This is the first lock of every transaction that writes the walker''s alerts, watches, contacts or codes. The walker''s rows and ledgers come next, and inboxes last. Several walkers are locked in id order. The mode "shared" is for recording what became of a message, which workers do in parallel. The mode "try" is for sweeps: it never waits, and returns false if the lock is taken.';
+'Takes a walker''s advisory lock until the transaction ends. This is the first lock of every transaction that writes the walker''s alerts, watches, contacts or codes. The walker''s rows and ledgers come next, and inboxes last. Several walkers are locked in id order. The mode "shared" is for recording that a message was sent or delivered, which workers do in parallel. The mode "try" is for sweeps: it never waits, and returns false if the lock is taken.';
 grant execute on function core.lock_walker(uuid, text) to saferoute_api, saferoute_tasks;

@@ -6,7 +6,7 @@ declare
     v_entry core.inbox_entries;
     v_name text;
 begin
-    if p_alert.user_id is null or p_alert.is_duress or p_alert.ended_by_role = 'walker' or p_event = 'reminder' then
+    if p_alert.user_id is null or p_alert.is_duress or p_alert.ended_by_role = 'walker' then
         return '{}';
     end if;
     v_entry := core.inbox_entry(p_alert, p_alert.user_id, p_event, jsonb_build_object(

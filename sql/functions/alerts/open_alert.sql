@@ -21,10 +21,19 @@ begin
         p_call.alert_id := core.uuid_v7();
         p_left_out := array_append(p_left_out, 'alert_id');
     end loop;
+    insert into core.alert_recipients (
+        alert_id, contact_id, user_id, name, from_name, channel, address, language, priority, state, contact_user_id,
+        link_digests
+    )
+    select
+        v_alert.alert_id, c.contact_id, c.user_id, c.name, c.from_name, c.channel, c.address, c.language, c.priority,
+        c.state, c.contact_user_id, '{}'
+    from core.contacts as c
+    where c.user_id = v_alert.user_id;
     return v_alert;
 end
 $$;
 
 comment on function core.open_alert(core.alerts, text, text, text[]) is
-'Creates and returns an alert. p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, the alert gets a generated id.';
+'Creates an alert with its recipients, and returns it. p_event is one that core.alert_transitions allows for a new alert. If the call''s id is already in use, the alert gets a generated id.';
 grant execute on function core.open_alert(core.alerts, text, text, text[]) to saferoute_api, saferoute_tasks;

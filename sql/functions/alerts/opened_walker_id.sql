@@ -10,5 +10,5 @@ begin
 end
 $$;
 comment on function core.opened_walker_id() is
-'Returns the id of the walker who raised the alert of core.opened_alert_id, or null if there is no such alert. The result is also null except during a call of core.has_consent, core.who_ended or core.answer_alert, so that only those functions can read that walker''s contacts.';
+'Returns the id of the walker who raised the alert of core.opened_alert_id, or null if there is no such alert. The result is also null except during a call of core.has_consent, core.who_ended or core.is_still_contact, so that only those functions can read that walker''s contacts.';
 grant execute on function core.opened_walker_id() to saferoute_api;

@@ -8,7 +8,7 @@ begin
     inner join core.alerts as a using (user_id)
     inner join core.alert_deliveries as d on d.alert_id = a.alert_id
     where e.alert_id = p_alert_id and a.alert_id <> p_alert_id and not e.is_drill and a.ended_at is null and not a.is_drill
-        and d.contact_id = p_contact_id and (p_address is null or d.address = p_address) and (a.is_duress or d.attempts > 0 or d.tier <= a.tier)
+        and d.contact_id = p_contact_id and (p_address is null or d.address = p_address)
     order by a.is_duress desc, a.cause = 'sos' desc
     limit 1;
 end

@@ -5,6 +5,8 @@ as $$
 begin
     if p_kind in ('tier', 'duress') then
         return p_alert.due_at + (select min(s.after) from core.alert_steps(p_alert) as s where s.tier > p_alert.tier);
+    elsif p_kind = 'repeat' then
+        return core.next_repeat_at(p_alert);
     elsif p_kind = 'updated' then
         -- Texts are rendered when they are sent, so a first tier that is still due will have the new information.
         return case when p_alert.tier > p_alert.tier_offset or p_alert.state = 'acknowledged' then greatest(clock_timestamp(), interval '1 minute' + (

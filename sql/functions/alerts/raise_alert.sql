@@ -87,7 +87,6 @@ begin
         v_alert := core.join_alert(v_joined, v_call, v_read.position_from, v_left_out);
     else
         v_alert := core.open_alert(v_call, v_event, v_read.position_from, v_left_out);
-        perform core.add_deliveries(v_alert);
     end if;
     -- A new alert with a position of its own needs no other, and an SOS must not wait for the search.
     if v_joined.alert_id is not null or v_read.position_from is distinct from 'app' then
@@ -96,7 +95,7 @@ begin
     if v_alert.due_at > clock_timestamp() and v_joined.alert_id is null then
         perform core.enqueue_task('alarm', 'escalate', '[]', v_alert.due_at - v_alert.raised_at);
     end if;
-    v_entries := v_entries || core.send_owed(v_alert, v_joined.alert_id is null);
+    v_entries := v_entries || core.send_owed(v_alert);
     if p_alert_id <> v_alert.alert_id then
         insert into core.alert_aliases (alias_id, user_id, alert_id, pressed_at)
         values (p_alert_id, p_user_id, v_alert.alert_id, v_call.pressed_at)

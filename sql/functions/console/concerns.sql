@@ -30,6 +30,18 @@ begin
         from core.unreached_alerts() as u (alerts)
         where u.alerts > 0
         union all
+        select 'undelivered_alerts', case when r.alerts >= 3 then 2 else 1 end, format(
+            'Unanswered alerts whose SMS have had no receipt for two minutes: %s. The phones are off, or the SMS wait '
+            'at the provider. Check its rate in ops.senders.', r.alerts)
+        from core.overdue_receipts() as r (alerts)
+        where r.alerts > 0
+        union all
+        select 'undelivered_alerts', case when s.used_today >= s.per_day then 2 else 1 end, format(
+            '%s (%s) has used %s of its daily cap of %s, so codes, invitations and arrival notices wait.',
+            s.provider, s.channel, s.used_today, s.per_day)
+        from ops.senders as s
+        where s.used_today + 1 > s.per_day * (1 - s.alert_share)
+        union all
         select 'workers', 2, o.problem
         from core.overdue_work() as o
         where o.problem is not null

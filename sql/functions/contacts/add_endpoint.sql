@@ -1,5 +1,6 @@
 create or replace function core.add_endpoint(
-    p_user_id uuid, p_endpoint_id uuid, p_channel text, p_url text, p_p256dh text, p_auth text
+    p_user_id uuid, p_endpoint_id uuid, p_channel text, p_url text, p_p256dh text, p_auth text,
+    p_takes_data boolean default false
 ) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
@@ -22,7 +23,7 @@ begin
     end if;
     perform pg_advisory_xact_lock(hashtextextended('saferoute endpoints of ' || p_user_id, 0));
     -- A device that has signed in again now belongs to its new session.
-    update core.notification_endpoints as e set session_id = v_session_id
+    update core.notification_endpoints as e set session_id = v_session_id, takes_data = p_takes_data
     where e.user_id = p_user_id and e.endpoint_id = p_endpoint_id and e.channel = p_channel and e.url = v_url;
     if found then
         return core.endpoint_summary(p_endpoint_id);
@@ -38,8 +39,10 @@ begin
     if c_most <= (select count(*) from core.notification_endpoints as e where e.user_id = p_user_id) then
         perform core.fail('SR097');
     end if;
-    insert into core.notification_endpoints (endpoint_id, user_id, channel, url, p256dh, auth, secret, session_id)
-    values (p_endpoint_id, p_user_id, p_channel, v_url, p_p256dh, p_auth, v_secret, v_session_id)
+    insert into core.notification_endpoints (
+        endpoint_id, user_id, channel, url, p256dh, auth, secret, session_id, takes_data
+    )
+    values (p_endpoint_id, p_user_id, p_channel, v_url, p_p256dh, p_auth, v_secret, v_session_id, p_takes_data)
     on conflict do nothing;
     if not found then
         perform core.fail('SR018', 'This endpoint_id is already in use. Send a new UUID.');
@@ -52,6 +55,6 @@ begin
 end
 $$;
 
-comment on function core.add_endpoint(uuid, uuid, text, text, text, text) is
+comment on function core.add_endpoint(uuid, uuid, text, text, text, text, boolean) is
 'Registers an endpoint at which a user receives alerts. It is a browser (p_channel web_push), a native app (fcm, with its token as p_url) or a webhook. A webhook''s secret is only returned by the first call. Raises SR097 beyond ten endpoints, and SR098 if the URL is not on the public internet.';
-grant execute on function core.add_endpoint(uuid, uuid, text, text, text, text) to saferoute_api;
+grant execute on function core.add_endpoint(uuid, uuid, text, text, text, text, boolean) to saferoute_api;

@@ -8,8 +8,8 @@ begin
     perform core.lock_walker(v_contact.user_id);
     if core.linked_contact_id() is null and not p_agrees then
         -- The walker has already removed this contact, who is left only in the snapshots of contacts that open alerts
-        -- keep (core.held_contacts). Record the withdrawal there.
-        update core.held_contacts as h set state = 'withdrawn' where (select core.shown_link()) = any(h.link_digests);
+        -- keep (core.alert_recipients). Record the withdrawal there.
+        update core.alert_recipients as h set state = 'withdrawn' where (select core.shown_link()) = any(h.link_digests);
         perform ops.review_alerts(v_contact.user_id);
         v_contact.state := 'withdrawn';
         return core.invitation_summary(v_contact);

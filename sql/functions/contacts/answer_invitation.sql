@@ -19,7 +19,7 @@ begin
     where c.contact_id = p_contact.contact_id
     returning c.* into v_contact;
     perform set_config('saferoute.records', '', true);
-    update core.held_contacts as h set state = p_state where h.user_id = v_contact.user_id and h.address = v_contact.address;
+    update core.alert_recipients as h set state = p_state where h.user_id = v_contact.user_id and h.address = v_contact.address;
     perform core.record_consent(v_contact, case p_state when 'accepted' then 'given' else p_state end, p_means);
     perform ops.review_alerts(v_contact.user_id);
     if p_state = 'withdrawn' then

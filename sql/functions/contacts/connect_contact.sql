@@ -15,7 +15,7 @@ begin
     if not found then
         perform core.fail('SR054');
     end if;
-    update core.held_contacts as h set contact_user_id = p_user_id
+    update core.alert_recipients as h set contact_user_id = p_user_id
     where h.contact_id = v_contact.contact_id and h.address = v_contact.address and h.contact_user_id is null;
     return core.invitation_summary(v_contact);
 end

@@ -14,7 +14,7 @@ begin
         -- and so must still be able to opt out.
         select h.contact_id, h.user_id, h.from_name, h.address, h.language, h.state
         into v_contact.contact_id, v_contact.user_id, v_contact.from_name, v_contact.address, v_contact.language, v_contact.state
-        from core.held_contacts as h
+        from core.alert_recipients as h
         where (select core.shown_link()) = any(h.link_digests)
         limit 1;
     end if;

@@ -16,6 +16,9 @@ begin
         'invited_at', p_contact.invited_at,
         'answered_at', p_contact.answered_at,
         'has_provider', core.has_provider(p_contact.channel, p_contact.address),
+        'is_undeliverable', exists (
+            select from core.failing_addresses as f where f.user_id = p_contact.user_id and f.address = p_contact.address
+        ),
         'texts_blocked', p_contact.blocked_by is not null,
         'text_start_to', substring(p_contact.blocked_by from '^\+?[0-9]+$')
     );

@@ -19,5 +19,5 @@ end
 $$;
 
 comment on function core.hold_contacts(uuid, boolean) is
-'Stops an attacker who holds the phone from removing the contacts of an open alert. Call it before each change to a walker''s contacts, and core.release_contact after the change. It locks the walker. If they have ever set a cancel code, or if p_always is true, each open alert takes a snapshot of the current contacts and keeps using that snapshot.';
+'Stops an attacker who holds the phone from removing the contacts of an open alert. Call it before each change to a walker''s contacts, and core.release_contact after the change. It locks the walker. If they have ever set a cancel code, or if p_always is true, the recipients of each open alert stop following the contacts.';
 grant execute on function core.hold_contacts(uuid, boolean) to saferoute_api;

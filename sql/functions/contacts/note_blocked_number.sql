@@ -6,7 +6,16 @@ declare
     v_contact core.contacts;
 begin
     perform core.lock_walker(w.user_id)
-    from (select c.user_id from core.contacts as c where c.address = p_number order by c.user_id) as w;
+    from (
+        select c.user_id from core.contacts as c where c.address = p_number
+        union
+        select u.user_id from core.users as u where u.phone = p_number
+        order by 1
+    ) as w;
+    insert into core.failing_addresses as f (user_id, address, blocked_by)
+    select u.user_id, u.phone, p_sender from core.users as u where u.phone = p_number
+    on conflict (user_id, address) do update set blocked_by = excluded.blocked_by, failed_at = excluded.failed_at
+    where f.blocked_by is null or p_sender ~ '^\+?[0-9]+$';
     for v_contact in select c.* from core.contacts as c where c.channel = 'sms' and c.address = p_number order by c.user_id loop
         -- A restore may give the row another number, so it must not replay the block. The provider reports it again.
         perform set_config('saferoute.records', 'off', true);
@@ -23,5 +32,5 @@ end
 $$;
 
 comment on function core.note_blocked_number(text, text) is
-'Records that the holder of the phone number p_number has blocked SMS from our sender p_sender. Every contact with that number is marked, and its walker is told. The sender is a phone number, a short code or the id of a messaging service.';
+'Records that the holder of the phone number p_number has blocked SMS from our sender p_sender. Every contact with that number is marked, and its walker is told. An account with that number is marked too. The sender is a phone number, a short code or the id of a messaging service.';
 grant execute on function core.note_blocked_number(text, text) to saferoute_tasks;

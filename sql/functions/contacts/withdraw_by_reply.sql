@@ -16,11 +16,12 @@ begin
     from (
         select c.user_id from core.contacts as c where c.address = any(v_numbers)
         union
-        select h.user_id from core.held_contacts as h where h.address = any(v_numbers)
+        select h.user_id from core.alert_recipients as h where h.address = any(v_numbers)
         union
         select u.user_id from core.users as u where u.phone = any(v_numbers)
         order by 1
     ) as w;
+    delete from core.failing_addresses as f where f.address = any(v_numbers) and f.blocked_by is null;
     if v_withdraws then
         perform ops.record_opt_out(n) from unnest(v_numbers) as n;
         for v_contact in
@@ -33,14 +34,17 @@ begin
                 v_contact, case v_contact.state when 'invited' then 'declined' else 'withdrawn' end, 'reply'
             );
         end loop;
-        update core.held_contacts as h set state = 'withdrawn' where h.address = any(v_numbers);
-        perform ops.review_alerts(h.user_id) from core.held_contacts as h where h.address = any(v_numbers);
+        update core.alert_recipients as h set state = 'withdrawn' where h.address = any(v_numbers);
+        perform ops.review_alerts(h.user_id) from core.alert_recipients as h where h.address = any(v_numbers);
     end if;
     if v_blocks then
         perform core.note_blocked_number(n, p_sender) from unnest(v_numbers) as n;
     -- START, UNSTOP and YES make Twilio lift its block, so clear our record of the block. YES has no effect at Twilio
     -- if our number is toll-free.
     elsif v_word in ('start', 'unstop') or (v_word = 'yes' and p_sender !~ '^\+18(00|33|44|55|66|77|88)') then
+        delete from core.failing_addresses as f
+        where f.address = any(v_numbers)
+            and (f.blocked_by = coalesce(p_sender, f.blocked_by) or f.blocked_by !~ '^\+?[0-9]+$');
         update core.contacts as c set blocked_by = null
         where c.channel = 'sms' and c.address = any(v_numbers)
             and (c.blocked_by = coalesce(p_sender, c.blocked_by) or c.blocked_by !~ '^\+?[0-9]+$');

@@ -51,7 +51,7 @@ begin
     where l.user_id = p_user_id and a.user_id = p_user_id and a.ended_at is null and not a.is_drill
         and l.made_at > a.raised_at;
     update core.contacts as c set contact_user_id = null where c.contact_user_id = p_user_id;
-    update core.held_contacts as h set contact_user_id = null where h.contact_user_id = p_user_id;
+    update core.alert_recipients as h set contact_user_id = null where h.contact_user_id = p_user_id;
 end
 $$;
 

@@ -8,7 +8,7 @@ declare
     v_delivery core.alert_deliveries;
     v_is_dead boolean;
 begin
-    perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d where d.claim_id = p_claim_id;
+    perform core.lock_walker(d.user_id) from core.alert_deliveries as d where d.claim_id = p_claim_id;
     select d.* into v_delivery
     from core.alert_deliveries as d
     where d.claim_id = p_claim_id and d.state = 'queued' and d.claimed_until is not null

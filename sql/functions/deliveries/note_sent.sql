@@ -21,6 +21,13 @@ begin
         v_delivery.provider := p_provider;
     end if;
     perform core.charge_delivery(v_delivery, p_parts);
+    if v_delivery.channel = 'email' then
+        perform core.note_working_address(v_delivery.delivery_id, v_delivery.address);
+    end if;
+    perform core.settle_slot(
+        v_delivery.delivery_id, v_delivery.channel, p_provider,
+        case v_delivery.channel when 'sms' then coalesce(p_parts, 2) else 1 end
+    );
     v_is_new := core.note_provider_accepted(v_delivery, p_provider) or v_is_new;
     if not v_is_new then
         return v_delivery.delivery_id is not null;

@@ -28,11 +28,12 @@ begin
         get diagnostics v_count = row_count;
         v_nudged := v_nudged + v_count;
     end loop;
+    perform core.assign_slots(s) from core.senders as s where s.is_limited;
     return v_nudged;
 end
 $$;
 
 comment on function tasks.nudge(integer) is
-'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds.';
+'Queues a task for each delivery and message that is unclaimed and has been due for longer than any task has waited, up to p_limit of each kind (deliveries, warnings to walkers, other messages), and returns how many tasks it queued. This replaces lost tasks: even if the broker loses all of them, messages are delayed by only a few seconds. It also gives out the next slots of limited senders.';
 alter function tasks.nudge(integer) owner to saferoute_tasks;
 grant execute on function tasks.nudge(integer) to worker;

@@ -6,12 +6,15 @@ declare
     v_wait constant interval := make_interval(secs => greatest(0, p_retry_after_s));
     v_id uuid;
     v_queue text;
+    v_alert_id uuid;
 begin
+    perform core.lock_walker(d.user_id) from core.alert_deliveries as d where d.claim_id = p_claim_id;
     update core.alert_deliveries as d set
         attempts = d.attempts - 1, error = left(p_why, 200), claimed_until = null, next_attempt_at = clock_timestamp() + v_wait
     where d.claim_id = p_claim_id and d.state = 'queued' and d.claimed_until is not null
-    returning d.delivery_id into v_id;
+    returning d.delivery_id, d.alert_id into v_id, v_alert_id;
     if found then
+        perform core.schedule_review(v_alert_id, clock_timestamp());
         perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(v_id), v_wait);
         return true;
     end if;

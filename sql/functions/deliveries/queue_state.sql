@@ -26,6 +26,7 @@ begin
             select json_build_object(
                 'due', count(*),
                 'oldest_s', coalesce(round(extract(epoch from clock_timestamp() - min(d.next_attempt_at))::numeric, 3), 0),
+                'unconfirmed', core.overdue_receipts(),
                 'claimed', count(*) filter (where d.claimed_until > clock_timestamp()),
                 'retried', count(*) filter (where d.attempts > 0 and d.claimed_until is null)
             )

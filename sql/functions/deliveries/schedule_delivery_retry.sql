@@ -29,6 +29,7 @@ begin
     if not v_is_dead then
         perform core.enqueue_task('alarm', 'deliver', jsonb_build_array(p_delivery.delivery_id), v_wait);
     end if;
+    perform core.schedule_review(p_delivery.alert_id, clock_timestamp());
     return v_is_dead;
 end
 $$;

@@ -9,7 +9,7 @@ begin
     -- Walkers who have this user as a contact keep the details that they entered. Only the link to the account is
     -- removed.
     update core.contacts as c set contact_user_id = null where c.contact_user_id = p_user_id;
-    update core.held_contacts as h set contact_user_id = null where h.contact_user_id = p_user_id;
+    update core.alert_recipients as h set contact_user_id = null where h.contact_user_id = p_user_id;
     removed := core.erase_rows('core.contacts', 'user_id', p_user_id, p_limit);
     return next;
 end

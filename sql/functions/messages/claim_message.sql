@@ -6,6 +6,17 @@ declare
     v_message core.outbound_messages;
     v_endpoint core.notification_endpoints;
 begin
+    select m.* into v_message from core.outbound_messages as m
+    where m.message_id = p_message_id and m.status in ('queued', 'claimed') and m.not_after > clock_timestamp()
+    for no key update;
+    if found and core.is_outdated_notice(v_message) then
+        -- The alarm that has left meanwhile may still be reported as lost, so the notice waits until it expires.
+        update core.outbound_messages as m set next_attempt_at = clock_timestamp() + interval '45 seconds'
+        where m.message_id = p_message_id and m.next_attempt_at <= clock_timestamp();
+        return null;
+    elsif found and not core.take_turn(core.sender_for(null, v_message.channel, v_message.address), p_message_id) then
+        return null;
+    end if;
     update core.outbound_messages as m set
         status = 'claimed', attempts = m.attempts + 1, claim_id = gen_random_uuid(),
         claimed_until = clock_timestamp() + p_lease
@@ -22,7 +33,7 @@ begin
         return null;
     end if;
     if v_message.parameters ? 'contact_id' and not exists (
-        select from core.alert_contacts(v_message.user_id, null) as c where c.address = v_message.address
+        select from core.alert_contacts(v_message.user_id) as c where c.address = v_message.address
     ) then
         perform core.note_message_failed(v_message.claim_id, 'the contact has no consent any more', null, true);
         return null;
@@ -70,10 +81,13 @@ begin
         'template', v_message.template,
         'text', core.message_text(v_message.template, v_message.channel, v_message.language, v_message.address, case
             when v_message.parameters #>> '{event,type}' in ('watch', 'sos_received') then core.walker_emergency_number(v_message.user_id)
+            else v_message.parameters #>> '{event,emergency_number}'
         end),
         'parameters', v_message.parameters - '{event,falls_back,can_wait}'::text [],
         'event', coalesce(v_message.parameters -> 'event', '{}'),
-        'keys', json_strip_nulls(json_build_object('p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth)),
+        'keys', json_strip_nulls(json_build_object(
+            'p256dh', v_endpoint.p256dh, 'auth', v_endpoint.auth, 'takes_data', nullif(v_endpoint.takes_data, false)::text
+        )),
         'idempotency_key', v_message.message_id,
         'attempts', v_message.attempts,
         'queued_at', v_message.created_at

@@ -3,22 +3,27 @@ language plpgsql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
 declare
-    v_endpoint_id uuid;
+    v_message core.outbound_messages;
 begin
     update core.outbound_messages as m set
         status = 'sent', sent_at = clock_timestamp(), provider = p_provider, provider_id = p_provider_id,
         parameters = '{}', claimed_until = null, error = case when m.template = 'test' then m.error end
     where m.claim_id = p_claim_id and m.status = 'claimed'
-    returning m.endpoint_id into v_endpoint_id;
-    if v_endpoint_id is not null then
-        perform core.note_access_used('endpoint', v_endpoint_id);
-        return true;
+    returning m.* into v_message;
+    if not found then
+        return exists (select from core.outbound_messages as m where m.claim_id = p_claim_id);
+    elsif v_message.endpoint_id is not null then
+        perform core.note_access_used('endpoint', v_message.endpoint_id);
+    elsif v_message.channel = 'email' then
+        perform core.note_working_address(v_message.message_id, v_message.address);
     end if;
-    return found or exists (select from core.outbound_messages as m where m.claim_id = p_claim_id);
+    perform core.settle_slot(v_message.message_id, v_message.channel, p_provider, v_message.parts);
+    return true;
 end
 $$;
 
 comment on function tasks.note_message_sent(uuid, text, text) is
-'Records that the provider has accepted a message, and erases the code or link that it contained. Returns false if another worker now holds the lease.';
+'Records that the provider has accepted a message, and erases the code or link that it contained. Returns false if '
+'another worker now holds the lease.';
 alter function tasks.note_message_sent(uuid, text, text) owner to saferoute_tasks;
 grant execute on function tasks.note_message_sent(uuid, text, text) to worker;

@@ -21,7 +21,7 @@ begin
         -- Other users' messages must not be able to use up the budget for a message that asks for attention.
         case when core.is_reassuring(p_template) then 'arrivals' else 'warnings' end
     ) = 'queued') into v_is_told
-    from core.alert_contacts(p_watch.user_id, null) as c;
+    from core.alert_contacts(p_watch.user_id) as c;
     if v_is_told then
         update core.watches as w set told = case p_template when 'walk_ended' then 'ended_away' else p_template end
         where w.journey_id = p_watch.journey_id;

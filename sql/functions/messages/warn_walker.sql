@@ -8,7 +8,7 @@ declare
     v_template text := case
         when p_warning = 'check_in_due' then 'check_in_due'
         when v_is_at_door then 'are_you_home'
-        when not exists (select from core.alert_contacts(p_watch.user_id, null)) then 'pre_warning_alone'
+        when not exists (select from core.alert_contacts(p_watch.user_id)) then 'pre_warning_alone'
         when p_warning = 'late' and p_watch.reason = 'overdue' then 'arrival_due'
         else 'pre_warning'
     end;

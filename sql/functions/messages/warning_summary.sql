@@ -17,7 +17,7 @@ select json_build_object(
     end,
     'time_zone', c.time_zone,
     'emergency_number', c.emergency_number,
-    'has_contacts', exists (select from core.alert_contacts(p_link.user_id, null)),
+    'has_contacts', exists (select from core.alert_contacts(p_link.user_id)),
     'needs_code', s.has_code and (a.alert_id is not null or w.state <> 'ended' and w.reason is distinct from 'at_destination') is true,
     -- The link also goes to a mailbox that somebody else may read, so it ends an SOS only together with the code.
     'can_end', (a.alert_id is null or a.cause <> 'sos' or s.has_code)

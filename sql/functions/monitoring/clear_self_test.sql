@@ -9,6 +9,7 @@ begin
     perform core.lock_walker(v_user_id);
     v_alerts := array(select a.alert_id from core.alerts as a where a.user_id = v_user_id);
     delete from core.owed_messages as o where o.alert_id = any(v_alerts);
+    delete from core.alert_recipients as r where r.alert_id = any(v_alerts);
     delete from core.alert_chains as c where c.alert_id = any(v_alerts);
     -- The deliveries, their links and the ledger are deleted with the alert.
     delete from core.alerts as a where a.alert_id = any(v_alerts);

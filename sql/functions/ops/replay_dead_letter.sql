@@ -5,12 +5,17 @@ as $$
 declare
     v_delivery core.alert_deliveries;
 begin
-    perform core.lock_walker(d.user_id, 'shared') from core.alert_deliveries as d where d.delivery_id = p_delivery_id;
+    perform core.lock_walker(d.user_id) from core.alert_deliveries as d where d.delivery_id = p_delivery_id;
     -- Set attempts to 1 instead of 0. The worker then treats the delivery as a retry, and first asks the provider
     -- whether the message was sent after all.
     update core.alert_deliveries as d set
         state = 'queued', is_dead = false, attempts = 1, claimed_until = null, next_attempt_at = clock_timestamp()
     where d.delivery_id = p_delivery_id and d.is_dead and d.address is not null
+        and not exists (
+            select from core.alert_deliveries as o
+            where o.alert_id = d.alert_id and o.contact_id = d.contact_id and o.address_digest = d.address_digest
+                and o.state = 'queued'
+        )
         -- Skip a call for help whose alert has ended. Such a message would never be sent (see
         -- core.sendable_deliveries), so queuing it would only make it disappear from ops.dead_letters.
         and (d.kind not in ('alert', 'duress', 'updated', 'reminder') or exists (
@@ -29,5 +34,5 @@ end
 $$;
 
 comment on function ops.replay_dead_letter(uuid) is
-'Queues an abandoned alert message (ops.dead_letters) again, with a new set of retries at every provider. Returns false if the delivery is not a dead letter, its address was erased, or it is a call for help whose alert has ended.';
+'Queues an abandoned alert message (ops.dead_letters) again, with a new set of retries at every provider. Returns false if the delivery is not a dead letter, its address was erased or has a message waiting, or it is a call for help whose alert has ended.';
 grant execute on function ops.replay_dead_letter(uuid) to operator;

@@ -13,7 +13,7 @@ begin
         select jsonb_object_agg(i.name, i.likely * coalesce(f.likely, 1))
             -- Monthly figures use the values of an ordinary day.
             || jsonb_object_agg(i.name || '_usually', i.likely)
-        from core.plan_inputs as i
+        from core.plan_assumptions as i
         left join core.plan_factors as f on f.scenario = p_scenario and f.input = i.name
     ) || (
         select jsonb_object_agg(p.item, p.price) from core.plan_city_prices() as p

@@ -32,7 +32,9 @@ begin
         where v_watch.journey_id is not null;
         perform core.pass_on_text(p_link.user_id, v_text, p_at);
     end if;
-    if exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id and not a.is_drill) then
+    if core.has_reached_nobody(p_link.user_id, '0') then
+        return '{"result": "passed_on", "template": "reply_nobody_reached"}';
+    elsif exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id and not a.is_drill) then
         return '{"result": "passed_on"}';
     elsif v_watch.journey_id is null then
         return '{"result": "unknown"}';

@@ -14,10 +14,9 @@ with told as (
     from core.alert_deliveries as d
     inner join core.alerts as a using (alert_id)
     where d.address = any(core.sender_numbers(p_from))
-        and d.channel in (select k.channel from core.channels as k where k.takes_replies) and d.kind in ('alert', 'duress', 'updated', 'reminder') and d.attempts > 0
+        and d.channel in (select k.channel from core.channels as k where k.takes_replies) and d.kind in ('alert', 'duress', 'updated', 'reminder')
         and d.queued_at > now() - interval '30 days'
-        -- Nobody answers a message that the provider has reported as lost.
-        and not (d.state = 'queued' and d.claim_id is null)
+        and core.may_have_arrived(d)
         -- Ignore deliveries that became due after the reply was sent, because the reply cannot refer to them. Compare
         -- whole seconds, because providers report no fractions.
         and date_trunc('second', d.due_at) <= coalesce(p_at, 'infinity')

@@ -29,16 +29,19 @@ begin
             insert into core.owed_messages select v_alert.alert_id, 'tier', greatest(v_alert.due_at, clock_timestamp())
             where v_alert.state <> 'acknowledged' and not exists (select from core.owed_messages as o where o.alert_id = v_alert.alert_id);
             -- The alert may have copied its contacts while they were missing or wrong, and a stranger may have answered it.
+            perform core.copy_contacts(array[v_alert.alert_id], v_alert.user_id, null) where not v_alert.holds_contacts;
             perform core.copy_contacts(array[v_alert.alert_id], c.user_id, c.contact_id)
             from core.contacts as c
             where v_alert.holds_contacts and c.user_id = v_alert.user_id and c.invited_at <= v_alert.raised_at and not exists (
-                select from core.held_contacts as h where (h.alert_id, h.contact_id, h.address, h.state) = (v_alert.alert_id, c.contact_id, c.address, c.state)
+                select from core.alert_recipients as h where (h.alert_id, h.contact_id, h.address, h.state) = (v_alert.alert_id, c.contact_id, c.address, c.state)
             );
-            perform core.apply_alert_event(v_alert, 'helper_left', 'contact') from core.alert_deliveries as d
-            where v_alert.state = 'acknowledged' and d.alert_id = v_alert.alert_id and d.contact_id = v_alert.acknowledged_by
-            having not bool_or(core.has_consent(d.alert_id, d.contact_id, d.recipient_id, d.address));
+            update core.alert_recipients as r set acknowledged_at = d.acknowledged_at
+            from core.alert_deliveries as d
+            where r.alert_id = v_alert.alert_id and r.contact_id = v_alert.acknowledged_by and r.acknowledged_at is null
+                and (d.alert_id, d.contact_id, d.state) = (r.alert_id, r.contact_id, 'acknowledged')
+                and (d.address = r.address or d.channel = 'live' and d.recipient_id = r.contact_user_id);
             perform ops.review_alerts(v_alert.user_id);
-            if not exists (select from core.tier_recipients(v_alert)) then
+            if not exists (select from core.recipient_addresses(v_alert.alert_id)) then
                 raise warning 'The open alert % has no contact to tell. Try to reach its walker.', v_alert.alert_id;
             end if;
         exception when data_exception or integrity_constraint_violation or plpgsql_error then

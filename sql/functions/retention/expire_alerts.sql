@@ -14,7 +14,7 @@ begin
 
     delete from core.owed_messages as o where o.alert_id = any(v_ended);
     delete from core.alert_positions as p where p.alert_id = any(v_ended);
-    delete from core.held_contacts as h where h.alert_id = any(v_ended);
+    delete from core.alert_recipients as h where h.alert_id = any(v_ended);
     delete from core.alert_links as l using core.alert_deliveries as d where l.delivery_id = d.delivery_id and d.alert_id = any(v_ended);
     update core.alerts as a set
         user_id = null,

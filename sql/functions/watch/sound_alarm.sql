@@ -21,7 +21,7 @@ begin
     v_watch := (core.apply_watch_event(v_watch, 'alert_raised', v_now, v_watch.reason)).watch;
     v_replies := array(select e from core.journey_events as e where e.journey_id = v_watch.journey_id and e.event = 'reply' order by e.seq);
     -- Tell her too, because she may only have fallen asleep. A walker who has called for help may be hiding.
-    if exists (select from core.alert_contacts(v_watch.user_id, null)) and not core.shows_open_alert(v_watch.user_id, null) then
+    if exists (select from core.alert_contacts(v_watch.user_id)) and not core.shows_open_alert(v_watch.user_id, null) then
         perform core.notify_walker_urgently(
             v_watch.user_id, 'own_alarm_raised',
             jsonb_build_object('link', l.link, 'event', jsonb_build_object('type', 'watch', 'event', 'alarm', 'link', l.link)), 'first'

@@ -6,6 +6,7 @@ as $$
 -- under different row-level security policies.
 declare
     v_destination constant geometry := st_transform(p_watch.destination_m, 4326);
+    v_unreachable constant json := core.unreachable_addresses(p_watch.user_id);
 begin
     return (
         select json_build_object(
@@ -41,9 +42,18 @@ begin
             'to_lon', round(st_x(v_destination)::numeric, 7)::float8,
             'to_lat', round(st_y(v_destination)::numeric, 7)::float8,
             'would_tell', coalesce(c.contacts, '[]'),
+            'unreachable', v_unreachable,
             'notice', case
-                when c.contacts is null and p_watch.state <> 'ended'
+                when p_watch.state = 'ended' then null
+                when c.contacts is null
                     then 'Nobody would be told if something went wrong: no contact has accepted your invitation.'
+                when v_unreachable -> 0 is not null then (
+                    select string_agg(format(
+                        'Our %s do not reach %s.%s', case u ->> 'channel' when 'sms' then 'SMS' else 'e-mails' end,
+                        coalesce(u ->> 'name', 'you'), ' That phone must text START to ' || (u ->> 'text_start_to') || '.'
+                    ), ' ')
+                    from json_array_elements(v_unreachable) as u
+                )
             end
         )
         from (

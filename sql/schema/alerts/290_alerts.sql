@@ -38,6 +38,8 @@ create table if not exists core.alerts (
     session_news jsonb,
     traceparent text,
     time_zone text,
+    notice text,
+    notice_at timestamptz,
     check ((ended_at is not null) = (state in ('resolved', 'cancelled', 'lapsed')))
 );
 comment on table core.alerts is 'All alerts. Only core.apply_alert_event changes their state. When they expire or their user is erased, they are anonymised but not deleted, so that the hash chain in core.alert_events stays intact.';
@@ -65,7 +67,7 @@ comment on column core.alerts.accuracy_m is 'Accuracy of geom in metres; null if
 comment on column core.alerts.last_called_at is 'When the walker last called for help again while this alert was open; null if they have not. Such a call joins this alert instead of creating a new one.';
 comment on column core.alerts.tier_offset is 'The offset added to the tiers of core.escalation_steps, so that tier numbers keep increasing when a further SOS restarts the escalation.';
 comment on column core.alerts.ended_by is 'The contact who resolved the alert; null if no contact did.';
-comment on column core.alerts.holds_contacts is 'Whether the alert uses a snapshot of the contacts (core.held_contacts) instead of the current ones (core.contacts).';
+comment on column core.alerts.holds_contacts is 'Whether a change of core.contacts needs the cancel code to reach core.alert_recipients.';
 comment on column core.alerts.headline is 'The message template with which the latest restart of the escalation begins; null if it was never restarted.';
 comment on column core.alerts.ended_by_role is 'Who ended the alert: walker, contact, operator or time; null while it is open.';
 comment on column core.alerts.closed_by is 'The contacts who have said that the walker is safe. A duress alert needs two, and sends no further tier to the first.';
@@ -77,6 +79,10 @@ comment on column core.alerts.concern is 'The cause of the newest alarm of a wat
 comment on column core.alerts.session_news is 'The count that each of the walker''s sessions was last answered, for apps that send none. It is cleared when the alert ends.';
 comment on column core.alerts.traceparent is 'The W3C trace context of the first traced call for help, which the workers continue; null if there was none, or once the alert is anonymised.';
 comment on column core.alerts.time_zone is 'The phone''s time zone, from the call or else from its walk; null if it is unknown, or once the alert is anonymised.';
+comment on column core.alerts.notice is
+'The newest news that is not bad: acknowledged, reminder, call_cancelled, or the state in which the alert ended. It is '
+'null if there has been none since the escalation last began.';
+comment on column core.alerts.notice_at is 'When notice was set.';
 create index if not exists alerts_user on core.alerts (user_id, raised_at desc);
 create index if not exists alerts_journey on core.alerts (journey_id);
 
@@ -126,22 +132,22 @@ create table if not exists core.alert_deliveries (
     from_name text,
     shown jsonb,
     news integer not null default 1,
-    unique (alert_id, kind, tier, contact_id, channel, address_digest)
+    first_news integer not null default 1
 );
-comment on table core.alert_deliveries is 'Messages about alerts, one row per alert, recipient and channel. This table is the authoritative queue, and a task in the message broker only wakes a worker. A row that is due and unclaimed is sent even if its task was lost.';
+comment on table core.alert_deliveries is 'Messages about alerts, one row per message and address. Only core.queue_deliveries adds rows. This table is the authoritative queue, and a task in the message broker only wakes a worker. A row that is due and unclaimed is sent even if its task was lost.';
 comment on column core.alert_deliveries.delivery_id is 'UUIDv7. It is sent to providers as the idempotency key.';
 comment on column core.alert_deliveries.alert_id is 'The alert that the message is about.';
 comment on column core.alert_deliveries.user_id is 'The walker; null once they are erased.';
 comment on column core.alert_deliveries.contact_id is 'The emergency contact; null for a message to the walker. There is no foreign key, because the delivery must stay on record after the contact is deleted.';
 comment on column core.alert_deliveries.recipient_id is 'The contact''s account, if they have one. Its inbox, browsers and webhooks receive the alert.';
-comment on column core.alert_deliveries.kind is 'The kind of message: alert, or a later message about it (updated, acknowledged, reminder, duress, cancelled, resolved or lapsed).';
+comment on column core.alert_deliveries.kind is 'The kind of message: alert, or a later message about it (updated, acknowledged, reminder, call_cancelled, duress, cancelled, resolved or lapsed).';
 comment on column core.alert_deliveries.channel is 'The channel: live (an inbox entry, which the live gateway sends), sms, voice, email, web_push (a browser), fcm (a native app) or webhook.';
 comment on column core.alert_deliveries.address is 'The phone number, e-mail address or URL at the time of the alert; null for live, and once the walker or the contact is erased.';
-comment on column core.alert_deliveries.address_digest is 'SHA-256 of the alert, channel and address. It prevents duplicate messages to one address.';
+comment on column core.alert_deliveries.address_digest is 'SHA-256 of the alert, channel and address. It identifies the messages to one address.';
 comment on column core.alert_deliveries.language is 'The language of the message.';
-comment on column core.alert_deliveries.tier is 'The tier of core.escalation_steps, counted from 1. The numbers keep increasing if the escalation restarts. For a follow-up message, such as updated or resolved, it is instead a counter that tells repeated messages of one kind apart.';
-comment on column core.alert_deliveries.due_at is 'When the message is due, unless somebody acknowledges the alert first.';
-comment on column core.alert_deliveries.state is 'One of queued, sent (the provider has accepted it), delivered or read (as the provider reports), acknowledged (the recipient is responding), failed (it is not retried automatically) or cancelled (the alert ended or was acknowledged before it was due).';
+comment on column core.alert_deliveries.tier is 'The tier of core.escalation_steps, counted from 1. The numbers keep increasing if the escalation restarts. For a follow-up message, such as updated or resolved, it is 0.';
+comment on column core.alert_deliveries.due_at is 'When the message became due, or the unsent one that it has replaced.';
+comment on column core.alert_deliveries.state is 'One of queued, sent (the provider has accepted it), delivered or read (as the provider reports), acknowledged (the recipient is responding), failed (this message is not retried) or cancelled (it was no longer needed, or a newer one has replaced it).';
 comment on column core.alert_deliveries.attempts is 'How many times a worker has claimed the delivery.';
 comment on column core.alert_deliveries.next_attempt_at is 'The earliest time of the next attempt. It starts as due_at, and the delay grows with each failure.';
 comment on column core.alert_deliveries.claimed_until is 'When the current worker''s lease ends. After that, another worker asks the provider whether it has the message, and sends it if not.';
@@ -157,13 +163,17 @@ comment on column core.alert_deliveries.read_at is 'When the message was opened,
 comment on column core.alert_deliveries.acknowledged_at is 'When the recipient acknowledged the alert.';
 comment on column core.alert_deliveries.endpoint_id is 'The browser, native app or webhook in core.notification_endpoints; null for other channels.';
 comment on column core.alert_deliveries.from_name is 'The name by which the contact knows the walker; null once the walker is erased.';
-comment on column core.alert_deliveries.news is 'The value of core.alerts.news when the message was queued.';
+comment on column core.alert_deliveries.news is 'The value of core.alerts.news at the first attempt.';
+comment on column core.alert_deliveries.first_news is
+'The first count of news that the message tells. It relies on earlier messages for the rest, so in a mere repeat this '
+'is greater than news.';
 comment on column core.alert_deliveries.shown is 'The delivery''s progress at the moment when the alert ended for the walker, who is shown this from then on. It is null before that moment, and for later deliveries.';
 -- The statistics usually say that no delivery is queued, so the planner prefers this index wherever it can use it, and
 -- would read a whole backlog to find one row. The second condition keeps it to the queries that look at due times, and
 -- the key serves the one of those that claims a single delivery.
 create index if not exists alert_deliveries_queued on core.alert_deliveries (delivery_id)
 where state = 'queued' and next_attempt_at is not null;
+create index if not exists alert_deliveries_contact on core.alert_deliveries (alert_id, contact_id);
 create index if not exists alert_deliveries_user on core.alert_deliveries (user_id);
 create index if not exists alert_deliveries_recipient on core.alert_deliveries (recipient_id);
 create index if not exists alert_deliveries_address on core.alert_deliveries (address) where address is not null;
@@ -322,11 +332,11 @@ insert into core.user_data (relation, user_column, erase_order, erase_with, desc
 ),
 (
     'core.alert_deliveries', 'user_id', 64, 'erase_alert_deliveries', 'Who was to be told of your alerts, and how.',
-    '{recipient_id,address_digest,next_attempt_at,claimed_until,claim_id,is_dead,endpoint_id,shown,news}'
+    '{recipient_id,address_digest,next_attempt_at,claimed_until,claim_id,is_dead,endpoint_id,shown,news,first_news}'
 ),
 (
     'core.alerts', 'user_id', 65, 'erase_alerts', 'Your calls for help, and the alerts that were raised for you.',
-    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts,shown_holds_contacts,news,call_news,concern,session_news,traceparent}'
+    '{is_duress,due_at,tier,acknowledged_by,tier_offset,ended_by,holds_contacts,headline,closed_by,kept_facts,shown_holds_contacts,news,call_news,concern,session_news,traceparent,notice,notice_at}'
 ),
 (
     'core.alert_settings', 'user_id', 66, null, 'How you want your calls for help handled.',

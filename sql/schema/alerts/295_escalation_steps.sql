@@ -13,7 +13,7 @@ create table if not exists core.escalation_steps (
     ),
     primary key (cause, tier)
 );
-comment on table core.escalation_steps is 'The escalation plan: which contacts are alerted, when, and on which channels. Listing a channel again in a later tier repeats the message, and nothing is sent after the last tier. You can edit the rows. Changes apply to new alerts and to the remaining tiers of open ones.';
+comment on table core.escalation_steps is 'The escalation plan: which contacts are alerted, when, and on which channels. Listing a channel again in a later tier repeats the message. core.site.repeats_after says what follows the last tier. You can edit the rows. Changes apply to new alerts and to the remaining tiers of open ones.';
 comment on column core.escalation_steps.cause is 'The alert cause to which the step applies. Three values are special: drill applies to every drill, duress applies after a cancellation under duress, and * applies to causes that have no rows of their own.';
 comment on column core.escalation_steps.tier is 'The order of the steps, starting with 1.';
 comment on column core.escalation_steps.after is 'How long after the end of the SOS countdown the step is due. Later tiers have longer delays.';

@@ -6,7 +6,8 @@ declare
 begin
     foreach v_table in array array[
         'alerts', 'alert_deliveries', 'alert_events', 'alert_links', 'alert_settings', 'inboxes', 'inbox_entries',
-        'notification_endpoints', 'alert_aliases', 'held_contacts', 'check_in_links', 'alert_positions'
+        'notification_endpoints', 'alert_aliases', 'alert_recipients', 'check_in_links', 'alert_positions',
+        'failing_addresses'
     ] loop
         execute format('alter table core.%I enable row level security', v_table);
         execute format('drop policy if exists own_rows on core.%I', v_table);
@@ -41,14 +42,17 @@ using (journey_id = (select core.opened_journey_id()));
 drop policy if exists opened on core.contacts;
 create policy opened on core.contacts for select to saferoute_api
 using (user_id = (select core.opened_walker_id()));
-drop policy if exists opened on core.held_contacts;
-create policy opened on core.held_contacts for select to saferoute_api
+drop policy if exists opened on core.alert_recipients;
+create policy opened on core.alert_recipients for select to saferoute_api
+using (alert_id = (select core.opened_alert_id()));
+drop policy if exists helped on core.alert_recipients;
+create policy helped on core.alert_recipients for update to saferoute_api
 using (alert_id = (select core.opened_alert_id()));
 -- When a contact accepts or withdraws, let the API also update their rows in the alerts' snapshots of contacts. A row
 -- belongs to the caller if it has their invitation link or their account. It also does if it has the same walker and
 -- address as the contact to whom the caller's link was sent.
-drop policy if exists answered on core.held_contacts;
-create policy answered on core.held_contacts to saferoute_api
+drop policy if exists answered on core.alert_recipients;
+create policy answered on core.alert_recipients to saferoute_api
 using (
     (select core.shown_link()) = any(link_digests)
     or contact_user_id = (select core.current_user_id())
@@ -60,8 +64,8 @@ using (
         where c.contact_id = (select core.linked_contact_id())
     )
 );
-drop policy if exists watched on core.held_contacts;
-create policy watched on core.held_contacts for select to saferoute_live using (true);
+drop policy if exists watched on core.alert_recipients;
+create policy watched on core.alert_recipients for select to saferoute_live using (true);
 
 alter table core.alert_chains enable row level security;
 drop policy if exists of_alerts on core.alert_chains;
@@ -108,7 +112,7 @@ using (user_id in (
     select c.contact_user_id from core.contacts as c
     where c.user_id = (select core.current_user_id())
     union all
-    select h.contact_user_id from core.held_contacts as h
+    select h.contact_user_id from core.alert_recipients as h
     where h.user_id = (select core.current_user_id())
 ));
 drop policy if exists told_by_walker on core.inbox_entries;
@@ -120,7 +124,7 @@ using (user_id in (
     select c.contact_user_id from core.contacts as c
     where c.user_id = (select core.current_user_id())
     union all
-    select h.contact_user_id from core.held_contacts as h
+    select h.contact_user_id from core.alert_recipients as h
     where h.user_id = (select core.current_user_id())
 ));
 

@@ -140,11 +140,11 @@ from core.outbound_messages as m
 left join core.outbound_messages as p on m.message_id = p.message_id and not core.is_reassuring(m.template);
 comment on view core.shown_outbound_messages is 'The rows of core.outbound_messages as the walker may see them. It does not say whether a message about her arrival was sent, because a hidden alert withholds that message.';
 
-create or replace view core.shown_held_contacts as
+create or replace view core.shown_alert_recipients as
 select h.*
-from core.held_contacts as h
+from core.alert_recipients as h
 where false;
-comment on view core.shown_held_contacts is 'What a user''s data export shows of core.held_contacts. It is always empty, because a row would reveal to an attacker that an alert still uses the earlier contacts.';
+comment on view core.shown_alert_recipients is 'What a user''s data export shows of core.alert_recipients. It is always empty, because a row would reveal to an attacker that an alert still uses the earlier contacts.';
 
 grant select on core.shown_alerts, core.shown_alert_deliveries to saferoute_api, saferoute_tasks;
 grant select on core.shown_open_alerts to saferoute_api, saferoute_tasks, saferoute_live, saferoute_ingest;

@@ -5,7 +5,9 @@ create table if not exists core.site (
     allows_local_webhooks boolean not null default false,
     sos_joins_within interval not null default '12 hours',
     usual_alerts_a_day integer not null default 10,
-    invitation_share numeric not null default 0.5
+    invitation_share numeric not null default 0.5,
+    repeats_after interval[] not null default '{20 minutes,40 minutes,1 hour}',
+    repeats_every interval default '2 hours' check (repeats_every between '1 minute' and '1 day')
 );
 comment on table core.site is 'Settings of the platform that messages need, in one row.';
 comment on column core.site.public_url is 'The public URL of the API, without a trailing slash. Links in messages begin with it.';
@@ -13,6 +15,9 @@ comment on column core.site.allows_local_webhooks is 'Whether webhooks may use h
 comment on column core.site.sos_joins_within is 'A user''s new SOS is merged into their open alert if that alert was raised, or last received an SOS, less than this long ago. With 0, every SOS is a separate alert.';
 comment on column core.site.usual_alerts_a_day is 'If a user raises more alerts than this in 24 hours, repeat SMS and calls to their contacts are delayed, and the operator''s console reports the account.';
 comment on column core.site.invitation_share is 'The fraction, 0 to 1, of each spend limit and each country limit in core.message_limits that invitations and arrival messages may use. The rest is reserved for one-time codes.';
+comment on column core.site.repeats_after is
+'When an unanswered alert is repeated after its last tier, counted from its first.';
+comment on column core.site.repeats_every is 'The interval of further repeats, until the alert lapses; null for none.';
 insert into core.site (public_url) values ('http://127.0.0.1:18000') on conflict do nothing;
 grant select on core.site to saferoute_api, saferoute_auth;
 

@@ -10,6 +10,7 @@ create table if not exists core.notification_endpoints (
     added_at timestamptz not null default now(),
     session_id text,
     used_at timestamptz,
+    takes_data boolean not null default false,
     constraint notification_endpoints_url unique (user_id, url),
     check ((channel = 'web_push') = (p256dh is not null and auth is not null)),
     check ((channel = 'webhook') = (secret is not null))
@@ -25,7 +26,10 @@ comment on column core.notification_endpoints.secret is 'The key that signs requ
 comment on column core.notification_endpoints.added_at is 'When it was added.';
 comment on column core.notification_endpoints.session_id is 'The session that last registered it; null if that is unknown. A browser or app is removed when somebody ends its session.';
 comment on column core.notification_endpoints.used_at is 'When it was last sent a message; null if it has not been.';
-grant insert, delete, update (session_id), select (endpoint_id, user_id, channel, url, p256dh, auth, added_at, session_id, used_at)
+comment on column core.notification_endpoints.takes_data is
+'Whether a native app gets data messages on Android, from which it shows the notifications itself.';
+grant insert, delete, update (session_id, takes_data),
+select (endpoint_id, user_id, channel, url, p256dh, auth, added_at, session_id, used_at)
 on core.notification_endpoints to saferoute_api;
 grant select, update (used_at), delete on core.notification_endpoints to saferoute_tasks;
 grant select (user_id, channel, session_id), delete on core.notification_endpoints to saferoute_auth;

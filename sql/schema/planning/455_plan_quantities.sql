@@ -29,10 +29,13 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('live_processes', 350, 'live gateway', 'processes', 'greatest(2, ceil(greatest(live_cores / utilisation, connections / live_connections)))', 'Live gateways. Each uses at most one core and holds at most SAFEROUTE_LIVE_CONNECTIONS WebSockets.'),
 ('live_memory_gb', 360, 'live gateway', 'GB', 'connections * live_kb_a_watcher / 1000000 + live_processes * 0.1', 'Memory of the live gateways.'),
 ('routing_cores', 365, 'route engine', 'cores', 'routing_idle_cores + search_calls * routing_us_a_search / 1000000', 'CPU of the route engines. Each API host has one.'),
-('messages_hour', 370, 'workers', '1/h', 'alerts_hour * contacts_an_alert * (texts_a_contact + calls_a_contact)', 'SMS and phone calls for alerts.'),
+('messages_hour', 370, 'workers', '1/h', 'alerts_hour * contacts_an_alert * (texts_a_contact + calls_a_contact + 2 * unanswered_share * repeats_an_alert) + walks_second * 3600 * watched_share * (warnings_a_walk * (1 + calls_a_warning) + arrivals_a_walk * contacts_an_alert)', 'SMS and phone calls for alerts, repeats, warnings and arrivals.'),
 ('worker_cores', 380, 'workers', 'cores', 'worker_idle_cores + (messages_hour * worker_ms_a_message / 1000 + walks_second * 3600 * reports_a_walk * worker_s_a_report) / 3600', 'CPU of the workers for messages and reports.'),
 ('alarm_workers', 385, 'workers', 'processes', 'greatest(1, ceil(messages_hour / 3600 * greatest(worker_ms_a_message / 1000 / utilisation, 1.0 / 35)))', 'Alarm workers, without a spare one. Each sends 35 messages a second if the provider is slow.'),
 ('worker_processes', 390, 'workers', 'processes', 'greatest(alarm_workers, ceil(worker_cores / utilisation)) + 4', 'Workers: at least two for alarms, and one each for reports, the scheduler and other tasks.'),
+
+('crowd_first_s', 395, 'sender', 's', 'crowd_walkers * parts_an_alarm / sender_parts_a_second', 'The time until each walker of a crowd has one contact told by SMS, if the sender''s rate is in ops.senders.'),
+('crowd_all_s', 396, 'sender', 's', 'crowd_first_s * contacts_an_alert', 'The time until all their contacts are told.'),
 
 ('posts_a_linger', 399, 'database', 'uploads', 'ingest_calls / greatest(2, ingest_calls / 500) * 0.05', 'Uploads that reach one API process during the 50 ms for which it collects a batch.'),
 ('ingest_commits', 400, 'database', '1/s', 'ingest_calls / (1 + posts_a_linger * commit_ms / 50 + least(7, posts_a_linger * posts_a_linger / 4))', 'Transactions that store positions. Uploads that arrive during one share the next. Under load, the API also delays a transaction to collect up to eight uploads.'),
@@ -85,8 +88,8 @@ insert into core.plan_quantities (quantity, place, component, unit, formula, mea
 ('database_connections', 594, 'deployment', 'connections', '44 + hosts * (5 * (host_api + host_live) + 7 * host_alarm_workers + 30) + stateless_hosts * (7 * stateless_alarm_workers + 12) + (stateless_hosts + least(1, hosts - 1)) * 5 * (stateless_api + stateless_live)', 'The lowest max_connections with which all processes start.'),
 
 ('walks_month', 600, 'money', '1/month', 'users * daily_share_usually * walks_a_day_usually * 30.4', 'Walks in a month of ordinary days.'),
-('texts_month', 610, 'money', '1/month', 'users * codes_a_user + walks_month * alerts_a_million_walks_usually / 1000000 * contacts_an_alert * texts_a_contact', 'SMS with codes, invitations and alerts.'),
-('voice_month', 620, 'money', '1/month', 'walks_month * alerts_a_million_walks_usually / 1000000 * contacts_an_alert * calls_a_contact', 'Phone calls.'),
+('texts_month', 610, 'money', '1/month', 'users * codes_a_user + walks_month * alerts_a_million_walks_usually / 1000000 * contacts_an_alert * (texts_a_contact + unanswered_share * repeats_an_alert) + walks_month * watched_share_usually * (warnings_a_walk + arrivals_a_walk * contacts_an_alert)', 'SMS with codes, invitations, alerts, repeats, warnings and arrivals.'),
+('voice_month', 620, 'money', '1/month', 'walks_month * alerts_a_million_walks_usually / 1000000 * contacts_an_alert * (calls_a_contact + unanswered_share * repeats_an_alert) + walks_month * watched_share_usually * warnings_a_walk * calls_a_warning', 'Phone calls for alerts, repeats and warnings.'),
 ('text_price', 630, 'money', 'USD', '(share_us * sms_us + share_gb * sms_gb + share_de * sms_de + share_in * sms_in + greatest(0, 1 - share_us - share_gb - share_de - share_in) * sms_cities) / greatest(1, share_us + share_gb + share_de + share_in)', 'The price of one SMS part, averaged over your countries.'),
 ('texts_cost', 640, 'money', 'USD/month', 'texts_month * parts_a_text * text_price + voice_month * voice_minute', 'SMS and phone calls.'),
 ('ai_calls_month', 650, 'money', '1/month', 'walks_month * analyses_a_walk * segments_an_analysis * new_text_share / segments_an_ai_call', 'Calls to the light model.'),

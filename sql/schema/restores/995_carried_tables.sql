@@ -37,7 +37,7 @@ select t.* from (
     (7, 'alert_deliveries', null, 'alert_id = any($2)', null),
     (7, 'alert_events', null, 'alert_id = any($2)', null),
     (7, 'alert_positions', null, 'alert_id = any($2)', null),
-    (7, 'held_contacts', 'delete', 'alert_id = any($2)', null),
+    (7, 'alert_recipients', 'delete', 'alert_id = any($2)', null),
     (7, 'inbox_entries', null, 'alert_id = any($2) or told_at > $1', null),
     (7, 'owed_messages', 'delete', 'alert_id = any($2)', null),
     (8, 'alert_links', null, 'alert_id = any($2)', null),

@@ -19,11 +19,19 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 ('check_in_links', '{core.check_in_links}', 'Links in warnings to a walker', null, 'until half an hour after the warning''s deadline, or twelve hours after the alarm', 'expires_at < now()'),
 ('codes', '{core.codes}', 'One-time codes, with the address that they were sent to', '1 hour', 'after they expire', 'expires_at < $1'),
 (
-    'held_contacts', '{core.held_contacts}', 'The copy of a walker''s contacts that an alert holds', '1 hour',
+    'held_contacts', '{core.alert_recipients}', 'The copy of a walker''s contacts that an alert holds', '1 hour',
     'after the alert has ended, once the all-clear is sent',
     'exists (select from core.alerts as a where a.alert_id = t.alert_id and a.ended_at < $1
         and not exists (select from core.owed_messages as o where o.alert_id = a.alert_id)
-        and not exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id and d.kind = a.state and d.state = ''queued''))'
+        and not exists (select from core.alert_deliveries as d where d.alert_id = a.alert_id and d.kind = a.state
+            and (d.state = ''queued'' or d.is_dead and not a.holds_contacts)))'
+),
+(
+    'failing_addresses', '{core.failing_addresses}', 'The note that messages to an address fail', '1 day',
+    'after the last failure, once the address is neither the walker''s nor a contact''s',
+    'failed_at < $1
+        and not exists (select from core.contacts as c where c.user_id = t.user_id and c.address = t.address)
+        and not exists (select from core.users as u where u.user_id = t.user_id and t.address in (u.phone, u.email))'
 ),
 ('idempotency_keys', '{core.idempotency_keys}', 'Responses to calls with an Idempotency-Key', '1 day', 'after the call', 'created_at < $1'),
 ('inbox', '{core.inbox_entries}', 'Notifications in the app, with an alert''s position and text', '30 days', 'after they were sent', 'told_at < $1'),
@@ -39,7 +47,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
     'messengers', '{core.contact_messengers}', 'The ntfy topic or Telegram chat of a contact', null,
     'until the contact disconnects it, withdraws or is removed',
     'not exists (select from core.contacts as c where c.contact_id = t.contact_id and c.address = t.contact_address and c.state = ''accepted'')
-        and not exists (select from core.held_contacts as h where h.contact_id = t.contact_id and h.address = t.contact_address)'
+        and not exists (select from core.alert_recipients as h where h.contact_id = t.contact_id and h.address = t.contact_address)'
 ),
 ('reports', '{core.reports}', 'Reports and exports, with the positions in them', '7 days', 'after the request', 'expires_at <= now()'),
 ('trackers', '{core.trackers}', 'Tracker apps, and when each was last heard', '90 days', 'after the person has removed them', 'revoked_at < $1');

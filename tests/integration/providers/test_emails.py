@@ -154,6 +154,7 @@ def test_the_reply_code_decides_whether_to_retry(
     ("service", "status", "text", "remedy"),
     [
         ("email", 550, "5.4.5 Daily limit exceeded", "quota is used up"),
+        ("email", 454, "Throttling failure: Daily message quota exceeded", "quota is used up"),
         ("email_rcpt", 530, "Authentication required", "correct the user, the password"),
         ("email_sender", 553, "Sender rejected", "check SAFEROUTE_MAIL_FROM"),
         ("email", 550, "5.7.26 Unauthenticated sender", "SPF and DKIM"),

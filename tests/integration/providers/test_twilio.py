@@ -278,7 +278,7 @@ def test_the_status_of_an_sms_at_twilio_decides_whether_it_is_sent_again(
 def test_a_malformed_list_of_sent_messages_is_not_treated_as_empty(stand_ins, channels) -> None:
     stand_ins.recorder.behave("nonsense", service="sms_list", status=200, text='{"messages": null}')
     with pytest.raises(TryAgainError):
-        channels.find(a_message("sms", PHONE))
+        channels.find(a_message("sms", PHONE, is_alarm=False))
 
 
 def test_a_lookup_ignores_an_sms_that_is_known_to_have_failed(channels) -> None:
@@ -310,11 +310,20 @@ def test_a_lookup_does_not_match_the_same_words_about_another_alert(channels) ->
     assert channels.find(replace(asked, links=frozenset({link_of(first)}))) is not None
 
 
-def test_a_failed_lookup_is_retryable(stand_ins, channels) -> None:
+def test_after_a_failed_lookup_only_an_alarm_risks_a_duplicate(stand_ins, channels) -> None:
     message = a_message("sms", PHONE)
     stand_ins.recorder.behave("broken", service="sms_list")
     with pytest.raises(TryAgainError):
-        channels.find(message)
+        channels.find(replace(message, is_alarm=False))
+    for _ in range(6):  # So many failures must not open the breaker either.
+        assert channels.find(message) is None
+    assert channels.send(message)
+
+
+def test_only_alarms_skip_the_fraud_filter(stand_ins, channels) -> None:
+    for is_alarm in (True, False):
+        channels.send(a_message("sms", PHONE, is_alarm=is_alarm))
+    assert [each["risk_check"] for each in stand_ins.recorder.records("sms")] == ["disable", ""]
 
 
 def test_a_lookup_never_finds_a_voice_call_so_that_a_retry_calls_again(stand_ins, channels) -> None:

@@ -6,13 +6,17 @@ from tests.integration.worker import calls
 
 BACKLOG = 2000
 COPIES = """
+with others as (
+    insert into core.alerts (alert_id, cause)
+    select gen_random_uuid(), 'sos' from generate_series(1, %s) returning alert_id
+)
 insert into core.alert_deliveries (
     delivery_id, alert_id, channel, address, address_digest, language, tier, due_at,
     next_attempt_at, state, claim_id)
 select
-    gen_random_uuid(), (select alert_id from core.alerts order by raised_at limit 1), 'sms',
-    '+442079460999', int4send(n), 'en', 1, now(), now(), %s, gen_random_uuid()
-from generate_series(1, %s) as n
+    gen_random_uuid(), alert_id, 'sms', '+442079460999', '', 'en', 1, now(), now(), %s,
+    gen_random_uuid()
+from others
 """
 ROWS_READ = """
 select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relname = 'alert_deliveries'
@@ -26,18 +30,21 @@ def test_sending_a_message_does_not_read_a_backlog_that_the_statistics_lack(
     calls.add_contact(db, calls.MUM)
     calls.raise_sos(db)
     [(delivery_id,)] = db.execute("select core.due_deliveries(1)")
-    db.execute(COPIES, ["sent", BACKLOG])
+    db.execute(COPIES, [BACKLOG, "sent"])
     db.execute("update core.alert_deliveries set state = 'sent'")
     db.execute("vacuum analyze core.alert_deliveries")
     with db.transaction():
-        db.execute(COPIES, ["queued", BACKLOG])
+        db.execute(COPIES, [BACKLOG, "queued"])
         db.execute(
             "update core.alert_deliveries set state = 'queued' where delivery_id = %s",
             [delivery_id],
         )
         [(before,)] = db.execute(ROWS_READ)
-        [(claim,)] = db.execute("select tasks.claim_delivery(%s)", [delivery_id])
+        [(claim,)] = db.execute("select tasks.claim_deliveries(%s) -> 0", [delivery_id])
         [(is_sent,)] = db.execute("select tasks.note_sent(%s, 'acme', '1')", [claim["claim_id"]])
+        db.execute(
+            "select core.queue_deliveries(a) from core.alerts as a where user_id is not null"
+        )
         [(after,)] = db.execute(ROWS_READ)
     assert is_sent
     assert after - before < 100

@@ -169,3 +169,13 @@ def test_an_sos_outlasts_an_outage_of_the_provider(workers: Workers, recorder: R
     calls.raise_sos(db)
     wait_until(lambda: state(db) in (("sent", False), ("failed", True)))
     assert state(db) == ("sent", False)
+
+
+def test_the_walker_sees_the_addresses_that_do_not_exist(workers: Workers, recorder) -> None:
+    calls.add_contact(workers.db, calls.MUM)
+    calls.add_contact(workers.db, "ben@mail.example", "email")
+    recorder.behave("refuse", service="sms", code=21211)
+    recorder.behave("refuse", service="email_rcpt", status=550, text="5.1.1 No such user")
+    workers.start("alarm")
+    calls.raise_sos(workers.db)
+    wait_until(lambda: len(calls.call(workers.db, "my_unreachable_addresses")) == 2)

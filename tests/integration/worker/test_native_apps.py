@@ -47,14 +47,22 @@ def test_a_late_walker_is_warned_on_her_phone(workers: Workers) -> None:
         phone, journey_id = stand_ins.fcm.install_app(), uuid.uuid4()
         for token in (phone, "uninstalled:APA91b"):
             calls.call(db, "add_device", uuid.uuid4(), token)
+        stand_ins.fcm.devices.add(tablet := "c" * 22)
+        calls.call(db, "add_device", uuid.uuid4(), tablet, True)
         calls.call(db, "start_journey", journey_id, -77.03, 38.9)
         calls.call(db, "watch_journey", journey_id)
         db.execute("update core.watches set expected_at = now(), next_look_at = now()")
         db.execute("select tasks.sweep_journeys()")
         workers.start("alarm")
         [record] = stand_ins.recorder.wait(1, "fcm", phone)
+        [as_data] = stand_ins.recorder.wait(1, "fcm", tablet)
         tokens = "select url from core.notification_endpoints"
-        wait_until(lambda: db.execute(tokens).fetchall() == [(phone,)])
+        wait_until(lambda: set(db.execute(tokens)) == {(phone,), (tablet,)})
     assert "Are you" in record["message"]["notification"]["body"]
     assert record["message"]["data"]["journey_id"] == str(journey_id)
     assert record["message"]["android"]["priority"] == "high"
+    message = as_data["message"]
+    assert message["fid"] == tablet
+    assert "notification" not in message | message["android"]
+    assert "Are you" in message["android"]["data"]["body"]
+    assert "Are you" in message["apns"]["payload"]["aps"]["alert"]["body"]

@@ -93,3 +93,26 @@ def test_open_alerts_and_walks_go_on_with_their_links(migrated: psycopg.Connecti
     assert {page["state"] for page in pages} == {"acknowledged"}
     assert any(page["duress"] for page in pages)
     assert any(page["other_alarm_open"] for page in pages)
+
+
+def test_open_alerts_go_on_without_a_burst(migrated: psycopg.Connection):
+    def sent():
+        migrated.execute("select tasks.escalate()")
+        query = """select c #>> '{event,alert_id}', c ->> 'channel', c ->> 'address'
+            from core.due_deliveries(1000) as d, tasks.claim_delivery(d) as c
+            where tasks.note_sent((c ->> 'claim_id')::uuid, 'test', c ->> 'claim_id')"""
+        return migrated.execute(query).fetchall()
+
+    # The dumps grow older, but their alerts must not lapse here.
+    migrated.execute("update core.owed_messages set due_at = 'infinity' where kind = 'lapse'")
+    first = sent()
+    assert len(first) == len(set(first))
+    assert sent() == []
+    unanswered = """select alert_id::text from core.alerts as a
+        where state = 'active' and not is_drill
+            and exists (select from core.alert_contacts(a.user_id) where channel = 'sms')"""
+    expected = {alert for (alert,) in migrated.execute(unanswered)}
+    migrated.execute(
+        "update core.owed_messages set due_at = now() where kind in ('tier', 'repeat')"
+    )
+    assert {alert for alert, *_ in sent()} >= expected

@@ -12,7 +12,7 @@ from ops.database.schema.sources import files
 from ops.database.schema.upgrade import state_of
 from tests.migration.awkward_rows import CUSTOM_TEXTS, CUSTOMIZED, NUMBERS
 from tests.migration.dump import roles, rows, schema_text
-from tests.migration.released.upgrades import Upgrade, only, table_rows
+from tests.migration.released.upgrades import RENAMED, Upgrade, only, table_rows
 from tests.migration.releases import DATABASE
 
 pytestmark = [pytest.mark.xdist_group("releases"), pytest.mark.outside]
@@ -111,7 +111,7 @@ def test_every_row_is_kept(upgrade: Upgrade, migrated: psycopg.Connection) -> No
         table: min(missing)
         for table, (columns, stored) in upgrade.before.items()
         if table not in RENEWED | DROPPED
-        and (missing := stored - table_rows(migrated, table, columns))
+        and (missing := stored - table_rows(migrated, RENAMED.get(table, table), columns))
     }
     assert not lost, "one lost row of each table"
 

@@ -17,6 +17,7 @@ CHANGED = {
     # These sums are calculated again, from that risk and in another order.
     "core.city_cells": {"streets_m", "known_share", "risks", "as_of"},
     "core.owed_kinds": {"description"},
+    "core.retentions": {"relations", "due_when"},
     "core.plan_limits": {"meaning", "remedy"},
     "core.risk_factors": {"all_factors", "street_factors", "mean_risk"},
     "core.road_links": {"all_density", "street_density"},
@@ -33,6 +34,7 @@ CHANGED = {
     # These flags become rows of core.owed_messages, and a count in core.alert_settings.
     "core.alerts": {"next_tier_at", "follow_up", "wrong_codes", "repeats"},
 }
+RENAMED = {"core.held_contacts": "core.alert_recipients"}
 TABLES = """
 select format('%s.%s', c.relnamespace::regnamespace, c.relname),
     array(select a.attname::text from pg_attribute as a

@@ -36,8 +36,8 @@ select is(api.resolve_alert(pg_temp.alert(1)) ->> 'code', 'SR092', 'a cancelled 
 select tests.escalate();
 select set_eq(
     $$select d from tests.deliveries(pg_temp.alert(1)) as d where d not like '%sent'$$,
-    '{Mum voice 2 alert cancelled,Joe voice 2 alert cancelled,Mum sms 0 cancelled queued,Ben email 0 cancelled queued,Joe sms 0 cancelled queued}'::text[],
-    'notified contacts get the cancellation, and pending deliveries are cancelled'
+    '{Mum sms 0 cancelled queued,Ben email 0 cancelled queued,Joe sms 0 cancelled queued}'::text[],
+    'notified contacts get the cancellation, and nobody is called'
 );
 select is(
     tests.told('00000000-0000-4000-8000-000000000002'), '{raised,cancelled}', 'the contact''s app is notified of the cancellation'

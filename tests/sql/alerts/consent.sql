@@ -67,6 +67,7 @@ select is((select a.state from core.alerts as a), 'active', 'the alert stays act
 
 -- Start again with the same three contacts.
 delete from core.alerts;
+delete from core.alert_recipients;
 delete from core.contacts;
 delete from core.contact_consents;
 delete from core.message_counts;
@@ -134,7 +135,7 @@ select api.remove_contact(pg_temp.id(12), '2580');
 select throws_ok($$select api.alert_by_link(tests.link('ben@mail.example'))$$, 'SR054', null, 'a removal with the cancel code invalidates the contact''s link at once');
 reset role;
 select is_empty(
-    $$select core.export_user_data('core.held_contacts', 'user_id', '00000000-0000-4000-8000-000000000001')$$,
+    $$select core.export_user_data('core.alert_recipients', 'user_id', '00000000-0000-4000-8000-000000000001')$$,
     'an export does not reveal that an open alert has kept the original contacts'
 );
 select tests.zoe();
@@ -155,7 +156,10 @@ select is(api.who_can_see_me() ->> 'alerts', '[]', '"who can see me" does not re
 reset role;
 update core.alerts set ended_at = ended_at - interval '2 hours';
 select tasks.tidy(100);
-select results_eq('select distinct alert_id from core.held_contacts', array[pg_temp.id(5)], 'the cleanup deletes the rows of ended alerts from core.held_contacts');
+select set_eq(
+    'select alert_id from core.alert_recipients', 'select alert_id from core.alerts where ended_at is null',
+    'the cleanup deletes the recipients of ended alerts'
+);
 
 select tests.zoe();
 select is(

@@ -44,7 +44,7 @@ select is((
 ), 1::bigint, 'the contact''s own open alert has ended');
 select is_empty($$select * from ops.verify_alert_chain()$$, 'the hash chains verify after the contact is erased');
 select is(
-    (select array_agg(state order by channel) from core.alert_deliveries), '{sent,cancelled,cancelled}',
+    (select array_agg(state order by channel) from core.alert_deliveries), '{sent,cancelled}',
     'pending messages to the erased contact are not sent'
 );
 select tests.zoe();

@@ -35,9 +35,8 @@ select is((select count(*) from core.journeys), 1::bigint, 'row-level security l
 reset role;
 select is(
     (
-        select core.delivery_message(d) #>> '{parameters,lon}' from core.alert_deliveries as d
-        where d.alert_id = pg_temp.alert()
-        order by d.delivery_id limit 1
+        select core.message_facts(a, 'en') ->> 'lon' from core.alerts as a
+        where a.alert_id = pg_temp.alert()
     ), '-77.031', 'later messages have the newest position'
 );
 

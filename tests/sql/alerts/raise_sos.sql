@@ -53,12 +53,11 @@ where name = 'first';
 select results_eq(
     $$select * from pg_temp.deliveries('00000000-0000-7000-8000-000000000002')$$,
     array[
-        'email ben@mail.example 1 queued 0 s', 'live 1 sent 0 s', 'sms +442079460123 1 queued 0 s',
-        'voice +442079460123 2 queued 60 s'
+        'email ben@mail.example 1 queued 0 s', 'live 1 sent 0 s', 'sms +442079460123 1 queued 0 s'
     ],
-    'app, SMS and email deliveries are due at once, and voice calls a minute later'
+    'app, SMS and email deliveries are due at once'
 );
-select is(pg_temp.tasks(), 2::bigint, 'a task is queued for each message that is due');
+select is(pg_temp.tasks(), 1::bigint, 'one task sends all messages that are due');
 select is(
     tests.events('00000000-0000-7000-8000-000000000002'), '{raised,queued}', 'the ledger records that the alert was raised and queued'
 );
@@ -70,7 +69,7 @@ select is(
     api.raise_sos('00000000-0000-7000-8000-000000000002', lon => 1, lat => 1, message => 'another')::text,
     'repeating an SOS with the same id returns the first response'
 );
-select is(pg_temp.tasks(), 2::bigint, 'a retried SOS queues no new tasks');
+select is(pg_temp.tasks(), 1::bigint, 'a retried SOS queues no new tasks');
 
 -- What the walker and the contacts see.
 select is(

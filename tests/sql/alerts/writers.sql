@@ -1,5 +1,5 @@
 -- The rules of the life cycles stand in one place. These tests read the source of every function.
-select plan(10);
+select plan(11);
 create temporary view sources as
 select
     p.oid::regproc::text as name,
@@ -25,12 +25,16 @@ select set_eq(
 );
 select set_eq(
     $$select name from sources where source ~ '(insert into|delete from) core\.owed_messages'$$,
-    '{core.apply_alert_event,core.send_owed,core.erase_alerts,core.expire_alerts,core.clear_self_test,core.resume_alarms}'::text[],
+    '{core.apply_alert_event,core.send_owed,core.schedule_review,core.erase_alerts,core.expire_alerts,core.clear_self_test,core.resume_alarms}'::text[],
     'only a transition, sending, erasure, expiry, a restore and the end of a self-test add or remove an owed message'
 );
 select set_eq(
+    $$select name from sources where source ~ 'insert into core\.alert_deliveries'$$,
+    '{core.queue_deliveries}'::text[], 'one function inserts deliveries'
+);
+select set_eq(
     $$select name from sources where source ~ 'shown_ended_at|shown_state'$$,
-    '{core.apply_alert_event,core.delivery_message,core.expire_alerts}'::text[], 'no reader on the walker''s side has to hide duress itself'
+    '{core.apply_alert_event,core.alarm_wording,core.expire_alerts}'::text[], 'no reader on the walker''s side has to hide duress itself'
 );
 select set_eq(
     $$select name from sources where source ~ 'core\.alert_code_digest'$$,

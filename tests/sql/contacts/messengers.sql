@@ -48,7 +48,7 @@ select tests.zoe();
 select api.end_all_alerts('1111');
 select is(pg_temp.on_topic(), '{}', 'a withdrawal stops the messenger too');
 reset role;
-delete from core.held_contacts;
+delete from core.alert_recipients;
 select tasks.tidy(100);
 select is_empty('select * from core.contact_messengers', 'the topic is then deleted');
 

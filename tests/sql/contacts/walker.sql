@@ -12,7 +12,8 @@ select is(
     jsonb_build_object(
         'contact_id', pg_temp.id(1), 'name', 'Mum', 'from_name', 'Zoë', 'channel', 'sms', 'address', '+442079460123',
         'language', 'es', 'priority', 1, 'state', 'invited', 'invited_at', now(), 'answered_at', null,
-        'has_provider', null, 'texts_blocked', false, 'text_start_to', null, 'is_asked_again', false
+        'has_provider', null, 'texts_blocked', false, 'text_start_to', null, 'is_asked_again', false,
+        'is_undeliverable', false
     ),
     'add_contact returns the contact, with the number in E.164 format'
 );

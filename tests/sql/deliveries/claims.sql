@@ -189,7 +189,7 @@ select is(
     tasks.claim_delivery((pg_temp.delivery('email')).delivery_id)::text, null, 'a delivery to a browser that was removed cannot be claimed'
 );
 reset role;
-select is((pg_temp.delivery('email')).error, 'the browser or webhook was removed', 'the error says that the browser was removed');
+select is((pg_temp.delivery('email')).state, 'cancelled', 'that delivery is cancelled');
 
 -- A browser is unregistered if its push service reports that the subscription is gone. A webhook that fails in the same
 -- way stays registered, because it may only be misconfigured.

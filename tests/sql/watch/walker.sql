@@ -26,6 +26,7 @@ select is(
         'route', (select w.route::jsonb from way as w), 'deviation_m', 100, 'is_off_route', false, 'battery_floor', 15,
         'battery_pct', null, 'is_battery_low', false, 'alert_id', null, 'ended_at', null, 'located_at', null,
         'is_at_destination', false, 'tell_arrival', false, 'was_late', false, 'would_tell', '[]'::jsonb,
+        'unreachable', '[]'::jsonb,
         'is_riding', false, 'note', null, 'to_lon', -77.02, 'to_lat', 38.91,
         'notice', 'Nobody would be told if something went wrong: no contact has accepted your invitation.'
     ),

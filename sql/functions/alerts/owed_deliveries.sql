@@ -1,0 +1,62 @@
+create or replace function core.owed_deliveries(p_alert core.alerts)
+returns table (
+    contact_id uuid, recipient_id uuid, from_name text, language text, channel text, address text, endpoint_id uuid,
+    address_digest bytea, kind text, tier smallint, first_news integer, not_before timestamptz
+)
+language sql stable parallel safe security invoker
+as $$
+with channels as (
+    select
+        w.*, h.*, p.*,
+        greatest(h.known_news, w.answered_news) as known,
+        w.contact_id = any(p_alert.closed_by || p_alert.ended_by) is true as said_safe,
+        h.was_queued and (w.answered_news > 0 or bool_or(h.may_have_arrived) over same_address) as was_alerted,
+        -- A call carries news only to a number that no text reaches.
+        k.takes_news or bool_and(h.is_failing or not k.takes_news) over same_address as takes_news,
+        h.was_queued or p.first_tier <= greatest(p_alert.tier, p_alert.tier_offset + 1)
+            or not k.takes_news and p.first_tier is not null and p_alert.state = 'acknowledged' as is_named
+    from core.recipient_addresses(p_alert.alert_id) as w
+    inner join core.channels as k on w.channel = k.channel
+    cross join core.channel_history(p_alert, w.contact_id, w.address_digest) as h
+    cross join core.channel_plan(p_alert, k.step, w.is_first) as p
+    window same_address as (partition by w.contact_id, w.address)
+),
+decided as materialized (
+    select
+        c.*,
+        case
+            when p_alert.state = 'active' and c.due_tier > coalesce(c.tried_tier, 0) and not c.said_safe then 'tier'
+            when not c.takes_news then null
+            when p_alert.ended_at is null and c.is_named and c.known < p_alert.news and not c.said_safe then 'news'
+            when not c.was_queued or c.notice_failures >= 3 then null
+            -- Only she can take a call for help back, so it is still told after a contact has closed the alert.
+            when p_alert.ended_by_role = 'contact' and c.known < p_alert.call_news then 'notice'
+            when c.has_notice then null
+            when core.is_notice_for(p_alert, c.contact_id, c.address, c.acknowledged_at, c.was_alerted) then 'notice'
+        end as owed
+    from channels as c
+)
+select
+    d.contact_id, d.contact_user_id, d.from_name, d.language, d.channel, d.address, d.endpoint_id, d.address_digest,
+    m.kind, case when m.kind = core.alert_kind(p_alert) then coalesce(d.due_tier, p_alert.tier) else 0 end::smallint,
+    d.known_news + 1,
+    case when m.failures > 0 then d.failed_at + interval '1 minute' * 2 ^ least(m.failures - 1, 10) end
+from decided as d
+cross join lateral (
+    select
+        case
+            when d.owed = 'notice' then p_alert.notice
+            when d.owed = 'news' and d.known_news > 0 and not p_alert.is_duress then 'updated'
+            else core.alert_kind(p_alert)
+        end as kind,
+        case d.owed when 'news' then d.news_failures when 'notice' then d.notice_failures else 0 end as failures
+) as m
+where d.owed is not null and not (p_alert.is_drill and m.failures > 0)
+$$;
+
+comment on function core.owed_deliveries(core.alerts) is
+'Decides what each address of each recipient is owed, by comparing the alert with what that address has had. It is '
+'owed at most one message: a tier or repeat, else the bad news that it lacks, else the alert''s notice. After a final '
+'failure the message is owed again at not_before, with a pause that doubles. The function sets no search_path, so '
+'that PostgreSQL can inline it.';
+grant execute on function core.owed_deliveries(core.alerts) to saferoute_api, saferoute_tasks;

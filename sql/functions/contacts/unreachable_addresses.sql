@@ -1,0 +1,30 @@
+create or replace function core.unreachable_addresses(p_user_id uuid) returns json
+language plpgsql stable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+begin
+    return (
+        select coalesce(json_agg(json_build_object(
+            'contact_id', w.contact_id, 'name', core.plain_name(w.name), 'channel', w.channel,
+            'problem', case when coalesce(w.blocked_by, f.blocked_by) is null then 'undeliverable' else 'blocked' end,
+            'text_start_to', substring(coalesce(w.blocked_by, f.blocked_by) from '^\+?[0-9]+$')
+        ) order by w.name nulls first, w.channel), '[]')
+        from (
+            select c.contact_id, c.name, c.channel, c.address, c.blocked_by
+            from core.contacts as c
+            where c.user_id = p_user_id and c.state = 'accepted'
+            union all
+            select null, null, o.channel, o.address, null
+            from core.users as u
+            cross join lateral (values ('sms', u.phone), ('email', u.email)) as o (channel, address)
+            where u.user_id = p_user_id
+        ) as w
+        left join core.failing_addresses as f on f.user_id = p_user_id and w.address = f.address
+        where f.address is not null or w.blocked_by is not null
+    );
+end
+$$;
+
+comment on function core.unreachable_addresses(uuid) is
+'Lists the dead and blocked addresses of a walker''s accepted contacts, and her own, which have no contact_id.';
+grant execute on function core.unreachable_addresses(uuid) to saferoute_api, saferoute_tasks;

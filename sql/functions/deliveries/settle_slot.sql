@@ -1,0 +1,39 @@
+create or replace function core.settle_slot(p_message_id uuid, p_channel text, p_provider text, p_parts integer)
+returns void
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    -- A call rings for up to 40 s, and reads its text three times.
+    c_longest_call constant interval := '150 seconds';
+    v_planned integer;
+begin
+    if not exists (
+        select from core.senders as s where s.channel = p_channel and s.provider = p_provider and s.is_limited
+    ) then
+        return;
+    end if;
+    perform core.lock_senders();
+    select s.parts into v_planned from core.send_slots as s
+    where s.message_id = p_message_id and s.provider = p_provider;
+    if p_channel = 'voice' then
+        update core.send_slots as s set parts = 0, ends_at = clock_timestamp() + c_longest_call
+        where s.message_id = p_message_id;
+    else
+        delete from core.send_slots as s where s.message_id = p_message_id;
+        update core.senders as s set
+            free_at = greatest(s.free_at, clock_timestamp())
+                + make_interval(secs => (p_parts - coalesce(v_planned, 0)) / s.per_second)
+        where s.channel = p_channel and s.provider = p_provider and s.per_second is not null
+            and p_parts is distinct from v_planned;
+    end if;
+    insert into core.sender_usage as u (channel, provider, hour_at, parts)
+    values (p_channel, p_provider, date_trunc('hour', clock_timestamp(), 'UTC'), p_parts)
+    on conflict (channel, provider, hour_at) do update set parts = u.parts + excluded.parts;
+end
+$$;
+
+comment on function core.settle_slot(uuid, text, text, integer) is
+'Counts a message that a provider has accepted against its limits, with its true number of parts. A call keeps its '
+'slot until it ends. A message without a slot, such as our answer to an SMS, counts too.';
+grant execute on function core.settle_slot(uuid, text, text, integer) to saferoute_tasks;
