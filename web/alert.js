@@ -63,6 +63,8 @@ function showBanner(alert) {
   put("cause", isOver || (isSos && !alert.concern) ? "" : fill(words["alert_" + (alert.concern || alert.cause)] || words.concern, name));
   if (isOver) {
     put("time", alert.ended_at ? clock(alert.ended_at, alert.time_zone) + " (" + ago(alert.ended_at) + ")" : "");
+  } else if (!isSos && alert.concern_at) {
+    put("time", clock(alert.concern_at, alert.time_zone) + " (" + ago(alert.concern_at) + ")");
   } else if (isLate) {
     put(
       "time",
@@ -148,6 +150,10 @@ function showWalk(alert) {
   showStop("start", start);
   put("going", end ? words.going : "");
   showStop("destination", end);
+  var first = (!isOver && alert.first_walk) || {};
+  put("earlier", first.start || first.destination ? fill(words.earlier_walk, { time: clock(first.started_at, alert.time_zone) }) : "");
+  showStop("earlier-start", first.start);
+  showStop("earlier-destination", first.destination);
   put("route-key", walk.route ? words.route_key : "");
   if (element("streets").getAttribute("data-plan") !== drawn) {
     element("streets").setAttribute("data-plan", drawn);

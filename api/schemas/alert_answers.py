@@ -97,6 +97,7 @@ COMPONENTS: dict[str, Schema] = {
     "AlertStatus": record(
         **_ALERT,
         closed_by=nullable(TEXT),
+        nobody_reached=FLAG,
         recipients=list_of(
             record(
                 contact_id=nullable(ID),

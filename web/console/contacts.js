@@ -13,6 +13,7 @@ import { invitationState, invite } from "./invite.js";
 import { showCallingCode } from "./phone.js";
 import { pushPanel } from "./push.js";
 import { person } from "./session.js";
+import { unreachableText } from "./unreachable.js";
 import { clock, language, list, t } from "./words.js";
 
 const POLL_MS = 10000;
@@ -82,6 +83,7 @@ function contactRow(contact, i) {
       make("span", { class: `tag ${state}` }, t(`state_${state}`)),
       contact.is_asked_again ? make("span", { class: "soft" }, t("state_asked_again")) : null,
       contact.has_provider === false ? make("span", { class: "urgent" }, t(`no_provider_${contact.channel}`)) : null,
+      contact.is_undeliverable ? make("span", { class: "urgent" }, unreachableText([contact])) : null,
       contact.texts_blocked ? make("span", { class: "urgent" }, t("blocked", { number: contact.text_start_to ?? "" })) : null,
     ),
     people.length > 1 ? orderButtons(name, i) : null,
@@ -145,7 +147,12 @@ async function showWalkers() {
   byId("relying").hidden = !walkers.length;
 }
 
-const showAll = () => Promise.all([showPeople(), showWatchers(), showWalkers()]);
+async function showOwnAddresses() {
+  const own = (await rpc("my_unreachable_addresses")).filter(({ contact_id }) => !contact_id);
+  say(byId("own-unreachable"), unreachableText(own));
+}
+
+const showAll = () => Promise.all([showPeople(), showOwnAddresses(), showWatchers(), showWalkers()]);
 
 /** Connect this account to the invitation in the link. Ask for confirmation first, because anyone can send a link. */
 async function connect() {

@@ -21,7 +21,7 @@ export function headline(alert) {
   if (["countdown", "active"].includes(alert.state) && !alert.told) {
     return t("help_nobody");
   }
-  return t(`help_${alert.state}`);
+  return t(alert.nobody_reached ? "help_unreached" : `help_${alert.state}`);
 }
 
 /** @param {any} alert */

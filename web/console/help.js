@@ -311,13 +311,18 @@ function draw() {
 /** Cache the data that an SOS needs when the phone is offline: the contacts' phone numbers, and whether cancelling requires a code. */
 export async function refreshHelp() {
   try {
-    const [contacts, settings] = await Promise.all([rpc("my_contacts"), rpc("my_alert_settings")]);
+    const [contacts, settings, unreachable] = await Promise.all([
+      rpc("my_contacts"),
+      rpc("my_alert_settings"),
+      rpc("my_unreachable_addresses"),
+    ]);
     const accepted = contacts.filter(({ state }) => state === "accepted");
     remember(
       "contacts",
       accepted.map(({ name, channel, address }) => ({ name, phone: channel === "sms" ? address : null })),
     );
     remember("hasCode", settings.has_code);
+    remember("unreachable", unreachable);
   } catch {
     // If the requests fail, keep the previously cached data.
   }

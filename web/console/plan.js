@@ -9,13 +9,14 @@ import { knownContacts } from "./emergency.js";
 import { refreshHelp } from "./help.js";
 import { PlaceField } from "./places.js";
 import { lastFix, whereAmI } from "./position.js";
-import { preference, setPreference } from "./preferences.js";
+import { preference, recall, setPreference } from "./preferences.js";
 import { isHome, refreshPlaces, savedPlaces, saveHome } from "./saved-places.js";
 import { scene } from "./scene.js";
 import { askForScreen } from "./screen.js";
 import { mayStart, startWalk } from "./start-walk.js";
 import { askForTime, USUAL_MINUTES } from "./time-form.js";
 import { tracking } from "./tracking.js";
+import { unreachableText } from "./unreachable.js";
 import { cards, facts, findWalks, mapLines, steps } from "./walks.js";
 import { inMinutes, minutesAllowed } from "./watch-changes.js";
 import { chooseWatch } from "./watch-choice.js";
@@ -202,6 +203,7 @@ function drawWatch() {
   const isAlone = isSignedIn && contacts?.length === 0;
   say(byId("plan-told"), isSignedIn && contacts ? whoIsTold(contacts) : "");
   byId("plan-told").className = isAlone ? "urgent" : "";
+  say(byId("plan-unreachable"), unreachableText(recall("unreachable")));
   byId("plan-invite").hidden = !isAlone;
   byId("arrival-choice").hidden = isAlone;
   say(byId("plan-watch-by"), isSignedIn && watchBy ? t(`by_${watchBy}_short`) : "");
@@ -256,7 +258,7 @@ async function startByTime(isRide) {
   }
   const form = {
     title: t(isRide ? "ride_title" : "timer_title"),
-    why: t("timer_why"),
+    why: `${unreachableText(recall("unreachable"))} ${t("timer_why")}`.trim(),
     label: t("start"),
     minutes: USUAL_MINUTES,
     note: "",

@@ -6,6 +6,7 @@ import { now } from "./clock.js";
 import { isHome } from "./saved-places.js";
 import { screenProblem } from "./screen.js";
 import { tracking } from "./tracking.js";
+import { unreachableText } from "./unreachable.js";
 import { ago, list, t } from "./words.js";
 
 /** The page warns the walker after this long without a position. */
@@ -72,6 +73,7 @@ export function watchState() {
     return { text: t("state_paused"), isFine: false };
   }
   const position = screenProblem() ? { text: `${positionState().text} ${t(screenProblem())}`, isFine: false } : positionState();
-  const isFine = position.isFine && watch.would_tell.length > 0 && watch.state === "active";
-  return { text: `${whoIsTold(watch.would_tell)} ${position.text}`, isFine };
+  const unreachable = unreachableText(watch.unreachable);
+  const isFine = position.isFine && !unreachable && watch.would_tell.length > 0 && watch.state === "active";
+  return { text: [whoIsTold(watch.would_tell), unreachable, position.text].filter(Boolean).join(" "), isFine };
 }

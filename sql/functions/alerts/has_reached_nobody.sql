@@ -21,4 +21,4 @@ $$;
 comment on function core.has_reached_nobody(uuid, interval) is
 'Returns whether every message of the alerts that a walker sees as open has failed, or has been waiting for longer '
 'than p_patience.';
-grant execute on function core.has_reached_nobody(uuid, interval) to saferoute_tasks;
+grant execute on function core.has_reached_nobody(uuid, interval) to saferoute_api, saferoute_tasks;

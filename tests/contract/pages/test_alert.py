@@ -50,7 +50,7 @@ def _send_owed(town: Town, walk: Walk, kind: str) -> None:
     """Send the messages of this kind that the walker's alert owes, as a worker would when due."""
     due = "update core.owed_messages set due_at = now() where alert_id = %s and kind = %s"
     town.database.execute(due, [walk.journey_id, kind])
-    town.one("select core.send_owed(core.lock_alert(%s), false)", walk.journey_id)
+    town.one("select core.send_owed(core.lock_alert(%s))", walk.journey_id)
     claim = (
         "select count(tasks.claim_delivery(delivery_id)) from core.alert_deliveries"
         " where alert_id = %s and kind = %s and channel = 'sms'"

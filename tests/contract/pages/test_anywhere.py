@@ -297,3 +297,32 @@ async def test_a_timer_is_accessible_on_small_phones(
     await expect(page.locator("#watch-times")).to_be_visible()
     await other.tap(words["more"])
     await check("3-running", "i_am_home")
+
+
+async def test_a_dead_number_shows_during_the_sos_and_before_the_next_walk(
+    town: Town, phone: Phone, other: Phone
+) -> None:
+    page, number = phone.page, somebody_agrees(town, phone.walker)
+    await phone.sign_in()
+    town.call("raise_sos", phone.walker)
+    town.database.execute(
+        """select tasks.note_failed((c ->> 'claim_id')::uuid, 'no such number', null, true),
+            tasks.note_dead_address(d.delivery_id)
+        from core.alert_deliveries as d, tasks.claim_delivery(d.delivery_id) as c
+        where d.address = %s""",
+        [number],
+    )
+    await asyncio.to_thread(eventually, lambda: town.call("my_unreachable_addresses", phone.walker))
+    await page.reload()
+    await expect(page.locator("body")).to_contain_text("We have not reached anybody yet")
+    town.call("end_all_alerts", phone.walker)
+    phone, other.walker = other, phone.walker
+    page = phone.page
+    await phone.sign_in()
+    await page.wait_for_function("() => localStorage['saferoute.unreachable']")
+    await phone.tap(TIMER)
+    await expect(page.get_by_role("dialog")).to_contain_text("Our messages do not reach")
+    await phone.tap("Start")
+    await expect(page.locator("#watch-state")).to_contain_text("Our messages do not reach")
+    await page.goto(page.url.replace("/walk", "/contacts"))
+    await expect(page.locator("#people")).to_contain_text("Check the number")
