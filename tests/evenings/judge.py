@@ -91,7 +91,8 @@ def _alarms_go_on(r: Record, her: str) -> Findings:
         is_alone = r.contacts(her, press.at, due) and not r.sent(her, ALARMS, until=due)
         if is_alone and due < until and not any(f.is_silent for f in presses):
             yield r.sent(her, {"nobody_reached"}), "she believed that help was coming", due
-        for m in r.sent(her, ALARMS)[:1] if not r.of(her, "lost") else ():
+        told = [m for m in r.sent(her, ALARMS) if m.alert == press.alert]
+        for m in told[:1] if not r.of(her, "lost") else ():
             since = max(f.at for f in [press, *r.of(her, "accepted")]) + 35
             ahead = {
                 name for at, channel, name in r.queue if channel == "sms" and since < at < m.at

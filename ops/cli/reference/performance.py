@@ -55,6 +55,9 @@ LABELS = {
         "single run",
         "call until every online contact has it, p99": "SOS until online contacts see it, p99, in "
         "that run",
+        "a crowd, by default: a new": "an SOS behind a crowd, at one SMS part a second, by default",
+        "*stated: a new": "that SOS, if the sender's rate is stated",
+        "*stated: each walker": "until each of the crowd's 100 walkers then has one contact told",
         "*hangs: SOS to SMS": "SOS until SMS if one provider hangs, p99",
         "*hangs: the same": "the same once the hanging provider is skipped",
         "*HTTP 200: SOS to SMS": "SOS until SMS if one provider refuses, p99",
