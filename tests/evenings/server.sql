@@ -5,9 +5,9 @@ grant usage on schema evening to public;
 -- The platform reads the time only from these two functions. Replacing them needs a superuser, and affects only this
 -- database. They must stay inlinable, because the executor calls the built-in code without looking at the catalogue.
 create or replace function pg_catalog.now() returns timestamptz language sql stable parallel safe
-as $$select to_timestamp(current_setting('evening.now')::float8)$$;
+return to_timestamp(current_setting('evening.now')::float8);
 create or replace function pg_catalog.clock_timestamp() returns timestamptz language sql volatile parallel safe
-as $$select to_timestamp(current_setting('evening.now')::float8)$$;
+return to_timestamp(current_setting('evening.now')::float8);
 
 -- Report each transition that is looked up, as a notice.
 create function evening.noted(p_next_state text, p_name text) returns text language plpgsql stable as $$

@@ -7,6 +7,7 @@ as $$
 declare
     v_alert core.alerts := core.lock_alert(p_alert_id);
     v_actor text := 'contact';
+    v_is_taken boolean;
 begin
     if p_contact_id is null then
         perform core.fail('SR090', format('alert %s', p_alert_id));
@@ -18,8 +19,9 @@ begin
                 then 'Another alarm of this person is still open. Answer the newest message.'
         end);
     elsif p_event = 'acknowledged' then
-        perform core.acknowledge(p_alert_id, p_contact_id, p_means, p_news);
+        v_is_taken := core.acknowledge(p_alert_id, p_contact_id, p_means, p_news) = 'acknowledged';
     elsif core.takes_answer(v_alert, p_contact_id, p_news) then
+        v_is_taken := true;
         if v_alert.is_duress then
             select case
                 when count(distinct p.person) filter (where c.contact_id = any(v_alert.closed_by || p_contact_id))
@@ -32,6 +34,8 @@ begin
         perform core.apply_alert_event(v_alert, 'resolved', v_actor, jsonb_build_object('contact_id', p_contact_id, 'means', p_means));
         perform core.enqueue_task('alarm', 'escalate', '[]');
     end if;
+    update core.alert_recipients as r set answered_news = v_alert.news
+    where v_is_taken and r.alert_id = p_alert_id and r.contact_id = p_contact_id;
     return core.alert_summary_for_contact(p_alert_id, p_contact_id);
 end
 $$;

@@ -10,11 +10,12 @@ with channels as (
         w.*, h.*, p.*,
         greatest(h.known_news, w.answered_news) as known,
         w.contact_id = any(p_alert.closed_by || p_alert.ended_by) is true as said_safe,
-        h.was_queued and (w.answered_news > 0 or bool_or(h.may_have_arrived) over same_address) as was_alerted,
-        -- A call carries news only to a number that no text reaches.
-        k.takes_news or bool_and(h.is_failing or not k.takes_news) over same_address as takes_news,
-        h.was_queued or p.first_tier <= greatest(p_alert.tier, p_alert.tier_offset + 1)
-            or not k.takes_news and p.first_tier is not null and p_alert.state = 'acknowledged' as is_named
+        w.answered_news > 0 or bool_or(h.may_have_arrived) over same_address as was_alerted,
+        h.was_queued or p.first_tier <= greatest(p_alert.tier, p_alert.tier_offset + 1) as is_named,
+        k.takes_news,
+        -- Calls stand in for the texts of a number that no text reaches.
+        not k.takes_news and p.first_tier is not null and w.contact_id is distinct from p_alert.ended_by
+            and bool_and(h.is_failing or not k.takes_news) over same_address as stands_in
     from core.recipient_addresses(p_alert.alert_id) as w
     inner join core.channels as k on w.channel = k.channel
     cross join core.channel_history(p_alert, w.contact_id, w.address_digest) as h
@@ -26,9 +27,10 @@ decided as materialized (
         c.*,
         case
             when p_alert.state = 'active' and c.due_tier > coalesce(c.tried_tier, 0) and not c.said_safe then 'tier'
-            when not c.takes_news then null
-            when p_alert.ended_at is null and c.is_named and c.known < p_alert.news and not c.said_safe then 'news'
-            when not c.was_queued or c.notice_failures >= 3 then null
+            when (c.takes_news and c.is_named or c.stands_in) is not true then null
+            when p_alert.ended_at is null and c.known < p_alert.news and not c.said_safe then 'news'
+            when not (c.was_queued or c.stands_in) or p_alert.is_drill and not c.was_alerted then null
+            when c.notice_failures >= case c.channel when 'sms' then 7 else 3 end then null
             -- Only she can take a call for help back, so it is still told after a contact has closed the alert.
             when p_alert.ended_by_role = 'contact' and c.known < p_alert.call_news then 'notice'
             when c.has_notice then null
@@ -38,9 +40,13 @@ decided as materialized (
 )
 select
     d.contact_id, d.contact_user_id, d.from_name, d.language, d.channel, d.address, d.endpoint_id, d.address_digest,
-    m.kind, case when m.kind = core.alert_kind(p_alert) then coalesce(d.due_tier, p_alert.tier) else 0 end::smallint,
+    m.kind,
+    case m.kind when core.alert_kind(p_alert) then coalesce(d.due_tier, d.first_tier, p_alert.tier) else 0 end::smallint,
     d.known_news + 1,
-    case when m.failures > 0 then d.failed_at + interval '1 minute' * 2 ^ least(m.failures - 1, 10) end
+    case when m.failures > 0 then
+        -- Some carriers report a phone that is off as a final error, so an SMS never pauses for long.
+        d.failed_at + interval '1 minute' * 2 ^ least(m.failures - 1, case d.channel when 'sms' then 5 else 10 end)
+    end
 from decided as d
 cross join lateral (
     select

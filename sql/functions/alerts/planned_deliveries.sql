@@ -11,7 +11,10 @@ inner join core.contacts as c on w.contact_id = c.contact_id and c.invited_at <=
 inner join core.channels as k on w.channel = k.channel
 cross join core.channel_plan(a, k.step, w.is_first) as p
 inner join core.alert_steps(a) as s on p.first_tier = s.tier
-where o.alert_id = p_alert_id and o.state <> 'acknowledged' and s.tier > a.tier
+where o.alert_id = p_alert_id and o.state <> 'acknowledged' and s.tier > a.tier and not exists (
+    select from core.alert_deliveries as d
+    where d.alert_id = a.alert_id and d.contact_id = w.contact_id and d.channel = w.channel and d.tier = s.tier
+)
 $$;
 
 comment on function core.planned_deliveries(uuid) is

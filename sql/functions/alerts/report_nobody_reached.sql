@@ -18,7 +18,8 @@ begin
         'emergency_number', (core.local_facts(v_alert.geom, v_alert.time_zone)).emergency_number
     ));
     perform core.notify_walker_urgently(v_alert.user_id, 'nobody_reached', jsonb_build_object(
-        'event', v_entry.message, 'expires_at', clock_timestamp() + interval '1 hour'
+        'event', v_entry.message - '{lon,lat,accuracy_m,position_at,journey_id,message}'::text[],
+        'expires_at', clock_timestamp() + interval '1 hour'
     ), 'first');
     return array[v_entry];
 end

@@ -5,8 +5,6 @@ as $$
 begin
     -- Whoever can answer an alert knows at least its first news.
     if greatest(coalesce(p_news, core.news_sent_to(p_alert.alert_id, p_contact_id)), 1) >= p_alert.news then
-        update core.alert_recipients as r set answered_news = p_alert.news
-        where r.alert_id = p_alert.alert_id and r.contact_id = p_contact_id;
         return true;
     end if;
     perform core.apply_alert_event(p_alert, 'outdated', 'contact', jsonb_build_object('contact_id', p_contact_id));

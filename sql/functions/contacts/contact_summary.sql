@@ -18,7 +18,7 @@ begin
         'has_provider', core.has_provider(p_contact.channel, p_contact.address),
         'is_undeliverable', exists (
             select from core.failing_addresses as f where f.user_id = p_contact.user_id and f.address = p_contact.address
-        ),
+        ) and not core.is_hiding(p_contact.user_id),
         'texts_blocked', p_contact.blocked_by is not null,
         'text_start_to', substring(p_contact.blocked_by from '^\+?[0-9]+$')
     );

@@ -20,11 +20,12 @@ begin
             where u.user_id = p_user_id
         ) as w
         left join core.failing_addresses as f on f.user_id = p_user_id and w.address = f.address
-        where f.address is not null or w.blocked_by is not null
+        where (f.address is not null or w.blocked_by is not null) and not core.is_hiding(p_user_id)
     );
 end
 $$;
 
 comment on function core.unreachable_addresses(uuid) is
-'Lists the dead and blocked addresses of a walker''s accepted contacts, and her own, which have no contact_id.';
+'Lists the dead and blocked addresses of a walker''s accepted contacts, and her own, which have no contact_id. '
+'The list is empty during a silent alert, which a new warning would give away.';
 grant execute on function core.unreachable_addresses(uuid) to saferoute_api, saferoute_tasks;

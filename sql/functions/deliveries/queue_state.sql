@@ -40,7 +40,9 @@ begin
             from core.outbound_messages as m
             where m.status in ('queued', 'claimed') and m.next_attempt_at <= clock_timestamp()
         ),
-        'dead_letters', (select count(*) from core.alert_deliveries as d where d.is_dead),
+        'dead_letters', (
+            select count(distinct (d.contact_id, d.address_digest)) from core.alert_deliveries as d where d.is_dead
+        ),
         'failing', (
             select coalesce(json_object_agg(f.service, json_build_object('down', f.down, 'for_s', f.for_s)), '{}')
             from (

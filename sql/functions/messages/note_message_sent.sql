@@ -7,7 +7,9 @@ declare
 begin
     update core.outbound_messages as m set
         status = 'sent', sent_at = clock_timestamp(), provider = p_provider, provider_id = p_provider_id,
-        parameters = '{}', claimed_until = null, error = case when m.template = 'test' then m.error end
+        -- core.note_message_status may have to send this notice again. It contains no secret.
+        parameters = case when m.template = 'nobody_reached' then m.parameters else '{}' end,
+        claimed_until = null, error = case when m.template = 'test' then m.error end
     where m.claim_id = p_claim_id and m.status = 'claimed'
     returning m.* into v_message;
     if not found then

@@ -8,6 +8,12 @@ declare
 begin
     if p_status = 'failed' and p_is_final then
         perform tasks.note_dead_address(p_message_id);
+    elsif p_status = 'failed' then
+        -- A walker without a signal must still learn this. A lost warning is followed by the next one.
+        update core.outbound_messages as m set
+            status = 'queued', sent_at = null, claim_id = null,
+            next_attempt_at = clock_timestamp() + greatest(clock_timestamp() - m.created_at, '30 seconds')
+        where m.message_id = p_message_id and m.status = 'sent' and m.template = 'nobody_reached';
     elsif p_status in ('delivered', 'read') then
         perform core.note_working_address(p_message_id, v_address);
     end if;

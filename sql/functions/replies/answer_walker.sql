@@ -9,6 +9,7 @@ declare
     v_alert json;
     v_result text;
     v_text constant text := nullif(btrim(left(p_text, 1000)), '');
+    v_is_unheard constant boolean := core.has_reached_nobody(p_link.user_id);
 begin
     select w.* into v_watch from core.watches as w where w.journey_id = p_link.journey_id for no key update;
     if p_meaning = 'home' and ops.end_walk_by_reply(p_link) then
@@ -25,17 +26,19 @@ begin
     end if;
     if p_meaning = 'help' then
         v_alert := core.raise_alert(null, p_link.user_id, p_link.journey_id, 'sos', null, null, v_text, null, false, p_at);
-        return jsonb_build_object('result', case when (v_alert ->> 'told')::integer > 0 then 'sos_raised' else 'sos_alone' end);
+        return jsonb_build_object('result', case when (v_alert ->> 'told')::integer > 0 then 'sos_raised' else 'sos_alone' end)
+            || case when v_is_unheard then '{"template": "reply_nobody_reached"}' else '{}' end::jsonb;
     end if;
     if v_text is not null then
         perform core.note_journey_event(v_watch, 'reply', null, null, jsonb_build_object('text', v_text), coalesce(p_at, clock_timestamp()))
         where v_watch.journey_id is not null;
         perform core.pass_on_text(p_link.user_id, v_text, p_at);
     end if;
-    if core.has_reached_nobody(p_link.user_id, '0') then
-        return '{"result": "passed_on", "template": "reply_nobody_reached"}';
-    elsif exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id and not a.is_drill) then
-        return '{"result": "passed_on"}';
+    if exists (select from core.shown_open_alerts as a where a.user_id = p_link.user_id and not a.is_drill) then
+        return jsonb_strip_nulls(jsonb_build_object('result', 'passed_on', 'template', case
+            when not exists (select from core.alert_contacts(p_link.user_id)) then 'reply_sos_alone'
+            when core.has_reached_nobody(p_link.user_id, '0') then 'reply_nobody_reached'
+        end));
     elsif v_watch.journey_id is null then
         return '{"result": "unknown"}';
     end if;

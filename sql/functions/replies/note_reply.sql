@@ -19,6 +19,8 @@ declare
     v_may_answer_alert boolean; -- The sender has been asked or told about somebody's alert.
     v_has_later_news boolean; -- News of another walker has reached the sender since her own warning.
     v_about text;
+    v_is_keyword boolean;
+    v_has_missed_alarm boolean;
     v_answer jsonb;
 begin
     if p_reply_id is not null then
@@ -32,7 +34,9 @@ begin
         end if;
     end if;
     -- This call also locks the walkers.
-    if core.withdraw_by_reply(p_from, p_text, p_to) then
+    v_is_keyword := core.withdraw_by_reply(p_from, p_text, p_to);
+    v_has_missed_alarm := core.resend_to_number(p_from);
+    if v_is_keyword then
         return null;
     end if;
     select
@@ -111,7 +115,8 @@ begin
     perform core.pass_on_text((v_own.link).user_id, p_text, p_at)
     where v_about <> 'herself' and v_alerts.is_yes is not true and not v_own.is_yes;
     -- No answer is stored for a walker with a silent alert, so a repeated callback gets none either.
-    if core.is_hiding((v_own.link).user_id) then
+    -- Nor do we say that there is no alarm while one is on its way to the sender.
+    if core.is_hiding((v_own.link).user_id) or v_has_missed_alarm and v_answer ->> 'result' in ('unknown', 'ended') then
         return null;
     end if;
     update core.taken_replies as r set answer = v_answer - case when v_answer ? 'link' then '{link,template}' else '{from_name}' end::text [], delivery_ids = v_alerts.delivery_ids

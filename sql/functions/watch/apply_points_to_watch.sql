@@ -12,7 +12,12 @@ begin
     -- Do not evaluate positions that were recorded before the watch began. They only show that the phone is still
     -- sending, so they only update heard_at.
     if p_points[1].recorded_at < p_watch.starts_at then
-        v_points := array(select p from unnest(p_points) as p where p.recorded_at >= p_watch.starts_at);
+        -- A walk that she has started again began with its first watch. That matters if her phone's clock is slow.
+        v_points := array(
+            select p from unnest(p_points) as p
+            where p.recorded_at >= p_watch.starts_at or p.recorded_at >= p_watch.starts_at - interval '10 minutes'
+                and p.recorded_at >= (select min(t.starts_at) from core.twin_watches(p_watch) as t)
+        );
     end if;
     v_points := core.flag_implausible_points(p_watch, v_points);
     v_followed := core.follow_points(p_watch, v_points);

@@ -30,7 +30,8 @@ comment on column core.alert_recipients.priority is 'As in core.contacts.';
 comment on column core.alert_recipients.contact_user_id is 'As in core.contacts.';
 comment on column core.alert_recipients.state is 'The state of the contact''s consent, as in core.contacts. It is kept up to date even if the alert holds its contacts, because a withdrawal of consent must always take effect.';
 comment on column core.alert_recipients.link_digests is 'Digests of the contact''s invitation links, with which they can still withdraw their consent. It is empty unless the alert holds its contacts.';
-comment on column core.alert_recipients.answered_news is 'The count of bad news that their newest answer covered.';
+comment on column core.alert_recipients.answered_news is
+'The count of bad news that they have answered on the page or in the app. Whoever answers a call still needs the link.';
 comment on column core.alert_recipients.acknowledged_at is
 'When they last offered help; null if they have not since the escalation last began.';
 create index if not exists alert_recipients_user on core.alert_recipients (user_id);
