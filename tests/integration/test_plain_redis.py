@@ -153,7 +153,7 @@ async def test_two_servers_without_cluster_mode_are_not_used(tmp_path):
 
 
 async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp_path, monkeypatch):
-    monkeypatch.setattr("api.endpoints.accounts.sessions.RETRY_WITHIN", -1)
+    monkeypatch.setattr("api.endpoints.accounts.sessions.SAME_TOKEN_WITHIN", -1)
     with plain_redis(tmp_path) as port, connect(port) as direct:
         async with client_at(port) as client:
             sessions, pid = Sessions(client, b"secret"), direct.info()["process_id"]
@@ -164,8 +164,9 @@ async def test_a_refresh_that_a_stalled_redis_runs_too_late_signs_nobody_out(tmp
                     await sessions.refresh(first)
             await wait_until_up(client)
             _, second = await sessions.refresh(first)
-            # Now that the new token has been handed out, using the old one counts as theft.
-            for token in (first, second):
+            _, third = await sessions.refresh(second)
+            # Now that the new token has been used, using the old one counts as theft.
+            for token in (first, third):
                 with pytest.raises(NotASessionError):
                     await sessions.refresh(token)
 

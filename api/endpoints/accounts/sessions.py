@@ -4,13 +4,14 @@ A refresh token is `1.user.session.secret.tag`. Only the secret's SHA-256 is sto
 HMAC of the rest, so a forged token is rejected without querying Redis. A forgery therefore cannot
 be mistaken for a stolen token, which would end the session.
 
-Each token is valid for one refresh. The next secret is the HMAC of the previous one, so:
+Each refresh replaces the token. The next secret is the HMAC of the previous one.
 
-- A token that is reused within `RETRY_WITHIN` seconds gets the same new token again. The first
-  response was probably lost, and a bad network must not sign a walker out.
-- That time begins only when the API has seen the rotation succeed. A stalled Redis can rotate a
-  token after the API has answered 503, and then nobody has the new token.
-- A token that is reused later is treated as stolen, and the session ends for everybody who has it.
+- A refresh can be repeated until its successor has been used. The first response may have been
+  lost, and a bad network must not sign a walker out.
+- A repeat after `SAME_TOKEN_WITHIN` seconds gets the next secret with a random suffix. Only the
+  variant that is used first stays valid. Otherwise a thief and the owner could refresh in step for
+  ever, each looking like a retry of the other.
+- Any other used token or variant counts as stolen, and the session ends for everybody who has it.
 - A token that is one rotation newer than the secret stored in Redis is accepted too. Redis
   replicates asynchronously, so it can lose the latest rotation in a failover.
 
@@ -23,7 +24,6 @@ import secrets
 import time
 import uuid
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
@@ -34,14 +34,15 @@ from api.callers.sessions import IDLE, LIFETIME
 from common.redis.client import Redis, RedisGoneError
 from common.redis.keys import sessions_key
 
-RETRY_WITHIN = 10
-"""For this many seconds a used token is accepted again, in case its response was lost."""
+SAME_TOKEN_WITHIN = 10
+"""For this many seconds a repeat gets the same token, so that an app's threads agree on it."""
 MOST = 20
 """The maximum number of sessions per person. At this limit, creating a session ends the least
 recently used session.
 """
 _VERSION = "1"
 _SECRET_BYTES = 32
+_SUFFIX_BYTES = 8
 _TAG_BYTES = 16
 
 # Lua helpers to read and write a session. Reading an expired session deletes it.
@@ -82,38 +83,26 @@ write(ARGV[2], {digest = ARGV[3], next = ARGV[4], device = ARGV[5], created_at =
 )
 
 # Rotate a session's secret, or end the session if an old token was reused.
-# ARGV: now, session id, digests of the presented secret and the next two, retry window in seconds.
+# ARGV: now, session id, digests of the presented secret without its suffix and of the next two,
+# digest of the whole presented secret, SAME_TOKEN_WITHIN.
 _ROTATE = (
     _READ
     + """
 local s = read(ARGV[2])
 if not s then return 'none' end
 local came = ARGV[3]
-if came == s.previous and (came == s.unanswered or now <= s.rotated_at + tonumber(ARGV[6])) then
-  return 'again'
+if ARGV[6] == s.previous then
+  return now <= s.rotated_at + tonumber(ARGV[7]) and 'again' or 'late'
 end
 if came ~= s.digest and came ~= s.next then
   redis.call('HDEL', KEYS[1], ARGV[2])
   return 'reused'
 end
 local lost = came ~= s.digest
-s.previous, s.digest, s.next = came, ARGV[4], ARGV[5]
-s.rotated_at, s.used_at, s.unanswered = now, now, came
+s.previous, s.digest, s.next = ARGV[6], ARGV[4], ARGV[5]
+s.rotated_at, s.used_at = now, now
 write(ARGV[2], s)
 return lost and 'behind' or 'rotated'
-"""
-)
-
-# Record that a rotation's new token is being handed out, which starts the retry window.
-# ARGV: now, session id, digest of the presented secret.
-_ANSWERED = (
-    _READ
-    + """
-local s = read(ARGV[2])
-if s and s.unanswered == ARGV[3] then
-  s.unanswered, s.rotated_at = nil, now
-  write(ARGV[2], s)
-end
 """
 )
 
@@ -163,12 +152,14 @@ class Sessions:
     async def refresh(self, text: str) -> tuple[RefreshToken, str]:
         """Rotate a refresh token. Return the parsed old token and its replacement."""
         token = self.read(text)
-        successor = self._successor(token.secret)
-        digests = (_digest(token.secret), _digest(successor), _digest(self._successor(successor)))
-        arguments = (token.session_id, *digests, RETRY_WITHIN)
-        match await self._rotate(token.user_id, *arguments):
+        secret = token.secret[:_SECRET_BYTES]
+        successor = self._successor(secret)
+        digests = map(_digest, (secret, successor, self._successor(successor), token.secret))
+        match await self._rotate(token.user_id, token.session_id, *digests, SAME_TOKEN_WITHIN):
             case b"rotated" | b"again":
                 pass
+            case b"late":
+                successor += secrets.token_bytes(_SUFFIX_BYTES)
             case b"behind":
                 logger.warning(
                     "[session.restored] Redis lost a token refresh. The user stays signed in."
@@ -181,9 +172,6 @@ class Sessions:
                 raise NotASessionError
             case _:
                 raise NotASessionError
-        # Hand out the token even if this times out, because Redis may still run the script.
-        with suppress(RedisGoneError):
-            await self._run(_ANSWERED, token.user_id, token.session_id, digests[0])
         return token, self._serialized(RefreshToken(token.user_id, token.session_id, successor))
 
     # A rotation is safe to repeat, so a lost connection need not fail the refresh.

@@ -30,14 +30,32 @@ def test_a_refresh_token_can_be_used_only_once(person: Person) -> None:
     assert person.sign_in().status_code == 200
 
 
-def test_a_late_reuse_of_a_refresh_token_ends_the_session(
-    person: Person, redis_cluster: TestCluster
+@pytest.mark.parametrize("arrived", range(3))
+def test_a_refresh_can_be_repeated_after_a_long_gap(
+    person: Person, redis_cluster: TestCluster, arrived: int
 ) -> None:
-    tokens = person.sign_up()
-    second = person.refresh(tokens["refresh_token"]).json()["refresh_token"]
-    set_back(redis_cluster, tokens["user_id"], rotated_at=-11)
+    """The session goes on with whichever response has reached the phone."""
+    tokens, answers = person.sign_up(), []
+    for _ in range(3):
+        answers.append(person.refresh(tokens["refresh_token"]).raise_for_status())
+        set_back(redis_cluster, tokens["user_id"], rotated_at=-86400)
+    answer = answers[arrived]
+    for _ in range(3):
+        answer = person.refresh(answer.json()["refresh_token"]).raise_for_status()
     assert_error(person.refresh(tokens["refresh_token"]), 401, "SR041")
-    assert_error(person.refresh(second), 401, "SR041")
+
+
+@pytest.mark.parametrize("first", range(2))
+def test_two_holders_of_a_token_cannot_refresh_in_step(
+    person: Person, redis_cluster: TestCluster, first: int
+) -> None:
+    tokens, held = person.sign_up(), []
+    for _ in range(2):
+        held.append(person.refresh(tokens["refresh_token"]).json()["refresh_token"])
+        set_back(redis_cluster, tokens["user_id"], rotated_at=-11)
+    newest = person.refresh(held[first]).json()["refresh_token"]
+    assert_error(person.refresh(held[1 - first]), 401, "SR041")
+    assert_error(person.refresh(newest), 401, "SR041")
 
 
 @pytest.mark.parametrize(
