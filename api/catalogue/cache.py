@@ -79,6 +79,7 @@ select
     ) as roles,
     e.class as endpoint_class,
     coalesce(e.is_repeatable, false) as is_repeatable,
+    e.needs_key,
     e.code_arguments,
     core.session_rule(p.proname, e.class) as session_rule,
     extract(epoch from e.expired_token_grace)::float8 as expired_token_grace_s

@@ -191,6 +191,8 @@ class Endpoint:
     list_columns: frozenset[str]
     """The column names of a JSON list (see `api.catalogue.lists`)."""
     is_paged_list: bool
+    needs_key: bool = False
+    """Whether only a key makes a repeat harmless, according to `core.endpoints`."""
     code_arguments: frozenset[str] = frozenset()
     """The arguments that carry a secret code, according to `core.endpoints`."""
     expired_token_grace_s: float = 0
@@ -217,6 +219,7 @@ class Endpoint:
             functions=found,
             endpoint_class=row["endpoint_class"] or ("writes" if is_volatile else "reads"),
             is_repeatable=row["is_repeatable"],
+            needs_key=bool(row.get("needs_key")),
             action=quote(name, safe=""),
             leaves_out=any(function.types.get("left_out") == "text[]" for function in found),
             names=frozenset(name for function in found for name in function.types),

@@ -36,6 +36,8 @@ PREFIX = "/rpc/"
 SUPABASE_PREFIX = "/rest/v1"
 """Supabase's clients put this before every path."""
 _KEY = b"idempotency-key"
+_GATEWAY_KEY = b"x-gateway-key"
+"""A key that nginx makes for each request, and keeps when it retries that request."""
 _KEY_ERRORS = ("SR080", "SR081")
 _QUOTED, _ESCAPED = re.compile(r'"((?:[^"\\]|\\["\\])*)"'), re.compile(r'\\(["\\])')
 _METHODS = ("OPTIONS", "GET", "HEAD", "POST")
@@ -157,8 +159,9 @@ class Rpc(BareEndpoint):
             call.after = self._required_position(received.get(consistency.HEADER))
         else:
             call.is_undone = asked.shape.preferences.is_undone
-            call.key = None if call.is_undone else _idempotency_key(received.get(_KEY))
-        result = await self._call(call)
+            key = received.get(_KEY, received.get(_GATEWAY_KEY) if endpoint.needs_key else None)
+            call.key = None if call.is_undone else _idempotency_key(key)
+        result = await self._call(call, may_drop_key=endpoint.leaves_out or _KEY not in received)
         if not reads:
             headers += consistency.headers(await self._servers.position())
         answered = answer(function, asked.shape, result, headers)
@@ -186,13 +189,13 @@ class Rpc(BareEndpoint):
             raise not_found(contents, endpoint.schema, endpoint.name, asked, caller.role)
         return found
 
-    async def _call(self, call: Call) -> Result:
+    async def _call(self, call: Call, *, may_drop_key: bool) -> Result:
         try:
             return await self._dispatcher.call(call)
         except RequestError as refusal:
             if refusal.code == "25006" and call.method != "POST":
                 refusal.extra["allow"] = "POST"
-            if not (call.endpoint.leaves_out and refusal.code in _KEY_ERRORS):
+            if not (may_drop_key and refusal.code in _KEY_ERRORS):
                 raise
         call.key = None
         return await self._dispatcher.call(call)

@@ -140,7 +140,7 @@ PATHS: dict[str, dict[str, Operation]] = {
     "/auth/refresh": {
         "post": _route(
             "refresh",
-            "Get new tokens. A refresh token works once.",
+            "Get new tokens. The call can be repeated until the new refresh token has been used.",
             {200: _TOKENS},
             body=_body({"refresh_token": TEXT}),
         )

@@ -69,6 +69,7 @@ EVERYWHERE = {
     "notification_endpoints": 1,
     "trackers": 1,
     "left_trackers": 1,
+    "early_cancellations": 1,
     "idempotency_keys": 1,
     "users": 1,
     "saved_places": 1,
@@ -285,6 +286,11 @@ def account(db: psycopg.Connection, user_id: UUID, phone: str) -> None:
         """insert into core.idempotency_keys (caller_id, idempotency_key, endpoint, digest, body)
         values (%s, 'once', 'start_journey', %s, '{}')""",
         [user_id, SECRET.encode()],
+    )
+    db.execute(
+        """insert into core.early_cancellations (user_id, alert_id, cancelled_at)
+        values (%s, gen_random_uuid(), now())""",
+        [user_id],
     )
     db.execute("select core.save_place(%s, %s, 'Home', core.position(-77, 38))", [user_id, uuid4()])
     db.execute(

@@ -138,6 +138,7 @@ with functions as (
         p.proname::text as name,
         coalesce(e.class, case p.provolatile when 'v' then 'writes' else 'reads' end) as class,
         coalesce(e.is_repeatable, false) as is_repeatable,
+        coalesce(e.needs_key, false) as needs_key,
         (
             select string_agg(
                 case when a.n > p.pronargs - p.pronargdefaults then '[' || a.name || ']'
@@ -153,10 +154,11 @@ with functions as (
 )
 
 select
-    name, class, is_repeatable, coalesce(arguments, ''), obj_description(oid, 'pg_proc'),
+    name, class, is_repeatable and not needs_key, coalesce(arguments, ''),
+    obj_description(oid, 'pg_proc'),
     has_function_privilege('web_anon', oid, 'execute'),
     has_function_privilege('integrator', oid, 'execute'),
-    not has_function_privilege('authenticated', oid, 'execute')
+    not has_function_privilege('authenticated', oid, 'execute'), needs_key
 from functions
 order by name
 """
@@ -200,7 +202,13 @@ def endpoints(connection: psycopg.Connection) -> str:
     """Return endpoints.md, which lists the API's functions and rate-limited paths by class."""
     functions = connection.execute(_FUNCTIONS).fetchall()
     paths = connection.execute(_PATHS).fetchall()
-    columns = {"without a token": 5, "with an API key": 6, "for operators": 7, "safe to repeat": 2}
+    columns = {
+        "without a token": 5,
+        "with an API key": 6,
+        "for operators": 7,
+        "safe to repeat": 2,
+        "safe to repeat only [with a key](http.md#sending-a-write-again)": 8,
+    }
     groups = (
         (title, ", ".join(f"`{function[0]}`" for function in functions if function[column]))
         for title, column in columns.items()

@@ -2,7 +2,7 @@ create or replace function api.cancel_sos(alert_id uuid, code text default null,
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.end_alert(core.require_user(), alert_id, code, 'cancelled', news)
+select core.cancel_sos(core.require_user(), alert_id, code, news)
 $$;
 
 comment on function api.cancel_sos(uuid, text, integer) is

@@ -7,6 +7,6 @@ from core.end_alerts(core.require_user(), null, code, 'resolved') as e (ended)
 $$;
 
 comment on function api.end_all_alerts(text) is
-'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open.';
+'Say that you are safe, and end all your open alerts. It needs no alert id, and works whether or not an alert is open, so an app can offer it at any time. Send code if you have set a cancel code. `ended` is the number of alerts that you saw as open. Send an Idempotency-Key, or a late repeat ends a newer alert.';
 alter function api.end_all_alerts(text) owner to saferoute_api;
 grant execute on function api.end_all_alerts(text) to authenticated;

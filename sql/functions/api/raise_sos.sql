@@ -14,10 +14,16 @@ create or replace function api.raise_sos(
 language sql volatile parallel unsafe security definer
 set search_path = core, public, pg_temp
 as $$
-select core.hide_from_expired_token(core.raise_alert(
+select core.hide_from_expired_token(case
+    when c.is_cancelled and a.summary ->> 'state' = 'countdown'
+        then core.cancel_sos(core.require_user(), alert_id, null, null)
+    else a.summary
+end)
+from core.is_cancelled_early(core.require_user(), alert_id, raised_at) as c (is_cancelled), core.raise_alert(
     alert_id, core.require_user(), journey_id, 'sos', lon, lat, message, silent, false, raised_at, left_out, null, accuracy_m,
-    countdown_s, time_zone
-))
+    -- The countdown keeps the contacts from hearing of an SOS that is cancelled at once.
+    case when c.is_cancelled then 60 else countdown_s end, time_zone
+) as a (summary)
 $$;
 
 comment on function api.raise_sos(uuid, uuid, float8, float8, text, boolean, timestamptz, text[], real, integer, text) is

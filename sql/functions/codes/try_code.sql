@@ -27,6 +27,7 @@ begin
             wrong_codes = core.counted_wrong_codes(s) + 1,
             wrong_code_at = clock_timestamp()
         where s.user_id = p_user_id;
+        perform set_config('response.is_counted', 'on', true);
         v_digest := null;
     end if;
     return case

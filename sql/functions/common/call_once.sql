@@ -22,9 +22,13 @@ set search_path = core, pg_catalog, pg_temp
 as $$
 declare
     v_caller_id uuid;
-    v_digest bytea := sha256(convert_to(p_arguments::text, 'UTF8'));
+    v_owner constant text := core.key_owner_claims(p_claims, p_arguments);
+    v_whole_digest constant bytea := sha256(convert_to(p_arguments::text, 'UTF8'));
+    v_digest bytea := v_whole_digest;
     v_known core.idempotency_keys;
-    v_codes constant text [] := (select nullif(e.code_arguments, '{}') from core.endpoints as e where e.endpoint = p_endpoint);
+    v_endpoint constant core.endpoints := (select e from core.endpoints as e where e.endpoint = p_endpoint);
+    v_codes constant text [] := nullif(v_endpoint.code_arguments, '{}');
+    v_is_kept boolean;
 begin
     -- Leave codes out of the digest. Otherwise a replay of the key, or the digest in an export, would confirm a guess.
     if v_codes is not null then
@@ -32,7 +36,7 @@ begin
             v_digest := sha256(convert_to((p_arguments::jsonb - v_codes)::text, 'UTF8'));
         end if;
     end if;
-    perform set_config('request.jwt.claims', p_claims, true);
+    perform set_config('request.jwt.claims', v_owner, true);
     v_caller_id := core.current_caller_id();
     if v_caller_id is null or p_key !~ '^[ -~]{1,200}$' then
         perform core.fail('SR081');
@@ -42,13 +46,25 @@ begin
     select k.* into v_known
     from core.idempotency_keys as k
     where k.caller_id = v_caller_id and k.idempotency_key = p_key and k.created_at > now() - interval '24 hours';
-    if found then
+    if v_known.status >= '400' and (v_known.endpoint <> p_endpoint or v_known.digest <> v_whole_digest) then
+        -- A corrected code is a new attempt. The refusal expires, or its key could be used to search for her typo.
+        update core.idempotency_keys as k set created_at = now() - interval '24 hours'
+        where k.caller_id = v_caller_id and k.idempotency_key = p_key;
+    elsif found then
         if v_known.endpoint = p_endpoint and v_known.digest = '' then
             perform core.fail('SR083');
-        elsif v_known.endpoint <> p_endpoint or v_known.digest <> v_digest then
+        elsif v_known.endpoint <> p_endpoint or v_known.digest not in (v_digest, v_whole_digest) then
             perform core.fail('SR080');
         end if;
         body := v_known.body;
+        if v_endpoint.replayed_by is not null then
+            select c.body into body
+            from core.call(
+                p_role, p_read_only, p_claims, p_method, p_path, p_headers, p_application,
+                format('select api.%I($1 ->> ''token'')::text, null::bigint, null::bigint', v_endpoint.replayed_by),
+                p_arguments
+            ) as c;
+        end if;
         status := v_known.status;
         headers := coalesce(v_known.headers, '[]')::jsonb || '{"Idempotency-Replayed": "true"}'::jsonb;
         -- Write a WAL record, so that this commit waits for the standbys before the stored response is returned. The
@@ -63,11 +79,18 @@ begin
     ) as c;
     -- Store the response unless it is an error, which the client may retry, or contains a secret. Functions that return
     -- a secret detect repeated requests themselves.
-    if coalesce(status, '200') < '400' and current_setting('response.is_secret', true) is distinct from 'on' then
-        perform set_config('role', 'none', true);
+    v_is_kept := current_setting('response.is_secret', true) is distinct from 'on';
+    if status >= '400' then
+        -- The refusal of a wrong code is stored with that code, so that its duplicate is not counted again.
+        v_is_kept := current_setting('response.is_counted', true) = 'on';
+        v_digest := v_whole_digest;
+    end if;
+    if v_is_kept then
+        perform set_config('role', 'none', true), set_config('request.jwt.claims', v_owner, true);
         insert into core.idempotency_keys as k (caller_id, idempotency_key, endpoint, digest, body, status, headers, subject_id)
         values (
-            v_caller_id, p_key, p_endpoint, v_digest, body, status, headers,
+            v_caller_id, p_key, p_endpoint, v_digest,
+            case when v_endpoint.replayed_by is null then body end, status, headers,
             -- A pattern is used, because parsing a large upload again is slow, and fails on some valid JSON.
             substring(p_arguments::text from '"(?:journey|place)_id"\s*:\s*"((?:[0-9a-fA-F]{4}-?){7}[0-9a-fA-F]{4})"')::uuid
         )
@@ -84,5 +107,5 @@ end
 $$;
 
 comment on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) is
-'Runs core.call for a request with an Idempotency-Key. The first successful request is stored with its response in the same transaction. A repeat gets the stored response, with the header Idempotency-Replayed. Raises SR080 if the key was used for another request, SR083 if its walk or place has been deleted, and SR081 if the key is malformed or the caller is anonymous. Nothing is stored if the call fails or is refused, or if the function sets response.is_secret.';
+'Runs core.call for a request with an Idempotency-Key. The first successful request is stored with its response in the same transaction. A repeat gets the stored response, with the header Idempotency-Replayed. Raises SR080 if the key was used for another request, SR083 if its walk or place has been deleted, and SR081 if the key is malformed or the caller has neither a token nor a link. Nothing is stored if the call fails or is refused, unless the function sets response.is_counted, nor if the function sets response.is_secret.';
 grant execute on function core.call_once(text, text, text, boolean, text, text, text, text, text, text, json) to authenticator;

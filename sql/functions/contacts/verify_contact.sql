@@ -16,6 +16,7 @@ begin
     end if;
     if v_contact.code_digest is distinct from core.code_digest(p_contact_id, p_code) then
         update core.contacts as c set code_tries = c.code_tries + 1 where c.contact_id = p_contact_id;
+        perform set_config('response.is_counted', 'on', true);
         return core.refuse('SR042');
     end if;
     return core.contact_summary(core.answer_invitation(v_contact, 'accepted', 'code'));

@@ -19,7 +19,7 @@ begin
         when not coalesce(p_watch.deviation_m between 20 and 2000, true) then 'deviation_m must be 20 to 2000.'
         when (p_old.last_seq = 0 or p_watch.starts_at <> p_old.starts_at)
             and not p_watch.starts_at between p_now - interval '10 minutes' and p_now + interval '24 hours'
-            then 'starts_at must be between 10 minutes ago and 24 hours from now.'
+            then 'starts_at must be within 24 hours of now.'
     end;
     if v_problem is not null then
         perform core.fail('SR018', v_problem);

@@ -12,7 +12,8 @@ begin
     if v_watch.is_riding then
         return core.extend_watch(p_user_id, p_journey_id, p_expected_at, p_now);
     end if;
-    perform core.clear_concerns(v_watch, p_now);
+    -- If the call arrives after its deadline, its check-in must not excuse that deadline.
+    perform core.clear_concerns(v_watch, least(p_now, p_expected_at - interval '1 second'));
     v_point := core.last_position(p_user_id, p_journey_id);
     update core.watches as w set
         is_riding = true,

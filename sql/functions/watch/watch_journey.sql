@@ -26,6 +26,10 @@ begin
     if v_journey.ended_at is not null then
         perform core.fail('SR095', format('journey %s', p_journey_id));
     end if;
+    -- A start that has passed while the call waited on the phone means now.
+    if p_starts_at between p_now - interval '24 hours' and p_now - interval '10 minutes' then
+        p_starts_at := p_now;
+    end if;
     insert into core.watches (journey_id, user_id, state, state_since, starts_at, grace, next_look_at)
     values (p_journey_id, p_user_id, 'planned', p_now, coalesce(p_starts_at, p_now), '5 minutes', p_now)
     on conflict (journey_id) do nothing;

@@ -13,7 +13,9 @@ create table if not exists core.endpoints (
     class text not null references core.endpoint_classes (class) on delete restrict,
     is_repeatable boolean not null default false,
     code_arguments text[] not null default '{}',
-    expired_token_grace interval not null default '0'
+    expired_token_grace interval not null default '0',
+    needs_key boolean not null default false,
+    replayed_by text
 );
 comment on table core.endpoints is 'The class of each endpoint. A function that is not listed has the class `reads`, or `writes` if it is VOLATILE.';
 comment on column core.endpoints.endpoint is 'Name of a function of schema api, or a path of the API, such as /auth/codes.';
@@ -21,6 +23,12 @@ comment on column core.endpoints.class is 'The endpoint''s class.';
 comment on column core.endpoints.is_repeatable is 'Whether a function that writes is idempotent: a repeated call has no further effect and gets the same response. The API retries such a call itself if it loses the primary.';
 comment on column core.endpoints.code_arguments is 'The arguments that carry a secret code. A call that has one of them cannot be a dry run, and its response is not filtered or reshaped, because a rollback would undo the count of wrong codes.';
 comment on column core.endpoints.expired_token_grace is 'How long after its expiry a token is still accepted, unless its session has ended. The function then finds the claim is_expired.';
+comment on column core.endpoints.needs_key is
+'Whether a repeat can undo a later call, or count twice, unless it has an Idempotency-Key. '
+'If the caller sends none, the gateway supplies one for the platform''s own retries.';
+comment on column core.endpoints.replayed_by is
+'For a call by link, the function of schema api that takes its token and answers a repeat of its key. '
+'The first response is not stored, because an erasure could not find it, and a contact may have lost access since.';
 create index if not exists endpoints_class on core.endpoints (class);
 grant select on core.endpoint_classes, core.endpoints to authenticator;
 

@@ -12,10 +12,10 @@ create table if not exists core.idempotency_keys (
     primary key (caller_id, idempotency_key)
 );
 comment on table core.idempotency_keys is 'Responses of the last 24 hours to writes with an Idempotency-Key.';
-comment on column core.idempotency_keys.caller_id is 'The calling user or API key.';
+comment on column core.idempotency_keys.caller_id is 'The calling user, API key or link (core.key_owner_claims).';
 comment on column core.idempotency_keys.idempotency_key is 'The key as the caller sent it.';
 comment on column core.idempotency_keys.endpoint is 'The function of schema api that was called.';
-comment on column core.idempotency_keys.digest is 'SHA-256 of the call''s arguments, byte for byte as they were received, or without their codes if they have any. Reusing the key with other arguments is rejected. It is empty once the call''s walk or place has been deleted.';
+comment on column core.idempotency_keys.digest is 'SHA-256 of the call''s arguments, byte for byte as they were received, or without their codes if they have any and the call succeeded. Reusing the key with other arguments is rejected. It is empty once the call''s walk or place has been deleted.';
 comment on column core.idempotency_keys.body is 'The response body.';
 comment on column core.idempotency_keys.status is 'The HTTP status, if the function set one.';
 comment on column core.idempotency_keys.headers is 'The response headers, if the function set any.';

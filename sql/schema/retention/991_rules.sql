@@ -33,6 +33,10 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
         and not exists (select from core.contacts as c where c.user_id = t.user_id and c.address = t.address)
         and not exists (select from core.users as u where u.user_id = t.user_id and t.address in (u.phone, u.email))'
 ),
+(
+    'early_cancellations', '{core.early_cancellations}', 'Cancellations that arrived before their SOS', '1 day',
+    'after the call', 'cancelled_at < $1'
+),
 ('idempotency_keys', '{core.idempotency_keys}', 'Responses to calls with an Idempotency-Key', '1 day', 'after the call', 'created_at < $1'),
 ('inbox', '{core.inbox_entries}', 'Notifications in the app, with an alert''s position and text', '30 days', 'after they were sent', 'told_at < $1'),
 (

@@ -49,7 +49,7 @@ select throws_ok(
 );
 select throws_ok(format('select api.cancel_sos(%L)', pg_temp.alert(1)), 'SR090', null, 'a contact cannot cancel an alert');
 select tests.authenticate_as('00000000-0000-4000-8000-000000000003');
-select throws_ok(format('select api.cancel_sos(%L)', pg_temp.alert(1)), 'SR090', null, 'a stranger cannot cancel an alert');
+select is(api.cancel_sos(pg_temp.alert(1)) ->> 'code', 'SR090', 'a stranger cannot cancel an alert');
 select throws_ok(format('select api.resolve_alert(%L)', pg_temp.alert(1)), 'SR090', null, 'a stranger cannot resolve an alert');
 select throws_ok(format('select api.acknowledge_alert(%L)', pg_temp.alert(1)), 'SR090', null, 'a stranger cannot acknowledge an alert');
 

@@ -93,8 +93,8 @@ select throws_ok(
     $$select api.remove_contact('00000000-0000-7000-8000-000000000001')$$, 'SR050', null, 'the second user cannot remove the first user''s contact'
 );
 
-select throws_ok(
-    $$select api.cancel_sos('00000000-0000-7000-8000-000000000001')$$, 'SR090', null, 'the second user cannot cancel the first user''s SOS'
+select is(
+    api.cancel_sos('00000000-0000-7000-8000-000000000001') ->> 'code', 'SR090', 'the second user cannot cancel the first user''s SOS'
 );
 select is(api.alerts_since() ->> 'alerts', '[]', 'the second user''s inbox does not have the first user''s SOS');
 select is(api.my_endpoints()::text, '[]', 'the second user does not see the first user''s webhook');

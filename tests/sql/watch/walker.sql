@@ -61,7 +61,7 @@ select is(
 
 select throws_ok(format($$select api.watch_journey(tests.walk_id(), %s)$$, a.argument), 'SR018', null, 'rejected: ' || a.argument)
 from unnest(array[
-    $$now() - interval '1 minute'$$, $$now() + interval '25 hours'$$, $$check_in_every => '1 second'$$, $$silence_after => '2 days'$$,
+    $$now() - interval '25 hours'$$, $$now() + interval '25 hours'$$, $$check_in_every => '1 second'$$, $$silence_after => '2 days'$$,
     $$grace => null$$, $$grace => '-1 minute'$$, $$battery_floor => 101$$, $$battery_floor => 'NaN'$$
 ]) as a (argument);
 select throws_ok(
