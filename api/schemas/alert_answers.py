@@ -24,12 +24,16 @@ _POINT: Schema = {**list_of({"type": "number"}), "description": "Longitude and l
 _WALK = record(
     started_at=TIME, **nullables(_POINT, "start", "destination"), route=nullable(list_of(_POINT))
 )
+_STATE = one_of("countdown", "active", "acknowledged", "resolved", "cancelled", "lapsed")
+_CAUSE = one_of(
+    "sos", "overdue", "check_in", "silence", "deviation", "geofence", "poor_positions", "stopped"
+)
 _ALERT: dict[str, Any] = {
     "alert_id": ID,
     "joined_alert_id": nullable(ID),
-    "cause": TEXT,
+    "cause": _CAUSE,
     "journey_id": nullable(ID),
-    "state": TEXT,
+    "state": _STATE,
     "told": {"type": "integer", "description": "How many contacts are notified."},
     "raised_at": TIME,
     "received_at": TIME,
@@ -40,7 +44,7 @@ _ALERT: dict[str, Any] = {
     "accuracy_m": nullable(_METRES),
     "position_at": nullable(TIME),
     "time_zone": nullable(TEXT),
-    "position_from": nullable(TEXT),
+    "position_from": nullable(one_of("app", "journey")),
     "message": nullable(TEXT),
     "silent": FLAG,
     "drill": FLAG,
@@ -56,14 +60,22 @@ _EVENT_FIELDS = {
 
 COMPONENTS: dict[str, Schema] = {
     "Alert": record(**_ALERT),
+    "AlertPoints": record(
+        received=WHOLE,
+        discarded=list_of(
+            record(
+                index=WHOLE, reason=one_of("unreadable", "time", "position", "accuracy", "surplus")
+            )
+        ),
+    ),
     "ToldAlert": record(
         alert_id=ID,
         from_name=nullable(TEXT),
         from_phone=nullable(TEXT),
         language=nullable(TEXT),
         journey_id=nullable(ID),
-        cause=TEXT,
-        state=TEXT,
+        cause=_CAUSE,
+        state=_STATE,
         duress=FLAG,
         drill=FLAG,
         raised_at=TIME,
@@ -122,7 +134,7 @@ COMPONENTS: dict[str, Schema] = {
             **_EVENT_FIELDS,
             alert_id=ID,
             drill=FLAG,
-            cause=TEXT,
+            cause=_CAUSE,
             raised_at=TIME,
             received_at=TIME,
         ),
@@ -211,7 +223,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
         "acknowledge_by_link": ref("ToldAlert"),
         "resolve_by_link": ref("ToldAlert"),
         "end_all_alerts": record(ended=WHOLE),
-        "record_alert_points": record(received=WHOLE),
+        "record_alert_points": ref("AlertPoints"),
         "alert_by_link": ref("ToldAlert"),
         "alert_status": {"anyOf": [ref("AlertStatus"), ref("ToldAlert")]},
         "alerts_since": record(
@@ -225,14 +237,14 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
                 record(
                     alert_id=ID,
                     journey_id=nullable(ID),
-                    cause=TEXT,
+                    cause=_CAUSE,
                     drill=FLAG,
                     contacts=list_of(record(contact_id=ID, name=TEXT)),
                 )
             ),
         ),
         "warning_by_link": record(**_WARNING),
-        "record_points_by_link": record(received=WHOLE),
+        "record_points_by_link": ref("AlertPoints"),
         "check_in_by_link": record(
             result=one_of("checked_in", "walk_ended", "alarm_raised"), **_WARNING
         ),

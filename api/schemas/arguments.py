@@ -27,6 +27,7 @@ _ROUTE = {
 }
 _CHANNEL = one_of("sms", "email")
 _PAGE = {"limit": {"type": "integer", "minimum": 1, "maximum": 100}}
+_POINTS = {"points": {**list_of(ref("Point")), "minItems": 1, "maxItems": 5000}}
 _POSITION = {**list_of(NUMBER), "minItems": 2, "maxItems": 2, "description": "[lon, lat]"}
 _REPORT_ROUTES = list_of(with_more(record(route=_ROUTE), at=TIME))
 
@@ -48,12 +49,17 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
         "area": {"anyOf": [ref("Polygon"), {**TEXT, "description": "GeoJSON text."}]},
     },
     "analyze_route": {"route": _ROUTE},
+    "check_in_by_link": {"answer": one_of("ok", "home", "more_time", "help")},
     "decide_incidents": {"state": one_of("accepted", "refused")},
+    "extend_watch": {"expected_at": nullable(TIME)},
     "my_alerts": _PAGE,
     "my_journeys": _PAGE,
     "reachable_safely": {"minutes": {**NUMBER, "minimum": 1, "maximum": 60}},
-    "record_points": {"points": {**list_of(ref("Point")), "minItems": 1, "maxItems": 5000}},
+    "record_alert_points": _POINTS,
+    "record_points": _POINTS,
+    "record_points_by_link": _POINTS,
     "reorder_contacts": {"contact_ids": {**list_of(ID), "maxItems": 10}},
+    "replace_route": {"route": _ROUTE},
     "report_incident": {
         "kind": one_of(
             *("harassment", "followed", "threatened", "attacked", "robbed"),
@@ -79,6 +85,7 @@ ARGUMENTS: dict[str, dict[str, Schema]] = {
         "via": {**list_of(_POSITION), "maxItems": 8},
         "avoid": {**list_of(TEXT), "maxItems": 20},
     },
+    "set_walk_note": {"note": nullable(TEXT)},
     "share_journey": {"precision": one_of("exact", "street", "area")},
     "update_contact": {"channel": _CHANNEL},
     "watch_journey": {

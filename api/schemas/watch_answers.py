@@ -34,9 +34,11 @@ _JOURNEY: dict[str, Any] = {
     "to_lon": nullable(LON),
     "to_lat": nullable(LAT),
 }
+_STATE = one_of("planned", "active", "late", "overdue", "alarm", "ended")
+_AREA = one_of("arrive", "leave", "enter", "risk")
 _WATCH: dict[str, Any] = {
     "journey_id": ID,
-    "state": TEXT,
+    "state": _STATE,
     "reason": nullable(TEXT),
     "state_since": TIME,
     "starts_at": TIME,
@@ -89,7 +91,7 @@ _WATCH_EVENT = with_more(
     alert_id=ID,
     battery_pct=NUMBER,
     geofence_id=ID,
-    kind=TEXT,
+    kind=_AREA,
     name=nullable(TEXT),
     is_inside=FLAG,
     recorded_at=TIME,
@@ -119,8 +121,8 @@ COMPONENTS: dict[str, Schema] = {
     "WatchEvent": record(
         seq=WHOLE,
         event=TEXT,
-        from_state=nullable(TEXT),
-        state=nullable(TEXT),
+        from_state=nullable(_STATE),
+        state=nullable(_STATE),
         reason=nullable(TEXT),
         eta=nullable(TIME),
         content=nullable(_WATCH_EVENT),
@@ -128,7 +130,7 @@ COMPONENTS: dict[str, Schema] = {
     ),
     "Geofence": record(
         geofence_id=ID,
-        kind=TEXT,
+        kind=_AREA,
         name=nullable(TEXT),
         area=nullable(geometry("Polygon")),
         min_risk=nullable(SHARE),

@@ -3,6 +3,7 @@
 import base64
 import hashlib
 import hmac
+import re
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 from xml.etree import ElementTree
@@ -14,6 +15,7 @@ REPEATED = "#rc=5&rp=all"
 
 https://www.twilio.com/docs/usage/webhooks/webhooks-connection-overrides
 """
+_NOT_XML = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 _PORTS = {"https": 443, "http": 80}
 
 
@@ -26,8 +28,8 @@ def say(parent: ElementTree.Element, text: str, language: str, times: int = 1) -
 
 
 def twiml(response: ElementTree.Element) -> str:
-    """Serialize a TwiML document."""
-    return ElementTree.tostring(response, encoding="unicode")
+    """Serialize a TwiML document, without the characters that XML forbids."""
+    return _NOT_XML.sub("", ElementTree.tostring(response, encoding="unicode"))
 
 
 def is_signed(token: str, url: str, form: Iterable[tuple[str, str]], signature: str) -> bool:

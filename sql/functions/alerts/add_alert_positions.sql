@@ -8,21 +8,11 @@ begin
     if not exists (select from core.alerts as a where a.user_id = p_user_id and a.ended_at is null) then
         return;
     end if;
-    begin
-        perform from core.read_points(p_points) as p where p.recorded_at is null;
-    exception when data_exception then
-        p_points := (core.readable_points(p_points)).readable;
-    end;
     insert into core.alert_positions (alert_id, recorded_at, user_id, geom, accuracy_m, battery_pct)
     select a.alert_id, least(p.recorded_at, now()), p_user_id, st_point(p.lon, p.lat, 4326), p.accuracy_m, p.battery_pct
     from core.alerts as a
-    cross join (
-        select r.* from core.read_points(p_points) as r
-        where r.recorded_at is not null and core.is_place(r.lon, r.lat) and core.position_quality(r.accuracy_m) <> 'invalid'
-        order by r.recorded_at desc
-        limit 100
-    ) as p
-    where a.user_id = p_user_id and a.ended_at is null and a.raised_at < p_raised_before
+    cross join core.judge_alert_points(p_points) as p
+    where p.reason is null and a.user_id = p_user_id and a.ended_at is null and a.raised_at < p_raised_before
         and p.recorded_at > coalesce(a.position_at, a.raised_at - interval '10 minutes')
     order by a.alert_id, p.recorded_at desc
     on conflict do nothing;

@@ -11,11 +11,11 @@ begin
     if p_alert.ended_by <> p_reader_id then
         perform set_config('request.reads_contacts', 'on', true);
         -- The page outlives the rows of the recipients.
-        v_name := core.plain_name(coalesce(
+        v_name := ops.name_for_messages(core.plain_name(coalesce(
             (select r.name from core.alert_recipients as r
             where r.alert_id = p_alert.alert_id and r.contact_id = p_alert.ended_by and r.state = 'accepted'),
             (select c.name from core.alert_contacts(p_alert.user_id) as c where c.contact_id = p_alert.ended_by)
-        ));
+        )));
         perform set_config('request.reads_contacts', '', true);
     end if;
     return jsonb_build_object(

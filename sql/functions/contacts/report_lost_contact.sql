@@ -24,7 +24,10 @@ begin
             and e.told_at > now() - interval '1 day'
     ) then
         perform core.notify_walker_urgently(
-            v_entry.user_id, v_entry.event, jsonb_build_object('contact_name', v_entry.message -> 'name', 'event', v_entry.message), 'first'
+            v_entry.user_id, v_entry.event, jsonb_build_object(
+                'contact_name', coalesce(ops.name_for_messages(v_contact.name), v_contact.address),
+                'event', v_entry.message
+            ), 'first'
         );
     end if;
     perform core.add_inbox_entries(array[v_entry]);

@@ -5,11 +5,10 @@ as $$
 declare
     v_claims constant text := coalesce(current_setting('request.jwt.claims', true), '');
     v_link constant core.check_in_links := core.open_check_in_link(p_token);
-    v_received constant integer := core.count_points(p_points);
+    v_result constant json := core.record_alert_points(v_link.user_id, p_points);
 begin
-    perform core.add_alert_positions(v_link.user_id, p_points);
     perform set_config('request.jwt.claims', v_claims, true);
-    return json_build_object('received', v_received);
+    return v_result;
 end
 $$;
 

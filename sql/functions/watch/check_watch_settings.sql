@@ -8,13 +8,14 @@ declare
     v_problem text;
 begin
     v_problem := case
-        when not coalesce(p_watch.check_in_every between '10 seconds' and '12 hours', true)
+        when not coalesce(core.is_span_within(p_watch.check_in_every, '10 seconds', '12 hours'), true)
             then 'check_in_every must be 10 seconds to 12 hours.'
-        when not coalesce(p_watch.silence_after between '10 seconds' and '12 hours', true)
+        when not coalesce(core.is_span_within(p_watch.silence_after, '10 seconds', '12 hours'), true)
             then 'silence_after must be 10 seconds to 12 hours.'
-        when not coalesce(p_watch.still_after between '10 seconds' and '12 hours', true)
+        when not coalesce(core.is_span_within(p_watch.still_after, '10 seconds', '12 hours'), true)
             then 'still_after must be 10 seconds to 12 hours.'
-        when not coalesce(p_watch.grace between '5 seconds' and '1 hour', false) then 'grace must be 5 seconds to 1 hour.'
+        when not coalesce(core.is_span_within(p_watch.grace, '5 seconds', '1 hour'), false)
+            then 'grace must be 5 seconds to 1 hour.'
         when not coalesce(p_watch.battery_floor between 0 and 100, true) then 'battery_floor must be 0 to 100.'
         when not coalesce(p_watch.deviation_m between 20 and 2000, true) then 'deviation_m must be 20 to 2000.'
         when (p_old.last_seq = 0 or p_watch.starts_at <> p_old.starts_at)

@@ -12,7 +12,7 @@ begin
     if core.walk_ended_at(v_journey) is not null then
         perform core.fail('SR095');
     end if;
-    if not coalesce(p_expires_in between '1 minute' and '7 days', false) then
+    if not coalesce(core.is_span_within(p_expires_in, '1 minute', '7 days'), false) then
         perform core.fail('SR018', 'expires_in must be 1 minute to 7 days.');
     end if;
     if not coalesce(p_precision in ('exact', 'street', 'area'), false) then

@@ -56,6 +56,14 @@ const mistakes = async () => {
   await robin.call("record_points", { journey_id, points: [{ latitude: 1 }] });
   // @ts-expect-error: there is no such precision
   await robin.call("share_journey", { journey_id, precision: "coarse" });
+  // @ts-expect-error: the points of an alert have the same members
+  await robin.call("record_alert_points", { points: [{ lng: 1 }] });
+  // @ts-expect-error: there is no such answer
+  await anybody.call("check_in_by_link", { token, answer: "sos" });
+  // @ts-expect-error: a watch has no such state
+  (await robin.call("my_watch", { journey_id })).state === "alarmed";
+  // @ts-expect-error: an alert has no such state
+  alert.state === "canceled";
 };
 void mistakes;
 
@@ -63,3 +71,6 @@ void mistakes;
 const route = routes.features[0]!.geometry;
 const watched = await robin.call("watch_journey", { journey_id, route, silence_after: null });
 assert.equal(watched.silence_after, null);
+await robin.call("replace_route", { journey_id, route });
+assert.equal((await robin.call("extend_watch", { journey_id, expected_at: null })).expected_at, null);
+assert.equal((await robin.call("set_walk_note", { journey_id, note: null })).note, null);

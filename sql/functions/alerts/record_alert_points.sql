@@ -1,0 +1,21 @@
+create or replace function core.record_alert_points(p_user_id uuid, p_points json) returns json
+language plpgsql volatile parallel unsafe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_received constant integer := core.count_points(p_points);
+begin
+    perform core.add_alert_positions(p_user_id, p_points);
+    return json_build_object('received', v_received, 'discarded', array(
+        select json_build_object('index', p.nth - 1, 'reason', p.reason)
+        from core.judge_alert_points(p_points) as p
+        where p.reason is not null
+        order by p.nth
+    ));
+end
+$$;
+
+comment on function core.record_alert_points(uuid, json) is
+'Adds positions to a walker''s open alerts, and reports those that cannot be used. The result depends only on the '
+'points, so that it does not reveal a hidden alert.';
+grant execute on function core.record_alert_points(uuid, json) to saferoute_api;
