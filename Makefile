@@ -11,7 +11,7 @@ INSTALL := pip install --quiet --disable-pip-version-check
 SERVER := $(PUBLIC)$(wildcard /var/lib/saferoute/server/saferoute.env)$(findstring --from-backup,$(OPTIONS))
 PRODUCT := $(VENV)/$(if $(SERVER),.serving,.runtime)
 
-.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration lock units
+.PHONY: help up down status logs clean ha-up ha-down chaos venv lint check quick-tests test test-all test-rest test-servers test-matrix test-machines bench migration clients lock units
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -78,7 +78,7 @@ $(VENV)/.linted-sql: pyproject.toml $(VENV)/.installed $(shell find sql tests -n
 		$(if $(filter-out %.sql,$?),sql tests,$(filter %.sql,$?))
 	@touch $@
 
-lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pages
+lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pages and the TypeScript client
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
@@ -91,6 +91,11 @@ lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pag
 
 migration: venv ## draft a migration for the changed tables in sql/ (NAME=add_a_thing; ANEW=1 redrafts the newest)
 	@$(BIN)/saferoute migrate new $(if $(NAME),"$(NAME)") $(if $(filter 1,$(ANEW)),--anew)
+
+clients: venv ## regenerate the clients' types from OpenAPI, and the console's copy of the TypeScript client
+	$(BIN)/python clients/python/generate.py
+	npm ci --no-audit --no-fund --loglevel error
+	npm run --silent bundle -- --outfile=web/console/client.js
 
 check: ## run the linters, unit tests and SQL tests (about two minutes)
 	@deploy/local/packages.sh test

@@ -7,9 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from common.system.paths import REPOSITORY
 from tests.support.answers import WALKER
-from tests.support.node import node_modules
+from tests.support.node import install_client, node_modules
 from tests.support.serving import Api, bearer
 
 SCRIPTS = Path(__file__).parent / "javascript"
@@ -46,14 +45,7 @@ def test_supabase_js_works(api: Api, packages: Path, tmp_path: Path) -> None:
 
 def test_our_client_works(city_api: Api, packages: Path, tmp_path: Path) -> None:
     """Build and pack the client, and use it in a type-checked app."""
-    run("npm", "run", "build", folder=REPOSITORY)
-    pack = ("npm", "pack", "--ignore-scripts", "--silent", "--pack-destination")
-    archive = tmp_path / run(*pack, tmp_path, folder=REPOSITORY).strip()
-    client = tmp_path / "node_modules" / "saferoute-client"
-    client.mkdir(parents=True)
-    run("tar", "--extract", "--strip-components=1", "--file", archive, folder=client)
-    (client.parent / "@types").symlink_to(packages / "@types")
-    (tmp_path / "package.json").write_text('{"type": "module"}')
+    install_client(tmp_path)
     shutil.copy(SCRIPTS / "story.ts", tmp_path)
     options = ("--strict", "--target", "es2022", "--module", "nodenext", "--skipLibCheck")
     run(packages / ".bin" / "tsc", *options, "story.ts", folder=tmp_path)

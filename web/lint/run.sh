@@ -13,7 +13,11 @@ if ! cmp -s lint/package-lock.json "$tools/installed.json"; then
 fi
 PATH=$PWD/$tools/node_modules/.bin:$PATH
 
+# The console takes its types from the TypeScript client, which this builds and so type-checks.
+(cd .. && .venv/bin/python -c "from tests.support.node import built_client; built_client()")
+
 status=0
+(cd ../clients/typescript && biome check --error-on-warnings "$@" .) || status=1
 modules=() inline=()
 for script in *.js console/*.js; do
     if [ "$(head -n 1 "$script")" = "// @ts-check" ]; then

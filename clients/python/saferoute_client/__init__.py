@@ -1,14 +1,17 @@
-"""Typed client of the live gateway: watch walks and alerts, send positions.
+"""A client of the Safe Route API. docs/reference/clients.md describes it.
 
-    async with LiveClient("wss://example.org/live", token=token) as live:
-        async for message in live.watch(f"user:{user_id}", f"journey:{journey_id}"):
-            ...
+    async with SafeRoute("https://example.org", storage=FileStorage("phone.db")) as api:
+        await api.auth.sign_in(phone=phone, password=password)
+        alert = await api.sos()
+        await alert.received()
 
 This package does not depend on the server's packages.
 """
 
+from saferoute_client.alert import TrackedAlert
+from saferoute_client.api import SafeRoute
 from saferoute_client.client import LiveClient
-from saferoute_client.errors import LiveError, RefusedError
+from saferoute_client.errors import LiveError, RefusedError, SafeRouteError
 from saferoute_client.events import watch_events
 from saferoute_client.messages import (
     Alert,
@@ -19,17 +22,28 @@ from saferoute_client.messages import (
     Snapshot,
     State,
 )
+from saferoute_client.outbox import Outcome
+from saferoute_client.storage import FileStorage, QueuedCall, Storage
+from saferoute_client.walk import Walk
 
 __all__ = [
     "Alert",
+    "FileStorage",
     "LiveClient",
     "LiveError",
     "LostContact",
     "Message",
+    "Outcome",
     "Position",
+    "QueuedCall",
     "RefusedError",
     "Reminder",
+    "SafeRoute",
+    "SafeRouteError",
     "Snapshot",
     "State",
+    "Storage",
+    "TrackedAlert",
+    "Walk",
     "watch_events",
 ]

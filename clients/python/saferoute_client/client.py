@@ -30,6 +30,7 @@ _PING_S = 20.0
 _CLOSE_S = 1.0
 """Timeout of the closing handshake, which a hung gateway never completes."""
 _CALLS = 16  # The most send_points calls in flight that the gateway allows.
+_FRAME_BYTES = 60_000  # The gateway closes the connection after a frame of 64 kB.
 _REFUSED = "SR"
 """The prefix of the error codes with which the gateway refuses a topic for good."""
 
@@ -37,8 +38,34 @@ Token = str | Callable[[], Awaitable[str]]
 
 
 async def authorization(token: Token) -> dict[str, str]:
-    """Return the header for a new connection. A function is asked for a fresh token."""
-    return {"Authorization": f"Bearer {token if isinstance(token, str) else await token()}"}
+    """Return the header for a new connection. A function is asked for a fresh token.
+
+    Raises ConnectionError if the function's request may succeed later, so that the caller retries.
+    """
+    try:
+        return {"Authorization": f"Bearer {token if isinstance(token, str) else await token()}"}
+    except Exception as error:
+        # httpx and requests keep the status in `response`; aiohttp and SafeRouteError in `status`.
+        status = getattr(getattr(error, "response", None), "status_code", None)
+        status = getattr(error, "status", status)
+        if isinstance(status, int) and refusal_of_status(status) is None:
+            raise ConnectionError("Could not get a token.") from error
+        raise
+
+
+def _split(points: Iterable[Mapping[str, Any]]) -> list[list[dict[str, Any]]]:
+    """Divide points into batches that fit into a frame. Raises RefusedError if one alone cannot."""
+    batches: list[list[dict[str, Any]]] = [[]]
+    room = _FRAME_BYTES
+    for point in map(dict, points):
+        if (size := len(json.dumps(point)) + len(", ")) > _FRAME_BYTES:
+            raise RefusedError(1009, "a point is too large for a frame")
+        if size > room:
+            batches.append([])
+            room = _FRAME_BYTES
+        batches[-1].append(point)
+        room -= size
+    return batches
 
 
 class LiveClient:
@@ -126,10 +153,22 @@ class LiveClient:
         `asyncio.timeout` to limit the wait. Raises RefusedError, or LiveError if a retry may
         succeed.
         """
+        first, *others = _split(points)
+        total, sent = await self._send_batch(journey_id, first), len(first)
+        for batch in others:
+            result = await self._send_batch(journey_id, batch)
+            total["accepted"] += result["accepted"]
+            total["duplicates"] += result["duplicates"]
+            total["quarantined"] += [
+                {**each, "index": sent + each["index"]} for each in result["quarantined"]
+            ]
+            sent += len(batch)
+        return total
+
+    async def _send_batch(self, journey_id: str, points: list[dict[str, Any]]) -> Any:
         self._raise_failure()
         number = next(self._numbers)
-        call = {"journey_id": journey_id, "points": [dict(point) for point in points]}
-        frame = {"points": call, "id": number}
+        frame = {"points": {"journey_id": journey_id, "points": points}, "id": number}
         async with self._room:
             answer = asyncio.get_running_loop().create_future()
             self._calls[number] = frame, answer

@@ -1,4 +1,6 @@
-"""Errors that the client reports instead of reconnecting."""
+"""The errors of calls, and those that the live client reports instead of reconnecting."""
+
+from dataclasses import dataclass
 
 REFUSALS = {
     1002: "the frames that were sent break the protocol",
@@ -16,6 +18,29 @@ UNAUTHORIZED = 4401
 _CLOSE_CODES = {401: UNAUTHORIZED, 403: 4403, 404: 4404}
 BUSY = (408, 425, 429, 502, 503, 504)
 """HTTP statuses after which a retry may succeed."""
+
+
+@dataclass(eq=False)
+class SafeRouteError(Exception):
+    """The API has refused a call, or could not answer it."""
+
+    status: int
+    """The HTTP status, or 0 if no usable response came."""
+    code: str
+    """See docs/reference/errors.md. It is empty if the API has not answered."""
+    message: str
+    details: str | None = None
+    hint: str | None = None
+    retry_after: float | None = None
+    """Seconds to wait before the next try."""
+
+    @property
+    def is_passing(self) -> bool:
+        """Whether the same request may succeed later."""
+        return self.status in (0, *BUSY) or self.status >= 500
+
+    def __str__(self) -> str:
+        return " ".join(filter(None, (self.code, self.message, self.details, self.hint)))
 
 
 class LiveError(Exception):

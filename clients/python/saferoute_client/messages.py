@@ -1,7 +1,7 @@
 """The messages that watchers receive."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
@@ -95,6 +95,10 @@ class Snapshot:
     position: Position | None
     path: tuple[tuple[float, float], ...]
     """(longitude, latitude) pairs, oldest first."""
+    alert: str | None = None
+    """The cause of the walk's open alert, such as sos. An SOS does not change `state`."""
+    content: Mapping[str, Any] = field(default_factory=dict, compare=False)
+    """The complete message as received."""
 
 
 Message = Alert | Reminder | LostContact | Position | State | Snapshot
@@ -174,6 +178,8 @@ def _snapshot(frame: Mapping[str, Any]) -> Snapshot:
         ended_at=_time(frame.get("ended_at")),
         position=_position({"topic": frame["topic"], **position}) if position else None,
         path=tuple((lon, lat) for lon, lat, *_ in frame.get("path") or ()),
+        alert=frame.get("alert"),
+        content=frame,
     )
 
 

@@ -26,8 +26,8 @@ where alert_id = %s and contact_id = %s and channel = 'email' order by tier limi
 class Cast:
     """Each property creates its object when it is first used, and returns the naming arguments."""
 
-    def __init__(self, town: Town) -> None:
-        self.town, self.user_id, self.id = town, new_id(), new_id()
+    def __init__(self, town: Town, user_id: str | None = None) -> None:
+        self.town, self.user_id, self.id = town, user_id or new_id(), new_id()
         self.her, self.him = bearer(sub=self.user_id), bearer(sub=new_id())
 
     def post(self, name: str, given: object, headers: Mapping[str, str]) -> httpx.Response:

@@ -1,17 +1,25 @@
 """Fixtures: a small town behind nginx, with accounts and a live gateway."""
 
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager
 from dataclasses import replace
+from functools import partial
+from pathlib import Path
 from typing import Any
 
+import aiohttp
 import httpx
 import psycopg
 import pytest
 
 from common.security import signing_keys
+from tests.contract.accounts.test_sessions import set_back
 from tests.contract.clients.cast import Cast
+from tests.contract.clients.network import Network
+from tests.contract.clients.phone import NewPhone, Phone
 from tests.support import named_town
 from tests.support.nginx import running_gateway
+from tests.support.node import built_client
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town
@@ -68,3 +76,32 @@ def town(
 @pytest.fixture
 def cast(town: Town) -> Cast:
     return Cast(town)
+
+
+@pytest.fixture(scope="package")
+def new_phone(
+    town: Town,
+    settings: dict[str, str],
+    redis_cluster: TestCluster,
+    tmp_path_factory: pytest.TempPathFactory,
+) -> NewPhone:
+    """Return a context manager for a phone whose app has signed up."""
+    built_client()
+    keys = Path(settings["SAFEROUTE_SIGNING_KEYS_DIRECTORY"])
+    # Each refresh is made to look an hour old, so that its retry comes after a long gap.
+    age = partial(set_back, redis_cluster, rotated_at=-3600)
+
+    @asynccontextmanager
+    async def run(language: str) -> AsyncIterator[Phone]:
+        async with aiohttp.ClientSession(town.api.url) as upstream:
+            network = Network(upstream, keys, age)
+            phone = Phone(language, town, network, tmp_path_factory.mktemp("app") / "kept")
+            async with network.running():
+                await phone.start()
+                try:
+                    await phone.sign_up()
+                    yield phone
+                finally:
+                    await phone.kill()
+
+    return run

@@ -1,0 +1,134 @@
+"""What a walk and an alert have in common: queued calls, and the server's last answer."""
+
+import asyncio
+import contextlib
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Mapping
+from dataclasses import asdict, dataclass
+from typing import Any, Generic, Literal, TypeVar
+
+from saferoute_client.auth import Auth
+from saferoute_client.calls import Calls
+from saferoute_client.errors import SafeRouteError
+from saferoute_client.outbox import Outbox, Outcome, notify
+from saferoute_client.schemas import Fix
+from saferoute_client.storage import QueuedCall, Storage
+from saferoute_client.transport import Http
+
+Status = TypeVar("Status")
+_POLL_S = 0.5
+"""How often `received` checks that the session and the client still exist."""
+
+
+@dataclass(frozen=True, slots=True)
+class Parts:
+    """The parts of a client that a walk or an alert uses."""
+
+    http: Http
+    storage: Storage
+    auth: Auth
+    calls: Calls
+    outbox: Outbox
+
+
+class Tracked(ABC, Generic[Status]):
+    """The base class of a walk and an alert."""
+
+    SLOT: str
+    """The storage's key for the current object of this kind."""
+
+    def __init__(self, parts: Parts, subject: str, status: Status | None = None) -> None:
+        self.on_change: Callable[[], object] | None = None
+        """Is called whenever the state, the status or the delivery may have changed."""
+        self.discarded: list[dict[str, Any]] = []
+        """Each `point` that the server could not use since the app started, with its `reason`."""
+        self._parts = parts
+        self._subject = subject
+        self._changed = asyncio.Event()
+        new = {"subject": subject, "person": parts.auth.owner(), "status": status}
+        self._saved: dict[str, Any] = self._stored() or new
+
+    @property
+    def status(self) -> Status | None:
+        """The server's last answer, or None before the first."""
+        return self._saved.get("status")
+
+    @property
+    def error(self) -> SafeRouteError | None:
+        """Why the server has refused a call. The next action other than `record` clears it."""
+        return SafeRouteError(**fields) if (fields := self._saved.get("error")) else None
+
+    @property
+    def delivery(self) -> Literal["waiting", "received", "refused"]:
+        """Whether a call is still on this phone, the server has them all, or has refused one."""
+        if self.error:
+            return "refused"
+        is_hers = self._parts.auth.owner() == self._saved["person"]
+        return "received" if is_hers and not self._queued() else "waiting"
+
+    async def received(self) -> None:
+        """Wait until the server has every call so far. Use `asyncio.timeout` to limit the wait.
+
+        Raises SafeRouteError if the server has refused a call, or needs a new sign-in.
+        """
+        while self.delivery == "waiting":
+            if self._parts.outbox.is_closed:
+                raise SafeRouteError(0, "", "The client is closed.")
+            if self._parts.auth.user_id() != self._saved["person"]:
+                await self._parts.outbox.flush()  # An ended session may still carry an SOS.
+                if self.delivery == "waiting":
+                    raise SafeRouteError(401, "SR041", "Sign in again.")
+                break
+            self._changed.clear()
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(_POLL_S):
+                    await self._changed.wait()
+        if error := self.error:
+            raise error
+
+    def settle(self, outcome: Outcome) -> None:
+        """Take the final result of one of this object's calls. Only the client calls this."""
+        if isinstance(outcome.error, SafeRouteError):
+            self._save(error=asdict(self.error or outcome.error))
+        elif points := outcome.call["given"].get("points"):
+            for each in outcome.answer.get("quarantined") or outcome.answer.get("discarded", ()):
+                self.discarded.append({"point": points[each["index"]], "reason": each["reason"]})
+        else:
+            self._take(outcome.call, outcome.answer)
+
+    def announce(self) -> None:
+        """Tell the app of a change. Only the client calls this."""
+        self._changed.set()
+        if self.on_change:
+            notify(self.on_change)
+
+    @abstractmethod
+    def _take(self, call: QueuedCall, answer: Any) -> None:
+        """Take the answer to a call other than positions."""
+
+    def _is_current(self) -> bool:
+        """Return whether this object is the one that is kept across a restart."""
+        return self._stored() is not None
+
+    def _stored(self) -> dict[str, Any] | None:
+        stored = self._parts.storage.read(self.SLOT)
+        return stored if stored and stored["subject"] == self._subject else None
+
+    def _save(self, **changes: object) -> None:
+        self._saved.update(changes)
+        if self._is_current():
+            # A full storage must not stop an SOS, so the object then goes on in memory.
+            with contextlib.suppress(Exception):
+                self._parts.storage.write(self.SLOT, self._saved)
+
+    def _queued(self) -> list[QueuedCall]:
+        return [call for call in self._parts.outbox.waiting() if call["subject"] == self._subject]
+
+    async def _queue(self, name: str, given: Mapping[str, Any]) -> None:
+        await self._parts.outbox.add(name, given, self._subject)
+        if self.error and "points" not in given:
+            self._save(error=None)
+        self.announce()
+
+    def _points(self, fix: Fix) -> list[dict[str, Any]]:
+        return [{"recorded_at": self._parts.http.now(), **fix}]

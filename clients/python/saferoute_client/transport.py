@@ -1,0 +1,140 @@
+"""Requests with a timeout and retries, the server's time, and the newest consistency token."""
+
+import asyncio
+import contextlib
+import json
+import re
+import time
+from collections.abc import Awaitable, Callable
+from datetime import UTC, date, datetime, timedelta
+from email.utils import parsedate_to_datetime
+from typing import Any
+
+import httpx
+
+from saferoute_client.client import pause
+from saferoute_client.errors import SafeRouteError
+
+RETRIES = 2
+_LONGEST_WAIT_S = 10
+"""A longer Retry-After is left to the app, because somebody is waiting for the answer."""
+_CLOCK_TOLERANCE_S = 2
+"""The Date header counts whole seconds, so a smaller difference is no error of this clock."""
+_CONSISTENCY_S = 60
+
+
+def plain(value: object) -> Any:
+    """Return a value as JSON data. NaN becomes null, because it would spoil the whole request."""
+    return json.loads(json.dumps(value, default=_text), parse_constant=lambda _: None)
+
+
+def _text(value: object) -> str:
+    if isinstance(value, timedelta):
+        return f"{value.total_seconds()} seconds"
+    return value.isoformat() if isinstance(value, date) else str(value)
+
+
+async def retrying(attempt: Callable[[], Awaitable[Any]], retries: int = RETRIES) -> Any:
+    """Repeat an attempt after a passing failure."""
+    for failures in range(retries):
+        try:
+            return await attempt()
+        except SafeRouteError as error:
+            wait_s = error.retry_after or 0
+            if not error.is_passing or wait_s > _LONGEST_WAIT_S:
+                raise
+        await asyncio.sleep(wait_s + pause(failures))
+    return await attempt()
+
+
+def _refusal(response: httpx.Response) -> SafeRouteError:
+    """Return the error of a response. Of a proxy's error page, only the status is used."""
+    status, wait = response.status_code, response.headers.get("Retry-After", "")
+    wait_s = int(wait) if wait.isdecimal() else None
+    try:
+        body = response.json()
+        return SafeRouteError(
+            status, body["code"], body["message"], body["details"], body["hint"], wait_s
+        )
+    except (ValueError, LookupError, TypeError):
+        return SafeRouteError(status, "", f"HTTP {status}", retry_after=wait_s)
+
+
+def _order(token: str) -> list[str]:
+    """Return a key by which newer consistency tokens sort later."""
+    return [number.zfill(10) for number in re.findall(r"\w+", token)]
+
+
+class Http:
+    """The connection to one server."""
+
+    def __init__(
+        self,
+        url: str,
+        api_key: str | None,
+        timeout_s: float,
+        transport: httpx.AsyncBaseTransport | None,
+    ) -> None:
+        self.url = url.rstrip("/")
+        # An SOS must never wait for a free connection.
+        limits = httpx.Limits(max_connections=None)
+        self.client = httpx.AsyncClient(timeout=timeout_s, transport=transport, limits=limits)
+        self._api_key = api_key
+        self._timeout_s = timeout_s
+        self._written, self._written_until = "", 0.0
+        self._ahead_s = 0.0
+
+    def now(self) -> datetime:
+        """Return the server's time."""
+        return datetime.fromtimestamp(time.time() - self._ahead_s, UTC)
+
+    async def send(
+        self,
+        path: str,
+        body: object,
+        *,
+        method: str = "POST",
+        token: str | None = None,
+        key: str | None = None,
+    ) -> Any:
+        """Send one request, and return its JSON body. Raises SafeRouteError."""
+        headers = {
+            "Content-Type": "application/json",
+            "Authorization": token and f"Bearer {token}",
+            "X-API-Key": self._api_key,
+            "Idempotency-Key": key,
+            "X-Consistency-Token": self._consistency_token(),
+        }
+        request = self.client.build_request(
+            method,
+            self.url + path,
+            content=None if body is None else json.dumps(plain(body)),
+            headers={name: value for name, value in headers.items() if value},
+        )
+        sent_at = time.time()
+        try:
+            # httpx limits only each read, which a trickling response never exceeds.
+            async with asyncio.timeout(self._timeout_s):
+                response = await self.client.send(request)
+            if not response.is_success:
+                raise _refusal(response)
+            # The login page of a Wi-Fi network has status 200 too, and must not count as an answer.
+            answer = None if response.status_code == 204 else response.json()
+        except (httpx.RequestError, OSError, ValueError) as error:
+            raise SafeRouteError(0, "", "No connection") from error
+        self._learn(response.headers, sent_at)
+        return answer
+
+    def _consistency_token(self) -> str:
+        return self._written if time.monotonic() < self._written_until else ""
+
+    def _learn(self, headers: httpx.Headers, sent_at: float) -> None:
+        token = headers.get("X-Consistency-Token")
+        if token and _order(token) >= _order(self._consistency_token()):
+            self._written, self._written_until = token, time.monotonic() + _CONSISTENCY_S
+        with contextlib.suppress(ValueError):
+            # The date was written during the request, so a slow response moves nothing.
+            told = parsedate_to_datetime(headers.get("Date", "")).timestamp()
+            earliest, latest = sent_at - _CLOCK_TOLERANCE_S, time.time() + _CLOCK_TOLERANCE_S
+            if not earliest < told + self._ahead_s < latest:
+                self._ahead_s = 0 if earliest < told < latest else time.time() - told

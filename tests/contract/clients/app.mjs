@@ -1,0 +1,57 @@
+// An app that does what the lines of its input say: node app.mjs URL FILE TIMEOUT. app.py is its twin.
+import { createInterface } from "node:readline";
+import { SafeRoute, SafeRouteError } from "../../../clients/typescript/dist/index.js";
+import { fileStorage } from "../../../clients/typescript/dist/node.js";
+
+const [url, file, timeout] = process.argv.slice(2);
+const storage = fileStorage(file);
+const options = { storage, timeoutMs: timeout * 1000 };
+let api = new SafeRoute(url, options);
+let [walk, alert] = [await api.currentWalk(), await api.currentAlert()];
+let messages;
+let pending;
+
+const shown = (each) => each && [each.state, each.delivery];
+const actions = {
+  request_code: (form) => api.auth.requestCode(form),
+  sign_up: (form) => api.auth.signUp(form),
+  sign_in: (form) => api.auth.signIn(form),
+  sign_out: () => api.auth.signOut(),
+  call: ({ name, ...given }) => api.call(name, given),
+  begin_call: ({ name }) => void (pending = api.call(name, {}).catch(({ status }) => status)),
+  end_call: () => pending,
+  start: async (trip) => (walk = await api.startWalk(trip, { expected_at: api.time(3600) })).id,
+  record: (fix) => walk.record(fix),
+  extend: ({ at }) => walk.extend(at),
+  arrive: () => walk.arrive(),
+  sos: async (given) => void (alert = await api.sos(given)),
+  open: async ({ alert_id }) => void (alert = await api.alert(alert_id)),
+  answer: async ({ how, code }) => {
+    const known = alert?.status;
+    await alert?.[how](code);
+    return known;
+  },
+  flush: () => api.outbox.flush(),
+  waiting: async () => (await api.outbox.waiting()).map(({ name }) => name),
+  received: async ({ what }) => ({ walk, alert })[what]?.received(),
+  show: () => ({ walk: shown(walk), alert: shown(alert) }),
+  discarded: () => walk.discarded.map(({ point, reason }) => [point.lon, reason]),
+  next_event: async () => (await (messages ??= api.live()).next()).value.event,
+  set_timeout: ({ seconds }) => void (options.timeoutMs = seconds * 1000),
+  fill_storage: () => void (storage.put = storage.write = () => Promise.reject(new Error("full"))),
+  use_token_once: ({ token }) => {
+    const tokens = [token];
+    api.close();
+    api = new SafeRoute(url, { ...options, token: () => tokens.pop() ?? new Promise(() => {}) });
+  },
+};
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const [action, given] = JSON.parse(line);
+  try {
+    console.log(JSON.stringify((await actions[action](given)) ?? null));
+  } catch (error) {
+    if (!(error instanceof SafeRouteError)) throw error;
+    console.log(JSON.stringify({ error: error.code || error.status }));
+  }
+}
