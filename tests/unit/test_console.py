@@ -47,9 +47,3 @@ def test_vendored_libraries_match_npm(tmp_path: Path) -> None:
     assert made.returncode == 0, made.stderr
     for file in (*(VENDOR / "maplibre-gl").iterdir(), *(VENDOR / "uqr").iterdir()):
         assert file.read_bytes() == (tmp_path / file.relative_to(VENDOR)).read_bytes(), file.name
-
-
-def test_the_offline_queue_passes_its_node_tests() -> None:
-    command = ["node", "--test", Path(__file__).with_name("queue.test.mjs")]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout

@@ -27,21 +27,25 @@ export async function followAfterEnd(endedAt) {
 }
 
 /**
- * Call an API function. If it was given a code and did not refuse it, store until when positions must be sent. A call that got no response
- * counts too, because the server may have received it.
- * @param {string} name
+ * If a call was given a code and did not refuse it, store until when positions must be sent. A call that got no response counts too,
+ * because the server may have received it.
  * @param {any} given
+ * @param {any} [error]
  */
+export async function noteCode(given, error) {
+  if (given.code && error?.code !== "SR093") {
+    await followAfterCode(now());
+  }
+}
+
+/** Call an API function that may be given a code. @param {string} name @param {any} given */
 export async function rpcWithCode(name, given) {
-  let isRefused = false;
   try {
-    return await rpc(name, given);
+    const answer = await rpc(name, given);
+    await noteCode(given);
+    return answer;
   } catch (error) {
-    isRefused = error.code === "SR093";
+    await noteCode(given, error);
     throw error;
-  } finally {
-    if (given.code && !isRefused) {
-      await followAfterCode(now());
-    }
   }
 }

@@ -2,12 +2,12 @@
 // Ending a walk. If the walker has a cancel code, the server tells the contacts of a walk that was ended without it while late or far
 // from its destination, so this module asks for the code first.
 
+import { SafeRouteError } from "./client.js";
 import { now } from "./clock.js";
 import { guarded, showDialog } from "./dialog.js";
 import { make, say } from "./dom.js";
 import { metresBetween } from "./geometry.js";
 import { refreshHelp } from "./help.js";
-import { Refusal } from "./http.js";
 import { lastFix } from "./position.js";
 import { recall } from "./preferences.js";
 import { person } from "./session.js";
@@ -168,7 +168,7 @@ export async function showRefusedEnd() {
   } else {
     shownRefusal = refused.walk.journey_id;
   }
-  const problem = `${t("end_refused")} ${reason(new Refusal(refused.status, refused.body))}`;
+  const problem = `${t("end_refused")} ${reason(SafeRouteError.of({ status: refused.status, ...refused.body }))}`;
   if ((await askForCode(refused.walk, refused.arrived, problem)) && !isRestored) {
     await remove("refused-end");
   }

@@ -2,10 +2,10 @@
 // Ask a walker who has no emergency contact for one, before her first walk. She can decline, and this browser then does not ask again.
 
 import { rpc } from "./call.js";
+import { SafeRouteError } from "./client.js";
 import { showDialog, showForm } from "./dialog.js";
 import { make } from "./dom.js";
 import { knownContacts } from "./emergency.js";
-import { Refusal } from "./http.js";
 import { invitationState, invite } from "./invite.js";
 import { showCallingCode } from "./phone.js";
 import { recall, remember } from "./preferences.js";
@@ -32,7 +32,7 @@ export async function askForFirstContact() {
   ];
   const send = () =>
     invite({ name: name.value, from_name: fromName.value, language }, address.value).catch((error) => {
-      throw error.code === "SR018" ? new Refusal(error.status, { code: "contact" }) : error;
+      throw error.code === "SR018" ? new SafeRouteError(error.status, "contact") : error;
     });
   const answer = showForm(t("contact_title"), content, { label: t("send_invitation"), action: send, dismiss: t("contact_skip") });
   showCallingCode(address);

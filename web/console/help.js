@@ -17,7 +17,7 @@ import { showHelpNearby } from "./nearby.js";
 import { onSosSent, outbox } from "./outbox.js";
 import { lastFix, whereAmI } from "./position.js";
 import { preference, recall, remember } from "./preferences.js";
-import { endedToken, person } from "./session.js";
+import { person } from "./session.js";
 import { ring } from "./sound.js";
 import { read, remove, write } from "./store.js";
 import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
@@ -88,7 +88,11 @@ async function addPosition(id, fix) {
     return;
   }
   if (isUnconfirmed()) {
-    await outbox.locateSos(id, { lon: fix.lon, lat: fix.lat, accuracy_m: fix.accuracy });
+    await outbox.amend(({ name, given }) => name === "raise_sos" && given.alert_id === id, {
+      lon: fix.lon,
+      lat: fix.lat,
+      accuracy_m: fix.accuracy,
+    });
   } else if (["countdown", "active"].includes(alert.state)) {
     followUp = rpc("raise_sos", newCall(fix))
       .then(({ news }) => update(id, { news }))
@@ -98,8 +102,7 @@ async function addPosition(id, fix) {
 
 /** Send an SOS with the token of a session that was ended, perhaps by the very person whom she fears. @param {object} call */
 async function callAfterSignOut(call) {
-  const bearer = await endedToken();
-  const answer = bearer && (await rpc("raise_sos", call, { bearer }).catch(() => null));
+  const answer = await rpc("raise_sos", call).catch(() => null);
   if (answer?.told && alert?.state === "signed_out") {
     show({ state: "signed_out", isSent: true });
   }
@@ -130,7 +133,9 @@ export async function callForHelp(name = "raise_sos") {
     }
     return;
   }
-  const sending = drill ? rpc(name, { ...call, accuracy_m: undefined }) : outbox.sendSos({ ...call, countdown_s: preference("countdown") });
+  const sending = drill
+    ? rpc(name, { ...call, accuracy_m: undefined })
+    : outbox.sendSos({ ...call, countdown_s: preference("countdown") }).then(({ attempt }) => attempt);
   show({ alert_id, raised_at: call.raised_at, state: "sending", drill, isHere: true });
   openDialog();
   setTimeout(() => alert?.state === "sending" && !drill && update(alert_id, { state: "unsent" }), SLOW_MS);
@@ -246,7 +251,6 @@ async function end(name) {
     if (isUnconfirmed() && !recall("hasCode")) {
       await outbox.withdrawSos(alert_id);
       show({ state: "withdrawn" });
-      outbox.flush();
     } else {
       await followUp;
       show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news })), isStale: false });

@@ -1,7 +1,7 @@
 // The platform at 3 a.m.: what wakes people first, each with the page that says what to do.
 
 import { activityTiles, unansweredAlerts } from "./activity.js";
-import { Refusal } from "./call.js";
+import { SafeRouteError } from "./client.js";
 import { byId, make, say } from "./dom.js";
 import { begin } from "./frame.js";
 import { asOperator, enter, isOperator, leave, manual } from "./operator.js";
@@ -117,7 +117,7 @@ async function limits() {
 }
 
 function refused(error) {
-  if (!(error instanceof Refusal)) {
+  if (!(error instanceof SafeRouteError)) {
     throw error;
   }
   if (error.status === 401 || error.status === 403) {

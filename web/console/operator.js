@@ -8,7 +8,7 @@ const KEY = "operator";
 export const isOperator = () => sessionStorage.getItem(KEY) !== null;
 export const leave = () => sessionStorage.removeItem(KEY);
 
-// Sign in by storing the token. If the server does not accept it as an operator's token, throw a Refusal and store nothing.
+// Sign in by storing the token. If the server does not accept it as an operator's token, throw a SafeRouteError and store nothing.
 export async function enter(token) {
   await rpc("operator_concerns", {}, { bearer: token });
   sessionStorage.setItem(KEY, token);

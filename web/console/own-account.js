@@ -1,20 +1,16 @@
 // @ts-check
 // Requests about the signed-in person's account: their details, message language, data export and account deletion.
 
-import { rpc } from "./call.js";
-import { ask, Refusal } from "./http.js";
+import { api, rpc } from "./call.js";
+import { SafeRouteError } from "./client.js";
 import { recall } from "./preferences.js";
-import { token } from "./session.js";
 
 const EXPORT_POLL_MS = 1500;
 
-const authorization = async () => ({ Authorization: `Bearer ${await token()}` });
+const authorization = async () => ({ Authorization: `Bearer ${await api.auth.token()}` });
 
-/** @param {string} method @param {string} path @param {object} [given] */
-export async function accountRequest(method, path, given) {
-  const headers = { ...(await authorization()), "Content-Type": "application/json" };
-  return ask(path, { method, headers, body: JSON.stringify(given) });
-}
+/** @param {string} method @param {string} path @param {object} [given] @returns {Promise<any>} */
+export const accountRequest = (method, path, given) => api.auth.request(method, path, given);
 
 /** Return a phone number or e-mail address as the argument that /auth expects. @param {string} text */
 export const addressArgument = (text) => (text.includes("@") ? { email: text } : { phone: text });
@@ -36,12 +32,12 @@ export async function exportData() {
     report = await rpc("report_status", { report_id: report.report_id });
   }
   if (report.state === "failed") {
-    throw new Refusal(500, { code: "export" });
+    throw new SafeRouteError(500, "export");
   }
-  const noConnection = () => Promise.reject(new Refusal(0, {}));
+  const noConnection = () => Promise.reject(new SafeRouteError(0, ""));
   const answer = await fetch(`/reports/${report.report_id}`, { headers: await authorization() }).catch(noConnection);
   if (!answer.ok) {
-    throw new Refusal(answer.status, { code: "export" });
+    throw new SafeRouteError(answer.status, "export");
   }
   return answer.blob().catch(noConnection);
 }

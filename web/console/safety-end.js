@@ -2,10 +2,10 @@
 // The dialog of /safety that says who could notice, and then ends one kind of access or all of them.
 
 import { rpc } from "./call.js";
+import { SafeRouteError } from "./client.js";
 import { byId, dialogById, inputById, make, say } from "./dom.js";
 import { onSubmit } from "./forms.js";
 import { refreshHelp } from "./help.js";
-import { Refusal } from "./http.js";
 import { accountRequest, addressArgument } from "./own-account.js";
 import { remember } from "./preferences.js";
 import { has, t } from "./words.js";
@@ -114,7 +114,7 @@ export function askToEndAll({ items, has_password: hasPassword }, done) {
   const end = async () => {
     const [address] = chosen("address");
     if (hasTwoAddresses && !address) {
-      throw new Refusal(422, { code: "address" });
+      throw new SafeRouteError(422, "address");
     }
     await accountRequest("DELETE", "/auth/access", {
       ...(address && addressArgument(address)),

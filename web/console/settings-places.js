@@ -3,9 +3,9 @@
 
 import { rpc } from "./call.js";
 import { centreOf, currentCity } from "./city.js";
+import { SafeRouteError } from "./client.js";
 import { byId, inputById, make } from "./dom.js";
 import { attempt, onSubmit, rowButton } from "./forms.js";
-import { Refusal } from "./http.js";
 import { PlaceField, whereAmI } from "./places.js";
 import { isHome, refreshPlaces, savedPlaces } from "./saved-places.js";
 import { language, t } from "./words.js";
@@ -35,7 +35,7 @@ byId("place-here").onclick = () =>
   attempt("add-place-trouble", async () => {
     const here = await whereAmI();
     if (!here) {
-      throw new Refusal(422, { code: "position" });
+      throw new SafeRouteError(422, "position");
     }
     await field.setPoint(here);
   });
@@ -45,7 +45,7 @@ onSubmit("add-place", async () => {
   // Require a name and a place chosen from the suggestions. If the field's text was edited after choosing, it no longer describes that
   // place.
   if (!name || !field.place || field.place.name !== inputById("place").value) {
-    throw new Refusal(422, { code: "place" });
+    throw new SafeRouteError(422, "place");
   }
   // If a saved place already has this name, reuse its id, so that it is moved instead of duplicated.
   const same = savedPlaces().find((place) => place.name.toLowerCase() === name.toLowerCase() || (isHome(place) && isHome({ name })));

@@ -2,11 +2,11 @@
 // The SOS section of /settings: the countdown, the cancel and duress codes, and the form that ends all alerts.
 
 import { rpc } from "./call.js";
+import { SafeRouteError } from "./client.js";
 import { rpcWithCode } from "./codes.js";
 import { byId, inputById, make, say } from "./dom.js";
 import { attempt, onSubmit } from "./forms.js";
 import { refreshHelp } from "./help.js";
-import { Refusal } from "./http.js";
 import { preference, setPreference } from "./preferences.js";
 import { clock, t } from "./words.js";
 
@@ -71,7 +71,7 @@ onSubmit("codes", async () => {
   const [current, cancel, duress] = ["current-code", "new-cancel-code", "new-duress-code"].map((id) => inputById(id).value.trim());
   const isComplete = cancel || (settings.has_code && duress);
   if (!isComplete || [cancel, duress].some((code) => code && !CODE.test(code)) || duress === (cancel || current)) {
-    throw new Refusal(422, { code: "codes" });
+    throw new SafeRouteError(422, "codes");
   }
   // Send null for an empty field, which keeps its code. An empty string would remove the code.
   await save({ cancel_code: cancel || null, duress_code: duress || null });

@@ -47,7 +47,7 @@ export async function mayStart() {
  * If a response is lost, the server may already be watching. The remaining calls then go to the outbox, because ending the walk instead
  * could tell her contacts that something is wrong.
  * @param {string} journey_id
- * @param {[string, object][]} calls
+ * @param {[import("./client.js").Name, object][]} calls
  */
 async function setUpWatch(journey_id, calls) {
   let watch;
@@ -99,7 +99,7 @@ export async function startWalk({ from, to, minutes, hasOwnTime, feature, watchB
   const { lon, lat } = from ?? NOWHERE;
   await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });
   const expected_at = inMinutes(minutes);
-  /** @type {[string, object][]} */
+  /** @type {[import("./client.js").Name, object][]} */
   const calls = [
     ["watch_journey", { expected_at, check_in_every: checkInEvery || null, tell_arrival: preference("tellArrival"), ...checksOf(walk) }],
   ];

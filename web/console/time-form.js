@@ -1,9 +1,9 @@
 // @ts-check
 // The forms in which the walker sets her deadline, and writes the note that her contacts see in an alarm.
 
+import { SafeRouteError } from "./client.js";
 import { showForm } from "./dialog.js";
 import { make, say } from "./dom.js";
-import { Refusal } from "./http.js";
 import { inMinutes, MOST_MINUTES } from "./watch-changes.js";
 import { clock, t } from "./words.js";
 
@@ -34,7 +34,7 @@ function minutesField(minutes) {
   };
   const read = () => {
     if (!isValid()) {
-      throw new Refusal(422, { code: "minutes" });
+      throw new SafeRouteError(422, "minutes");
     }
     return input.valueAsNumber;
   };

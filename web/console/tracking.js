@@ -22,7 +22,7 @@ import { read, remove, write } from "./store.js";
 /**
  * @typedef {object} Walk
  * @property {string} journey_id
- * @property {string} [person] The walker's id. It is missing, as are `route` and `watchBy`, if an earlier release stored the walk.
+ * @property {string | null} [person] The walker's id. It is missing, as are `route` and `watchBy`, if an earlier release stored the walk.
  * @property {Place | null} to
  * @property {number[][]} line It is empty if the walk has no route.
  * @property {boolean} [isElsewhere] Whether the walk belongs to another device. Such a walk is not stored.
@@ -312,7 +312,7 @@ export async function continueHere() {
  * @param {Walk | null} walk
  */
 export async function endWalk(arrived, code, walk = tracking.walk) {
-  const given = { journey_id: walk?.journey_id, ended_at: new Date(now()).toISOString(), arrived, code };
+  const given = { journey_id: walk?.journey_id ?? "", ended_at: new Date(now()).toISOString(), arrived, code };
   let isSent = false;
   if (code) {
     // Send the last positions first, because older ones may contradict the arrival.

@@ -44,7 +44,7 @@ export function translate() {
   }
 }
 
-/** Return the text that explains a Refusal to the reader. Any other error is a bug in the page, and is rethrown. @param {any} error */
+/** Return the text that explains a SafeRouteError to the reader. Any other error is a bug in the page, and is rethrown. @param {any} error */
 export function reason(error) {
   if (error.status === undefined) {
     throw error;

@@ -1,5 +1,6 @@
 // The service worker: the console opens without a network, sends what waited once there is one, and shows notifications.
 
+import { api } from "./call.js";
 import { answerNotification, showNotification } from "./notifications.js";
 import { outbox } from "./outbox.js";
 
@@ -7,6 +8,8 @@ const [, version] = /\/web\/(\w+)\//.exec(import.meta.url);
 
 // `kept` are the pages and scripts that must be there.
 export function serve(kept) {
+  // The browser stops an idle worker at any moment, so it sends the queue only during a sync event.
+  api.close();
   addEventListener("install", (event) => {
     skipWaiting();
     event.waitUntil(caches.open(version).then((cache) => cache.addAll(kept)));

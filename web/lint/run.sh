@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # run.sh [--write]: lint, format and type-check the scripts of web/ that begin with "// @ts-check".
-# --write applies the formatter and the linter's safe fixes. Only the older scripts in unchecked.txt may lack that line.
+# --write applies the formatter and the linter's safe fixes. Only the scripts in unchecked.txt may lack that line.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

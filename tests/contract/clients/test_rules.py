@@ -1,12 +1,15 @@
 """Both clients follow the rules of docs/how-to/write-a-client.md."""
 
 from collections.abc import AsyncIterator
+from pathlib import Path
 
 import httpx
 import pytest
 
 from tests.contract.clients.cast import HERE, TRIP, Cast
 from tests.contract.clients.phone import APPS, NewPhone, Phone
+from tests.contract.test_javascript import run
+from tests.support.node import built_client
 
 
 @pytest.fixture(params=APPS)
@@ -152,3 +155,9 @@ async def test_a_contact_gets_each_event_once_and_answers(phone: Phone, cast: Ca
     cast.call("resolve_alert", **alert)
     cast.town.one("select core.escalate(1000)")
     assert await phone.do("next_event") == "resolved"
+
+
+def test_the_queue_passes_the_consoles_cases(cast: Cast) -> None:
+    built_client()
+    token = cast.her["Authorization"].removeprefix("Bearer ")
+    run("node", "outbox.test.mjs", cast.town.api.url, token, folder=Path(__file__).parent)

@@ -192,8 +192,8 @@ async def test_a_timer_that_runs_out_before_it_is_confirmed_is_still_watched(
     await page.evaluate(LET_QUEUED_DEADLINE_PASS)
     await page.context.unroute_all(behavior="wait")
     await asyncio.to_thread(eventually, lambda: of_watch(town, phone, "count(*)"))
-    assert of_watch(town, phone, MINUTES_LEFT) == 0
-    sweep(town, 1)
+    assert of_watch(town, phone, MINUTES_LEFT) < 0
+    sweep(town, 0)
     assert of_watch(town, phone, "state") == "late"
 
 

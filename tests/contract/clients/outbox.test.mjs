@@ -1,0 +1,53 @@
+// What only the console asks of the TypeScript client's queue: node outbox.test.mjs URL TOKEN
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { test } from "node:test";
+import { SafeRoute } from "../../../clients/typescript/dist/index.js";
+
+const [url, token] = process.argv.slice(2);
+let isOnline = false;
+const sent = [];
+const api = new SafeRoute(url, { token, fetch: (...request) => (isOnline ? fetch(...request) : Promise.reject(new TypeError())) });
+api.close(); // Only `recover` sends the queue.
+api.outbox.onOutcome(({ call, answer, isFinal }) => isFinal && sent.push({ name: call.name, ...answer }));
+
+async function press() {
+  const alert_id = randomUUID();
+  await assert.rejects((await api.outbox.sendSos({ alert_id })).attempt);
+  return alert_id;
+}
+
+async function recover(field) {
+  isOnline = true;
+  assert(await api.outbox.flush());
+  isOnline = false;
+  return sent.splice(0).map((each) => each[field]);
+}
+
+test("a withdrawn SOS is replaced by its cancellation", async () => {
+  await api.outbox.withdrawSos(await press());
+  assert.deepEqual(await recover("name"), ["cancel_sos"]);
+});
+
+test("a waiting cancellation cannot end a later SOS", async () => {
+  await api.outbox.withdrawSos(await press());
+  await press();
+  assert.deepEqual(await recover("name"), ["raise_sos"]);
+});
+
+test("a position that is found later is added to the waiting SOS", async () => {
+  const id = await press();
+  await api.outbox.amend(({ given }) => given.alert_id === id, { lon: 1, lat: 2 });
+  assert.deepEqual(await recover("lat"), [2]);
+});
+
+test("positions go in batches, before the end of their walk", async () => {
+  const journey_id = randomUUID();
+  await api.outbox.add("start_journey", { journey_id, from_lon: 1, from_lat: 2 });
+  for (const lon of [1, 1.0001, 1.0002]) {
+    const points = Array.from({ length: 500 }, (_, n) => ({ recorded_at: api.time(-n / 10), lon, lat: 2 }));
+    await api.outbox.add("record_points", { journey_id, points });
+  }
+  await api.outbox.add("end_journey", { journey_id });
+  assert.deepEqual(await recover("accepted"), [undefined, 1000, 500, undefined]);
+});
