@@ -37,6 +37,7 @@ _STEP = with_more(
         mode=TEXT,
         driving_side=TEXT,
         risk=nullable(SHARE),
+        risk_level=one_of("unknown", "low", "some", "high"),
         isolated_m=METRES,
         fast_road_m=nullable(METRES),
         unmarked_crossings=nullable(WHOLE),

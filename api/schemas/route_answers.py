@@ -35,6 +35,10 @@ _ISOLATION: dict[str, Any] = {
     "isolated_stretches": list_of(ref("IsolatedStretch")),
 }
 _TRAFFIC: dict[str, Any] = {"fast_road_m": nullable(METRES), "unmarked_crossings": nullable(WHOLE)}
+_CAUTION = one_of(
+    *("steps", "forbidden_crossing", "fast_road", "risky", "isolated", "private"),
+    *("unknown", "partly_known"),
+)
 _FINDING = record(kind=TEXT, text=TEXT, rests_on=list_of(TEXT))
 _ANALYSIS: dict[str, Any] = {
     "analysis_id": ID,
@@ -88,6 +92,8 @@ COMPONENTS: dict[str, Schema] = {
             record(
                 label=nullable(TEXT),
                 warning=nullable(TEXT),
+                cautions=list_of(_CAUTION),
+                advantages=list_of(one_of("less_crime", "less_isolation", "less_traffic")),
                 aversion=NUMBER,
                 aversions=list_of(NUMBER),
                 best_for=NUMBER,
@@ -109,6 +115,7 @@ COMPONENTS: dict[str, Schema] = {
                 steps=list_of(
                     record(
                         instruction=TEXT,
+                        is_private=FLAG,
                         street=nullable(TEXT),
                         metres=METRES,
                         risk=nullable(SHARE),
@@ -138,9 +145,12 @@ COMPONENTS: dict[str, Schema] = {
             hour={"type": "integer", "minimum": 0, "maximum": 23},
             is_dark=FLAG,
             **_DATA,
+            is_data_old=FLAG,
             walking_speed_mps=NUMBER,
             start_distance_m=METRES,
             end_distance_m=METRES,
+            is_start_distant=FLAG,
+            is_end_distant=FLAG,
             start_obstacle=nullable(TEXT),
             end_obstacle=nullable(TEXT),
             notice=nullable(TEXT),

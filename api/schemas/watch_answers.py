@@ -161,6 +161,7 @@ SUBJECTS: dict[str, dict[str, Schema]] = {
                 record(
                     geofences=list_of(ref("Geofence")),
                     is_far=FLAG,
+                    needs_code=FLAG,
                     told=nullable(_TOLD),
                     events=nullable(list_of(ref("WatchEvent"))),
                 ),

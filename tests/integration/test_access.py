@@ -180,7 +180,10 @@ def test_directions_say_once_what_is_private(shared_db, engine, scene, step, spo
     asked = trip(scene, (-100, 0), (230, 0)) | {"guidance": "true"}
     walk = by_postgresql(shared_db, asked)["features"][0]["properties"]
     assert walk["steps"][-1]["instruction"] == step
-    assert json.dumps(walk["steps"]).count("private") == 1
+    private = [step for step in walk["steps"] if "private" in step["instruction"]]
+    assert private == [step for step in walk["steps"] if step["is_private"]]
+    assert len(private) == 1
+    assert "private" in walk["cautions"]
     maneuvers = [each["maneuver"] for each in walk["guidance"]["legs"][0]["steps"]]
     assert json.dumps(maneuvers).count(spoken) == 1
 

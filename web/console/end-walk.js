@@ -8,6 +8,7 @@ import { guarded, showDialog } from "./dialog.js";
 import { make, say } from "./dom.js";
 import { metresBetween } from "./geometry.js";
 import { refreshHelp } from "./help.js";
+import { outbox } from "./outbox.js";
 import { lastFix } from "./position.js";
 import { recall } from "./preferences.js";
 import { person } from "./session.js";
@@ -15,11 +16,8 @@ import { read, remove } from "./store.js";
 import { endWalk, refreshWatch, restoreWalk, tracking } from "./tracking.js";
 import { distance, reason, t } from "./words.js";
 
-/** The server allows 200 m. These limits are stricter, so that the page never leaves out a code that the server expects. */
+/** If the phone sees itself this near, her tap is no mistake, even if the server's last position is older. */
 const NEAR_M = 60;
-const FAR_M = 200;
-/** Like the server, assume that she may have walked on at this speed since her last position. */
-const BRISK_MPS = 2.5;
 const FRESH_MS = 45000;
 const SETTINGS_MS = 1500;
 const CHECK_MS = 1000;
@@ -28,20 +26,13 @@ let isAsking = false;
 /** The id of a walk whose refused end has been shown, but which could not be restored because another walk has begun. */
 let shownRefusal = "";
 
-/** @param {import("./tracking.js").Walk} walk */
-function isPlainlyThere(walk) {
-  const { watch, failure, deliveredAt } = tracking;
-  if (
-    !walk.to ||
-    failure ||
-    watch?.state !== "active" ||
-    (watch.was_late && !watch.is_at_destination) ||
-    now() > Date.parse(watch.expected_at)
-  ) {
+/** Without fresh evidence of an arrival she is asked for the code anyway, so that she can enter her duress code. */
+function isPlainlyThere() {
+  const { walk, watch, failure, deliveredAt } = tracking;
+  if (!walk?.to || !watch || failure || watch.needs_code !== false || watch.is_far) {
     return false;
   }
-  const fix = lastFix(FRESH_MS);
-  return fix ? now() - deliveredAt < FRESH_MS && metresBetween(fix, walk.to) < NEAR_M : watch.is_at_destination;
+  return watch.is_at_destination || (now() - deliveredAt < FRESH_MS && !(now() > Date.parse(watch.expected_at)));
 }
 
 /**
@@ -115,8 +106,7 @@ function doubtOfArrival(walk) {
     return watch?.is_far && watch.tell_arrival ? { title: t("last_seen_away"), note } : null;
   }
   const metres = metresBetween(fix, walk.to);
-  const isFar = metres - fix.accuracy > FAR_M + (BRISK_MPS * (now() - fix.at)) / 1000;
-  return isFar ? { title: t("still_away", { distance: distance(metres) }), note } : null;
+  return watch?.is_far && metres - fix.accuracy > NEAR_M ? { title: t("still_away", { distance: distance(metres) }), note } : null;
 }
 
 /** Ask first if she is known to be far from the destination. @param {import("./tracking.js").Walk} walk */
@@ -138,15 +128,17 @@ export async function askToEndWalk(arrived) {
   if (!walk) {
     return true;
   }
-  if (!isPlainlyThere(walk)) {
-    // The codes may have been changed on another device since this page was opened.
-    await Promise.race([Promise.all([refreshHelp(), refreshWatch()]), new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
-    if (recall("hasCode")) {
-      return askForCode(walk, arrived, "");
-    }
-    if (arrived && !(await confirmsArrival(walk))) {
-      return false;
-    }
+  // The server judges by her last positions, and the codes may have been changed on another device.
+  const asked = Promise.all([refreshHelp(), outbox.flush().then(refreshWatch)]);
+  await Promise.race([asked, new Promise((resolve) => setTimeout(resolve, SETTINGS_MS))]);
+  if (tracking.walk?.journey_id !== walk.journey_id) {
+    return true;
+  }
+  if (recall("hasCode") && !isPlainlyThere()) {
+    return askForCode(walk, arrived, "");
+  }
+  if (arrived && !(await confirmsArrival(walk))) {
+    return false;
   }
   await endWalk(arrived);
   return true;

@@ -2,28 +2,14 @@
 // Request routes from the server, describe them in words, and convert them to lines for the map.
 
 import { rpc } from "./call.js";
-import { now } from "./clock.js";
 import { make } from "./dom.js";
 import { cut } from "./geometry.js";
 import { preference } from "./preferences.js";
 import { distance, language, list, minutes, month, number, t, units } from "./words.js";
 
-const RISKY = 0.5;
 const DAY_MS = 86400000;
-/** Compare two routes' exposure to crime only if crime data cover at least this share of both. `safe_routes` uses the same threshold. */
-const WELL_COVERED = 0.8;
-/** A route's summary mentions isolated stretches only if they add up to at least this many metres. */
-const ISOLATED_M = 100;
-/** A route's summary mentions fast roads from this many metres, as the warning of `safe_routes` does. */
-const FAST_M = 50;
-/** A route's summary says so if it begins or ends this many metres from what was asked, as the notice of `safe_routes` does. */
-const AWAY_M = 50;
-/** The `steps` of a route are always in English, and end like this on a private way. */
-const PRIVATE_STEP = /(\(private\)|private gate)$/;
 /** The name by which `safe_routes` knows flights of steps. */
 const STEPS = "the steps";
-/** Police publish a month or two late. If their data are older than this, the route's summary says so. */
-const OLD_DATA_MS = 180 * DAY_MS;
 
 /**
  * @param {{lon: number, lat: number}} from
@@ -54,8 +40,8 @@ export const maneuvers = (walk) => walk?.guidance?.legs.flatMap(({ steps }) => s
 
 /** @param {number | null} risk */
 const riskClass = (risk) => (risk === null ? "risk-unknown" : `risk-${Math.round(Math.min(1, Math.max(0, risk)) * 4)}`);
-/** @param {number | null} risk */
-const riskName = (risk) => t(risk === null ? "risk_unknown" : risk < 0.2 ? "risk_low" : risk < RISKY ? "risk_some" : "risk_high");
+/** Return a step's length and risk. A walk that an earlier release has stored has no levels. @param {any} step */
+const stepFacts = (step) => [distance(step.distance), step.risk_level && t(`risk_${step.risk_level}`)].filter(Boolean).join(" · ");
 
 /**
  * Return a route's translated label. If the route has several labels, such as "shortest, balanced", use the most cautious one.
@@ -88,37 +74,35 @@ export function cards(features, chosen, onchoose) {
  */
 function avoidedStreets(walk, shortest) {
   const used = new Set(maneuvers(walk).map(({ name }) => name));
-  const avoided = maneuvers(shortest).filter(({ name, risk }) => name && risk >= RISKY && !used.has(name));
+  const avoided = maneuvers(shortest).filter(({ name, risk_level }) => name && risk_level === "high" && !used.has(name));
   return [...new Set(avoided.sort((a, b) => b.distance - a.distance).map(({ name }) => name))].slice(0, 2);
 }
 
 /** Return sentences that describe a route's advantages over the shortest route. @param {any} walk @param {any} shortest */
 function gains(walk, shortest) {
   const found = [];
-  const isComparable = Math.min(walk.covered_share, shortest.covered_share) >= WELL_COVERED && shortest.exposure > 0;
-  const less = isComparable ? Math.round(100 * (1 - walk.exposure / shortest.exposure)) : 0;
   const streets = avoidedStreets(walk, shortest);
-  if (less > 0) {
-    found.push(t("less_crime", { n: number(less) }));
+  if (walk.advantages.includes("less_crime")) {
+    found.push(t("less_crime", { n: number(Math.round(100 * (1 - walk.exposure / shortest.exposure))) }));
   }
   if (streets.length) {
     found.push(t("avoids_streets", { streets: list(streets) }));
   }
-  if (shortest.isolated_m - walk.isolated_m >= ISOLATED_M) {
+  if (walk.advantages.includes("less_isolation")) {
     found.push(t("avoids_isolated", { distance: distance(shortest.isolated_m - walk.isolated_m) }));
   }
-  if (shortest.fast_road_m - walk.fast_road_m >= FAST_M || shortest.unmarked_crossings > walk.unmarked_crossings) {
+  if (walk.advantages.includes("less_traffic")) {
     found.push(t("avoids_traffic"));
   }
   return found;
 }
 
 /** Return a sentence for each end of the routes that is far from what was asked, or behind an obstacle. @param {any} answer @returns {string[]} */
-function distantEnds({ start_distance_m, end_distance_m, start_obstacle, end_obstacle }) {
+function distantEnds({ is_start_distant, is_end_distant, start_distance_m, end_distance_m, start_obstacle, end_obstacle }) {
   return [
-    start_distance_m >= AWAY_M && t("begins_away", { distance: distance(start_distance_m) }),
+    is_start_distant && t("begins_away", { distance: distance(start_distance_m) }),
     Boolean(start_obstacle) && t("begins_behind"),
-    end_distance_m >= AWAY_M && t("ends_away", { distance: distance(end_distance_m) }),
+    is_end_distant && t("ends_away", { distance: distance(end_distance_m) }),
     Boolean(end_obstacle) && t(end_obstacle === "closed" ? "ends_closed" : "ends_behind"),
   ].filter((sentence) => sentence !== false);
 }
@@ -127,14 +111,16 @@ function distantEnds({ start_distance_m, end_distance_m, start_obstacle, end_obs
 function warnings(walk, { needsSteps }) {
   const riskyMetres = walk.risky_stretches.reduce((sum, { from_m, to_m }) => sum + to_m - from_m, 0);
   const unknownMetres = walk.length_m * (1 - walk.covered_share);
+  const has = (/** @type {string} */ caution) => walk.cautions.includes(caution);
   return [
-    preference("avoidSteps") && (needsSteps || walk.steps.some(({ street }) => street === STEPS)) && t("has_steps"),
-    walk.forbidden_crossings > 0 && t("has_forbidden"),
-    walk.fast_road_m >= FAST_M && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
-    riskyMetres >= 10 && t("has_risky", { distance: distance(riskyMetres) }),
-    walk.isolated_m >= ISOLATED_M && t("has_isolated", { distance: distance(walk.isolated_m) }),
-    walk.steps.some(({ instruction }) => PRIVATE_STEP.test(instruction)) && t("has_private"),
-    walk.risk === null ? t("nothing_known") : unknownMetres >= 10 && t("partly_known", { distance: distance(unknownMetres) }),
+    preference("avoidSteps") && (needsSteps || has("steps")) && t("has_steps"),
+    has("forbidden_crossing") && t("has_forbidden"),
+    has("fast_road") && t("has_fast_road", { distance: distance(walk.fast_road_m) }),
+    has("risky") && t("has_risky", { distance: distance(riskyMetres) }),
+    has("isolated") && t("has_isolated", { distance: distance(walk.isolated_m) }),
+    has("private") && t("has_private"),
+    has("unknown") && t("nothing_known"),
+    has("partly_known") && t("partly_known", { distance: distance(unknownMetres) }),
   ].filter((sentence) => sentence !== false);
 }
 
@@ -148,7 +134,8 @@ export function facts(walk, answer) {
   const shortest = answer.features[0].properties;
   const warned = [...warnings(walk, answer), ...distantEnds(answer)];
   const [gain, ...details] = walk === shortest ? [] : gains(walk, shortest);
-  const isOnlyWalk = answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && walk.fast_road_m < FAST_M;
+  const isOnlyWalk =
+    answer.features.length === 1 && walk.risk !== null && !walk.forbidden_crossings && !walk.cautions.includes("fast_road");
   if (isOnlyWalk) {
     details.push(t("only_walk"));
   }
@@ -159,7 +146,7 @@ export function facts(walk, answer) {
     // `data_until` is the first moment without data, in the crime source's time zone. Subtract a day
     // from it to get the last month that has data.
     const until = Date.parse(answer.data_until);
-    (now() - until > OLD_DATA_MS ? warned : details).push(t("data_until", { month: month(until - DAY_MS, answer.time_zone) }));
+    (answer.is_data_old ? warned : details).push(t("data_until", { month: month(until - DAY_MS, answer.time_zone) }));
   }
   /** @param {string} kind @param {string | undefined} text */
   const item = (kind, text) => (text ? [make("li", { class: kind }, text)] : []);
@@ -191,7 +178,7 @@ export function steps(walk) {
       "li",
       { class: `step ${riskClass(step.risk)}` },
       make("span", { class: "what" }, step.maneuver.instruction),
-      step.distance ? make("span", { class: "soft" }, `${distance(step.distance)} · ${riskName(step.risk)}`) : null,
+      step.distance ? make("span", { class: "soft" }, stepFacts(step)) : null,
       notes.map((note) => make("span", { class: "why" }, note)),
     );
   });

@@ -52,10 +52,8 @@ export function reason(error) {
   if (error.status === 0) {
     return t("no_connection");
   }
-  // The details of SR093 are an English sentence with the minutes for which the codes are locked.
-  const lockedFor = error.code === "SR093" && /\d+/.exec(error.details ?? "");
-  if (lockedFor) {
-    return t("codes_locked", { n: number(Number(lockedFor[0])) });
+  if (error.code === "SR093" && error.retryAfter) {
+    return t("codes_locked", { n: number(error.retryAfter / 60) });
   }
   if (error.code === "SR012" && error.details?.includes("closed at that hour")) {
     return t("way_closed");

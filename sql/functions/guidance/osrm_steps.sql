@@ -25,6 +25,7 @@ declare
     v_until_m float8;
     v_known_m float8;
     v_exposure_m float8;
+    v_risk numeric;
     v_isolated_m float8;
     v_fast_m float8;
     v_unmarked integer;
@@ -90,14 +91,16 @@ begin
         v_banner := to_json(coalesce(
             case when v_next.type <> 'arrive' and coalesce(v_next.notes_before, v_next.notes_after) is null then v_next.name end,
             core.capitalised(v_banner_clause)));
+        -- A short known part says nothing about the rest of the step.
+        v_risk := case when v_known_m > 0 and 2 * v_known_m >= v_until_m - p_segments[v_this.segment].starts_m
+            then core.rounded(v_exposure_m / v_known_m, 0.0001) end;
         v_steps[v_n] := concat(
             '{"name":', to_json(coalesce(v_this.name, '')),
             ',"mode":"walking","driving_side":"right","distance":', v_ends_m - v_starts_m,
             ',"duration":', v_ends_s - v_starts_s,
             ',"weight":', v_ends_s - v_starts_s,
-            -- A short known part says nothing about the rest of the step.
-            ',"risk":', case when v_known_m > 0 and 2 * v_known_m >= v_until_m - p_segments[v_this.segment].starts_m
-                then core.rounded(v_exposure_m / v_known_m, 0.0001)::text else 'null' end,
+            ',"risk":', coalesce(v_risk::text, 'null'),
+            ',"risk_level":"', core.risk_level(v_risk), '"',
             ',"isolated_m":', core.rounded(v_isolated_m, 0.1),
             ',"fast_road_m":', coalesce(core.rounded(v_fast_m, 0.1)::text, 'null'),
             ',"unmarked_crossings":', case when v_fast_m is null then 'null' else v_unmarked::text end,

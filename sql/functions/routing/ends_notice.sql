@@ -2,9 +2,11 @@ create or replace function core.ends_notice(p_trip core.trip) returns text
 language sql stable parallel safe security invoker
 as $$
 select nullif(concat_ws(' ',
-    case when p_trip.from_distance_m >= 50 then format('The walk begins %s m from the start that was asked for.', round(p_trip.from_distance_m)) end,
+    case when core.is_distant_end(p_trip.from_distance_m)
+        then format('The walk begins %s m from the start that was asked for.', round(p_trip.from_distance_m)) end,
     'The map shows a barrier (' || p_trip.from_obstacle || ') between the start and the walk.',
-    case when p_trip.to_distance_m >= 50 then format('The walk ends %s m from the destination that was asked for.', round(p_trip.to_distance_m)) end,
+    case when core.is_distant_end(p_trip.to_distance_m)
+        then format('The walk ends %s m from the destination that was asked for.', round(p_trip.to_distance_m)) end,
     case p_trip.to_obstacle
         when 'closed' then 'The door, gate or way into the destination may be closed on arrival.'
         else 'The map shows a barrier (' || p_trip.to_obstacle || ') between the walk and the destination.'

@@ -77,9 +77,13 @@ begin
         'is_dark', v_trip.is_dark,
         'data_from', lower(v_period),
         'data_until', upper(v_period),
+        -- Police publish a month or two late, which is no reason for a warning.
+        'is_data_old', coalesce(upper(v_period) < now() - interval '180 days', false),
         'walking_speed_mps', core.walking_speed(),
         'start_distance_m', round(p_trip.from_distance_m::numeric, 1),
         'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
+        'is_start_distant', core.is_distant_end(p_trip.from_distance_m),
+        'is_end_distant', core.is_distant_end(p_trip.to_distance_m),
         'start_obstacle', p_trip.from_obstacle,
         'end_obstacle', p_trip.to_obstacle,
         'notice', nullif(concat_ws(' ', v_notice, core.ends_notice(p_trip), v_told.warnings), ''),

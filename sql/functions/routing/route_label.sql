@@ -12,7 +12,7 @@ begin
             when not core.has_known_risk(p_route) then case when 0 < any(p_route.aversions) then 'cautious' end
             when not 12 <= any(p_route.aversions) then null
             -- A walk cannot be called safest if crime data is missing for much of it.
-            when p_route.known_m < 0.8 * p_route.length_m then 'cautious'
+            when not core.is_well_covered(p_route) then 'cautious'
             else 'safest'
         end);
 end

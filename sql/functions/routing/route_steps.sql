@@ -23,6 +23,7 @@ begin
                 core.step_instruction(s.heading, s.bend, s.street)
                 || case s.privacy when 'way' then ' (private)' when 'gate' then ', through a private gate' else '' end as instruction,
                 s.street,
+                coalesce(s.privacy in ('way', 'gate'), false) as is_private,
                 -- Round the start and the end, not their difference, so that the steps add up to the length of the
                 -- walk.
                 core.rounded(s.ends_m, 0.1) - core.rounded(s.starts_m, 0.1) as metres,
@@ -45,5 +46,5 @@ begin
 end
 $$;
 
-comment on function core.route_steps(core.offered_walk) is 'Returns the steps of a route: {instruction, street, metres, risk, isolated_m, fast_road_m, unmarked_crossings} for each turn.';
+comment on function core.route_steps(core.offered_walk) is 'Returns the steps of a route: {instruction, street, is_private, metres, risk, isolated_m, fast_road_m, unmarked_crossings} for each turn.';
 grant execute on function core.route_steps(core.offered_walk) to saferoute_api;

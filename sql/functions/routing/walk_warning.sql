@@ -3,8 +3,6 @@ language plpgsql immutable parallel safe security invoker
 set search_path = core, public, pg_temp
 as $$
 declare
-    -- A shorter piece of a fast road is usually the way across it.
-    v_least_fast_m constant float8 := 50;
     v_crossing core.road_crossing;
     v_forbidden text;
     v_clauses text;
@@ -14,7 +12,7 @@ begin
             v_forbidden := format('crosses %s where the map says that there is no crossing', coalesce(v_crossing.road, 'a main road'));
         end if;
     end loop;
-    v_clauses := concat_ws(', and it ', v_forbidden, case when p_route.fast_m >= v_least_fast_m then
+    v_clauses := concat_ws(', and it ', v_forbidden, case when core.follows_fast_road(p_route.fast_m) then
         format('follows a fast road without a mapped sidewalk for %s m', 10 * round(p_route.fast_m / 10)) end, p_isolation);
     if v_clauses = '' then
         return null;

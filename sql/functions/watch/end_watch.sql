@@ -29,11 +29,8 @@ begin
         );
         return false;
     end if;
-    -- Apply the newest position here, because core.sweep_journeys may not have processed it yet.
-    v_is_there := ((core.follow_points(
-        v_watch, case when v_is_measured and v_point.recorded_at >= v_watch.starts_at then array[v_point] else '{}' end
-    )).watch).arriving_since is not null;
-    v_needs_code := v_watch.state not in ('planned', 'ended') and not v_is_there and (v_is_far or v_watch.state <> 'active' or core.walk_was_late(v_watch));
+    v_is_there := core.has_reached_destination(v_watch, v_point);
+    v_needs_code := core.end_needs_code(v_watch, v_is_there, v_is_far);
     v_event := case
         when v_needs_code and p_code = 'wrong' then 'ended_without_code'
         when not coalesce(p_has_arrived, v_is_there) or core.shows_open_alert(v_watch.user_id, v_watch.journey_id) then 'ended'

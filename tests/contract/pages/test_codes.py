@@ -111,6 +111,10 @@ async def test_arriving_on_time_needs_no_code(town: Town, phone: Phone) -> None:
     page = phone.page
     town.call("set_alert_settings", phone.walker, **CODES)
     await set_out(town, phone, "screen")
+    await expect(page.locator("#watch-state")).to_contain_text("Last position received")
+    # After her first position, the server would take the sudden move for a jump of the GPS.
+    forget = "delete from core.journey_points where journey_id = %s"
+    town.database.execute(forget, [of_watch(town, phone, "journey_id")])
     await phone.move(*HOME)
     await page.reload()
     await expect(page.locator("#watch-state")).to_contain_text("Last position received")

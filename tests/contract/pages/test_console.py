@@ -166,9 +166,12 @@ async def test_a_route_shows_what_it_avoids_and_whether_crime_data_is_missing(
         shortest["properties"].update(label="shortest", exposure=400, isolated_m=500)
         detour = {"label": "safest", "exposure": 100, "isolated_m": 200, "risky_stretches": []}
         detour.update(length_m=1000, covered_share=covered, risk=0.1 if covered else None)
+        detour["cautions"] = ["isolated", "partly_known" if covered else "unknown"]
+        detour["advantages"] = ["less_isolation", *(["less_crime"] if covered else [])]
         safest = {**shortest, "properties": {**shortest["properties"], **detour}}
         if not covered:
             answer.update(start_distance_m=60, end_distance_m=200, end_obstacle="closed")
+            answer.update(is_start_distant=True, is_end_distant=True)
         await route.fulfill(json={**answer, "features": [shortest, safest]})
 
     await page.add_init_script(WITHOUT_WEBGL)

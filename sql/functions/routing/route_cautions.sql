@@ -1,0 +1,32 @@
+create or replace function core.route_cautions(p_route core.offered_walk, p_risky_stretches json) returns text[]
+language plpgsql immutable parallel safe security invoker
+set search_path = core, public, pg_temp
+as $$
+declare
+    v_least_m constant float8 := 10;
+    v_has_steps boolean;
+    v_is_private boolean;
+    v_risky_m float8;
+begin
+    select bool_or(t.street = 'the steps'), bool_or(t.privacy in ('way', 'gate')), (
+        select sum(s.to_m - s.from_m) from json_to_recordset(p_risky_stretches) as s (from_m float8, to_m float8)
+    ) into v_has_steps, v_is_private, v_risky_m
+    from unnest(p_route.turns) as t;
+    return array_remove(array[
+        case when v_has_steps then 'steps' end,
+        case when core.forbidden_crossings(p_route.unmarked_crossings) > 0 then 'forbidden_crossing' end,
+        case when core.follows_fast_road(p_route.fast_m) then 'fast_road' end,
+        case when v_risky_m >= v_least_m then 'risky' end,
+        case when core.is_isolation_notable(p_route.isolated_m) then 'isolated' end,
+        case when v_is_private then 'private' end,
+        case
+            when not core.has_known_risk(p_route) then 'unknown'
+            when p_route.length_m - p_route.known_m >= v_least_m then 'partly_known'
+        end
+    ], null);
+end
+$$;
+
+comment on function core.route_cautions(core.offered_walk, json) is
+'Returns what a walker should know before she takes a walk, as keywords for apps to translate.';
+grant execute on function core.route_cautions(core.offered_walk, json) to saferoute_api;

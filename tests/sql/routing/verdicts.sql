@@ -1,0 +1,34 @@
+-- Tests the keywords by which apps describe a walk.
+select plan(8);
+
+create function pg_temp.walk(p_changes jsonb) returns core.offered_walk language sql as $$
+select jsonb_populate_record(
+    null::core.offered_walk,
+    '{"length_m": 1000, "known_m": 1000, "begins_known": false, "exposure_m": 100, "isolated_m": 0, "fast_m": 0}'::jsonb
+    || p_changes
+)
+$$;
+
+select is(core.route_cautions(pg_temp.walk(t.walk::jsonb), t.risky::json), t.cautions::text[], 'cautions: ' || t.walk)
+from (
+    values
+    ('{"fast_m": 49, "isolated_m": 99, "known_m": 991}', '[{"from_m": 0, "to_m": 9}]', '{}'),
+    ('{"fast_m": 50, "isolated_m": 100}', '[{"from_m": 0, "to_m": 10}]', '{fast_road,risky,isolated}'),
+    ('{"known_m": 990, "turns": [{"street": "the steps", "privacy": "gate"}]}', '[]', '{steps,private,partly_known}'),
+    ('{"known_m": 0, "unmarked_crossings": [{"crossing": "forbidden"}]}', '[]', '{forbidden_crossing,unknown}')
+) as t (walk, risky, cautions);
+
+select is(core.route_advantages(pg_temp.walk('{}'), pg_temp.walk(t.other::jsonb)), t.gains::text[], 'over ' || t.other)
+from (
+    values
+    ('{"exposure_m": 200, "known_m": 799, "isolated_m": 99, "fast_m": 49}', '{}'),
+    ('{"exposure_m": 200, "isolated_m": 100, "fast_m": 50}', '{less_crime,less_isolation,less_traffic}'),
+    ('{"unmarked_crossings": [{}]}', '{less_traffic}')
+) as t (other, gains);
+
+select is(
+    array(select core.risk_level(r) from unnest('{null,0,0.2,0.5}'::float8[]) as r), '{unknown,low,some,high}',
+    'every risk has a level'
+);
+
+select * from finish();
