@@ -417,6 +417,7 @@ class Step(TypedDict):
     mode: str
     driving_side: str
     risk: float | None
+    risk_level: Literal["unknown", "low", "some", "high"]
     isolated_m: float
     fast_road_m: float | None
     unmarked_crossings: int | None
@@ -528,6 +529,7 @@ class IsolatedStretch(TypedDict):
 
 class Step1(TypedDict):
     instruction: str
+    is_private: bool
     street: str | None
     metres: float
     risk: float | None
@@ -546,6 +548,19 @@ class RiskyStretch(TypedDict):
 class Properties(TypedDict):
     label: str | None
     warning: str | None
+    cautions: list[
+        Literal[
+            "steps",
+            "forbidden_crossing",
+            "fast_road",
+            "risky",
+            "isolated",
+            "private",
+            "unknown",
+            "partly_known",
+        ]
+    ]
+    advantages: list[Literal["less_crime", "less_isolation", "less_traffic"]]
     aversion: float
     aversions: list[float]
     best_for: float
@@ -595,9 +610,12 @@ class Routes(TypedDict):
     is_dark: bool
     data_from: str | None
     data_until: str | None
+    is_data_old: bool
     walking_speed_mps: float
     start_distance_m: float
     end_distance_m: float
+    is_start_distant: bool
+    is_end_distant: bool
     start_obstacle: str | None
     end_obstacle: str | None
     notice: str | None
@@ -1342,6 +1360,7 @@ class MyWatchArguments(TypedDict):
 class MyWatchAnswer(Watch):
     geofences: list[Geofence]
     is_far: bool
+    needs_code: bool
     told: (
         Literal[
             "nothing",
