@@ -26,6 +26,8 @@ SLOW_COMMANDS = {
     "make up\n": ".venv/bin/saferoute migrate >&2\n",
     # Skip this command, because tests/integration/test_reference.py already tests it.
     ".venv/bin/saferoute reference\n": "",
+    # tests/contract/clients/test_generated.py tests this one.
+    ".venv/bin/python clients/python/generate.py\n": "",
 }
 
 
