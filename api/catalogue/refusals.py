@@ -117,7 +117,9 @@ def refusal(
             code,
         )
         return RequestError(status, code, _MASKS[status])
-    headers = {"www-authenticate": "Bearer"} if status == 401 else None
+    headers = {"www-authenticate": "Bearer"} if status == 401 else {}
+    if code in statuses and _CODE.fullmatch(error.column_name or ""):
+        headers["error-argument"] = error.column_name
     details = error.detail or None
     if details and details.startswith("Failing row contains"):
         # Hide the row that PostgreSQL quotes: it may have columns that the caller may not read.

@@ -10,7 +10,7 @@ from starlette.types import ASGIApp
 _METHODS = ("GET", "HEAD", "POST", "PATCH", "DELETE")
 _EXPOSED_HEADERS = (
     *("Content-Profile", "Content-Range", "Date", "ETag", "Idempotency-Replayed", "Location"),
-    *("Preference-Applied", "Proxy-Status"),
+    *("Error-Argument", "Preference-Applied", "Proxy-Status"),
     *("RateLimit", "RateLimit-Policy", "Retry-After", "WWW-Authenticate"),
     *("X-Consistency-Token", "X-Request-Id"),
 )

@@ -110,11 +110,13 @@ export class Auth {
   async owner(): Promise<string | null> {
     if (this.#given === undefined) return (await this.#session())?.person ?? subjectOf(await this.#lastToken());
     // After a restart without a network, the app's token function may give nothing.
-    const known = (await this.#storage.read("token-owner")) as string | undefined;
+    const known = (await this.#storage.read("token-owner").catch(() => null)) as string | undefined;
     const asked = this.#lastToken().catch(() => null);
-    const person = subjectOf(await (known ? Promise.race([asked, sleep(2 * CACHED_TOKEN_MS).then(() => null)]) : asked));
+    const token = await (known ? Promise.race([asked, sleep(2 * CACHED_TOKEN_MS)]) : asked);
+    if (!token) return known ?? null;
+    const person = subjectOf(token);
     if (person && person !== known) this.#storage.write("token-owner", person).catch(() => null);
-    return person ?? known ?? null;
+    return person;
   }
 
   /** @internal Send with a token. If it is refused, perhaps because the phone's clock was changed, send again with a new one. */

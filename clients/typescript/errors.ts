@@ -11,6 +11,8 @@ export class SafeRouteError extends Error {
     readonly hint: string | null = null,
     /** Seconds to wait before the next try. */
     readonly retryAfter: number | undefined = undefined,
+    /** The argument to change, if the API names one. */
+    readonly argument: string | null = null,
   ) {
     super(message);
   }
@@ -21,14 +23,14 @@ export class SafeRouteError extends Error {
   }
 
   /** Build an error from the API's error body, or from the result of `toJSON`. */
-  static of({ status, code, message, details, hint, retryAfter }: Partial<ErrorFields> & { status: number }): SafeRouteError {
-    return new SafeRouteError(status, code ?? "", message ?? `HTTP ${status}`, details, hint, retryAfter);
+  static of({ status, code, message, details, hint, retryAfter, argument }: Partial<ErrorFields> & { status: number }): SafeRouteError {
+    return new SafeRouteError(status, code ?? "", message ?? `HTTP ${status}`, details, hint, retryAfter, argument);
   }
 
   toJSON(): ErrorFields {
-    const { status, code, message, details, hint, retryAfter } = this;
-    return { status, code, message, details, hint, retryAfter };
+    const { status, code, message, details, hint, retryAfter, argument } = this;
+    return { status, code, message, details, hint, retryAfter, argument };
   }
 }
 
-export type ErrorFields = Pick<SafeRouteError, "status" | "code" | "message" | "details" | "hint" | "retryAfter">;
+export type ErrorFields = Pick<SafeRouteError, "status" | "code" | "message" | "details" | "hint" | "retryAfter" | "argument">;

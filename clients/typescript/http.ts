@@ -29,7 +29,7 @@ interface Request {
 export async function refusal(response: Response): Promise<SafeRouteError> {
   const body = await response.json().catch(() => null);
   const retryAfter = Number(response.headers.get("Retry-After")) || undefined;
-  return SafeRouteError.of({ ...body, status: response.status, retryAfter });
+  return SafeRouteError.of({ ...body, status: response.status, retryAfter, argument: response.headers.get("Error-Argument") });
 }
 
 /** Repeat an attempt after a passing failure. */

@@ -53,31 +53,33 @@ var newId = () => globalThis.crypto?.randomUUID?.() ?? "xxxxxxxx-xxxx-4xxx-8xxx-
 
 // clients/typescript/errors.ts
 var SafeRouteError = class _SafeRouteError extends Error {
-  constructor(status, code, message = code, details = null, hint = null, retryAfter = void 0) {
+  constructor(status, code, message = code, details = null, hint = null, retryAfter = void 0, argument = null) {
     super(message);
     this.status = status;
     this.code = code;
     this.details = details;
     this.hint = hint;
     this.retryAfter = retryAfter;
+    this.argument = argument;
   }
   status;
   code;
   details;
   hint;
   retryAfter;
+  argument;
   name = "SafeRouteError";
   /** Whether the same request may succeed later. */
   get isPassing() {
     return [0, 408, 425, 429].includes(this.status) || this.status >= 500;
   }
   /** Build an error from the API's error body, or from the result of `toJSON`. */
-  static of({ status, code, message, details, hint, retryAfter }) {
-    return new _SafeRouteError(status, code ?? "", message ?? `HTTP ${status}`, details, hint, retryAfter);
+  static of({ status, code, message, details, hint, retryAfter, argument }) {
+    return new _SafeRouteError(status, code ?? "", message ?? `HTTP ${status}`, details, hint, retryAfter, argument);
   }
   toJSON() {
-    const { status, code, message, details, hint, retryAfter } = this;
-    return { status, code, message, details, hint, retryAfter };
+    const { status, code, message, details, hint, retryAfter, argument } = this;
+    return { status, code, message, details, hint, retryAfter, argument };
   }
 };
 
@@ -315,7 +317,7 @@ var CONSISTENCY_MS = 6e4;
 async function refusal(response) {
   const body = await response.json().catch(() => null);
   const retryAfter = Number(response.headers.get("Retry-After")) || void 0;
-  return SafeRouteError.of({ ...body, status: response.status, retryAfter });
+  return SafeRouteError.of({ ...body, status: response.status, retryAfter, argument: response.headers.get("Error-Argument") });
 }
 async function retrying(attempt, retries = RETRIES, signal) {
   for (let failures = 0; ; failures++) {
@@ -511,11 +513,13 @@ var Auth = class {
   /** @internal Return whose calls are queued. She can still call for help after somebody else has ended her session. */
   async owner() {
     if (this.#given === void 0) return (await this.#session())?.person ?? subjectOf(await this.#lastToken());
-    const known = await this.#storage.read("token-owner");
+    const known = await this.#storage.read("token-owner").catch(() => null);
     const asked = this.#lastToken().catch(() => null);
-    const person = subjectOf(await (known ? Promise.race([asked, sleep(2 * CACHED_TOKEN_MS).then(() => null)]) : asked));
+    const token = await (known ? Promise.race([asked, sleep(2 * CACHED_TOKEN_MS)]) : asked);
+    if (!token) return known ?? null;
+    const person = subjectOf(token);
     if (person && person !== known) this.#storage.write("token-owner", person).catch(() => null);
-    return person ?? known ?? null;
+    return person;
   }
   /** @internal Send with a token. If it is refused, perhaps because the phone's clock was changed, send again with a new one. */
   async authorized(send, isSos2 = false) {

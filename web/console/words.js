@@ -55,7 +55,7 @@ export function reason(error) {
   if (error.code === "SR093" && error.retryAfter) {
     return t("codes_locked", { n: number(error.retryAfter / 60) });
   }
-  if (error.code === "SR012" && error.details?.includes("closed at that hour")) {
+  if (error.code === "SR012" && error.argument === "depart_at") {
     return t("way_closed");
   }
   if (has(`error_${error.code}`)) {

@@ -83,7 +83,7 @@ class Auth:
             return self._session().get("person")
         # After a restart without a network, the app's token function may give nothing.
         known: str | None = self._storage.read("token-owner")
-        return _subject_of(self._last_given) or known
+        return _subject_of(self._last_given) if self._last_given else known
 
     def owner(self) -> str | None:
         """Return whose calls are queued. She can call for help after her session was ended."""

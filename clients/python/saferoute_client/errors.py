@@ -33,6 +33,8 @@ class SafeRouteError(Exception):
     hint: str | None = None
     retry_after: float | None = None
     """Seconds to wait before the next try."""
+    argument: str | None = None
+    """The argument to change, if the API names one."""
 
     @property
     def is_passing(self) -> bool:

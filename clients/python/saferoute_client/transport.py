@@ -8,6 +8,7 @@ import time
 from collections.abc import Awaitable, Callable
 from datetime import UTC, date, datetime, timedelta
 from email.utils import parsedate_to_datetime
+from operator import itemgetter
 from typing import Any
 
 import httpx
@@ -52,10 +53,11 @@ def _refusal(response: httpx.Response) -> SafeRouteError:
     status, wait = response.status_code, response.headers.get("Retry-After", "")
     wait_s = int(wait) if wait.isdecimal() else None
     try:
-        body = response.json()
-        return SafeRouteError(
-            status, body["code"], body["message"], body["details"], body["hint"], wait_s
+        code, message, details, hint = itemgetter("code", "message", "details", "hint")(
+            response.json()
         )
+        argument = response.headers.get("Error-Argument")
+        return SafeRouteError(status, code, message, details, hint, wait_s, argument)
     except (ValueError, LookupError, TypeError):
         return SafeRouteError(status, "", f"HTTP {status}", retry_after=wait_s)
 

@@ -17,7 +17,7 @@ begin
             v_walks, (select f.walk from core.fitting_walks(v_found, v_aversions, p_wish.max_detour) as f));
     end loop;
     if not exists (select from unnest(v_walks) as w where w.edge_ids is not null) then
-        perform core.fail('SR012', core.why_no_walk(v_trips[1]));
+        perform core.fail_on_argument('SR012', w.detail, w.argument) from core.why_no_walk(v_trips[1]) as w;
     end if;
     return core.format_departures(v_trips, v_walks);
 end

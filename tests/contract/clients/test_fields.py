@@ -1,5 +1,8 @@
 """Answers carry the verdicts that an app would otherwise work out from thresholds or sentences."""
 
+import pytest
+
+from saferoute_client import SafeRoute, SafeRouteError
 from tests.contract.clients.cast import HERE, Cast
 from tests.contract.story import minutes_ago
 
@@ -30,3 +33,12 @@ def test_locked_codes_say_when_to_try_again(cast: Cast) -> None:
     cast.call("set_alert_settings", cancel_code="1111")
     answers = [cast.post("end_all_alerts", {"code": "0000"}, cast.her) for _ in range(5)]
     assert [each.headers.get("Retry-After") for each in answers] == [None] * 4 + ["900"]
+
+
+async def test_an_error_names_the_argument_that_rules_out_the_only_walk(cast: Cast) -> None:
+    avoid = [f"{letter} Avenue" for letter in "ABCDEFGH"]
+    trip = {"from_lon": -77.0325, "from_lat": 38.901, "to_lon": -77.0295, "to_lat": 38.906}
+    async with SafeRoute(cast.town.api.url) as api:
+        with pytest.raises(SafeRouteError) as raised:
+            await api.call("safe_routes", {**trip, "avoid": avoid})
+    assert (raised.value.code, raised.value.argument) == ("SR012", "avoid")
