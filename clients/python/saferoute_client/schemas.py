@@ -148,6 +148,13 @@ class Walk(TypedDict):
     route: list[list[float]] | None
 
 
+class FirstWalk(TypedDict):
+    started_at: str
+    start: list[float] | None
+    destination: list[float] | None
+    route: list[list[float]] | None
+
+
 class PathItem(TypedDict):
     lon: float
     lat: float
@@ -197,6 +204,8 @@ class ToldAlert(TypedDict):
     messages: list[Message]
     battery_pct: float | None
     walk: Walk | None
+    first_walk: FirstWalk | None
+    concern_at: str | None
     walk_note: str | None
     path: list[PathItem]
 
@@ -253,6 +262,7 @@ class AlertStatus(TypedDict):
     left_out: list[str] | None
     news: int
     closed_by: str | None
+    nobody_reached: bool
     recipients: list[Recipient]
 
 
@@ -313,6 +323,14 @@ class ContactNews(TypedDict):
     name: str
 
 
+class UnreachableAddress(TypedDict):
+    contact_id: str | None
+    name: str | None
+    channel: str
+    problem: Literal["undeliverable", "blocked"]
+    text_start_to: str | None
+
+
 class AlertSettings(TypedDict):
     countdown_s: int
     has_code: bool
@@ -331,6 +349,7 @@ class Contact(TypedDict):
     invited_at: str | None
     answered_at: str | None
     has_provider: bool | None
+    is_undeliverable: bool
     texts_blocked: bool
     text_start_to: str | None
     is_asked_again: bool
@@ -1047,6 +1066,7 @@ class Watch(TypedDict):
     note: str | None
     to_lon: float | None
     to_lat: float | None
+    unreachable: list[UnreachableAddress]
     would_tell: list[WouldTellItem]
     notice: str | None
 
@@ -1133,6 +1153,7 @@ class AddContactArguments(TypedDict):
 class AddDeviceArguments(TypedDict):
     endpoint_id: str
     token: str
+    data_messages: NotRequired[bool]
 
 
 class AddGeofenceArguments(TypedDict):
@@ -1348,6 +1369,9 @@ MySharesAnswer: TypeAlias = list[Share]
 
 
 MyTrackersAnswer: TypeAlias = list[Tracker]
+
+
+MyUnreachableAddressesAnswer: TypeAlias = list[UnreachableAddress]
 
 
 MyWalkersAnswer: TypeAlias = list[Walker]
