@@ -68,7 +68,9 @@ COMPONENTS: dict[str, Schema] = {
     ),
     "Queues": record(
         queues=list_of(record(queue=TEXT, tasks=WHOLE, oldest_s=SECONDS)),
-        deliveries=record(due=WHOLE, oldest_s=SECONDS, claimed=WHOLE, retried=WHOLE),
+        deliveries=record(
+            due=WHOLE, oldest_s=SECONDS, claimed=WHOLE, retried=WHOLE, unconfirmed=WHOLE
+        ),
         messages=record(due=WHOLE, oldest_s=SECONDS),
         dead_letters=list_of(
             record(

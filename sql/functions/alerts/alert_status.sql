@@ -36,6 +36,9 @@ begin
                 from core.planned_deliveries(v_told.alert_id) as p
             ) as d
             left join core.contacts as c on d.contact_id = c.contact_id
+            -- She must not wait for a helper who has withdrawn.
+            where coalesce(c.state, 'accepted') = 'accepted'
+                or not exists (select from core.shown_open_alerts as o where o.alert_id = v_told.alert_id)
             group by d.contact_id
         ) as r
     ));

@@ -41,7 +41,9 @@ decided as materialized (
 select
     d.contact_id, d.contact_user_id, d.from_name, d.language, d.channel, d.address, d.endpoint_id, d.address_digest,
     m.kind,
-    case m.kind when core.alert_kind(p_alert) then coalesce(d.due_tier, d.first_tier, p_alert.tier) else 0 end::smallint,
+    case m.kind
+        when core.alert_kind(p_alert) then coalesce(d.due_tier, d.first_tier, p_alert.tier) else 0
+    end::smallint,
     d.known_news + 1,
     case when m.failures > 0 then
         -- Some carriers report a phone that is off as a final error, so an SMS never pauses for long.

@@ -37,8 +37,9 @@ begin
         where r.alerts > 0
         union all
         select 'undelivered_alerts', case when s.used_today >= s.per_day then 2 else 1 end, format(
-            '%s (%s) has used %s of its daily cap of %s, so codes, invitations and arrival notices wait.',
-            s.provider, s.channel, s.used_today, s.per_day)
+            '%s (%s) has used %s of its daily cap of %s, so %s wait.', s.provider, s.channel, s.used_today, s.per_day,
+            case when s.used_today >= s.per_day then 'the repeats of unanswered alarms, and all less urgent messages,'
+                else 'codes, invitations and arrival notices' end)
         from ops.senders as s
         where s.used_today + 1 > s.per_day * (1 - s.alert_share)
         union all

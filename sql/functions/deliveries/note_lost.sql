@@ -33,8 +33,13 @@ begin
         from core.delivery_policies as p
         where p.channel = p_delivery.channel;
     elsif (p_retry_after_s is not null or v_others <> '{}') and not p_is_blocked then
-        -- Each of these attempts is paid for, so they become rare.
-        v_wait := greatest(make_interval(secs => p_retry_after_s), least(v_waited / 4, '30 minutes'));
+        -- Each of these attempts is paid for, so they become rare. An outage or a backlog before them does not count.
+        select greatest(
+            make_interval(secs => p_retry_after_s),
+            least(coalesce(clock_timestamp() - min(e.at), '0') / 4, '30 minutes')
+        ) into v_wait
+        from core.alert_events as e
+        where e.alert_id = p_delivery.alert_id and e.delivery_id = p_delivery.delivery_id and e.event = 'sent';
     elsif not p_is_blocked then
         perform tasks.note_dead_address(p_delivery.delivery_id);
     end if;

@@ -47,7 +47,7 @@ grant select (ended_at, holds_contacts) on core.alerts to saferoute_live;
 
 insert into core.user_data (relation, user_column, erase_order, erase_with, description, secrets, shown_as) values
 (
-    'core.alert_recipients', 'user_id', 43, null, 'Copies of your contacts for open alerts. They are not exported.',
+    'core.alert_recipients', 'user_id', 38, null, 'Copies of your contacts for open alerts. They are not exported.',
     '{link_digests}', 'shown_alert_recipients'
 )
 on conflict (relation) do update set

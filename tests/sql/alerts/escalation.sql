@@ -121,6 +121,11 @@ select set_eq(
     $$select d from tests.deliveries(pg_temp.alert(7)) as d where d like '% voice %'$$,
     '{Mum voice 2 alert queued}'::text[], 'a withdrawn contact is not called'
 );
+select tests.zoe();
+select set_eq(
+    $$select r ->> 'name' from json_array_elements(api.alert_status(pg_temp.alert(7)) -> 'recipients') as r$$,
+    '{Mum,Ben}'::text[], 'and the walker no longer sees them among those who may help'
+);
 reset role;
 insert into core.escalation_steps (cause, tier, after, who, channels) values
 ('sos', 1, '0', 'first', '{sms}'), ('sos', 2, '10 s', 'others', '{sms,email}');
