@@ -28,6 +28,11 @@ export class Alert extends Tracked<Status> {
     return this.#presses.length || !this.status ? "waiting" : this.status.state;
   }
 
+  /** Whether the app must show nothing. This is known before the server has answered. */
+  get isSilent(): boolean {
+    return Boolean(this.status?.silent) || this.#presses.some(({ given }) => given.silent);
+  }
+
   /** @internal */
   async press(sos: Sos): Promise<void> {
     const given = { ...sos, raised_at: sos.raised_at ?? this.api.time(), alert_id: newId() };
@@ -109,6 +114,7 @@ export class Alert extends Tracked<Status> {
   #answer(name: "cancel_sos" | "resolve_alert" | "acknowledge_alert", code?: string): Promise<void> {
     // News that arrive between the tap and the queue are not covered.
     const [alert_id, news] = [this.id, this.#news];
-    return this.queue(name, () => ({ alert_id, news: Math.min(news, this.#news), ...(code && { code }) }));
+    const more = { ...(code && { code }), ...(name !== "acknowledge_alert" && { said_at: this.api.time() }) };
+    return this.queue(name, () => ({ alert_id, news: Math.min(news, this.#news), ...more }));
   }
 }

@@ -7,6 +7,8 @@ import type { Given } from "./types.js";
 
 /** The calls by which a walker ends an alert. */
 export const ALL_CLEARS = ["cancel_sos", "resolve_alert", "end_all_alerts"];
+/** The calls that are sent with the token at hand, even if it has expired or its session has ended. */
+export const EMERGENCY_CALLS = ["raise_sos", "record_alert_points"];
 
 export interface CallOptions {
   /** Replaces the key that the client makes for each call, so that you can repeat the call yourself. */
@@ -42,7 +44,7 @@ export class Calls {
         if (!isWanted()) throw new SafeRouteError(409, "", "The all-clear was dropped, because an SOS has followed it.");
         return this.#http.send<T>(`/rpc/${encodeURIComponent(name)}`, given, { token, key, signal });
       };
-      return token === undefined ? this.#auth.authorized(send, isSos) : send(token);
+      return token === undefined ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name)) : send(token);
     };
     const key = idempotencyKey ?? keyFor(name, given);
     try {

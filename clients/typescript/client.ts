@@ -19,6 +19,9 @@ export interface Options extends HttpOptions {
   token?: Token;
 }
 
+/** A position that is older than this is not passed off as that of an SOS. */
+const FRESH_MS = 30000;
+
 const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** Calls functions of the API. Reads see the writes that were made through the same client. */
@@ -35,6 +38,7 @@ export class SafeRoute {
     this.#http = new Http(url, options);
     const hasDatabase = typeof indexedDB !== "undefined" && options.apiKey === undefined;
     this.#storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
+    this.#http.keepClockIn(this.#storage);
     const wake = () => this.outbox.wake();
     this.auth = new Auth(this.#http, this.#storage, options.token, wake);
     this.#calls = new Calls(this.#http, this.auth);
@@ -62,7 +66,12 @@ export class SafeRoute {
   /** Call for help. Resolves as soon as the SOS is stored and on its way. */
   async sos(given: Sos = {}): Promise<Alert> {
     const alert = this.#ownAlert(await this.auth.owner());
-    await alert.press({ time_zone: timeZone(), ...given });
+    // A handler may pass its click event, which cannot be written as JSON.
+    const usable = Object.entries<unknown>(given ?? {}).filter(
+      ([, value]) => value instanceof Date || /^(string|number|boolean)$/.test(typeof value),
+    );
+    const sos = Object.fromEntries(usable);
+    await alert.press({ time_zone: timeZone(), ...(sos.lon === undefined && (await this.#waitingPosition())), ...sos });
     return alert;
   }
 
@@ -108,6 +117,14 @@ export class SafeRoute {
   close(): void {
     this.outbox.close();
     this.#closing.abort();
+  }
+
+  /** Return her present position if it is still in the queue, where an SOS would overtake it. */
+  async #waitingPosition(): Promise<Sos> {
+    const waiting = await this.outbox.waiting().catch(() => []);
+    const last = waiting.flatMap(({ given }) => (given.points ?? []) as Schemas["Point"][]).at(-1);
+    const isFresh = last && this.now() - Date.parse(last.recorded_at) < FRESH_MS;
+    return isFresh ? { lon: last.lon, lat: last.lat, accuracy_m: last.accuracy_m ?? null } : {};
   }
 
   #known<T extends Walk | Alert>(subject: string, create: () => T): T {

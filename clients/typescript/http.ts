@@ -1,5 +1,6 @@
 /** Requests with a timeout and retries, and what their responses tell: the server's time and the newest write. */
 import { SafeRouteError } from "./errors.js";
+import type { Storage } from "./storage.js";
 import { backoffMs, sleep } from "./timing.js";
 
 const RETRIES = 2;
@@ -55,11 +56,18 @@ export class Http {
   readonly #options: HttpOptions;
   #written = { token: "", until: 0 };
   #aheadMs = 0;
+  #storage: Storage | undefined;
 
   constructor(url: string, options: HttpOptions) {
     this.url = url.replace(/\/+$/, "");
     this.#options = options;
     this.fetch = (...request) => (options.fetch ?? fetch)(...request);
+  }
+
+  /** Load and store the clock's correction, which the first call after a restart needs. */
+  async keepClockIn(storage: Storage): Promise<void> {
+    this.#storage = storage;
+    this.#aheadMs = Number(await storage.read("clock-ahead-ms").catch(() => 0)) || 0;
   }
 
   /** Return the server's time in milliseconds. */
@@ -87,7 +95,11 @@ export class Http {
       if (signal?.aborted) abort();
       const sentAt = Date.now();
       const response = await this.fetch(this.url + path, request);
-      if (!response.ok) throw await refusal(response);
+      if (!response.ok) {
+        const error = await refusal(response);
+        if (error.code) this.#learn(response.headers, sentAt);
+        throw error;
+      }
       // The login page of a Wi-Fi network has status 200 too, and must not count as an answer.
       const answer = response.status === 204 ? undefined : await response.json();
       this.#learn(response.headers, sentAt);
@@ -116,6 +128,7 @@ export class Http {
       date + aheadMs > sentAt - CLOCK_TOLERANCE_MS && date + aheadMs < Date.now() + CLOCK_TOLERANCE_MS;
     if (date && !isPlausible(this.#aheadMs)) {
       this.#aheadMs = isPlausible(0) ? 0 : Date.now() - date;
+      this.#storage?.write("clock-ahead-ms", this.#aheadMs).catch(() => null);
     }
   }
 }

@@ -1,6 +1,6 @@
 /** The queue of calls that must arrive, however late. Each stays in the storage until the API has answered it. */
 import type { Auth } from "./auth.js";
-import { ALL_CLEARS, type Calls, keyFor } from "./calls.js";
+import { ALL_CLEARS, type Calls, EMERGENCY_CALLS, keyFor } from "./calls.js";
 import { SafeRouteError } from "./errors.js";
 import { type QueuedCall, type Storage, sharedMutex } from "./storage.js";
 import { coalesced, mutex } from "./timing.js";
@@ -117,7 +117,12 @@ export class Outbox {
       this.#unstored.delete(call);
       // This SOS may join the earlier alert, and an all-clear that arrived afterwards would end both.
       const isOutdated = (other: QueuedCall) => ALL_CLEARS.includes(other.name) && (other.subject ?? call.subject) === call.subject;
-      await this.#drop((await this.waiting()).filter(isOutdated));
+      const outdated = (await this.waiting()).filter(isOutdated);
+      for (const { name, given } of outdated.filter(({ given }) => given.code && given.alert_id)) {
+        // Her code may be the duress code, so it is still sent, in a call that knows no news and thus ends nothing.
+        await this.#storage.put(await this.#newCall(name, { ...given, news: 0 }, {}));
+      }
+      await this.#drop(outdated);
     }).catch(() => null);
     // If this attempt hangs, the queue sends a second one beside it.
     const second = setTimeout(() => this.wake(), RETRY_MS);
@@ -178,7 +183,7 @@ export class Outbox {
   }
 
   /**
-   * Send the calls of one priority in order, and resolve to whether none is left.
+   * Send the calls of one priority in order, and resolve to whether the next priority may follow, or after the last whether none is left.
    *
    * Positions that fail hold up no other call. An overloaded server refuses them first, and it would alert the contacts of a walker who is
    * home if the end of her walk waited for them.
@@ -186,11 +191,13 @@ export class Outbox {
   async #drain(priority: number): Promise<boolean> {
     const postponed = new Set<string>();
     for (;;) {
-      const waiting = await this.waiting();
+      const all = await this.waiting();
+      // The token of an ended session still carries an SOS and its positions.
+      const waiting = all.length && !(await this.#auth.userId()) ? all.filter(({ name }) => EMERGENCY_CALLS.includes(name)) : all;
       if (waiting.some((call) => priorityOf(call) < priority)) return false;
       const first = waiting.find((call) => priorityOf(call) === priority && !postponed.has(batchOf(call)));
-      if (!first) return postponed.size === 0;
-      const maySend = isSos(first) || (Date.now() >= (this.#limitedUntil.get(first.name) ?? 0) && (await this.#auth.userId()));
+      if (!first) return priority < LOCKS.length - 1 || !all.length;
+      const maySend = isSos(first) || Date.now() >= (this.#limitedUntil.get(first.name) ?? 0);
       if (maySend && (await this.#send(...batched(first, waiting))).isFinal) continue;
       if (!BATCHES[first.name]) return false;
       postponed.add(batchOf(first));

@@ -47,7 +47,11 @@ export function textStorage(load: () => Promise<string | null>, save: (text: str
   const contents = async (): Promise<Contents> => {
     const loaded = text ?? (await load());
     text ??= loaded || '{"values": {}, "calls": {}, "lastId": 0}';
-    return JSON.parse(text);
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw new Error("The storage of Safe Route's client is damaged. Move it away, restart the app, and sign in again.");
+    }
   };
   const change = <T>(act: (contents: Contents) => T) =>
     exclusively(async () => {

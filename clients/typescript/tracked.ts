@@ -106,7 +106,7 @@ export abstract class Tracked<Status> {
   settle({ call, answer, error }: Outcome): Promise<void> {
     return this.update(async () => {
       if (error instanceof SafeRouteError) {
-        this.saved.error ??= error.toJSON();
+        this.takeRefusal(call, error);
       } else if (Array.isArray(call.given.points)) {
         const { quarantined, discarded } = answer as Partial<Schemas["Recorded"] & Schemas["AlertPoints"]>;
         for (const { index, reason } of quarantined ?? discarded ?? []) this.discarded.push({ point: call.given.points[index], reason });
@@ -116,6 +116,13 @@ export abstract class Tracked<Status> {
     });
   }
 
+  protected takeRefusal(call: QueuedCall, error: SafeRouteError): void {
+    // If she has already tried again, for example with the right code, then that attempt counts.
+    const isRetry = ({ id, name, given }: QueuedCall) =>
+      id !== call.id && !given.points && (name === call.name || (given.code && call.given.code));
+    if (!this.queued.some(isRetry)) this.saved.error ??= error.toJSON();
+  }
+
   protected abstract take(call: QueuedCall, answer: unknown): unknown;
 
   /** Return whether this object is the one that the slot keeps across a restart. */
@@ -123,7 +130,8 @@ export abstract class Tracked<Status> {
 
   /** Queue a call. `given` runs once this object is up to date. */
   protected queue<N extends Name>(name: N, given: () => Arguments<N>): Promise<void> {
-    return this.update(() => {
+    return this.update(async () => {
+      if ((await this.api.auth.owner()) !== this.saved.person) throw new SafeRouteError(401, "SR041", "Sign in again.");
       if (!name.startsWith("record_")) this.saved.error = null;
       return this.api.outbox.add(name, given(), { subject: this.saved.subject });
     });

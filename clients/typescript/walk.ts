@@ -1,4 +1,5 @@
 /** A watched walk. Its calls are queued, except `checkIn` and `refresh`. */
+import type { SafeRouteError } from "./errors.js";
 import type { QueuedCall } from "./storage.js";
 import { type Saved, Tracked } from "./tracked.js";
 import type { Arguments, Fix, Schemas } from "./types.js";
@@ -65,6 +66,12 @@ export class Walk extends Tracked<Watch> {
   protected take({ name }: QueuedCall, answer: unknown): void {
     if (name === "end_journey") this.saved.hasEnded = true;
     else if (name !== "start_journey") this.saved.status = answer as Watch;
+  }
+
+  protected override takeRefusal(call: QueuedCall, error: SafeRouteError): void {
+    super.takeRefusal(call, error);
+    // A walk that the server does not know has nothing left to end.
+    if (call.name === "end_journey" && error.code === "SR002") this.saved.hasEnded = true;
   }
 
   protected isCurrent(stored: Saved<Watch> | undefined): boolean {

@@ -193,7 +193,7 @@ var Tracked = class {
   settle({ call, answer, error }) {
     return this.update(async () => {
       if (error instanceof SafeRouteError) {
-        this.saved.error ??= error.toJSON();
+        this.takeRefusal(call, error);
       } else if (Array.isArray(call.given.points)) {
         const { quarantined, discarded } = answer;
         for (const { index, reason } of quarantined ?? discarded ?? []) this.discarded.push({ point: call.given.points[index], reason });
@@ -202,9 +202,14 @@ var Tracked = class {
       }
     });
   }
+  takeRefusal(call, error) {
+    const isRetry = ({ id, name, given }) => id !== call.id && !given.points && (name === call.name || given.code && call.given.code);
+    if (!this.queued.some(isRetry)) this.saved.error ??= error.toJSON();
+  }
   /** Queue a call. `given` runs once this object is up to date. */
   queue(name, given) {
-    return this.update(() => {
+    return this.update(async () => {
+      if (await this.api.auth.owner() !== this.saved.person) throw new SafeRouteError(401, "SR041", "Sign in again.");
       if (!name.startsWith("record_")) this.saved.error = null;
       return this.api.outbox.add(name, given(), { subject: this.saved.subject });
     });
@@ -237,6 +242,10 @@ var Alert = class extends Tracked {
   /** The state as the server last told it, or `waiting` until it has confirmed every SOS. */
   get state() {
     return this.#presses.length || !this.status ? "waiting" : this.status.state;
+  }
+  /** Whether the app must show nothing. This is known before the server has answered. */
+  get isSilent() {
+    return Boolean(this.status?.silent) || this.#presses.some(({ given }) => given.silent);
   }
   /** @internal */
   async press(sos) {
@@ -305,7 +314,8 @@ var Alert = class extends Tracked {
   }
   #answer(name, code) {
     const [alert_id, news] = [this.id, this.#news];
-    return this.queue(name, () => ({ alert_id, news: Math.min(news, this.#news), ...code && { code } }));
+    const more = { ...code && { code }, ...name !== "acknowledge_alert" && { said_at: this.api.time() } };
+    return this.queue(name, () => ({ alert_id, news: Math.min(news, this.#news), ...more }));
   }
 };
 
@@ -338,10 +348,16 @@ var Http = class {
   #options;
   #written = { token: "", until: 0 };
   #aheadMs = 0;
+  #storage;
   constructor(url, options) {
     this.url = url.replace(/\/+$/, "");
     this.#options = options;
     this.fetch = (...request) => (options.fetch ?? fetch)(...request);
+  }
+  /** Load and store the clock's correction, which the first call after a restart needs. */
+  async keepClockIn(storage) {
+    this.#storage = storage;
+    this.#aheadMs = Number(await storage.read("clock-ahead-ms").catch(() => 0)) || 0;
   }
   /** Return the server's time in milliseconds. */
   now() {
@@ -367,7 +383,11 @@ var Http = class {
       if (signal?.aborted) abort();
       const sentAt = Date.now();
       const response = await this.fetch(this.url + path, request);
-      if (!response.ok) throw await refusal(response);
+      if (!response.ok) {
+        const error = await refusal(response);
+        if (error.code) this.#learn(response.headers, sentAt);
+        throw error;
+      }
       const answer = response.status === 204 ? void 0 : await response.json();
       this.#learn(response.headers, sentAt);
       return answer;
@@ -391,6 +411,7 @@ var Http = class {
     const isPlausible = (aheadMs) => date + aheadMs > sentAt - CLOCK_TOLERANCE_MS && date + aheadMs < Date.now() + CLOCK_TOLERANCE_MS;
     if (date && !isPlausible(this.#aheadMs)) {
       this.#aheadMs = isPlausible(0) ? 0 : Date.now() - date;
+      this.#storage?.write("clock-ahead-ms", this.#aheadMs).catch(() => null);
     }
   }
 };
@@ -406,7 +427,11 @@ function textStorage(load, save) {
   const contents = async () => {
     const loaded = text ?? await load();
     text ??= loaded || '{"values": {}, "calls": {}, "lastId": 0}';
-    return JSON.parse(text);
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw new Error("The storage of Safe Route's client is damaged. Move it away, restart the app, and sign in again.");
+    }
   };
   const change = (act) => exclusively(async () => {
     const changed = await contents();
@@ -566,6 +591,7 @@ var Auth = class {
 
 // clients/typescript/calls.ts
 var ALL_CLEARS = ["cancel_sos", "resolve_alert", "end_all_alerts"];
+var EMERGENCY_CALLS = ["raise_sos", "record_alert_points"];
 var keyFor = (name, given) => name.startsWith("record_") && given.points || name === "raise_sos" && given.alert_id ? void 0 : newId();
 var Calls = class {
   #http;
@@ -584,7 +610,7 @@ var Calls = class {
         if (!isWanted()) throw new SafeRouteError(409, "", "The all-clear was dropped, because an SOS has followed it.");
         return this.#http.send(`/rpc/${encodeURIComponent(name)}`, given, { token: token2, key: key2, signal });
       };
-      return token === void 0 ? this.#auth.authorized(send, isSos2) : send(token);
+      return token === void 0 ? this.#auth.authorized(send, EMERGENCY_CALLS.includes(name)) : send(token);
     };
     const key = idempotencyKey ?? keyFor(name, given);
     try {
@@ -740,7 +766,11 @@ var Outbox = class {
       call.id = await this.#storage.put(call);
       this.#unstored.delete(call);
       const isOutdated2 = (other) => ALL_CLEARS.includes(other.name) && (other.subject ?? call.subject) === call.subject;
-      await this.#drop((await this.waiting()).filter(isOutdated2));
+      const outdated = (await this.waiting()).filter(isOutdated2);
+      for (const { name, given: given2 } of outdated.filter(({ given: given3 }) => given3.code && given3.alert_id)) {
+        await this.#storage.put(await this.#newCall(name, { ...given2, news: 0 }, {}));
+      }
+      await this.#drop(outdated);
     }).catch(() => null);
     const second = setTimeout(() => this.wake(), RETRY_MS);
     const attempt = this.#send(call, [call]).then(({ answer, error, isFinal }) => {
@@ -793,7 +823,7 @@ var Outbox = class {
     return { ...context, name, given, person, ...key && { key } };
   }
   /**
-   * Send the calls of one priority in order, and resolve to whether none is left.
+   * Send the calls of one priority in order, and resolve to whether the next priority may follow, or after the last whether none is left.
    *
    * Positions that fail hold up no other call. An overloaded server refuses them first, and it would alert the contacts of a walker who is
    * home if the end of her walk waited for them.
@@ -801,11 +831,12 @@ var Outbox = class {
   async #drain(priority) {
     const postponed = /* @__PURE__ */ new Set();
     for (; ; ) {
-      const waiting = await this.waiting();
+      const all = await this.waiting();
+      const waiting = all.length && !await this.#auth.userId() ? all.filter(({ name }) => EMERGENCY_CALLS.includes(name)) : all;
       if (waiting.some((call) => priorityOf(call) < priority)) return false;
       const first = waiting.find((call) => priorityOf(call) === priority && !postponed.has(batchOf(call)));
-      if (!first) return postponed.size === 0;
-      const maySend = isSos(first) || Date.now() >= (this.#limitedUntil.get(first.name) ?? 0) && await this.#auth.userId();
+      if (!first) return priority < LOCKS.length - 1 || !all.length;
+      const maySend = isSos(first) || Date.now() >= (this.#limitedUntil.get(first.name) ?? 0);
       if (maySend && (await this.#send(...batched(first, waiting))).isFinal) continue;
       if (!BATCHES[first.name]) return false;
       postponed.add(batchOf(first));
@@ -881,6 +912,10 @@ var Walk = class extends Tracked {
     if (name === "end_journey") this.saved.hasEnded = true;
     else if (name !== "start_journey") this.saved.status = answer;
   }
+  takeRefusal(call, error) {
+    super.takeRefusal(call, error);
+    if (call.name === "end_journey" && error.code === "SR002") this.saved.hasEnded = true;
+  }
   isCurrent(stored) {
     return stored?.subject === this.id;
   }
@@ -895,6 +930,7 @@ var Walk = class extends Tracked {
 };
 
 // clients/typescript/client.ts
+var FRESH_MS = 3e4;
 var timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 var SafeRoute = class {
   auth;
@@ -908,6 +944,7 @@ var SafeRoute = class {
     this.#http = new Http(url, options);
     const hasDatabase = typeof indexedDB !== "undefined" && options.apiKey === void 0;
     this.#storage = options.storage ?? (hasDatabase ? browserStorage(`saferoute ${this.#http.url}`) : memoryStorage());
+    this.#http.keepClockIn(this.#storage);
     const wake = () => this.outbox.wake();
     this.auth = new Auth(this.#http, this.#storage, options.token, wake);
     this.#calls = new Calls(this.#http, this.auth);
@@ -932,7 +969,11 @@ var SafeRoute = class {
   /** Call for help. Resolves as soon as the SOS is stored and on its way. */
   async sos(given = {}) {
     const alert = this.#ownAlert(await this.auth.owner());
-    await alert.press({ time_zone: timeZone(), ...given });
+    const usable = Object.entries(given ?? {}).filter(
+      ([, value]) => value instanceof Date || /^(string|number|boolean)$/.test(typeof value)
+    );
+    const sos = Object.fromEntries(usable);
+    await alert.press({ time_zone: timeZone(), ...sos.lon === void 0 && await this.#waitingPosition(), ...sos });
     return alert;
   }
   /** Return the walk that was last started here, unless it is known to have ended. */
@@ -971,6 +1012,13 @@ var SafeRoute = class {
   close() {
     this.outbox.close();
     this.#closing.abort();
+  }
+  /** Return her present position if it is still in the queue, where an SOS would overtake it. */
+  async #waitingPosition() {
+    const waiting = await this.outbox.waiting().catch(() => []);
+    const last = waiting.flatMap(({ given }) => given.points ?? []).at(-1);
+    const isFresh = last && this.now() - Date.parse(last.recorded_at) < FRESH_MS;
+    return isFresh ? { lon: last.lon, lat: last.lat, accuracy_m: last.accuracy_m ?? null } : {};
   }
   #known(subject, create) {
     if (!this.#subjects.has(subject)) this.#subjects.set(subject, create());

@@ -1,7 +1,8 @@
 """An alert, as its walker or a contact knows it."""
 
+import contextlib
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Literal, Unpack
 from uuid import uuid4
 
@@ -13,6 +14,8 @@ from saferoute_client.tracked import Tracked
 Status = Mapping[str, Any]
 """The walker's view (`schemas.Alert` or `AlertStatus`), or a contact's (`schemas.ToldAlert`)."""
 State = Literal["waiting", "countdown", "active", "acknowledged", "resolved", "cancelled", "lapsed"]
+_FRESH = timedelta(seconds=30)
+"""A position that is older than this is not passed off as that of an SOS."""
 
 
 def own_alert(person: str | None) -> str:
@@ -42,12 +45,20 @@ class TrackedAlert(Tracked[Status]):
         """The state as the server last told it, or `waiting` until it has confirmed every SOS."""
         return "waiting" if self._presses() or not self.status else self.status["state"]
 
+    @property
+    def is_silent(self) -> bool:
+        """Whether the app must show nothing. This is known before the server has answered."""
+        known = [self.status or {}, *(call["given"] for call in self._queued())]
+        return any(each.get("silent") for each in known)
+
     async def press(self, sos: Sos) -> None:
         """Queue an SOS. Only the client calls this."""
         if self.status and self.status["ended_at"]:
             self._saved["status"] = None
         counted = self._news() + 1
-        await self._queue(SOS, {"raised_at": self._parts.http.now(), **sos, "alert_id": uuid4()})
+        position = self._waiting_position() if sos.get("lon") is None else {}
+        given = {"raised_at": self._parts.http.now(), **sos, **position, "alert_id": uuid4()}
+        await self._queue(SOS, given)
         self._save(counted=counted)
 
     async def record(self, **fix: Unpack[Fix]) -> None:
@@ -56,11 +67,11 @@ class TrackedAlert(Tracked[Status]):
 
     async def cancel(self, code: str | None = None) -> None:
         """Say that it was a false alarm."""
-        await self._answer("cancel_sos", code=code)
+        await self._answer("cancel_sos", code=code, said_at=self._parts.http.now())
 
     async def resolve(self, code: str | None = None) -> None:
         """Say that the walker is safe."""
-        await self._answer("resolve_alert", code=code)
+        await self._answer("resolve_alert", code=code, said_at=self._parts.http.now())
 
     async def acknowledge(self) -> None:
         """Say, as a contact, that you will help."""
@@ -79,6 +90,15 @@ class TrackedAlert(Tracked[Status]):
 
     def _is_current(self) -> bool:
         return self._subject == own_alert(self._parts.auth.owner())
+
+    def _waiting_position(self) -> dict[str, Any]:
+        """Return her present position if it is still in the queue, where an SOS overtakes it."""
+        with contextlib.suppress(AttributeError, LookupError, TypeError, ValueError):
+            waiting = self._parts.outbox.waiting()
+            last = [point for call in waiting for point in call["given"].get("points", ())][-1]
+            if self._parts.http.now() - datetime.fromisoformat(last["recorded_at"]) < _FRESH:
+                return {name: last.get(name) for name in ("lon", "lat", "accuracy_m")}
+        return {}
 
     def _presses(self) -> list[str]:
         """Return the ids of the presses of SOS that the server has not confirmed."""

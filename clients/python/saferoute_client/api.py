@@ -47,7 +47,7 @@ class SafeRoute(Functions):
         It replaces `auth.sign_in`. `timeout_s` limits each attempt.
         """
         self._storage = FileStorage(":memory:") if storage is None else storage
-        self._http = Http(url, api_key, timeout_s, transport)
+        self._http = Http(url, self._storage, api_key, timeout_s, transport)
         self.auth: Auth = Auth(self._http, self._storage, token, lambda: self.outbox.wake())
         self._calls = Calls(self._http, self.auth)
         self.outbox: Outbox = Outbox(self._storage, self.auth, self._calls, self._announce)

@@ -11,6 +11,8 @@ from saferoute_client.errors import SafeRouteError
 from saferoute_client.transport import RETRIES, Http, retrying
 
 SOS = "raise_sos"
+EMERGENCY_CALLS = (SOS, "record_alert_points")
+"""They are sent with the token at hand, even if it has expired or its session has ended."""
 ALL_CLEARS = ("cancel_sos", "resolve_alert", "end_all_alerts")
 """The calls by which a walker ends an alert."""
 
@@ -60,7 +62,7 @@ class Calls:
         async def attempt(key: str | None) -> Any:
             if "token" in options:
                 return await send(key, options["token"])
-            return await self._auth.authorized(partial(send, key), is_sos=name == SOS)
+            return await self._auth.authorized(partial(send, key), is_sos=name in EMERGENCY_CALLS)
 
         own_key, retries = options.get("idempotency_key"), options.get("retries", RETRIES)
         try:

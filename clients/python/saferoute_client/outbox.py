@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from saferoute_client.auth import Auth
-from saferoute_client.calls import ALL_CLEARS, SOS, Calls, key_for
+from saferoute_client.calls import ALL_CLEARS, EMERGENCY_CALLS, SOS, Calls, key_for
 from saferoute_client.errors import SafeRouteError
 from saferoute_client.storage import QueuedCall, Storage
 from saferoute_client.transport import plain
@@ -169,15 +169,23 @@ class Outbox:
         try:
             call["id"] = self._storage.put(call)
             # This SOS may join the earlier alert, and a later all-clear would end both.
-            self._drop(
-                other
-                for other in self.waiting()
-                if other["name"] in ALL_CLEARS and other["subject"] in (None, call["subject"])
-            )
+            for other in self.waiting():
+                if other["name"] in ALL_CLEARS and other["subject"] in (None, call["subject"]):
+                    self._withdraw(other)
         except Exception:
             logger.error("[client.sos_not_stored] The storage has failed. The SOS is sent anyway.")
             if "id" not in call:
                 self._unstored.append(call)
+
+    def _withdraw(self, all_clear: QueuedCall) -> None:
+        """Drop an all-clear. Its code may be the duress code, so a call without news carries it."""
+        name, given = all_clear["name"], {**all_clear["given"], "news": 0}
+        if given.get("code") and given.get("alert_id"):
+            person, key = all_clear["person"], key_for(name, given)
+            self._storage.put(
+                QueuedCall(name=name, given=given, person=person, key=key, subject=None)
+            )
+        self._drop([all_clear])
 
     async def _send_sos(self, call: QueuedCall) -> None:
         if await self._send(call, [call]):
@@ -192,6 +200,8 @@ class Outbox:
         postponed: set[str] = set()
         while True:
             waiting = [call for call in self.waiting() if _batch(call) not in postponed]
+            if self._auth.user_id() is None:
+                waiting = [call for call in waiting if call["name"] in EMERGENCY_CALLS]
             first = min(waiting, key=_priority, default=None)
             if first is None or _priority(first) > priority:
                 return not postponed
@@ -205,7 +215,7 @@ class Outbox:
 
     def _may_send(self, call: QueuedCall) -> bool:
         is_limited = time.monotonic() < self._limited_until.get(call["name"], 0)
-        return call["name"] == SOS or (not is_limited and self._auth.user_id() is not None)
+        return call["name"] == SOS or not is_limited
 
     async def _send(self, call: QueuedCall, parts: list[QueuedCall]) -> bool:
         """Make one attempt, and return whether the call has left the queue."""

@@ -1220,6 +1220,7 @@ class CancelSosArguments(TypedDict):
     alert_id: str
     code: NotRequired[str | None]
     news: NotRequired[int | None]
+    said_at: NotRequired[str | None]
 
 
 class CheckInArguments(TypedDict):
@@ -1561,6 +1562,7 @@ class ResolveAlertArguments(TypedDict):
     alert_id: str
     code: NotRequired[str | None]
     news: NotRequired[int | None]
+    said_at: NotRequired[str | None]
 
 
 ResolveAlertAnswer: TypeAlias = Alert | ToldAlert

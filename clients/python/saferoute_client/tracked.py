@@ -89,7 +89,7 @@ class Tracked(ABC, Generic[Status]):
     def settle(self, outcome: Outcome) -> None:
         """Take the final result of one of this object's calls. Only the client calls this."""
         if isinstance(outcome.error, SafeRouteError):
-            self._save(error=asdict(self.error or outcome.error))
+            self._take_refusal(outcome.call, outcome.error)
         elif points := outcome.call["given"].get("points"):
             for each in outcome.answer.get("quarantined") or outcome.answer.get("discarded", ()):
                 self.discarded.append({"point": points[each["index"]], "reason": each["reason"]})
@@ -105,6 +105,15 @@ class Tracked(ABC, Generic[Status]):
     @abstractmethod
     def _take(self, call: QueuedCall, answer: Any) -> None:
         """Take the answer to a call other than positions."""
+
+    def _take_refusal(self, call: QueuedCall, error: SafeRouteError) -> None:
+        """Keep an error, unless she has already tried again, for example with the right code."""
+        for other in self._queued():
+            have_codes = other["given"].get("code") and call["given"].get("code")
+            is_alike = other["name"] == call["name"] and "points" not in call["given"]
+            if other.get("id") != call.get("id") and (have_codes or is_alike):
+                return
+        self._save(error=asdict(self.error or error))
 
     def _is_current(self) -> bool:
         """Return whether this object is the one that is kept across a restart."""
@@ -125,6 +134,8 @@ class Tracked(ABC, Generic[Status]):
         return [call for call in self._parts.outbox.waiting() if call["subject"] == self._subject]
 
     async def _queue(self, name: str, given: Mapping[str, Any]) -> None:
+        if self._parts.auth.owner() != self._saved["person"]:
+            raise SafeRouteError(401, "SR041", "Sign in again.")
         await self._parts.outbox.add(name, given, self._subject)
         if self.error and "points" not in given:
             self._save(error=None)

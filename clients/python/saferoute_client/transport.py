@@ -15,6 +15,7 @@ import httpx
 
 from saferoute_client.client import pause
 from saferoute_client.errors import SafeRouteError
+from saferoute_client.storage import Storage
 
 RETRIES = 2
 _LONGEST_WAIT_S = 10
@@ -73,6 +74,7 @@ class Http:
     def __init__(
         self,
         url: str,
+        storage: Storage,
         api_key: str | None,
         timeout_s: float,
         transport: httpx.AsyncBaseTransport | None,
@@ -84,7 +86,8 @@ class Http:
         self._api_key = api_key
         self._timeout_s = timeout_s
         self._written, self._written_until = "", 0.0
-        self._ahead_s = 0.0
+        self._storage = storage
+        self._ahead_s: float = storage.read("clock-ahead-s") or 0
 
     def now(self) -> datetime:
         """Return the server's time."""
@@ -119,7 +122,9 @@ class Http:
             async with asyncio.timeout(self._timeout_s):
                 response = await self.client.send(request)
             if not response.is_success:
-                raise _refusal(response)
+                if (refusal := _refusal(response)).code:
+                    self._learn(response.headers, sent_at)
+                raise refusal
             # The login page of a Wi-Fi network has status 200 too, and must not count as an answer.
             answer = None if response.status_code == 204 else response.json()
         except (httpx.RequestError, OSError, ValueError) as error:
@@ -140,3 +145,5 @@ class Http:
             earliest, latest = sent_at - _CLOCK_TOLERANCE_S, time.time() + _CLOCK_TOLERANCE_S
             if not earliest < told + self._ahead_s < latest:
                 self._ahead_s = 0 if earliest < told < latest else time.time() - told
+                with contextlib.suppress(Exception):  # A full storage must not hide the answer.
+                    self._storage.write("clock-ahead-s", self._ahead_s)

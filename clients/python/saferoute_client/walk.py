@@ -2,6 +2,7 @@
 
 from typing import Any, Literal, Unpack
 
+from saferoute_client.errors import SafeRouteError
 from saferoute_client.schemas import Checks, Fix, MyWatchAnswer, Trip, Watch
 from saferoute_client.storage import QueuedCall
 from saferoute_client.tracked import Tracked
@@ -66,6 +67,12 @@ class Walk(Tracked[Watch]):
             self._save(has_ended=True)
         elif call["name"] != "start_journey":
             self._save(status=answer)
+
+    def _take_refusal(self, call: QueuedCall, error: SafeRouteError) -> None:
+        super()._take_refusal(call, error)
+        # A walk that the server does not know has nothing left to end.
+        if call["name"] == "end_journey" and error.code == "SR002":
+            self._save(has_ended=True)
 
     async def _end(self, **how: object) -> None:
         await self._queue(

@@ -1,4 +1,6 @@
-create or replace function core.end_alert(p_user_id uuid, p_alert_id uuid, p_code text, p_state text, p_news integer) returns json
+create or replace function core.end_alert(
+    p_user_id uuid, p_alert_id uuid, p_code text, p_state text, p_news integer, p_said_at timestamptz
+) returns json
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -13,7 +15,7 @@ begin
         perform core.fail('SR090', format('alert %s', p_alert_id));
     end if;
     v_alert := core.lock_alert(v_told.alert_id);
-    v_event := case when v_alert.ended_at is null then core.uncovered_event(v_alert, p_alert_id, p_state, p_news) end;
+    v_event := case when v_alert.ended_at is null then core.uncovered_event(v_alert, p_alert_id, p_state, p_news, p_said_at) end;
     if v_event is not null then
         v_code := core.try_code(p_user_id, p_code);
         if v_code = 'wrong' then
@@ -25,7 +27,7 @@ begin
         end if;
         perform core.apply_alert_event(v_alert, v_event, 'walker');
         perform core.enqueue_task('alarm', 'escalate', '[]');
-    elsif core.end_alerts(p_user_id, v_told.alert_id, p_code, p_state) is null then
+    elsif core.end_alerts(p_user_id, v_told.alert_id, p_code, p_state, p_said_at) is null then
         return core.refuse_code(p_user_id);
     end if;
     v_summary := core.alert_summary(v_told.alert_id, p_alert_id);
@@ -33,6 +35,6 @@ begin
 end
 $$;
 
-comment on function core.end_alert(uuid, uuid, text, text, integer) is
+comment on function core.end_alert(uuid, uuid, text, text, integer, timestamptz) is
 'Ends a walker''s own alert through core.end_alerts, and returns its summary. The alert stays open if her answer does not cover it (core.uncovered_event). Raises SR090 if it is not theirs. Returns the error SR093 for a wrong code, and SR092 if somebody has already ended the alert in another way. These errors are not raised, so that the code is counted or takes effect.';
-grant execute on function core.end_alert(uuid, uuid, text, text, integer) to saferoute_api;
+grant execute on function core.end_alert(uuid, uuid, text, text, integer, timestamptz) to saferoute_api;

@@ -1,4 +1,6 @@
-create or replace function core.end_alerts(p_user_id uuid, p_alert_id uuid, p_code text, p_state text) returns integer
+create or replace function core.end_alerts(
+    p_user_id uuid, p_alert_id uuid, p_code text, p_state text, p_said_at timestamptz default null
+) returns integer
 language plpgsql volatile parallel unsafe security invoker
 set search_path = core, public, pg_temp
 as $$
@@ -24,6 +26,11 @@ begin
                 select from core.shown_alerts as l, core.shown_alerts as e
                 where l.alert_id = a.alert_id and e.alert_id = p_alert_id and e.ended_at < l.raised_at
             )
+            -- A code that has waited in an app's queue cannot take back a duress code that came meanwhile.
+            and not (a.is_duress and exists (
+                select from core.alert_events as e
+                where e.alert_id = a.alert_id and e.event in ('raised', 'duress', 'called_while_hidden') and e.at > p_said_at
+            ))
         order by a.raised_at
     loop
         -- Both codes write the same rows here, and a worker notifies the contacts later, so this loop takes equally long for both.
@@ -46,6 +53,6 @@ begin
 end
 $$;
 
-comment on function core.end_alerts(uuid, uuid, text, text) is
+comment on function core.end_alerts(uuid, uuid, text, text, timestamptz) is
 'Ends a walker''s alerts in p_state, cancelled or resolved. A code ends all of them, and so does a null p_alert_id. The duress code only makes them look ended. Returns how many the walker saw as open, or null if the code was not accepted.';
-grant execute on function core.end_alerts(uuid, uuid, text, text) to saferoute_api;
+grant execute on function core.end_alerts(uuid, uuid, text, text, timestamptz) to saferoute_api;

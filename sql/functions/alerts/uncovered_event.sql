@@ -2,7 +2,8 @@ create or replace function core.uncovered_event(
     p_alert core.alerts,
     p_asked_id uuid,
     p_state text,
-    p_news integer
+    p_news integer,
+    p_said_at timestamptz
 ) returns text
 language plpgsql stable parallel safe security invoker
 set search_path = core, public, pg_temp
@@ -33,10 +34,15 @@ begin
             select bool_and(w.alert_id <> p_asked_id) from core.watches as w
             where w.user_id = p_alert.user_id and w.state = 'alarm' and (core.alert_of_watch(w)).alert_id = p_alert.alert_id
         ) then 'call_cancelled'
+        -- Her count of news has only her own calls, so the time tells whether a watch's alarm is newer.
+        when exists (
+            select from core.alert_events as e
+            where e.alert_id = p_alert.alert_id and e.event = 'alarm_joined' and e.at > p_said_at
+        ) then 'outdated'
     end;
 end
 $$;
 
-comment on function core.uncovered_event(core.alerts, uuid, text, integer) is
-'Returns null if a walker''s cancel or all-clear covers her whole alert, and otherwise the event that applies instead. It is outdated if she has called again since the count p_news. It is call_cancelled if she cancels a call while a watch''s alarm is part of the alert.';
-grant execute on function core.uncovered_event(core.alerts, uuid, text, integer) to saferoute_api;
+comment on function core.uncovered_event(core.alerts, uuid, text, integer, timestamptz) is
+'Returns null if a walker''s cancel or all-clear covers her whole alert, and otherwise the event that applies instead. It is outdated if she has called again since the count p_news, or if a watch has raised its alarm since p_said_at. It is call_cancelled if she cancels a call while a watch''s alarm is part of the alert.';
+grant execute on function core.uncovered_event(core.alerts, uuid, text, integer, timestamptz) to saferoute_api;

@@ -31,6 +31,9 @@ const actions = {
     await alert?.[how](code);
     return known;
   },
+  record_for_alert: (fix) => alert.record(fix),
+  is_silent: () => alert.isSilent,
+  time: () => api.time(),
   flush: () => api.outbox.flush(),
   waiting: async () => (await api.outbox.waiting()).map(({ name }) => name),
   received: async ({ what }) => ({ walk, alert })[what]?.received(),

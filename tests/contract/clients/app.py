@@ -52,6 +52,15 @@ class App:
             await getattr(self.alert, how)(**code)
         return known
 
+    async def record_for_alert(self, **fix: float) -> None:
+        await self.alert.record(**fix)
+
+    def is_silent(self) -> bool:
+        return self.alert.is_silent
+
+    def time(self) -> str:
+        return self.api.time()
+
     def waiting(self) -> list[str]:
         return [call["name"] for call in self.api.outbox.waiting()]
 

@@ -3,8 +3,10 @@
 import asyncio
 import contextlib
 import json
+import time
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
+from email.utils import formatdate
 from functools import partial
 from pathlib import Path
 from random import Random
@@ -39,6 +41,7 @@ class Network:
         self.port = free_port()
         self.fault: Callable[[str], str] = lambda _: "none"
         self.tokens_last_s = 900
+        self.clock_ahead_s = 0
         self.log: list[tuple[str, str]] = []
         """The name and the fault of each request."""
         self.headers: dict[str, dict[str, str]] = {}
@@ -125,6 +128,7 @@ class Network:
             self._age(tokens["user_id"])
             body = json.dumps(tokens | {"expires_in": self.tokens_last_s}).encode()
         returned = {key: answer.headers[key] for key in _RETURNED if key in answer.headers}
+        returned["Date"] = formatdate(time.time() - self.clock_ahead_s, usegmt=True)
         return web.Response(status=answer.status, body=body, headers=returned)
 
     async def _stream(

@@ -51,3 +51,10 @@ test("positions go in batches, before the end of their walk", async () => {
   await api.outbox.add("end_journey", { journey_id });
   assert.deepEqual(await recover("accepted"), [undefined, 1000, 500, undefined]);
 });
+
+test("an SOS that is given a click event still arrives", async () => {
+  const event = {};
+  event.target = event;
+  await api.sos(event);
+  assert.deepEqual(await recover("name"), ["raise_sos"]);
+});

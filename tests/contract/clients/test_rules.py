@@ -1,6 +1,7 @@
 """Both clients follow the rules of docs/how-to/write-a-client.md."""
 
 from collections.abc import AsyncIterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import httpx
@@ -69,6 +70,8 @@ async def test_she_can_call_for_help_after_somebody_has_ended_her_session(phone:
     await phone.do("sos")
     await phone.do("received", what="alert")
     assert phone.alerts() == ["active"]
+    await phone.do("record_for_alert", **HERE)
+    await phone.do("received", what="alert")
     await phone.do("sign_in", **phone.login)
     await phone.do("received", what="walk")
 
@@ -81,6 +84,7 @@ async def test_an_sos_is_never_sent_in_the_name_of_somebody_else(phone: Phone) -
     assert await phone.attempt("sos") == {"error": "SR001"}
     hers, her = phone.login, phone.elsewhere
     await phone.sign_up()
+    assert await phone.attempt("answer", how="cancel") == {"error": "SR041"}
     await phone.recover()
     assert phone.alerts() == her.call("my_alerts") == []
     await phone.do("sign_in", **hers)
@@ -124,6 +128,89 @@ async def test_an_all_clear_does_not_cover_an_sos_that_the_phone_has_not_seen(ph
     phone.elsewhere.press()
     await phone.recover()
     assert phone.alerts() == ["resolved", "active"]
+
+
+async def test_an_all_clear_that_has_waited_does_not_cover_a_later_alarm(phone: Phone) -> None:
+    walk = await phone.do("start", **TRIP)
+    await phone.do("sos")
+    await phone.recover()
+    phone.network.set("lost request")
+    await phone.do("answer", how="resolve")
+    phone.town.one(
+        """select core.apply_alert_event(a, 'alarm', 'watch', '{"cause": "overdue"}')
+        from core.alerts as a join core.watches as w using (user_id) where w.journey_id = %s""",
+        walk,
+    )
+    await phone.recover()
+    assert phone.alerts() == ["active"]
+    await phone.do("answer", how="resolve")
+    await phone.recover()
+    assert phone.alerts() == ["resolved"]
+
+
+@pytest.mark.parametrize(("code", "warnings"), [("1111", 0), ("2222", 1)])
+async def test_a_code_that_an_sos_has_overtaken_ends_nothing_but_still_warns(
+    phone: Phone, code: str, warnings: int
+) -> None:
+    phone.elsewhere.call("set_alert_settings", cancel_code="1111", duress_code="2222")
+    await phone.do("sos")
+    await phone.recover()
+    phone.network.set("lost request")
+    await phone.do("answer", how="cancel", code=code)
+    await phone.do("sos")
+    await phone.recover()
+    assert [alert["state"] for alert in phone.elsewhere.call("my_alerts")] == ["active"]
+    hidden = "select count(*) from core.alerts where user_id = %s and is_duress"
+    assert phone.town.one(hidden, phone.elsewhere.user_id) == warnings
+
+
+async def test_a_code_that_has_waited_does_not_take_back_a_later_duress_code(phone: Phone) -> None:
+    phone.elsewhere.call("set_alert_settings", cancel_code="1111", duress_code="2222")
+    await phone.do("sos")
+    await phone.recover()
+    phone.network.set("lost request")
+    await phone.do("answer", how="resolve", code="1111")
+    phone.elsewhere.call("end_all_alerts", code="2222")
+    await phone.recover()
+    assert (await phone.do("show"))["alert"] == ["resolved", "received"]
+    assert phone.alerts() == ["active"]
+
+
+async def test_a_code_that_she_has_corrected_is_not_shown_as_refused(phone: Phone) -> None:
+    phone.elsewhere.call("set_alert_settings", cancel_code="1111")
+    phone.network.set("lost request")
+    await phone.do("sos")
+    for code in ("0000", "1111"):
+        await phone.do("answer", how="cancel", code=code)
+    await phone.recover()
+    assert (await phone.do("show"))["alert"] == ["cancelled", "received"]
+
+
+async def test_a_waiting_sos_is_silent_at_once_and_has_the_waiting_position(phone: Phone) -> None:
+    phone.network.set("lost request")
+    await phone.do("start", **TRIP)
+    await phone.do("record", **HERE)
+    await phone.do("sos", silent=True)
+    assert await phone.do("is_silent")
+    await phone.recover()
+    assert [alert["lon"] for alert in phone.elsewhere.call("my_alerts")] == [HERE["lon"]]
+
+
+async def test_the_correction_of_the_clock_outlives_the_app(phone: Phone) -> None:
+    phone.network.clock_ahead_s = 3600
+    await phone.do("call", name="my_contacts")
+    await phone.do("start", **TRIP)
+    phone.network.set("lost request")
+    await phone.restart()
+    ahead = datetime.fromisoformat(await phone.do("time")) - datetime.now(UTC)
+    assert round(ahead / timedelta(hours=1)) == -1
+
+
+async def test_she_can_end_a_walk_that_the_server_has_refused(phone: Phone) -> None:
+    await phone.do("start", **TRIP | {"from_lat": 999})
+    await phone.do("arrive")
+    await phone.recover()
+    assert (await phone.do("show"))["walk"] == ["ended", "refused"]
 
 
 async def test_a_retry_keeps_its_key_and_an_sos_stops_that_of_an_all_clear(phone: Phone) -> None:
