@@ -28,7 +28,7 @@ insert into core.retentions (name, relations, description, kept_for, counted, du
 ),
 (
     'failing_addresses', '{core.failing_addresses}', 'The note that messages to an address fail', '1 day',
-    'after the last failure, once the address is neither the walker''s nor a contact''s',
+    'after the last failure, but not until the walker has removed that address or contact',
     'failed_at < $1
         and not exists (select from core.contacts as c where c.user_id = t.user_id and c.address = t.address)
         and not exists (select from core.users as u where u.user_id = t.user_id and t.address in (u.phone, u.email))'
