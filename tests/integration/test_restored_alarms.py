@@ -242,7 +242,7 @@ def test_every_table_of_alerts_and_walks_is_kept_or_known_not_to_be(world):
         " where c.relnamespace = 'core'::regnamespace and c.relkind in ('r', 'p')"
         " and not c.relispartition and a.attname in ('alert_id', 'journey_id', 'delivery_id')"
         " and c.relname not in (select table_name from core.carried_tables)"
-    ) == ["point_quarantine"]
+    ) == ["early_cancellations", "point_quarantine"]
 
 
 @pytest.mark.parametrize("reply", ["Who is this?", "OK", "STOP"])

@@ -41,6 +41,7 @@ CALLS: dict[str, dict[str, Any]] = {
     "my_alerts": {},
     "my_contacts": {},
     "my_places": {},
+    "my_unreachable_addresses": {},
     "my_walkers": {},
     "who_can_see_me": {},
     "my_endpoints": {},
