@@ -138,6 +138,10 @@ def pair(
             call(writer, "add_contact", contact)
             writer.execute("update core.contact_links set digest = sha256(%s)", [TOKEN.encode()])
             writer.execute("update core.contacts set state = 'accepted'")
+            writer.execute(
+                """insert into core.failing_addresses (user_id, address)
+                select user_id, address from core.contacts"""
+            )
             call(writer, "raise_sos", {"alert_id": ALERT})
             call(writer, "add_webhook", {"endpoint_id": ALERT, "url": "https://hook.example"})
             writer.execute(

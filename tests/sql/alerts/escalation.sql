@@ -1,5 +1,5 @@
 -- An alert escalates in tiers (timed rounds of messages and calls) until a contact acknowledges it.
-select plan(27);
+select plan(28);
 -- By default a further SOS joins the walker's open alert (see joined.sql). Disable that, because this file needs
 -- several open alerts of one walker.
 update core.site set sos_joins_within = '0';
