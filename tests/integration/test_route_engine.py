@@ -113,6 +113,7 @@ def test_a_brief_response_has_all_that_osrm_clients_get(city: psycopg.Connection
             for unused in (
                 "steps",
                 "cautions",
+                "advantages",
                 "risky_stretches",
                 "length_diff_m",
                 "exposure_diff",
