@@ -1,23 +1,16 @@
 """JavaScript clients work with the API: postgrest-js, supabase-js and our own."""
 
 import shutil
-import subprocess
 import uuid
 from pathlib import Path
 
 import pytest
 
 from tests.support.answers import WALKER
-from tests.support.node import install_client, node_modules
+from tests.support.node import install_client, node_modules, run
 from tests.support.serving import Api, bearer
 
 SCRIPTS = Path(__file__).parent / "javascript"
-
-
-def run(*words: str | Path, folder: Path) -> str:
-    done = subprocess.run(words, cwd=folder, capture_output=True, text=True, timeout=300)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
 
 
 @pytest.fixture(scope="module")

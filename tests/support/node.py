@@ -11,6 +11,12 @@ from pathlib import Path
 from common.system.paths import REPOSITORY
 
 
+def run(*words: str | Path, folder: Path) -> str:
+    done = subprocess.run(words, cwd=folder, capture_output=True, text=True, timeout=300)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
 def node_modules() -> Path:
     """Run `npm ci` if the lock file has changed, and return the node_modules folder."""
     installed = REPOSITORY / "node_modules" / ".package-lock.json"

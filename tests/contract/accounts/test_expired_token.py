@@ -1,26 +1,13 @@
 """An app whose token has expired can still call for help, and can do nothing else."""
 
-import time
 from pathlib import Path
-from typing import Any
 
 import httpx
-import jwt
 import pytest
 
-from common.security import signing_keys
 from tests.contract.accounts.person import Person, signed
 from tests.support.answers import assert_error
-
-
-def expired(tokens: dict[str, Any], folder: Path, hours: float) -> dict[str, str]:
-    """Return the header for a token of the same session that expired `hours` ago."""
-    claims = jwt.decode(tokens["access_token"], options={"verify_signature": False})
-    claims["exp"] = int(time.time() - hours * 3600)
-    claims["iat"] = claims["exp"] - 900
-    key = signing_keys.read(folder)[0]
-    token = jwt.encode(claims, key.private, "EdDSA", headers={"kid": key.kid})
-    return {"Authorization": f"Bearer {token}"}
+from tests.support.sessions import expired
 
 
 def test_an_sos_is_raised_and_its_response_has_no_stored_position(

@@ -4,13 +4,13 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
-import orjson
 import pytest
 
 from tests.contract.accounts.person import Person, signed
 from tests.support.answers import assert_error
 from tests.support.redis_cluster import TestCluster
 from tests.support.serving import bearer
+from tests.support.sessions import set_back
 
 
 def test_a_refresh_token_can_be_used_only_once(person: Person) -> None:
@@ -76,20 +76,6 @@ def test_sessions_expire_when_idle_or_old(
     assert (listed == []) == is_over
     answer = person.refresh(tokens["refresh_token"])
     assert answer.status_code == (401 if is_over else 200)
-
-
-def set_back(cluster: TestCluster, user_id: str, **changes: float) -> None:
-    """Shift timestamps in all of a user's sessions in Redis.
-
-    Each keyword argument names a timestamp field and the number of seconds to add to it.
-    """
-    key = f"sessions:{{{user_id}}}"
-    with cluster.master_of(key).connect(cluster.password) as redis:
-        for session_id, text in redis.hgetall(key).items():
-            state = orjson.loads(text)
-            for name, seconds in changes.items():
-                state[name] += seconds
-            redis.hset(key, session_id, orjson.dumps(state))
 
 
 def test_a_session_survives_if_redis_loses_a_refresh_token_rotation(

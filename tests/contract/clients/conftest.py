@@ -13,7 +13,6 @@ import psycopg
 import pytest
 
 from common.security import signing_keys
-from tests.contract.accounts.test_sessions import set_back
 from tests.contract.clients.cast import Cast
 from tests.contract.clients.network import Network
 from tests.contract.clients.phone import NewPhone, Phone
@@ -24,6 +23,7 @@ from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town
 from tests.support.serving import Api, database_to_serve, serve
+from tests.support.sessions import set_back
 
 
 @pytest.fixture(scope="package")

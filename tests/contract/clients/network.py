@@ -14,8 +14,8 @@ from random import Random
 import aiohttp
 from aiohttp import web
 
-from tests.contract.accounts.test_expired_token import expired
 from tests.support.ports import free_port
+from tests.support.sessions import expired
 
 FAULTS = {
     "none": 50,

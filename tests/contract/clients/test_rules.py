@@ -9,8 +9,7 @@ import pytest
 
 from tests.contract.clients.cast import HERE, TRIP, Cast
 from tests.contract.clients.phone import APPS, NewPhone, Phone
-from tests.contract.test_javascript import run
-from tests.support.node import built_client
+from tests.support.node import built_client, run
 
 
 @pytest.fixture(params=APPS)
