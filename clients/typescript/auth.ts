@@ -1,4 +1,4 @@
-/** Who is signed in, and the renewal of their tokens. */
+/** Sign a person in and out, and renew their tokens. */
 import { SafeRouteError } from "./errors.js";
 import { type Http, retrying } from "./http.js";
 import { type Storage, sharedMutex } from "./storage.js";

@@ -1,5 +1,5 @@
 // @ts-check
-// What the console does with the results of queued calls. The pages and the service worker share the queue.
+// Handle the results of queued calls. The pages and the service worker share the queue.
 
 import { api } from "./call.js";
 import { noteCode } from "./codes.js";

@@ -1,5 +1,5 @@
 // @ts-check
-// What outlives the page. The client keeps its session and its queue here too, and the service worker shares it.
+// Store values across page loads. The client keeps its session and its queue here too, and the service worker shares it.
 
 import { browserStorage } from "./client.js";
 

@@ -1,4 +1,4 @@
-"""Who is signed in, and the renewal of their tokens."""
+"""Sign a person in and out, and renew their tokens."""
 
 import asyncio
 import contextlib

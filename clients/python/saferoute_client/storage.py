@@ -1,4 +1,4 @@
-"""What outlives the app: the session, the queue, and the current walk and alert."""
+"""Store the session, the queue, and the current walk and alert across restarts of the app."""
 
 import json
 import sqlite3

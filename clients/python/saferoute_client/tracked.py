@@ -1,4 +1,4 @@
-"""What a walk and an alert have in common: queued calls, and the server's last answer."""
+"""Track the queued calls of a walk or an alert, and the server's last answer."""
 
 import asyncio
 import contextlib
