@@ -156,6 +156,7 @@ async def test_a_code_that_an_sos_has_overtaken_ends_nothing_but_still_warns(
     await phone.recover()
     phone.network.set("lost request")
     await phone.do("answer", how="cancel", code=code)
+    await phone.has_tried("cancel_sos", "lost request")
     await phone.do("sos")
     await phone.recover()
     assert [alert["state"] for alert in phone.elsewhere.call("my_alerts")] == ["active"]
