@@ -10,6 +10,7 @@ import contextlib
 import logging
 import time
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextvars import ContextVar
 from itertools import count
 from typing import Any
 
@@ -31,6 +32,9 @@ _CATALOGUE_TIMEOUT = 5.0
 # all the time.
 _LEAST_TIMEOUT = 1.0
 _ON_PRIMARY, _ON_STANDBY = READS.labels("primary"), READS.labels("standby")
+
+was_read_on_standby = ContextVar("was_read_on_standby", default=False)
+"""Whether a standby has answered the current task's last read."""
 
 logger = logging.getLogger("saferoute.api")
 
@@ -131,6 +135,7 @@ class Servers:
                 refusal = error
                 continue
             (_ON_PRIMARY if server is self._primary else _ON_STANDBY).inc()
+            was_read_on_standby.set(server is not self._primary)
             return rows
         if isinstance(refusal, ReadCancelledError):
             raise unavailable("The read conflicted with database replication. Retry it.", "40001")

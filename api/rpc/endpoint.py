@@ -17,7 +17,7 @@ from api.catalogue.functions import Endpoint, Function
 from api.database import consistency
 from api.database.batches import BODY_LIMIT
 from api.database.consistency import Position
-from api.database.servers import Servers
+from api.database.servers import Servers, was_read_on_standby
 from api.http.caching import revalidated
 from api.http.endpoint import Answer, BareEndpoint
 from api.http.request_log import Call as Running
@@ -42,6 +42,8 @@ _KEY_ERRORS = ("SR080", "SR081")
 _QUOTED, _ESCAPED = re.compile(r'"((?:[^"\\]|\\["\\])*)"'), re.compile(r'\\(["\\])')
 _METHODS = ("OPTIONS", "GET", "HEAD", "POST")
 _VIEW_METHODS = b"OPTIONS,GET,HEAD"
+_BY_PRIMARY = (b"server-timing", b"db;desc=primary")
+_BY_STANDBY = (b"server-timing", b"db;desc=standby")
 # SQL functions cannot read these headers in `request.headers`.
 _SECRET_HEADERS = (b"authorization", b"cookie", HEADER, b"apikey")
 
@@ -162,6 +164,7 @@ class Rpc(BareEndpoint):
             key = received.get(_KEY, received.get(_GATEWAY_KEY) if endpoint.needs_key else None)
             call.key = None if call.is_undone else _idempotency_key(key)
         result = await self._call(call, may_drop_key=endpoint.leaves_out or _KEY not in received)
+        headers.append(_BY_STANDBY if reads and was_read_on_standby.get() else _BY_PRIMARY)
         if not reads:
             headers += consistency.headers(await self._servers.position())
         answered = answer(function, asked.shape, result, headers)

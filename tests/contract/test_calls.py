@@ -30,6 +30,12 @@ def test_every_response_has_a_request_id(client: httpx.Client, path: str) -> Non
     assert len(made) == 2
 
 
+def test_a_response_names_the_server_that_answered(client: httpx.Client) -> None:
+    eventually(lambda: client.get("/rpc/rows").headers["server-timing"] == "db;desc=standby")
+    volatile = client.post("/rpc/operator_concerns", json={}, headers=bearer("web_operator"))
+    assert volatile.headers["server-timing"] == "db;desc=primary"
+
+
 def test_the_database_sees_the_request_id(client: httpx.Client, standby: Primary) -> None:
     """The request id shows in pg_stat_activity while the call runs."""
     query = "select query from pg_stat_activity where application_name = 'saferoute_api/tell-me'"
