@@ -6,6 +6,7 @@ import urllib.error
 import urllib.request
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from itertools import accumulate
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -43,6 +44,13 @@ from pairs
 order by greatest(1000 - metres, metres - 2000, 0), density desc
 limit 10
 """
+_HAZARDS = (
+    ("isolated_m", "isolated", " m", "less isolation"),
+    ("fast_road_m", "fast roads", " m", "less fast road"),
+    ("unmarked_crossings", "unmarked crossings", "", "fewer unmarked crossings"),
+    ("forbidden_crossings", "forbidden crossings", "", "fewer forbidden crossings"),
+)
+"""What a route avoids besides crime: the property, its heading, its unit, and the advantage."""
 
 
 @dataclass(frozen=True)
@@ -66,10 +74,10 @@ def newest_city(conninfo: str, name: str | None = None) -> City | None:
 
 
 def ask(url: str, conninfo: str, city: City) -> tuple[dict[str, float], dict[str, Any]]:
-    """Request routes for up to ten trips. Return the trip with the most routes, and its response.
+    """Request routes for up to ten trips. Return the most instructive trip, and its response.
 
-    A trip is a pair of start and end points. Stop early if a response has three routes, or if its
-    first route has no risk figure.
+    A trip is a pair of start and end points. Stop early if a response has three routes that differ
+    clearly, or if its first route has no risk figure.
     """
     best: tuple[dict[str, float], dict[str, Any]] | None = None
     refusal = OperatorError(f"{city.name} has no two street corners to walk between")
@@ -80,14 +88,24 @@ def ask(url: str, conninfo: str, city: City) -> tuple[dict[str, float], dict[str
             # There may be no route between these two junctions, so try the next trip.
             refusal = error
             continue
-        if best is None or len(answer["features"]) > len(best[1]["features"]):
+        if best is None or _contrast(answer) > _contrast(best[1]):
             best = trip, answer
         is_unknown = answer["features"][0]["properties"]["risk"] is None
-        if len(answer["features"]) == 3 or is_unknown:
+        if _contrast(answer) >= (3, 0.25) or is_unknown:
             break
     if best is None:
         raise refusal
     return best
+
+
+def _contrast(answer: dict[str, Any]) -> tuple[int, float]:
+    """Count the routes that are less exposed than all shorter ones.
+
+    Also return the share of the shortest route's exposure that the safest avoids.
+    """
+    exposures = [feature["properties"]["exposure"] for feature in answer["features"]]
+    avoided = 1 - exposures[-1] / exposures[0] if exposures[0] else 0
+    return len(set(accumulate(exposures, min))), avoided
 
 
 def show(url: str, trip: dict[str, float], answer: dict[str, Any]) -> None:
@@ -98,7 +116,10 @@ def show(url: str, trip: dict[str, float], answer: dict[str, Any]) -> None:
         f"\n[bold]{answer['city']}[/], from {trip['from_lat']}, {trip['from_lon']} "
         f"to {trip['to_lat']}, {trip['to_lon']}, leaving {leaving} local time"
     )
-    print_table(_table(answer["features"]))
+    walks = [feature["properties"] for feature in answer["features"]]
+    print_table(_table(walks))
+    for other in walks[:-1]:
+        console.print(_comparison(walks[-1], other))
     if answer.get("notice"):
         console.print(answer["notice"], markup=False)
     if answer.get("data_from"):
@@ -113,24 +134,33 @@ def _days(answer: dict[str, Any]) -> tuple[date, date]:
     return since.astimezone(zone).date(), (until - timedelta(seconds=1)).astimezone(zone).date()
 
 
-def _table(features: list[dict[str, Any]]) -> Table:
-    table = Table(box=None, header_style="dim", pad_edge=False)
-    table.add_column("walk")
-    for heading in ("length", "minutes", "exposure", "longer by", "less exposed by"):
+def _table(walks: list[dict[str, Any]]) -> Table:
+    hazards = [each for each in _HAZARDS if any(walk[each[0]] for walk in walks)]
+    table = Table("walk", box=None, header_style="dim", pad_edge=False)
+    for heading in ("length", "minutes", "exposure", *(each[1] for each in hazards)):
         table.add_column(heading, justify="right")
-    for feature in features:
-        walk = feature["properties"]
-        cells = [walk["label"], f"{walk['length_m']:,.0f} m", f"{walk['duration_s'] / 60:.0f}"]
-        cells.append(f"{walk['exposure']:,.0f}" if walk["covered_share"] else "unknown")
-        if walk["length_diff_m"]:
-            reference = walk["exposure"] - walk["exposure_diff"]
-            less = -walk["exposure_diff"] / reference if reference else 0
-            cells += [
-                f"{walk['length_diff_m']:,.0f} m",
-                f"{less:.0%}" if walk["covered_share"] else "unknown",
-            ]
-        table.add_row(*cells)
+    for walk in walks:
+        table.add_row(
+            walk["label"],
+            f"{walk['length_m']:,.0f} m",
+            f"{walk['duration_s'] / 60:.0f}",
+            f"{walk['exposure']:,.0f}" if walk["covered_share"] else "unknown",
+            *(f"{walk[name]:,.0f}{unit}" for name, _, unit, _ in hazards),
+        )
     return table
+
+
+def _comparison(walk: dict[str, Any], other: dict[str, Any]) -> str:
+    """Return a sentence that says what `walk` gains for being longer than `other`."""
+    gains = [advantage for name, _, _, advantage in _HAZARDS if walk[name] < other[name]]
+    if walk["covered_share"] and walk["exposure"] < other["exposure"]:
+        share = 1 - walk["exposure"] / other["exposure"]
+        gains.insert(0, f"{f'{share:.0%}' if share >= 0.01 else 'slightly'} less exposure to crime")
+    return (
+        f"The {walk['label'].split()[-1]} walk is {walk['length_m'] - other['length_m']:,.0f} m "
+        f"longer than the {other['label'].split(',')[0]} one, and has "
+        f"{' and '.join(gains) or 'lower penalties for traffic and isolation'}."
+    )
 
 
 def _trips(conninfo: str, city: City) -> list[dict[str, float]]:
