@@ -73,9 +73,9 @@ WITHOUT_TRANSACTION = $(shell grep -lE '^-- migration: .*no-transaction' migrati
 IN_TRANSACTION = $(filter-out $(WITHOUT_TRANSACTION),$(wildcard migrations/*.sql))
 
 # sqlfluff is the slowest linter, so it checks only the files changed since its last clean run.
-$(VENV)/.linted-sql: pyproject.toml $(VENV)/.installed $(shell find sql tests -name '*.sql')
+$(VENV)/.linted-sql: pyproject.toml $(VENV)/.installed $(shell find sql ops tests -name '*.sql')
 	$(BIN)/sqlfluff lint --processes 0 --disable-progress-bar \
-		$(if $(filter-out %.sql,$?),sql tests,$(filter %.sql,$?))
+		$(if $(filter-out %.sql,$?),sql ops tests,$(filter %.sql,$?))
 	@touch $@
 
 lint: venv ## run ruff, mypy, sqlfluff and squawk, and Biome and tsc for the pages and the TypeScript client

@@ -291,6 +291,7 @@ COMPONENTS: dict[str, Schema] = {
         centre=list_of(NUMBER),
         time_zone=TEXT,
         **_DATA,
+        is_demo=FLAG,
     ),
     "Street": record(
         name=TEXT,

@@ -1,10 +1,13 @@
 """The demo city through the real importers, as `make up` loads it."""
 
+from collections.abc import Iterable
 from pathlib import Path
 
 import psycopg
 
+from ops.deployment.local import first_city
 from tests.support.command import owners_environment, saferoute_here
+from tests.support.postgres import Primary
 
 FIGURES = """
     select
@@ -20,11 +23,35 @@ EXPOSURE = """
         api.safe_routes(-2.000, 51.205, -1.965, 51.235, %s, '{0}') -> 'features'
     ) as f
 """
+PAST = (
+    *("core.journeys", "core.journey_points", "core.alerts", "core.alert_deliveries"),
+    "analytics.walks_by_cell where people > 0",
+    "analytics.load_by_hour where people > 0",
+    "analytics.alert_response_times where told_within_s < answered_within_s",
+)
+FAULTS = (
+    *("core.sendable_deliveries", "core.owed_messages", "core.outbound_messages", "core.watches"),
+    "ops.verify_alert_chain()",
+    "ops.partition_health where state <> 'green'",
+    "core.journey_points where tableoid::regclass::text not like '%gcne'",
+)
+
+
+def run(db: psycopg.Connection, outbox: Path, *words: object, **more: str) -> None:
+    more |= owners_environment(db) | {"SAFEROUTE_OUTBOX_DIRECTORY": str(outbox)}
+    done = saferoute_here(*words, **more)
+    assert done.returncode == 0, done.stderr
+
+
+def counts(db: psycopg.Connection, relations: Iterable[str]) -> list[int]:
+    return [db.execute(f"select count(*) from {each}").fetchone()[0] for each in relations]
 
 
 def test_the_demo_loads_its_city_and_its_crimes(db: psycopg.Connection, tmp_path: Path) -> None:
-    done = saferoute_here("demo", "--directory", tmp_path, **owners_environment(db))
-    assert done.returncode == 0, done.stderr
+    run(db, tmp_path, "demo", "--directory", tmp_path, SAFEROUTE_PUBLIC_URL="https://walks.example")
+    assert not any(counts(db, PAST)), "a public server gets no made-up people"
+    routes = db.execute("select api.safe_routes(-2.000, 51.205, -1.965, 51.235)").fetchone()[0]
+    assert not routes["is_data_old"]
     assert db.execute(FIGURES).fetchone() == (["Europe/London"], 5_100, 3_931, 7_000, 69)
     known = "select avg((all_density is not null)::int) from core.road_links"
     assert db.execute(known).fetchone()[0] > 0.9
@@ -33,3 +60,17 @@ def test_the_demo_loads_its_city_and_its_crimes(db: psycopg.Connection, tmp_path
         for time in ("2025-12-20 11:00+00", "2025-12-20 23:30+00")
     )
     assert at_night > 1.5 * by_day
+
+
+def test_a_trials_demo_has_a_silent_past_that_goes_with_the_city(
+    db: psycopg.Connection, primary: Primary, tmp_path: Path
+) -> None:
+    run(db, tmp_path, "demo", "--directory", tmp_path)
+    first_city.load(primary.conninfo(db.info.dbname), first_city.Wish(None, None, None), None)
+    assert not any(counts(db, PAST)), "going public removes the past"
+    run(db, tmp_path, "demo", "--directory", tmp_path)
+    views = db.execute("select viewname from pg_views where schemaname = 'analytics'").fetchall()
+    assert 0 not in counts(db, [*PAST, *(f"analytics.{name}" for (name,) in views)])
+    assert set(counts(db, FAULTS)) == {0}
+    run(db, tmp_path, "cities", "remove", "Wexbourne", "--yes")
+    assert set(counts(db, [*PAST, "core.counted_people", "core.regions"])) == {0}

@@ -8,6 +8,7 @@ import psycopg
 from ops.loading.crimes import command as crime
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import command as demo
+from ops.loading.demo import past
 from ops.loading.feeds import adding
 from ops.loading.first_route import City, newest_city
 from ops.loading.streets import command as osm
@@ -44,9 +45,11 @@ def load(conninfo: str, wish: Wish, folder: Path | None) -> City | None:
     """Import the files in `wish`, and return the city to use for the sample walk, or None.
 
     If `wish` names no city and the database has none, load the demo city and write its files to
-    `folder`. If `folder` is None, the demo city is never loaded. A city that has no map
-    yet, and none in `wish`, is downloaded.
+    `folder`. If `folder` is None, as on a public server, the demo city is never loaded. A city
+    that has no map yet, and none in `wish`, is downloaded.
     """
+    if folder is None:
+        past.remove(conninfo)  # The data may come from a trial, or from its backup.
     if wish.map_file:
         osm.import_osm(wish.map_file, str(wish.name))
     if folder and wish.name is None and _has_no_whole_city(conninfo):

@@ -5,12 +5,15 @@ from typing import Annotated
 
 from typer import Context, Option
 
+from common.settings import settings
 from common.system.paths import STATE
 from ops.loading.crimes import command as crime
 from ops.loading.crimes.loading import Request
 from ops.loading.demo import city as demo_city
 from ops.loading.demo import crimes as demo_crimes
+from ops.loading.demo import past
 from ops.loading.streets import command as osm
+from ops.shared.trial import is_trial
 
 DIRECTORY = STATE / "demo"
 STREETS, STREET_CRIMES, INCIDENTS = "wexbourne.osm.pbf", "wexshire-street.csv", "incidents.csv"
@@ -39,7 +42,7 @@ def command(
 
 
 def demo(directory: Path, seed: int = 1, write_only: bool = False) -> None:
-    """Write the city's files and, unless `write_only`, load them."""
+    """Write the city's files and, unless `write_only`, load them. A trial also gets a past."""
     streets, street_crimes, incidents = write(directory, seed)
     print(f"wrote {', '.join(str(path) for path in (streets, street_crimes, incidents))}")
     if write_only:
@@ -53,6 +56,8 @@ def demo(directory: Path, seed: int = 1, write_only: bool = False) -> None:
         source=INCIDENT_LOG.source,
         time_zone=INCIDENT_LOG.time_zone,
     )
+    if is_trial(settings()):
+        past.add()
 
 
 def write(directory: Path, seed: int) -> tuple[Path, Path, Path]:

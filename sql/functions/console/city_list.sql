@@ -11,7 +11,8 @@ select coalesce(json_agg(json_build_object(
     'centre', json_build_array(round(st_x(m.middle)::numeric, 6), round(st_y(m.middle)::numeric, 6)),
     'time_zone', c.time_zone,
     'data_from', lower(p.period),
-    'data_until', upper(p.period)
+    'data_until', upper(p.period),
+    'is_demo', core.has_made_up_crimes(c.city_id)
 ) order by c.imported_at desc, c.city_id desc), '[]')
 from core.cities as c
 cross join lateral core.city_facts(c) as f

@@ -78,7 +78,8 @@ begin
         'data_from', lower(v_period),
         'data_until', upper(v_period),
         -- Police publish a month or two late, which is no reason for a warning.
-        'is_data_old', coalesce(upper(v_period) < now() - interval '180 days', false),
+        'is_data_old', coalesce(upper(v_period) < now() - interval '180 days', false)
+            and not core.has_made_up_crimes(p_trip.city_id),
         'walking_speed_mps', core.walking_speed(),
         'start_distance_m', round(p_trip.from_distance_m::numeric, 1),
         'end_distance_m', round(p_trip.to_distance_m::numeric, 1),
