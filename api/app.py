@@ -17,6 +17,7 @@ from api.endpoints.outside.engines import Outside
 from api.endpoints.pages.console import pages
 from api.endpoints.pages.manual import manual
 from api.endpoints.push_key import public_push_key
+from api.endpoints.redis_nodes import redis_nodes
 from api.endpoints.reports import Reports
 from api.endpoints.tiles import Tiles
 from api.endpoints.trackers import endpoint as trackers
@@ -80,7 +81,8 @@ class Application:
             *page(),
             outside_routes.route(),
             Osrm(backend.catalogue, backend.admission, backend.dispatcher).route(),
-            manual(),
+            redis_nodes(backend.admission, backend.redis),
+            *manual(),
         ]
         self._rpc = backend.rpc
         self._track = trackers.Track(backend)

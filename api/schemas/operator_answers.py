@@ -34,6 +34,22 @@ COMPONENTS: dict[str, Schema] = {
             walks=record(under_way=WHOLE, unwatched=WHOLE, warned=WHOLE, in_alarm=WHOLE),
             alerts=record(open=WHOLE, unanswered=WHOLE, unanswered_since=nullable(TIME)),
         ),
+        open_alerts=list_of(record(alert_id=ID, cause=TEXT, state=TEXT, raised_at=TIME)),
+        primary=record(
+            name=TEXT,
+            version=TEXT,
+            standbys=list_of(
+                record(
+                    name=TEXT,
+                    state=_LIGHT,
+                    link=TEXT,
+                    sync_state=nullable(TEXT),
+                    is_lag_tolerant=FLAG,
+                    replay_lag_s=nullable(SECONDS),
+                    unreplayed_bytes=nullable(WHOLE),
+                )
+            ),
+        ),
         self_test=record(
             passed_at=nullable(TIME),
             age_s=SECONDS,

@@ -14,6 +14,7 @@ from jsonschema import Draft202012Validator
 from api.openapi.document import used_schemas
 from tests.contract.story import Answers, Story
 from tests.support.answers import WALKER
+from tests.support.postgres import Primary
 from tests.support.serving import Api, bearer
 
 PERSON = bearer(sub=WALKER)
@@ -48,8 +49,8 @@ def client(city_api: Api) -> Iterator[httpx.Client]:
 
 
 @pytest.fixture(scope="module")
-def answers(client: httpx.Client, city_database: psycopg.Connection) -> Answers:
-    """Run the story, and return each function's responses."""
+def answers(client: httpx.Client, city_database: psycopg.Connection, standby: Primary) -> Answers:
+    """Run the story, and return each function's responses. Operators are shown the standby."""
     return Story(client, city_database).tell()
 
 

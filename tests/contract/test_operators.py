@@ -48,6 +48,13 @@ def test_anonymous_callers_and_walkers_are_refused(client: httpx.Client, name: s
     assert_error(client.post(f"/rpc/{name}", json=arguments, headers=walker), 403, "42501")
 
 
+def test_only_operators_see_the_nodes_of_redis(client: httpx.Client) -> None:
+    assert_error(client.get("/operate/redis"), 401, "42501")
+    walker = bearer("authenticated", sub=str(WALKER))
+    assert_error(client.get("/operate/redis", headers=walker), 403, "42501")
+    assert "nodes" in client.get("/operate/redis", headers=bearer("web_operator")).json()
+
+
 def test_an_incident_is_moderated(app: httpx.Client, database: psycopg.Connection) -> None:
     report_id = str(uuid4())
     database.execute("select tests.add_town()")
@@ -87,5 +94,13 @@ def test_the_manual_route_serves_no_files_outside_the_manual(client: httpx.Clien
     assert shown.status_code == 200
     assert "default-src 'none'" in shown.headers["content-security-policy"]
     assert "Moderate" in client.get("/manual/reference/incidents", follow_redirects=True).text
-    for path in ("how-to/nothing", "how-to/..%2fREADME", "sql/schema", "reference/%2e%2e"):
+    assert 'href="architecture.md"' in client.get("/manual/").text
+    assert client.get("/manual/architecture.md").status_code == 200
+    for path in (
+        "..%2fREADME",
+        "how-to/nothing",
+        "how-to/..%2fREADME",
+        "sql/schema",
+        "reference/%2e%2e",
+    ):
         assert_error(client.get(f"/manual/{path}"), 404, "PGRST125")

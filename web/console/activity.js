@@ -17,7 +17,7 @@ const FEW_CITIES = 3;
 
 let isCityListOpen = false;
 
-const tile = (title, state, ...content) => make("li", { class: `figure ${state}` }, make("h2", {}, title), ...content);
+const tile = (title, state, ...content) => make("li", { class: `card figure ${state}` }, make("h2", {}, title), ...content);
 const figure = (text) => make("strong", {}, text);
 const line = (text) => make("p", {}, text);
 
@@ -33,7 +33,11 @@ function folded(lines) {
   return make("details", { open: isCityListOpen, ontoggle }, make("summary", {}, `${lines.length} cities`), lines);
 }
 
-function crimeTile(cities) {
+function crimeTile(allCities) {
+  const cities = allCities.filter((city) => !city.is_demo);
+  if (allCities.length && !cities.length) {
+    return tile("Crime data", "", figure("Made up"), make("a", { href: manual("how-to/add-a-city") }, "Add a real city"));
+  }
   const daysOf = (city) => (now() - Date.parse(city.data_until)) / DAY_MS;
   const ages = cities.filter((city) => city.data_until).map(daysOf);
   const isCurrent = cities.length > 0 && ages.length === cities.length && Math.max(...ages) <= OLD_DAYS;

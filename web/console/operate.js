@@ -3,15 +3,15 @@
 import { activityTiles, unansweredAlerts } from "./activity.js";
 import { SafeRouteError } from "./client.js";
 import { byId, make, say } from "./dom.js";
-import { begin } from "./frame.js";
-import { asOperator, enter, isOperator, leave, manual } from "./operator.js";
+import { asOperator, enter, isOperator, leave, manual, redisNodes } from "./operator.js";
 import { partitionMap } from "./partitions.js";
-import { clock, number } from "./words.js";
+import { postgresPicture, redisConcern, redisPicture } from "./servers.js";
+import { ago, clock, number } from "./words.js";
 
 const LOOK_MS = 5000;
 const STATES = { red: "Act now", yellow: "Look at it", green: "Fine" };
+const ALERT_STATES = { countdown: "Counting down", active: "Unanswered", acknowledged: "A contact is helping" };
 const shown = new Map();
-let relation = "journey_points";
 
 // What has not changed stays, and with it the focus and the place somebody reads at.
 function draw(id, data, ...children) {
@@ -48,32 +48,48 @@ function showSelfTest({ passed_at: at, age_s: age, duration_s: duration }) {
   say(byId("self-test"), text);
 }
 
-async function concerns() {
-  const [{ concerns: found, activity, self_test: selfTest, checked_at: at }, cities] = await Promise.all([asOperator("operator_concerns"), asOperator("cities")]);
-  const tiles = activityTiles(activity, cities);
-  draw("activity", tiles.map((tile) => tile.textContent), tiles);
-  say(byId("checked"), `Checked at ${clock(at)}`);
-  const item = ({ concern, title, state, says, manual: page }) =>
-    make("li", { class: `concern ${state}`, id: `concern-${concern}` },
-      make("strong", {}, title), make("span", { class: "tag" }, STATES[state]),
-      concern === "self_test" ? make("p", { id: "self-test" }) : [],
-      says.map((text) => make("p", {}, withCommands(text))),
-      make("span", {}, toManual(page), concern === "incidents" ? [" · ", make("a", { href: "/report#moderate" }, "Moderate")] : []));
-  const inState = (wanted) => found.filter(({ state }) => state === wanted);
-  const problems = [...unansweredAlerts(activity), ...inState("red"), ...inState("yellow")];
-  draw("problems", problems, problems.map(item));
-  draw("concerns", inState("green"), inState("green").map(item));
-  showSelfTest(selfTest);
+const selfTestLine = (concern) => (concern === "self_test" ? make("p", { id: "self-test", class: "soft small" }) : null);
+
+const problemCard = ({ concern, title, state, says, manual: page }) =>
+  make("li", { class: `card ${state}`, id: `concern-${concern}` },
+    make("div", { class: "title-row" }, make("strong", {}, title), make("span", { class: "tag" }, STATES[state])),
+    selfTestLine(concern),
+    says.map((text) => make("p", {}, withCommands(text))),
+    make("span", {}, toManual(page), concern === "incidents" ? [" · ", make("a", { href: "/report#moderate" }, "Moderate")] : []));
+
+const healthyLine = ({ concern, title, manual: page }) =>
+  make("li", { id: `concern-${concern}` }, toManual(page, title), selfTestLine(concern), make("strong", {}, STATES.green));
+
+function showAlerts(alerts) {
+  const rows = alerts.map((alert) => [ALERT_STATES[alert.state], alert.cause, ago(alert.raised_at), alert.alert_id]);
+  draw("alerts", rows, rows.length ? table(["State", "Cause", "Raised", "Alert"], rows, "Open alerts") : []);
 }
 
-async function partitions() {
-  const found = await asOperator("operator_partitions", { relation });
-  const choice = (name, label) => make("button", { type: "button", "aria-pressed": String(name === relation), onclick: () => { relation = name; look(); } }, label);
-  draw("partitions", found,
-    make("div", { class: "row" }, make("h2", {}, "Partitions by time and place"), toManual(found.manual)),
-    make("div", { class: "tabs" }, choice("journey_points", "Positions"), choice("crime_data", "Crimes")),
-    found.problems.map((problem) => make("p", { class: "trouble" }, typeof problem === "string" ? withCommands(problem) : JSON.stringify(problem))),
-    partitionMap(found));
+async function concerns(askedCities) {
+  const [found, cities, redis] = await Promise.all([asOperator("operator_concerns"), askedCities, redisNodes()]);
+  const tiles = activityTiles(found.activity, cities);
+  draw("activity", tiles.map((tile) => tile.textContent), tiles);
+  say(byId("checked"), `Checked at ${clock(found.checked_at)}`);
+  const checks = [...unansweredAlerts(found.activity), ...found.concerns, ...(redis ? [redisConcern(redis)] : [])];
+  const inState = (wanted) => checks.filter(({ state }) => state === wanted);
+  const problems = [...inState("red"), ...inState("yellow")];
+  say(byId("verdict"), problems.length ? `${problems.length} ${problems.length > 1 ? "checks need" : "check needs"} attention` : "All checks pass");
+  draw("problems", problems, problems.map(problemCard));
+  draw("concerns", inState("green"), inState("green").map(healthyLine));
+  draw("postgres", found.primary, postgresPicture(found.primary));
+  draw("redis", redis, redis ? redisPicture(redis) : make("h3", {}, "The state of Redis is unknown."));
+  showSelfTest(found.self_test);
+  showAlerts(found.open_alerts);
+}
+
+async function partitions(askedCities) {
+  const of = (relation) => asOperator("operator_partitions", { relation });
+  const [positions, crimes, cities] = await Promise.all([of("journey_points"), of("crime_data"), askedCities]);
+  draw("partitions", [positions, crimes, cities],
+    make("div", { class: "title-row" }, make("h2", {}, "Partitions"), toManual(positions.manual, "Keep them healthy")),
+    partitionMap("Positions", positions, cities),
+    partitionMap("Crimes", crimes, cities),
+    make("p", { class: "soft small" }, "A stronger blue has more rows, by PostgreSQL’s last estimate. ✕ is missing, and ▤ archived."));
 }
 
 async function queues() {
@@ -98,19 +114,18 @@ async function spending() {
   const { models, texts, manual: page } = found;
   const left = (row, currency) => `${money(row.spent, currency)} of ${money(row.amount, currency)}`;
   draw("spending", found,
-    make("div", { class: "row" }, make("h2", {}, "Spending"), toManual(page)),
-    make("ul", { class: "plain" },
+    make("div", { class: "title-row" }, make("h2", {}, "Spending"), toManual(page, "Set budgets")),
+    make("ul", {},
       models.budgets.map((row) => meter(`Models, ${row.feature === "*" ? "all" : row.feature}, ${row.period}`, row.spent, row.amount, left(row, models.currency))),
-      texts.budgets.map((row) => meter(`${row.channel}, ${row.period}`, row.spent, row.amount, left(row, models.currency)))),
+      texts.budgets.map((row) => meter(`Codes and invitations by ${row.channel}, ${row.period}`, row.spent, row.amount, left(row, models.currency)))),
     table(["Day", "Feature", "Model", "Calls", "Cost"], models.days.map((row) => [row.day, row.feature, row.model, row.calls, row.cost]), "Models by day"),
-    table(["Day", "Channel", "Messages", "Cost"], texts.days.map((row) => [row.day, row.channel, row.messages, row.cost]), "Messages by day"));
+    table(["Day", "Channel", "Messages", "Cost"], texts.days.map((row) => [row.day, row.channel, row.messages, row.cost]), "All messages by day, including alerts"));
 }
 
 async function limits() {
   const found = await asOperator("operator_limits");
   draw("limits", found,
-    make("h2", {}, "Limits"),
-    make("ul", { class: "plain" }, found.connections.map((row) => meter(`Connections: ${row.consumer}`, row.used, row.allowed, `${number(row.used)} of ${number(row.allowed)}`))),
+    make("ul", {}, found.connections.map((row) => meter(`Connections: ${row.consumer}`, row.used, row.allowed, `${number(row.used)} of ${number(row.allowed)}`))),
     toManual(found.manual.connections, "Share the connections"),
     table(["Calls", "Per", "At most", "Within"], found.rate_limits.map((row) => [row.class, row.api_key ?? row.subject, row.amount, since(row.window_s)]), "How often calls may be made"),
     toManual(found.manual.rate_limits, "Change a limit"));
@@ -134,9 +149,11 @@ function refused(error) {
 
 async function look() {
   if (isOperator()) {
-    const outcomes = await Promise.allSettled([concerns(), partitions(), queues(), spending(), limits()]);
+    const cities = asOperator("cities");
+    const outcomes = await Promise.allSettled([concerns(cities), partitions(cities), queues(), spending(), limits()]);
     const failed = outcomes.find(({ status }) => status === "rejected");
     if (failed) {
+      say(byId("verdict"), "Operate");
       refused(failed.reason);
     } else {
       say(byId("trouble"), "");
@@ -150,23 +167,33 @@ function show(trouble = "") {
   byId("desk").hidden = !isOperator();
 }
 
-byId("enter").onsubmit = async (event) => {
-  event.preventDefault();
+async function open(token) {
   try {
-    await enter(byId("token").value.trim());
+    await enter(token);
     byId("token").value = "";
     show();
     await look();
   } catch (error) {
     refused(error);
   }
+}
+
+byId("enter").onsubmit = (event) => {
+  event.preventDefault();
+  open(byId("token").value.trim());
 };
 byId("forget").onclick = () => {
   leave();
   location.reload();
 };
 
-begin();
 show();
-look();
+// The playground's link carries a token, which must not stay in the address bar.
+const linked = new URLSearchParams(location.hash.slice(1)).get("token");
+if (linked) {
+  history.replaceState(null, "", location.pathname);
+  open(linked);
+} else {
+  look();
+}
 setInterval(() => document.hidden || look(), LOOK_MS);

@@ -16,4 +16,10 @@ export async function enter(token) {
 
 export const asOperator = (name, given = {}) => rpc(name, given, { bearer: sessionStorage.getItem(KEY) });
 
+/** Resolve to the nodes of Redis, or to null, so that a failure of this request hides no other check. */
+export const redisNodes = () =>
+  fetch("/operate/redis", { headers: { Authorization: `Bearer ${sessionStorage.getItem(KEY)}` }, signal: AbortSignal.timeout(3000) })
+    .then((answer) => (answer.ok ? answer.json() : null))
+    .catch(() => null);
+
 export const manual = (page) => `/manual/${page}`;

@@ -7,7 +7,7 @@ token in a header or a request body. Each of these pages is a single response: `
 with its content, script and texts.
 
 `/walk`, `/contacts`, `/report`, `/settings`, `/safety` and `/operate` are the console. Each is
-rendered into `web/console.html` with its texts, and loads its files from `/web/`.
+rendered with its texts, and loads its files from `/web/`. Walkers' pages extend `web/console.html`.
 """
 
 import json
@@ -26,7 +26,7 @@ from common import languages
 
 NAMES = ("contact", "alert", "watch", "check-in")
 CONSOLE = ("walk", "contacts", "report", "settings", "safety", "operate")
-_WITH_MAP = ("alert", "watch", "walk", "report", "operate")
+_WITH_MAP = ("alert", "watch", "walk", "report")
 _OPERATE = {
     "title": "Operate",
     "without_script": "This page needs JavaScript. Or run `saferoute status` on the server.",

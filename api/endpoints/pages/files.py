@@ -29,6 +29,7 @@ TYPES = {
     ".svg": "image/svg+xml",
     ".webmanifest": "application/manifest+json",
 }
+_NOT_SERVED = {"node_modules", "playground"}
 CACHE_FOREVER = "public, max-age=31536000, immutable"
 
 
@@ -40,7 +41,7 @@ class WebFiles:
         self._files = {
             path.relative_to(FOLDER).as_posix(): path.read_bytes()
             for path in sorted(FOLDER.rglob("*"))
-            if path.suffix in TYPES and "node_modules" not in path.parts
+            if path.suffix in TYPES and _NOT_SERVED.isdisjoint(path.relative_to(FOLDER).parts)
         }
         digest = sha256()
         for name, content in self._files.items():

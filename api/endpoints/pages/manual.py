@@ -1,4 +1,4 @@
-"""`/manual/{folder}/{page}`: serves the pages of `docs` as HTML, for operators on call.
+"""`/manual/`: serves the pages of `docs` as HTML, for operators on call.
 
 Relative links between the pages keep working.
 """
@@ -32,7 +32,7 @@ _MERGED = {
     "reference/walk-wishes": "reference/routes",
 }
 """Addresses that earlier releases served, and the pages that now have their content."""
-_NAME = re.compile("[a-z0-9-]+")
+_NAME = re.compile("README|[a-z0-9-]+")
 _STYLE = (
     "body{max-width:50em;margin:0 auto;padding:1em;font:106%/1.5 sans-serif;overflow-wrap:anywhere}"
     "pre{overflow-x:auto}pre,code{background:#8882}table{display:block;overflow-x:auto}"
@@ -48,14 +48,15 @@ _HEADERS = {
 }
 
 
-def manual() -> Route:
-    """Return the route that serves the manual."""
-    return Route("/manual/{folder}/{name}", _answer)
+def manual() -> list[Route]:
+    """Return the routes of the manual's index and of its pages."""
+    return [Route(f"/manual/{path}", _answer) for path in ("", "{name}", "{folder}/{name}")]
 
 
 async def _answer(request: Request) -> Response:
-    folder, name = request.path_params["folder"], request.path_params["name"].removesuffix(".md")
-    if folder not in FOLDERS or not _NAME.fullmatch(name):
+    folder = request.path_params.get("folder", "")
+    name = request.path_params.get("name", "README").removesuffix(".md")
+    if folder not in ("", *FOLDERS) or not _NAME.fullmatch(name):
         raise no_such_path()
     if page := _MERGED.get(f"{folder}/{name}"):
         return RedirectResponse(f"../{page}", 301)

@@ -810,6 +810,7 @@ class City(TypedDict):
     time_zone: str
     data_from: str | None
     data_until: str | None
+    is_demo: bool
 
 
 class Street(TypedDict):

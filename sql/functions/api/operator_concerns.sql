@@ -10,6 +10,8 @@ begin
     return json_build_object(
         'checked_at', clock_timestamp(),
         'activity', ops.activity(),
+        'open_alerts', ops.urgent_alerts(),
+        'primary', ops.server_map(),
         'self_test', (select to_json(t) from ops.self_test as t),
         'concerns', (select json_agg(to_json(c)) from ops.concerns() as c)
     );
@@ -17,6 +19,6 @@ end
 $$;
 
 comment on function api.operator_concerns() is
-'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts. `self_test` is the result of the platform''s test of its own alarm.';
+'List the health checks that alert operators, worst first. They cover undelivered alerts, workers, replicas, partitions, external services, spending and reported incidents. Each has a `state` (`red`, `yellow` or `green`), a description of the problem (`says`) and the page of the manual that explains what to do (`manual`). `activity` counts the watched walks and the open alerts, and `open_alerts` lists the 20 most urgent. `primary` has the standbys and their lag. `self_test` is the result of the platform''s test of its own alarm.';
 alter function api.operator_concerns() owner to saferoute_api;
 grant execute on function api.operator_concerns() to web_operator;

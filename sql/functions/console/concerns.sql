@@ -123,7 +123,7 @@ begin
         (5, 'services', 'Services outside', 'how-to/look-after-alerts'),
         (6, 'spending', 'Spending', 'how-to/look-after-spending'),
         (7, 'incidents', 'Reported incidents', 'how-to/moderate-reports'),
-        (8, 'feeds', 'Fresh crimes and maps', 'how-to/add-a-city'),
+        (8, 'feeds', 'Feeds and maps', 'how-to/add-a-city'),
         (9, 'self_test', 'Self-test of the alarm', 'how-to/watch-the-alarm')
     ) as k (place, concern, title, manual)
     left join problems as p on p.concern = k.concern

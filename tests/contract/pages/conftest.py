@@ -1,41 +1,22 @@
 """Fixtures: an API whose links point to itself, and a browser that can reach no other host."""
 
 from collections.abc import AsyncIterator, Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.async_api import Browser, Page, async_playwright, expect
+from playwright.async_api import Browser, Page
 
 from common.security import signing_keys
 from tests.support import named_town
+from tests.support.chromium import ONLY_2D, chromium
 from tests.support.console import SCREEN, WITHOUT_WEBGL, Phone
 from tests.support.postgres import Primary
 from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town
 from tests.support.serving import database_to_serve, serve
-from tests.support.skips import skip_outside_ci
 from tests.support.waiting import PATIENCE_S
 
-ADDRESSES = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
-FLAGS = (
-    f"--host-resolver-rules={ADDRESSES}",
-    "--disable-background-networking",
-    # These flags save the messages between Chromium's processes.
-    "--in-process-gpu",
-    "--enable-features=NetworkServiceInProcess2",
-    "--disable-audio-output",
-    # A test's page is closed before its optimized scripts would repay their compilation.
-    "--js-flags=--max-lazy,--no-opt,--no-maglev",
-)
 TERMS, PRIVACY = "https://walks.example/terms?a=1&b=2", "https://walks.example/privacy"
-# Disables WebGL but keeps the 2D canvas, which axe uses to check contrast.
-ONLY_2D = """{
-  const {getContext} = HTMLCanvasElement.prototype;
-  HTMLCanvasElement.prototype.getContext = function (kind, options) {
-    return kind === "2d" ? getContext.call(this, kind, options) : null;
-  };
-}"""
 RECORD_SIGNALS = """
 window.signals = [];
 navigator.vibrate = () => signals.push("vibration");
@@ -86,14 +67,8 @@ async def browser(request: pytest.FixtureRequest) -> AsyncIterator[Browser]:
 
     The shell has no notifications, so a test that needs them passes the parameter "chromium".
     """
-    program = Path("/usr/bin", getattr(request, "param", "chromium-headless-shell"))
-    if not program.exists():
-        skip_outside_ci(f"the browser tests need Debian's package {program.name}")
-    async with async_playwright() as playwright:
-        browser = await playwright.chromium.launch(executable_path=program, args=FLAGS)
-        expect.set_options(timeout=PATIENCE_S * 1000)
+    async with chromium(getattr(request, "param", "chromium-headless-shell")) as browser:
         yield browser
-        await browser.close()
 
 
 @pytest.fixture

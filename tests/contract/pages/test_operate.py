@@ -8,6 +8,7 @@ from playwright.async_api import Page, expect
 
 from tests.support.accessibility import assert_accessible
 from tests.support.postgres import Primary
+from tests.support.redis_cluster import TestCluster
 from tests.support.served_town import Town, open_desk
 
 
@@ -37,7 +38,9 @@ async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
     await expect(worst.get_by_role("link", name="What to do")).to_be_in_viewport(ratio=1)
     await expect(figures).to_contain_text("unanswered, the oldest raised")
     await expect(figures).to_contain_text(re.compile(r"Town: up to \w+ \d+, 201\d"))
-    await expect(page.get_by_role("table").first).to_contain_text("elsewhere")
+    await expect(page.get_by_role("table", name="Open alerts")).to_contain_text("Unanswered")
+    await expect(page.get_by_role("table", name="Positions by day")).to_contain_text("Town")
+    await expect(page.get_by_text("How often calls may be made")).to_be_hidden()
     self_test = page.locator("#concern-self_test")
     await expect(self_test).to_contain_text("No test has passed yet.")
     town.one(
@@ -48,7 +51,7 @@ async def test_the_top_of_the_page_shows_problems_and_then_the_figures(
     await expect(self_test).to_contain_text("Last passed 3 min ago, in 0.25 s.")
     await assert_accessible(page)
     checks = page.get_by_role("list", name="Health checks")
-    await checks.get_by_role("link", name="What to do").first.click()
+    await checks.get_by_role("link").first.click()
     await expect(page).to_have_url(re.compile("/manual/"))
     await expect(page.get_by_role("heading", level=1)).to_be_visible()
 
@@ -65,6 +68,18 @@ async def test_a_dead_replica_is_flagged_on_the_page(
     await expect(replicas.get_by_role("link")).to_have_attribute("href", re.compile("replicas"))
     standby.server.start()
     await expect(replicas).to_contain_text("Fine")
+
+
+@pytest.mark.servers
+async def test_a_dead_redis_node_is_flagged_on_the_page(
+    town: Town, page: Page, redis_cluster: TestCluster
+) -> None:
+    await open_desk(town, page, "web_operator")
+    await expect(page.locator("#concern-redis")).to_contain_text("Fine")
+    with redis_cluster.killed(node := redis_cluster.master_of("any key")):
+        await expect(page.locator("#concern-redis")).to_contain_text(f"{node.port} does not answer")
+        await expect(page.locator("#redis")).to_contain_text("master, down")
+        await assert_accessible(page)
 
 
 async def test_the_root_url_gives_browsers_the_console_and_programs_the_openapi_document(
