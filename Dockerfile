@@ -23,9 +23,11 @@ ENV PATH=/opt/saferoute/.venv/bin:$PATH \
     LANG=C.UTF-8 \
     PYTHONUNBUFFERED=1 \
     SAFEROUTE_ENV_FILE=/data/saferoute/saferoute.env \
+    SAFEROUTE_PLAYGROUND_HOST=0.0.0.0 \
     SAFEROUTE_ARCHIVE_DIRECTORY=/data/archive
 USER 990:990
 VOLUME /data
+# The playground's port 18001 is left out, so that `docker run -P` does not open it to the network.
 EXPOSE 18000
 ENTRYPOINT ["saferoute"]
 CMD ["run", "all", "--listen", "0.0.0.0"]

@@ -1,10 +1,12 @@
-# Try Safe Route on a Mac or on Windows: `docker compose up`, then open http://127.0.0.1:18000/walk.
+# Try Safe Route on a Mac or on Windows: `docker compose up`, then open http://127.0.0.1:18001.
 # This is the local profile, with its demo city and its settings for development. It is not for the internet.
 services:
   saferoute:
     build: .
     ports:
       - "127.0.0.1:18000:18000"
+      # The playground shows every sign-in code, so publish it only on 127.0.0.1.
+      - "127.0.0.1:18001:18001"
     volumes:
       - data:/data
     # PostgreSQL's parallel queries need more than the default of 64 MB.

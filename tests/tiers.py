@@ -8,6 +8,7 @@ import pytest
 FIRST = {
     "unit and SQL tests": ("unit/", "sql/"),
     "a whole profile, from a route to an answered SOS": (
+        "profile/test_playground.py::test_the_visitor_answers_an_alarm[presses",
         "profile/test_readme.py",
         "profile/test_up.py::test_the_demo_walk_is_watched_and_its_sos_delivered",
         "profile/test_up.py::test_each_role_can_connect_only_to_its_servers",

@@ -2,34 +2,34 @@
 
     .venv/bin/python -m web.pictures            # the manual's pictures, into docs/images
     .venv/bin/python -m web.pictures /tmp/all   # all pages, light and dark, phone and desktop
-    .venv/bin/python -m web.pictures /tmp/all walk operate
+    .venv/bin/python -m web.pictures /tmp/all walk operate play
 
 The screenshots follow Robin, the demo user of `saferoute demo walk`, who plans a walk, shares it
-with a contact, and presses SOS while offline.
+with a contact, and presses SOS while offline. The picture `play` is an animation of the playground.
 """
 
 import asyncio
 import io
-import json
 import sys
 import uuid
 from collections.abc import Awaitable, Callable
 from contextlib import asynccontextmanager
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 from PIL import Image
-from playwright.async_api import Browser, Page, async_playwright
+from playwright.async_api import Browser, Locator, Page, async_playwright
 
 from common.settings import settings
 from common.system.paths import REPOSITORY
-from ops.cli.demo.people import Mail, Person
-from ops.cli.demo.walk import _meet, _places
+from ops.cli.demo.mail import Mail
+from ops.cli.demo.outing import Outing, places_along
+from ops.cli.demo.people import Person, meet
 from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
 from ops.loading.demo.city import NAME as DEMO_CITY
 from ops.people.token import sign
+from ops.servers.processes import PLAYGROUND
 from tests.support.console import SCREEN, STORE, keep_session
 
 PHONE, DESK = SCREEN, {"width": 1280, "height": 800}
@@ -47,40 +47,14 @@ class Scene:
     """A walk by the demo user Robin, with one method per screenshot to prepare the page."""
 
     def __init__(self, robin: Person, url: str, trip: dict[str, float], way: Any) -> None:
-        """Save Robin's home."""
         self.robin, self.url, self.trip, self.way = robin, url, trip, way
-        home = {"name": "Home", "lon": trip["to_lon"], "lat": trip["to_lat"]}
-        robin.call(
-            "save_place", place_id=str(uuid.uuid5(uuid.NAMESPACE_URL, robin.user_id)), **home
-        )
 
-    def end_walks(self) -> None:
-        """End Robin's watched walks, which every page would otherwise show."""
-        for watch in self.robin.call("my_watches"):
-            self.robin.call("end_journey", journey_id=watch["journey_id"])
-
-    def _share_walk(self) -> str:
-        """Start and share Robin's walk, record the first half of it, and return the link."""
-        robin, trip, way = self.robin, self.trip, self.way
-        journey_id = str(uuid.uuid4())
-        robin.call("start_journey", journey_id=journey_id, **trip)
-        soon = datetime.now(UTC) + timedelta(minutes=25)
-        checks = {"expected_at": soon.isoformat(), "route": json.dumps(way["geometry"])}
-        robin.call("watch_journey", journey_id=journey_id, **checks)
-        link: str = robin.call("share_journey", journey_id=journey_id, show_route=True)["link"]
-        places = _places(way["geometry"]["coordinates"])
-        now = datetime.now(UTC)
-        points = [
-            {
-                "recorded_at": (now + timedelta(seconds=0.1 * n)).isoformat(),
-                "lon": lon,
-                "lat": lat,
-                "battery_pct": 64,
-            }
-            for n, (lon, lat) in enumerate(places[: len(places) // 2])
-        ]
-        robin.call("record_points", journey_id=journey_id, points=points)
-        return link
+    async def reset(self) -> None:
+        """Save Robin's home, and end her walks, which every page would otherwise show."""
+        home = {"name": "Home", "lon": self.trip["to_lon"], "lat": self.trip["to_lat"]}
+        place_id = uuid.uuid5(uuid.NAMESPACE_URL, self.robin.api.auth.user_id())
+        await self.robin.call("save_place", place_id=place_id, **home)
+        await self.robin.end_everything()
 
     async def walk(self, page: Page) -> None:
         """Show the planner with the routes to Robin's home."""
@@ -99,7 +73,7 @@ class Scene:
         await page.get_by_label("No, keep the screen on").check()
         await page.get_by_role("dialog").get_by_role("button", name="Start").click()
         await page.locator("#turn").wait_for()
-        for lon, lat in _places(self.way["geometry"]["coordinates"])[1:3]:
+        for lon, lat in places_along(self.way["geometry"]["coordinates"])[1:3]:
             await page.context.set_geolocation({"longitude": lon, "latitude": lat})
         await page.get_by_text("Last position received").wait_for()
 
@@ -112,8 +86,11 @@ class Scene:
         await page.locator("#help-text").wait_for()
 
     async def watch(self, page: Page) -> None:
-        """Open the share link."""
-        await page.goto(self._share_walk())
+        """Walk half of the way, and open the share link."""
+        outing = await Outing.start(self.robin, self.trip)
+        await asyncio.sleep(1)  # The link shows only positions that are newer than itself.
+        await outing.advance_to(len(outing.places) // 2)
+        await page.goto(outing.link)
         await page.locator("#streets canvas").wait_for()
 
     async def contacts(self, page: Page) -> None:
@@ -140,11 +117,11 @@ class Scene:
         await page.goto(f"{self.url}/operate")
         await page.locator("#token").fill(sign(settings(), "web_operator", uuid.uuid4()))
         await page.locator("#enter button").click()
-        await page.locator("table.places").wait_for()
+        await page.locator("table.places").first.wait_for()
 
     async def _signed_in(self, page: Page, name: str) -> None:
         await page.goto(f"{self.url}{STORE}")
-        await keep_session(page, self.robin.token, self.robin.user_id)
+        await keep_session(page, await self.robin.token(), self.robin.api.auth.user_id())
         await page.goto(f"{self.url}/{name}")
 
 
@@ -172,6 +149,44 @@ async def _take(browser: Browser, shot: Shot, folder: Path) -> None:
     await context.close()
 
 
+async def _film(browser: Browser, file: Path) -> None:
+    """Save an animation of the playground, from the start of a walk to its answered SOS."""
+    page = await browser.new_page(viewport={"width": 1200, "height": 820}, locale="en-GB")
+    frames: list[Image.Image] = []
+    durations: list[int] = []
+
+    async def shoot(wait_ms: int, shown_ms: int) -> None:
+        await page.wait_for_timeout(wait_ms)
+        frames.append(Image.open(io.BytesIO(await page.screenshot())))
+        durations.append(shown_ms)
+
+    async def press(button: Locator) -> None:
+        await button.focus()
+        await shoot(0, 700)
+        await button.press("Enter")
+
+    await page.goto(f"http://127.0.0.1:{find_profile().ports[PLAYGROUND]}")
+    await page.locator("canvas").wait_for()
+    await page.get_by_role("button", name="Play a walk").press("Enter")
+    await page.get_by_role("button", name="SOS").wait_for()
+    await shoot(3000, 600)
+    for _ in range(20):
+        await shoot(1000, 170)
+    await press(page.get_by_role("button", name="SOS"))
+    await page.get_by_role("log").get_by_role("link").wait_for()
+    await shoot(500, 2000)
+    await press(page.get_by_role("button", name="Answer as Sam"))
+    await shoot(3000, 1600)
+    await press(page.frame_locator("iframe").locator("#care"))
+    await page.get_by_role("heading", name="Sam is helping").wait_for()
+    await shoot(500, 3000)
+    await page.get_by_role("button", name="she is safe").press("Enter")
+    await page.get_by_role("button", name="Play a walk").wait_for()
+    # Without key frames, each frame holds only what has changed, so the file stays under 1 MB.
+    options = {"duration": durations, "quality": 90, "kmax": 0}
+    frames[0].save(file, save_all=True, append_images=frames[1:], **options)
+
+
 async def _take_all(scene: Scene, folder: Path | None) -> None:
     pages = (
         scene.walk,
@@ -186,7 +201,7 @@ async def _take_all(scene: Scene, folder: Path | None) -> None:
     if folder is None:
         folder = IMAGES
         schemes = {"walk": "dark", "navigate": "dark", "sos": "dark"}
-        sizes = {"operate": DESK}
+        sizes = {"operate": DESK | {"height": 950}}
         shots: list[Shot] = [
             (go.__name__, go, sizes.get(go.__name__, PHONE), schemes.get(go.__name__, "light"))
             for go in pages
@@ -202,28 +217,27 @@ async def _take_all(scene: Scene, folder: Path | None) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     async with _browser() as browser:
         for shot in shots:
-            scene.end_walks()
+            await scene.reset()
             await _take(browser, shot, folder)
             print(folder / f"{shot[0]}.webp")
+        await scene.reset()
+        if not sys.argv[2:] or "play" in sys.argv[2:]:
+            await _film(browser, folder / "play.webp")
+            print(folder / "play.webp")
 
 
-def main() -> None:
+async def main() -> None:
     """Take the screenshots."""
     profile, known = find_profile(), settings()
     city = first_route.newest_city(known.owner_conninfo, DEMO_CITY)
     assert city is not None, "the demo city is missing: run `make up` first"
-    assert known.outbox_directory is not None, "this is no local profile"
-    mail = Mail(known.outbox_directory)
-    with (
-        Person("Robin", "+442079460101", profile.url, mail) as robin,
-        Person("Sam", "+442079460102", profile.url, mail) as sam,
-    ):
-        _meet(robin, sam, mail)
+    mail = Mail.of(known)
+    async with Person("Robin", profile.url, mail) as robin, Person("Sam", profile.url, mail) as sam:
+        await meet(robin, sam, mail)
         trip, answer = first_route.ask(profile.url, known.owner_conninfo, city)
         scene = Scene(robin, profile.url, trip, answer["features"][-1])
-        asyncio.run(_take_all(scene, Path(sys.argv[1]) if len(sys.argv) > 1 else None))
-        scene.end_walks()
+        await _take_all(scene, Path(sys.argv[1]) if len(sys.argv) > 1 else None)
 
 
 if __name__ == "__main__":
-    main()
+    asyncio.run(main())

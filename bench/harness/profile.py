@@ -32,7 +32,7 @@ def local_profile() -> Iterator[dict[str, str]]:
 def process_ports() -> dict[str, str]:
     """Return the settings that give an installation's own processes free ports."""
     return {
-        "SAFEROUTE_GATEWAY_PORT": str(free_port()),
+        "SAFEROUTE_GATEWAY_PORT": str(free_port(2)),
         "SAFEROUTE_API_PORT": str(free_port(2)),
         "SAFEROUTE_LIVE_PORT": str(free_port(2)),
         "SAFEROUTE_ADMIN_PORT": str(free_port(6, FURTHER_PORTS)),

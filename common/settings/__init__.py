@@ -8,7 +8,7 @@ import os
 import sys
 from functools import lru_cache
 from pathlib import Path
-from typing import Annotated, Self
+from typing import Annotated, Literal, Self
 from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, Field, SecretStr, ValidationError, model_validator
@@ -122,6 +122,11 @@ class Settings(ProcessSettings, OwnServers, Providers):
     )
     gateway_port: int = Field(
         default=18000, description="Port of nginx in the local profile: the public address."
+    )
+    playground_host: Literal["127.0.0.1", "0.0.0.0"] = Field(  # noqa: S104
+        default="127.0.0.1",
+        description="Address of the local profile's playground, which asks for no password. Only "
+        "the container's image sets it, to `0.0.0.0`.",
     )
     admin_host: str = Field(
         default="127.0.0.1",

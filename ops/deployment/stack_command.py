@@ -38,9 +38,11 @@ from ops.deployment.local import status as stack_status
 from ops.deployment.local.profile import Profile, find_profile
 from ops.loading import first_route
 from ops.loading.first_route import City
+from ops.servers.processes import PLAYGROUND
 from ops.shared import console, settings_file
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
+from ops.shared.trial import is_reached_by_others
 
 app = typer.Typer(
     help="The platform on this machine: the local profile, or a public server.",
@@ -351,21 +353,19 @@ def _report(profile: Profile, city: City | None) -> None:
             first_route.show(url, *first_route.ask(profile.url, settings().owner_conninfo, city))
         except (OperatorError, psycopg.Error) as error:
             typer.echo(f"\nThe platform is up, but the sample walk failed: {error}")
-    typer.echo(f"\nConsole: {url}/walk")
+    if port := profile.ports.get(PLAYGROUND):
+        typer.echo(f"Open http://127.0.0.1:{port} to play a walk.")
+    else:
+        typer.echo(f"Console: {url}/walk")
     if _is_public(profile):
         typer.echo(
             "\nResolve these findings of `saferoute check` before people rely on the platform:"
         )
         checklist.show([each for each in checklist.findings() if each.level != "ok"])
-    else:
-        typer.echo(
-            "Analysts: docs/how-to/draw-the-city-as-an-analyst.md has a connection "
-            "and a first query"
-        )
 
 
 def _is_public(profile: Profile) -> bool:
-    return profile.public is not None or publishing.is_reached_by_others(settings().public_url)
+    return profile.public is not None or is_reached_by_others(settings().public_url)
 
 
 def _add_debian_packages(target: str) -> None:

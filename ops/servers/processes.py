@@ -14,6 +14,7 @@ LANE = "sos"
 """The name of the API process that serves only calls about alerts."""
 FURTHER_PORTS = 350
 """The distance from the first admin port to the lane's port, which further processes follow."""
+PLAYGROUND = "playground"
 STAND_IN = "model-stand-in"
 _STAND_IN_PORT = 18102
 """The default port of the fake language model.
@@ -89,6 +90,11 @@ def processes(values: Settings, counts: Counts, least: Counts) -> tuple[Process,
     admin = values.admin_port
     ours = on_ports(Ports(values.api_port, values.live_port, admin, admin + 5), counts, least)
     return (*ours, _stand_in(values)) if values.ai_provider == "stand-in" else ours
+
+
+def playground(values: Settings) -> Process:
+    """Return the process that serves the playground, on the port after the gateway's."""
+    return Process(PLAYGROUND, ("ops.cli.demo.playground",), values.gateway_port + 1, is_extra=True)
 
 
 def on_ports(ports: Ports, counts: Counts, least: Counts) -> tuple[Process, ...]:

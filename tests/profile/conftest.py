@@ -18,6 +18,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
         answer = stack.up("--osm", write_map(folder / "gridtown.osm.pbf", GRID))
         assert "gridtown" in answer
         assert "curl" in answer
+        assert stack.playground in answer.splitlines()[-1]
         yield stack
     finally:
         stack.run("clean", "--yes")

@@ -108,7 +108,7 @@ def test_servers_do_not_run_as_root_and_listen_only_on_loopback(stack: Stack) ->
     listeners = Path("/proc/net/tcp").read_text() + Path("/proc/net/tcp6").read_text()
     buses = [port + BUS for port in stack.redis_ports]
     ours = [stack.api_port, stack.api_port + 1, stack.live_port, stack.live_port + 1]
-    ours += [stack.admin_port + number for number in range(5)]
+    ours += [stack.admin_port + number for number in range(5)] + [stack.ports[3] + 1]
     for port in (*stack.ports, *ours, *stack.redis_ports, *buses):
         addresses = re.findall(rf": ([0-9A-F]+):{port:04X} \S+ 0A ", listeners)
         assert addresses == ["0100007F"]

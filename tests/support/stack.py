@@ -16,7 +16,8 @@ from tests.support.ports import free_port
 
 REDIS = [f"redis-{number}" for number in range(1, 7)]
 WORKERS = [f"worker-{name}" for name in ("alarm-1", "alarm-2", "default", "bulk", "beat")]
-OURS = ["routing", "api-1", "api-2", "sos", "live-1", "live-2", *WORKERS, "model-stand-in"]
+OURS = ["routing", "api-1", "api-2", "sos", "live-1", "live-2", *WORKERS]
+OURS += ["model-stand-in", "playground"]
 EVERYTHING = ["primary", "replica", "analysts", *REDIS, *OURS, "gateway"]
 BUS = 10_000
 """The offset from a Redis node's port to its cluster bus port."""
@@ -53,6 +54,10 @@ class Stack:
             "SAFEROUTE_AI_URL": f"http://127.0.0.1:{self.models_port}",
             "SAFEROUTE_REDIS_HOSTS": ",".join(f"127.0.0.1:{port}" for port in self.redis_ports),
         }
+
+    @property
+    def playground(self) -> str:
+        return f"http://127.0.0.1:{self.ports[3] + 1}"
 
     def run(self, *arguments: object) -> subprocess.CompletedProcess[str]:
         return saferoute("stack", *arguments, **self.environment)
@@ -101,7 +106,7 @@ class Stack:
 
 
 def four_ports() -> tuple[int, int, int, int]:
-    return free_port(), free_port(), free_port(), free_port()
+    return free_port(), free_port(), free_port(), free_port(2)  # The playground follows nginx.
 
 
 def ports_with_a_bus() -> list[int]:

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from common.settings import Settings
-from ops.cli.demo.people import Mail
+from ops.cli.demo.mail import Mail
 from ops.loading.demo import command as demo
 from ops.loading.demo.city import draw
 from ops.loading.streets.network import Streets, Ways, cut, read

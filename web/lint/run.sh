@@ -19,9 +19,9 @@ PATH=$PWD/$tools/node_modules/.bin:$PATH
 status=0
 (cd ../clients/typescript && biome check --error-on-warnings "$@" .) || status=1
 modules=() inline=()
-for script in *.js console/*.js; do
+for script in *.js console/*.js playground/*.js; do
     if [ "$(head -n 1 "$script")" = "// @ts-check" ]; then
-        if [[ $script == console/* ]]; then modules+=("$script"); else inline+=("$script"); fi
+        if [[ $script == */* ]]; then modules+=("$script"); else inline+=("$script"); fi
     elif ! grep -qxF "$script" lint/unchecked.txt; then
         echo "web/$script: a new script must begin with the line // @ts-check" >&2
         status=1

@@ -1,1 +1,1 @@
-"""Simulated people who use the local installation: `saferoute demo walk` and `analyze`."""
+"""Simulated people who use the local profile: `demo walk`, `demo analyze` and the playground."""

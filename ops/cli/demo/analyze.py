@@ -1,5 +1,6 @@
 """`saferoute demo analyze`: show the risk analysis of a walk, stretch by stretch."""
 
+import asyncio
 import json
 import time
 from datetime import UTC, datetime
@@ -13,7 +14,8 @@ from rich.table import Table
 from rich.text import Text
 
 from common.settings import settings
-from ops.cli.demo.people import Mail, Person
+from ops.cli.demo.mail import Mail
+from ops.cli.demo.people import Person, run
 from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
 from ops.shared.console import print_table
@@ -37,25 +39,28 @@ def analyze() -> None:
     if city is None:
         raise OperatorError("no city is loaded: load the demo city with `saferoute demo`")
     _, answer = first_route.ask(profile.url, values.owner_conninfo, city)
-    walk = answer["features"][0]
     began = datetime.now(UTC)
-    with Person("Robin", "+442079460101", profile.url, mail) as robin:
-        robin.sign_in()
-        analysis = robin.call(
+    run(_analyze(Person("Robin", profile.url, mail), city.name, answer["features"][0]))
+    _print_costs(values.owner_conninfo, began)
+
+
+async def _analyze(robin: Person, city: str, walk: dict[str, Any]) -> None:
+    async with robin:
+        await robin.sign_in()
+        analysis = await robin.call(
             "analyze_route", analysis_id=str(uuid4()), route=json.dumps(walk["geometry"])
         )
         score = analysis["safety"]["score"]
         _console.print(
-            f"[bold]{escape(city.name)}[/]: a walk of {walk['properties']['length_m']:,.0f} m, "
+            f"[bold]{escape(city)}[/]: a walk of {walk['properties']['length_m']:,.0f} m, "
             f"{analysis['hours']}. Its score is "
             f"{'unknown' if score is None else f'{score} of 100'}."
         )
-        analysis = _finished_analysis(robin, analysis)
+        analysis = await _finished_analysis(robin, analysis)
     _show(analysis)
-    _print_costs(values.owner_conninfo, began)
 
 
-def _finished_analysis(robin: Person, analysis: dict[str, Any]) -> dict[str, Any]:
+async def _finished_analysis(robin: Person, analysis: dict[str, Any]) -> dict[str, Any]:
     """Poll the analysis until the AI models have written their texts or the timeout expires."""
     deadline = time.monotonic() + _TIMEOUT_S
     wanted = sum(bool(stretch["figures"]) for stretch in analysis["stretches"])
@@ -67,8 +72,8 @@ def _finished_analysis(robin: Person, analysis: dict[str, Any]) -> dict[str, Any
             done = written
             if analysis["state"] != "writing" or time.monotonic() > deadline:
                 return analysis
-            time.sleep(0.3)
-            analysis = robin.call("route_analysis", analysis_id=analysis["analysis_id"])
+            await asyncio.sleep(0.3)
+            analysis = await robin.call("route_analysis", analysis_id=analysis["analysis_id"])
 
 
 def _show(analysis: dict[str, Any]) -> None:

@@ -1,110 +1,67 @@
-"""The people of the demo: they sign up and call the platform over HTTP, as an app does."""
+"""The people of the demo: they sign up and call the platform through the client, as an app does."""
 
+import asyncio
 import hashlib
 import hmac
-import re
 import time
-from pathlib import Path
+from collections.abc import Coroutine
 from typing import Any, Self
+from uuid import uuid4
 
 import httpx
 
-from common.providers.senders import senders
-from common.settings import Settings, settings
+from common.settings import settings
+from ops.cli.demo.mail import Mail
 from ops.shared.errors import OperatorError
+from saferoute_client import SafeRoute, SafeRouteError
 
-_CODE = re.compile(r"\b[0-9]{6}\b")
-_CONSISTENCY = "X-Consistency-Token"
-_MAIL_TIMEOUT_S = 30
-
-
-class Mail:
-    """Reads the outbox folder, to which a development installation writes its messages."""
-
-    def __init__(self, folder: Path) -> None:
-        """Read from `folder`, which need not exist yet."""
-        self._folder = folder
-
-    @classmethod
-    def of(cls, values: Settings) -> Self:
-        """Return the installation's outbox. Refuse if the demo's SMS would really be sent."""
-        if values.outbox_directory is None:
-            raise OperatorError(
-                "the demo reads sign-in codes from SAFEROUTE_OUTBOX_DIRECTORY, which is not set: "
-                "run `saferoute stack up`"
-            )
-        if real := [each.provider for each in senders(values, "sms") if each.provider != "outbox"]:
-            raise OperatorError(
-                f"The demo would send SMS to made-up numbers through {real[0]}. Run it on an "
-                "installation without an SMS provider."
-            )
-        return cls(values.outbox_directory)
-
-    def wait(self, address: str, since: float) -> str:
-        """Wait for a message to this address that was written after `since`, and return it.
-
-        Notices about access are skipped, because that of a sign-in may arrive at any moment.
-        """
-        deadline = time.monotonic() + _MAIL_TIMEOUT_S
-        while time.monotonic() < deadline:
-            for path in sorted(self._folder.glob("[!.]*.txt")):
-                if path.stat().st_mtime >= since - 0.01:
-                    text = path.read_text()
-                    if text.startswith(f"To: {address}\n") and "/safety" not in text:
-                        return text
-            time.sleep(0.05)
-        raise OperatorError(
-            f"the demo's message did not arrive in {self._folder}: check with `saferoute status` "
-            "that the workers are running"
-        )
+PHONES = {"Robin": "+442079460101", "Sam": "+442079460102"}
 
 
 class Person:
     """A simulated user of the platform at `url`."""
 
-    def __init__(self, name: str, phone: str, url: str, mail: Mail) -> None:
-        self.name, self.phone = name, phone
-        self.token = self.user_id = ""
+    def __init__(
+        self, name: str, url: str, mail: Mail, transport: httpx.AsyncBaseTransport | None = None
+    ) -> None:
+        self.name, self.phone = name, PHONES[name]
+        self.api = SafeRoute(url, timeout_s=30, transport=transport)
         self._mail = mail
-        self._client = httpx.Client(base_url=url, timeout=30)
 
-    def __enter__(self) -> Self:
+    async def __aenter__(self) -> Self:
         return self
 
-    def __exit__(self, *_: object) -> None:
-        """Close the connection."""
-        self._client.close()
+    async def __aexit__(self, *_: object) -> None:
+        await self.api.close()
 
-    def sign_in(self) -> None:
-        """Sign in, or sign up with a code if the account does not exist yet."""
-        proof = {"phone": self.phone, "password": self._password()}
-        answer = self._client.post("/auth/sign-in", json=proof)
-        if answer.status_code == 401:
+    async def sign_in(self) -> None:
+        """Sign in if there is no session, or sign up if the account does not exist yet."""
+        if await self.token():
+            return
+        auth, phone, password = self.api.auth, self.phone, self._password()
+        try:
+            await auth.sign_in(phone=phone, password=password)
+        except SafeRouteError as error:
+            if error.status != 401:
+                raise
             since = time.time()
-            asked = {"phone": self.phone, "purpose": "sign_up"}
-            self._checked(self._client.post("/auth/codes", json=asked))
-            found = _CODE.search(self._mail.wait(self.phone, since))
-            code = found[0] if found else ""
-            answer = self._client.post("/auth/sign-up", json={**proof, "code": code})
-        tokens = self._checked(answer)
-        self.token, self.user_id = tokens["access_token"], tokens["user_id"]
+            await auth.request_code(phone=phone, purpose="sign_up")
+            code = (await self._mail.wait(phone, since))["code"]
+            await auth.sign_up(phone=phone, password=password, code=code or "")
 
-    def call(self, function: str, **arguments: Any) -> Any:
-        """Call an API function and return its result. Raises OperatorError if it fails."""
-        headers = {"Authorization": f"Bearer {self.token}"}
-        return self._checked(self._client.post(f"/rpc/{function}", json=arguments, headers=headers))
+    async def token(self) -> str:
+        """Return a valid access token, or an empty text if the person is not signed in."""
+        return await self.api.auth.token() or ""
 
-    def _checked(self, answer: httpx.Response) -> Any:
-        if answer.is_error:
-            path = answer.request.url.path
-            raise OperatorError(
-                f"the demo's call to {path} failed with HTTP {answer.status_code}: {answer.text}"
-            )
-        if written := answer.headers.get(_CONSISTENCY):
-            # Send the consistency token with later requests, so that they see this write even if a
-            # replica serves them.
-            self._client.headers[_CONSISTENCY] = written
-        return answer.json() if answer.content else None
+    async def call(self, function: str, **arguments: Any) -> Any:
+        """Call an API function and return its result. Raises SafeRouteError."""
+        return await self.api.call(function, arguments)  # type: ignore[call-overload]
+
+    async def end_everything(self) -> None:
+        """End the person's open alerts and watched walks."""
+        await self.call("end_all_alerts")
+        for watch in await self.call("my_watches"):
+            await self.call("end_journey", journey_id=watch["journey_id"])
 
     def _password(self) -> str:
         """Derive a password that is the same on every run, but differs between installations."""
@@ -113,3 +70,33 @@ class Person:
             raise OperatorError("SAFEROUTE_SESSION_SECRET is not set: run `saferoute stack up`")
         key = secret.get_secret_value().encode()
         return hmac.new(key, self.phone.encode(), hashlib.sha256).hexdigest()[:32]
+
+
+async def meet(robin: Person, sam: Person, mail: Mail) -> None:
+    """Sign in Robin and Sam, and make Sam and Alex accepted contacts of Robin."""
+    await asyncio.gather(robin.sign_in(), sam.sign_in())
+    there = {contact["name"] for contact in await robin.call("my_contacts")}
+
+    async def invite(name: str, channel: str, address: str) -> None:
+        since = time.time()
+        contact = {"name": name, "channel": channel, "address": address, "from_name": robin.name}
+        await robin.call("add_contact", contact_id=str(uuid4()), **contact)
+        if not (links := (await mail.wait(address, since))["links"]):
+            raise OperatorError(
+                f"the demo's invitation to {name} has no link: run `saferoute check`"
+            )
+        token = links[0].partition("#")[2]
+        await sam.call("accept_contact", token=token)
+        if name == sam.name:
+            await sam.call("connect_contact", token=token)
+
+    contacts = ((sam.name, "sms", sam.phone), ("Alex", "email", "alex@wexbourne.org"))
+    await asyncio.gather(*(invite(*each) for each in contacts if each[0] not in there))
+
+
+def run(story: Coroutine[Any, Any, None]) -> None:
+    """Run a command's story. Raises OperatorError if one of its calls fails."""
+    try:
+        asyncio.run(story)
+    except SafeRouteError as error:
+        raise OperatorError(f"a call of the demo failed: {error}") from error

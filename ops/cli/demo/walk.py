@@ -7,12 +7,9 @@ written to the local installation's outbox folder, so no real person is contacte
 
 import asyncio
 import contextlib
-import re
 import time
 from collections.abc import Callable
-from datetime import UTC, datetime, timedelta
-from itertools import pairwise
-from math import ceil, cos, hypot, radians
+from datetime import UTC, datetime
 from typing import Annotated, Any
 from uuid import uuid4
 
@@ -21,19 +18,19 @@ from rich.console import Console
 from rich.table import Table
 
 from common.settings import settings
-from ops.cli.demo.people import Mail, Person
+from ops.cli.demo.mail import Mail
+from ops.cli.demo.outing import LEAST_PLACES, Outing
+from ops.cli.demo.people import Person, meet, run
 from ops.deployment.local.profile import find_profile
 from ops.loading import first_route
 from ops.shared.console import print_table
 from ops.shared.errors import OperatorError
 from ops.shared.progress import bar
-from saferoute_client import Alert, LiveClient, Position
+from saferoute_client import Alert, LiveClient, Position, SafeRouteError
 
-_STEPS = 24
+_STEPS = LEAST_PLACES
 _SECONDS = 12
 """The simulated walk's duration in seconds, with --speed 1."""
-_APART_M = 40
-_TOKEN = re.compile(r"#([A-Za-z0-9_-]{43})")
 _DELIVERY_TIMEOUT_S = 30
 _console = Console(highlight=False, soft_wrap=True)
 
@@ -47,60 +44,21 @@ def walk(
     city = first_route.newest_city(values.owner_conninfo)
     if city is None:
         raise OperatorError("no city is loaded: load the demo city with `saferoute demo`")
-    with (
-        Person("Robin", "+442079460101", profile.url, mail) as robin,
-        Person("Sam", "+442079460102", profile.url, mail) as sam,
-    ):
-        _meet(robin, sam, mail)
-        trip, answer = first_route.ask(profile.url, values.owner_conninfo, city)
-        asyncio.run(_play(profile.url, robin, sam, trip, answer["features"][-1], speed))
+    trip, _ = first_route.ask(profile.url, values.owner_conninfo, city)
+    run(_meet_and_play(profile.url, mail, trip, speed))
 
 
-def _meet(robin: Person, sam: Person, mail: Mail) -> None:
-    """Sign in Robin and Sam, and make Sam and Alex accepted contacts of Robin."""
-    robin.sign_in()
-    sam.sign_in()
-    there = {contact["name"] for contact in robin.call("my_contacts")}
-    for name, channel, address in (
-        ("Sam", "sms", sam.phone),
-        ("Alex", "email", "alex@wexbourne.org"),
-    ):
-        if name in there:
-            continue
-        since = time.time()
-        robin.call(
-            "add_contact",
-            contact_id=str(uuid4()),
-            name=name,
-            channel=channel,
-            address=address,
-            from_name="Robin",
-        )
-        found = _TOKEN.search(mail.wait(address, since))
-        if found is None:
-            raise OperatorError(
-                f"the demo's invitation to {name} has no link: run `saferoute check`"
-            )
-        sam.call("accept_contact", token=found[1])
-        if name == "Sam":
-            sam.call("connect_contact", token=found[1])
-    _console.print("Sam and Alex have agreed to be Robin's emergency contacts.")
+async def _meet_and_play(url: str, mail: Mail, trip: dict[str, float], speed: float) -> None:
+    async with Person("Robin", url, mail) as robin, Person("Sam", url, mail) as sam:
+        await meet(robin, sam, mail)
+        _console.print("Sam and Alex have agreed to be Robin's emergency contacts.")
+        await _play(url, await Outing.start(robin, trip), sam, speed)
 
 
-async def _play(
-    url: str,
-    robin: Person,
-    sam: Person,
-    trip: dict[str, float],
-    way: dict[str, Any],
-    speed: float,
-) -> None:
+async def _play(url: str, outing: Outing, sam: Person, speed: float) -> None:
     live = f"ws{url.removeprefix('http')}/live"
-    journey_id, alert_id = str(uuid4()), str(uuid4())
-    robin.call("start_journey", journey_id=journey_id, **trip)
-    soon = datetime.now(UTC) + timedelta(minutes=30)
-    robin.call("watch_journey", journey_id=journey_id, expected_at=soon.isoformat())
-    link = robin.call("share_journey", journey_id=journey_id)["link"]
+    robin, link, way = outing.walker, outing.link, outing.routes[-1]
+    journey_id, alert_id = outing.walk.id, str(uuid4())
     _console.print(f"Watch Robin in a browser, as friends do: {link}")
     seen: list[Position] = []
     watched = asyncio.Event()
@@ -116,7 +74,7 @@ async def _play(
 
     async def watch_for_alerts(person: Person) -> None:
         async with LiveClient(live, token=person.token) as watcher:
-            async for message in watcher.watch(f"user:{person.user_id}"):
+            async for message in watcher.watch(f"user:{person.api.auth.user_id()}"):
                 if isinstance(message, Alert) and message.alert_id == alert_id:
                     told.setdefault((person.name, message.event), time.time())
                     await watcher.ack(message.seq)
@@ -127,25 +85,25 @@ async def _play(
     ]
     try:
         await _wait_until(watched.is_set)
-        await _walk(robin, journey_id, way, speed)
+        await _walk(outing, speed)
         await _wait_until(lambda: len(seen) == _STEPS)
-        await asyncio.to_thread(robin.call, "check_in", journey_id=journey_id)
+        await robin.call("check_in", journey_id=journey_id)
         _console.print(
             f"Robin walked {way['properties']['length_m']:,.0f} m, the safest way there is; Sam "
             f"saw {len(seen)} of {_STEPS} positions live. Robin checked in: all is well."
         )
-        lon, lat = way["geometry"]["coordinates"][-1][:2]
+        lon, lat = outing.position
         called = time.time()
-        is_drill = await asyncio.to_thread(_call_for_help, robin, alert_id, journey_id, lon, lat)
+        is_drill = await _call_for_help(robin, alert_id, journey_id, lon, lat)
         kind = (
             "a rehearsal, marked as one everywhere" if is_drill else "messages stay in the outbox"
         )
         _console.print(f"[bold]Robin is asking for help[/] ({kind}).")
-        status = await asyncio.to_thread(_wait_for_deliveries, robin, alert_id)
+        status = await _wait_for_deliveries(robin, alert_id)
         await _wait_until(lambda: ("Sam", "raised") in told)
-        await asyncio.to_thread(sam.call, "acknowledge_alert", alert_id=alert_id)
+        await sam.call("acknowledge_alert", alert_id=alert_id)
         await _wait_until(lambda: ("Robin", "acknowledged") in told)
-        await asyncio.to_thread(robin.call, "resolve_alert", alert_id=alert_id)
+        await robin.call("resolve_alert", alert_id=alert_id)
         await _wait_until(lambda: ("Sam", "resolved") in told)
     finally:
         for task in watchers:
@@ -156,67 +114,41 @@ async def _play(
             raise OperatorError(
                 f"the demo lost its live connection ({failure!r}): see `saferoute status`"
             )
-    await asyncio.to_thread(robin.call, "end_journey", journey_id=journey_id)
+    await robin.call("end_journey", journey_id=journey_id)
     _show(status, told, called)
 
 
-async def _walk(robin: Person, journey_id: str, way: dict[str, Any], speed: float) -> None:
-    """Post positions along the route, much faster than real time."""
-    places = _places(way["geometry"]["coordinates"])
+async def _walk(outing: Outing, speed: float) -> None:
     with bar("Robin walks", _STEPS) as move:
-        for step in range(_STEPS):
-            first, last = (round(part * len(places) / _STEPS) for part in (step, step + 1))
-            now = datetime.now(UTC)
-            points = [
-                {
-                    "recorded_at": (now - timedelta(milliseconds=last - nth)).isoformat(),
-                    "lon": places[nth][0],
-                    "lat": places[nth][1],
-                    "speed_mps": 1.3,
-                }
-                for nth in range(first, last)
-            ]
-            await asyncio.to_thread(
-                robin.call, "record_points", journey_id=journey_id, points=points
-            )
+        for step in range(1, _STEPS + 1):
+            await outing.advance_to(step * len(outing.places) // _STEPS)
             move(1)
             await asyncio.sleep(_SECONDS / _STEPS / speed)
 
 
-def _places(corners: list[list[float]]) -> list[tuple[float, float]]:
-    """Interpolate points along the route, close enough not to be rejected as GPS jumps."""
-    places = [(corners[0][0], corners[0][1])]
-    for (lon, lat, *_), (next_lon, next_lat, *_) in pairwise(corners):
-        metres = 111_320 * hypot((next_lon - lon) * cos(radians(lat)), next_lat - lat)
-        parts = max(ceil(metres / _APART_M), ceil(_STEPS / (len(corners) - 1)))
-        places += [
-            (lon + (next_lon - lon) * part / parts, lat + (next_lat - lat) * part / parts)
-            for part in range(1, parts + 1)
-        ]
-    return places
-
-
-def _call_for_help(robin: Person, alert_id: str, journey_id: str, lon: float, lat: float) -> bool:
+async def _call_for_help(
+    robin: Person, alert_id: str, journey_id: str, lon: float, lat: float
+) -> bool:
     """Raise a drill (a practice alert), and return True.
 
     If the daily limit of three drills is used up, raise a real SOS alert instead and return False.
     """
     where = {"alert_id": alert_id, "journey_id": journey_id, "lon": lon, "lat": lat}
     try:
-        robin.call("raise_drill", **where)
-    except OperatorError as error:
-        if "SR046" not in str(error) and "SR070" not in str(error):
+        await robin.call("raise_drill", **where)
+    except SafeRouteError as error:
+        if error.code not in ("SR046", "SR070"):
             raise
-        robin.call("raise_sos", **where)
+        await robin.call("raise_sos", **where)
         return False
     return True
 
 
-def _wait_for_deliveries(robin: Person, alert_id: str) -> dict[str, Any]:
+async def _wait_for_deliveries(robin: Person, alert_id: str) -> dict[str, Any]:
     """Wait until no message of the alert is overdue, or time out. Return the alert's status."""
     deadline = time.monotonic() + _DELIVERY_TIMEOUT_S
     while True:
-        status: dict[str, Any] = robin.call("alert_status", alert_id=alert_id)
+        status: dict[str, Any] = await robin.call("alert_status", alert_id=alert_id)
         now = datetime.now(UTC)
         waits = [
             delivery
@@ -226,7 +158,7 @@ def _wait_for_deliveries(robin: Person, alert_id: str) -> dict[str, Any]:
         ]
         if not waits or time.monotonic() > deadline:
             return status
-        time.sleep(0.1)
+        await asyncio.sleep(0.1)
 
 
 async def _wait_until(is_so: Callable[[], bool]) -> None:

@@ -12,7 +12,7 @@ import httpx
 from common.settings import Settings
 from ops.deployment.checklist.context import TIMEOUT_S, connect, key_ids, own_profile
 from ops.deployment.install.findings import Finding
-from ops.deployment.local import public
+from ops.shared.trial import is_reached_by_others
 
 _RENEW_BEFORE = timedelta(days=14)
 
@@ -24,7 +24,7 @@ def public_address(values: Settings) -> Iterator[Finding]:
     if url is None:
         with connect() as connection:
             ((url,),) = connection.execute("select public_url from core.site").fetchall()
-    if not public.is_reached_by_others(url):
+    if not is_reached_by_others(url):
         how = "SAFEROUTE_PUBLIC_URL" if own_profile() is None else "`stack up --public`"
         yield _problem(f"{url} is reachable from this machine only: set your domain with {how}")
     elif not url.startswith("https://"):

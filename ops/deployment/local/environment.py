@@ -15,6 +15,7 @@ from ops.deployment.local import public, scaling
 from ops.servers import postgres as cluster
 from ops.servers import private
 from ops.shared.errors import OperatorError
+from ops.shared.trial import is_reached_by_others
 
 _SECRETS = (
     "ADMIN_PASSWORD",
@@ -54,7 +55,7 @@ def settle(path: Path, *, must_start: bool = False) -> dict[str, str]:
     if public.read(known) is not None:
         known = _without_development(path, known)
     wanted = _complete(known, path.parent)
-    is_server = public.read(known) is not None or public.is_reached_by_others(settings().public_url)
+    is_server = public.read(known) is not None or is_reached_by_others(settings().public_url)
     try:
         wanted |= scaling.refit(wanted, settings(), is_server=is_server)
     except OperatorError as error:
@@ -121,7 +122,7 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
         "SAFEROUTE_ADMIN_PORT": str(values.admin_port),
     }
     site = public.read(known)
-    is_public = site is not None or public.is_reached_by_others(values.public_url)
+    is_public = site is not None or is_reached_by_others(values.public_url)
     if values.ai_provider or not is_public:
         # Default to the stand-in (mock) AI provider, so that route analyses work without an account
         # at a real provider.
@@ -137,7 +138,7 @@ def _complete(known: dict[str, str], folder: Path) -> dict[str, str]:
     usual = {**addresses, **passwords, **issuing}
     if is_public:
         usual = {key: value for key, value in usual.items() if key not in DEVELOPMENT}
-        if site or not public.is_reached_by_others(known.get("SAFEROUTE_ISSUER")):
+        if site or not is_reached_by_others(known.get("SAFEROUTE_ISSUER")):
             later["SAFEROUTE_ISSUER"] = str(values.public_url)
     if "SAFEROUTE_SERVERS" not in known and site:
         usual["SAFEROUTE_ARCHIVE_DIRECTORY"] = str(folder / "archive")

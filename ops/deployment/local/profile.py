@@ -24,11 +24,12 @@ from ops.servers import redis_cluster, sizing
 from ops.servers.nginx import Gateway
 from ops.servers.nodes import Node, analysts_standby, api_server
 from ops.servers.postgres import Server
-from ops.servers.processes import LANE, Process, addresses, processes
+from ops.servers.processes import LANE, Process, addresses, playground, processes
 from ops.servers.redis_cluster import RedisNode
 from ops.servers.supervision import Supervisor
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
+from ops.shared.trial import is_reached_by_others, is_trial
 
 _TO_BUS = 10_000  # Redis's default cluster bus port is the client port plus this.
 _REDIS_NODES = 6
@@ -269,15 +270,17 @@ def _profile(folder: Path, servers: Path, values: Settings) -> Profile:
     options = archiving.options(archiving.configuration(servers))
     is_shared = values.analyst_host in values.hosts
     machine = sizing.this_machine(servers)
-    is_server = site is not None or public.is_reached_by_others(values.public_url)
+    is_server = site is not None or is_reached_by_others(values.public_url)
     sizes = (machine if is_server else machine.shared).postgres(len(values.hosts) + (not is_shared))
     options |= sizes
     ours = processes(values, scaling.applied(known, values), scaling.least(values))
+    if site is None and is_trial(values):
+        ours += (playground(values),)
     address = f"{known.get(GATEWAY_HOST, '127.0.0.1')}:{values.gateway_port}"
     gateway = gateway_of(servers, ours, address)
     if site:
         gateway = site.expose(gateway)
-    elif public.is_reached_by_others(values.public_url):
+    elif is_reached_by_others(values.public_url):
         # The URL is public but our nginx listens only on loopback, so public traffic must arrive
         # through another proxy on this machine. Trust the proxies that the settings list.
         gateway = replace(gateway, proxies=tuple(filter(None, values.trusted_proxies.split(","))))

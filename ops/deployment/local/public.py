@@ -99,15 +99,6 @@ def read(known: Mapping[str, str]) -> Public | None:
     )
 
 
-def is_reached_by_others(url: str | None) -> bool:
-    """Return whether the URL is set and does not point to loopback."""
-    host = urlsplit(url or "").hostname or "localhost"
-    try:
-        return not ipaddress.ip_address(host).is_loopback
-    except ValueError:
-        return host != "localhost" and not host.endswith(".localhost")
-
-
 @dataclass(frozen=True)
 class Options:
     """The HTTPS options of `stack up`. An omitted option keeps its saved setting."""

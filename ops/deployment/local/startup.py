@@ -19,14 +19,15 @@ from ops.servers import alarm_calls, connections, redis_cluster
 from ops.servers import roll as rolling
 from ops.servers.counts import Budget
 from ops.servers.ports import listens, refuse_taken_ports
-from ops.servers.processes import STAND_IN
+from ops.servers.processes import PLAYGROUND, STAND_IN
 from ops.servers.roll import Member
 from ops.shared import logins
 from ops.shared.errors import OperatorError
 from ops.shared.progress import step
 
-_CAN_WAIT = ("routing", "sos", "worker", "mirror", "model")
+_CAN_WAIT = ("routing", "sos", "worker", "mirror", "model", PLAYGROUND)
 """The kinds of program whose restart fails no call: their work waits, or is done elsewhere."""
+_FOR_TRIALS = (STAND_IN, PLAYGROUND)
 
 
 def boot() -> None:
@@ -116,7 +117,7 @@ def members(profile: Profile) -> list[Member]:
     return [
         Member(process.name, profile.supervisor, process.ready_url, may_pause=is_small)
         for process in profile.processes
-        if process.name != STAND_IN
+        if process.name not in _FOR_TRIALS
     ]
 
 
@@ -149,6 +150,8 @@ def start_services(profile: Profile, schema_changed: bool) -> None:
     """Start Safe Route's processes, nginx and, if configured, the program that mirrors backups."""
     start_ours(profile, schema_changed=schema_changed)
     _start_gateway(profile)
+    if port := profile.ports.get(PLAYGROUND):
+        profile.supervisor.wait(PLAYGROUND, partial(listens, "127.0.0.1", port))
     if profile.destination.is_mirrored:
         profile.supervisor.start_process("mirror")
 
@@ -233,7 +236,7 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
     schema changed, or if they do not become ready.
     """
     supervisor = profile.supervisor
-    _stop_outdated_stand_in(profile)
+    _stop_outdated_trial_programs(profile)
     running = {process.name for process in supervisor.processes() if process.runs}
     for process in profile.processes:
         if process.name not in running:
@@ -253,11 +256,12 @@ def start_ours(profile: Profile, *, schema_changed: bool = False) -> None:
         profile.remember(mark, wanted)
 
 
-def _stop_outdated_stand_in(profile: Profile) -> None:
-    """Stop the stand-in (mock) AI provider if its code has changed. The caller then restarts it."""
+def _stop_outdated_trial_programs(profile: Profile) -> None:
+    """Stop the stand-in model and the playground if they are outdated. The caller restarts them."""
     wanted = profile.code_digest("ops")
-    if STAND_IN in profile.programs and profile.remembered("ops-code") != wanted:
-        profile.supervisor.stop_process(STAND_IN)
+    if profile.remembered("ops-code") != wanted:
+        for name in set(_FOR_TRIALS) & set(profile.programs):
+            profile.supervisor.stop_process(name)
         profile.remember("ops-code", wanted)
 
 

@@ -1,0 +1,189 @@
+"""The playground's story: Robin walks home, and the visitor decides how that ends."""
+
+import asyncio
+import time
+from contextlib import suppress
+from math import ceil, inf
+from typing import Any
+
+import psycopg
+from psycopg.rows import dict_row
+
+from common.settings import Settings
+from ops.cli.demo.calls import RecordingTransport
+from ops.cli.demo.mail import Mail
+from ops.cli.demo.outing import Outing
+from ops.cli.demo.people import Person, meet
+from ops.loading import first_route
+from ops.loading.demo.city import NAME as DEMO_CITY
+from ops.shared.errors import OperatorError
+from saferoute_client import SafeRouteError
+
+_CHOICES = {
+    "walking": ("arrive", "late", "sos"),
+    **dict.fromkeys(("alarm", "answered"), ("safe",)),
+    **dict.fromkeys(("idle", "arrived", "safe", "failed"), ("start",)),
+}
+"""What the visitor may choose at each stage. The other stages pass by themselves."""
+_TICK_S = 0.5
+_LAST_PLACES = 12
+"""This close to her door she only arrives, because being late there raises no alarm."""
+_GRACE = "5 seconds"
+_LONGEST_S = 900
+"""An abandoned story ends after this time, or its alarm would be repeated for a day."""
+_PARTITIONS = """
+select tableoid::regclass::text as name, count(*) as positions
+from core.journey_points
+where journey_id = %s and recorded_at > now() - interval '1 hour'
+group by 1 order by 1
+"""
+
+
+class Play:
+    """One story at a time, which every open page shows. Robin stays signed in between stories."""
+
+    def __init__(self, values: Settings, url: str, transport: RecordingTransport) -> None:
+        self._conninfo, self._url, self._calls = values.owner_conninfo, url, transport.calls
+        self._mail = Mail.of(values)
+        self._robin = Person("Robin", url, self._mail, transport)
+        self._sam = Person("Sam", url, self._mail)
+        self._stage, self._error = "idle", ""
+        self._choice: str | None = None
+        self._stopped_at = inf
+        self._outing: Outing | None = None
+        self._partitions: list[dict[str, Any]] = []
+        self._task: asyncio.Task[None] | None = None
+
+    def choose(self, choice: str) -> bool:
+        """Act on the visitor's choice. Return False if it is not on offer."""
+        if choice not in self._choices:
+            return False
+        if choice == "start":
+            self._stage, self._error, self._outing, self._partitions = "starting", "", None, []
+            self._stopped_at = inf
+            self._task = asyncio.create_task(self._run())
+        else:
+            self._choice = choice
+        return True
+
+    def state(self) -> dict[str, Any]:
+        """Return everything that the page shows of the story."""
+        outing = self._outing
+        walk = outing and {
+            "link": outing.link,
+            "routes": [
+                {"line": each["geometry"]["coordinates"]}
+                | {name: each["properties"][name] for name in ("length_m", "exposure", "risk")}
+                for each in outing.routes
+            ],
+            "position": outing.position,
+            "progress": outing.passed / len(outing.places),
+        }
+        return {
+            "stage": self._stage,
+            "error": self._error,
+            "choices": self._choices,
+            "walk": walk,
+            "calls": list(self._calls.values()) if outing else [],
+            "partitions": self._partitions,
+            "messages": list(self._mail.messages(self._sam.phone, self._stopped_at)),
+        }
+
+    async def close(self) -> None:
+        """End the story, so that no watch is left to raise an alarm."""
+        if self._task and self._task.cancel():
+            await asyncio.wait([self._task])
+            await self._give_up()
+        await asyncio.gather(self._robin.api.close(), self._sam.api.close())
+
+    @property
+    def _choices(self) -> tuple[str, ...]:
+        return () if self._choice else _CHOICES.get(self._stage, ())
+
+    async def _run(self) -> None:
+        ending = "failed"
+        try:
+            async with asyncio.timeout(_LONGEST_S):
+                ending = await self._tell()
+        except (OperatorError, SafeRouteError, psycopg.Error, TimeoutError) as error:
+            self._error = str(error) or f"Nobody ended it within {_LONGEST_S // 60} minutes."
+            await self._give_up()
+        finally:
+            self._stage, self._choice = ending, None
+
+    async def _give_up(self) -> None:
+        with suppress(SafeRouteError, TimeoutError):
+            await asyncio.wait_for(self._robin.end_everything(), 3)
+
+    async def _tell(self) -> str:
+        """Play the story, and return its last stage."""
+        trip, _ = await asyncio.gather(
+            asyncio.to_thread(self._trip), meet(self._robin, self._sam, self._mail)
+        )
+        await self._robin.end_everything()
+        self._calls.clear()
+        self._outing = outing = await Outing.start(self._robin, trip)
+        await self._walk(outing)
+        self._stopped_at = time.time()  # Sam's earlier messages belong to another story.
+        if self._stage == "arriving":
+            await outing.walk.watch(**outing.checks | {"tell_arrival": True})
+            await outing.walk.arrive()
+        else:
+            raise_alarm = self._be_late if self._choice == "late" else self._press_sos
+            await self._await_help(await raise_alarm(outing))
+            await outing.walk.end()
+        await outing.walk.received()
+        return "arrived" if self._stage == "arriving" else "safe"
+
+    def _trip(self) -> dict[str, float]:
+        city = first_route.newest_city(self._conninfo, DEMO_CITY)
+        city = city or first_route.newest_city(self._conninfo)
+        if city is None:
+            raise OperatorError("No city is loaded. Load the demo city with `saferoute demo`.")
+        return first_route.ask(self._url, self._conninfo, city)[0]
+
+    async def _walk(self, outing: Outing) -> None:
+        """Walk until she is at her door, or the visitor stops her."""
+        self._stage, stride, total = "walking", 1, len(outing.places)
+        connecting = psycopg.AsyncConnection.connect(self._conninfo, autocommit=True)
+        async with await connecting as database, database.cursor(row_factory=dict_row) as cursor:
+            while outing.passed < total and self._choice in (None, "arrive"):
+                if self._choice or outing.passed >= total - _LAST_PLACES:
+                    self._stage, stride = "arriving", ceil(total / 8)
+                await outing.advance_to(outing.passed + stride)
+                await cursor.execute(_PARTITIONS, [outing.walk.id])
+                self._partitions = await cursor.fetchall()
+                await asyncio.sleep(_TICK_S)
+            # /operate shows estimates, which autovacuum would not renew for so few rows.
+            for leaf in self._partitions:
+                await cursor.execute(f"analyze (skip_locked) {leaf['name']}")
+
+    async def _be_late(self, outing: Outing) -> str:
+        """Move her deadline to now, ignore both warnings, and return the id of the alarm."""
+        self._stage, walk = "stopped", outing.walk
+        await walk.watch(**outing.checks | {"expected_at": self._robin.api.time(), "grace": _GRACE})
+        await walk.received()
+        while not (alert_id := (await walk.refresh())["alert_id"]):
+            if walk.state == "ended":
+                raise OperatorError("Robin's walk was ended before its alarm.")
+            if walk.state in ("late", "overdue"):
+                self._stage = walk.state
+            await asyncio.sleep(_TICK_S)
+        return alert_id
+
+    async def _press_sos(self, outing: Outing) -> str:
+        lon, lat = outing.position
+        alert = await self._robin.api.sos(journey_id=outing.walk.id, lon=lon, lat=lat)
+        await alert.received()
+        return str(alert.id)
+
+    async def _await_help(self, alert_id: str) -> None:
+        """Follow the alert until Sam closes it, or the visitor lets Robin say that she is safe."""
+        alert = await self._robin.api.alert(alert_id)
+        self._stage, self._choice = "alarm", None
+        while not (await alert.refresh())["ended_at"]:
+            self._stage = "answered" if alert.state == "acknowledged" else "alarm"
+            if self._choice:
+                await alert.resolve()
+                await alert.received()
+            await asyncio.sleep(_TICK_S)

@@ -1,0 +1,46 @@
+// @ts-check
+// Sam's phone: his messages, and the real page that the link of an alarm opens.
+
+import { buttonById, byId, make } from "../console/dom.js";
+import { ownLinks, showMessages } from "./messages.js";
+
+/** @param {string} link */
+const isAlarm = (link) => new URL(link).pathname === "/alert";
+
+/** Show the friend's page for this link, or the messages if there is no link. @param {string} [link] */
+function open(link) {
+  const frames = link ? [make("iframe", { title: "The page that Sam’s link opens", src: `/alert${new URL(link).hash}` })] : [];
+  byId("friend").replaceChildren(...frames);
+  byId("friend").hidden = byId("back").hidden = !link;
+  byId("inbox").hidden = Boolean(link);
+  if (link) {
+    byId("back").focus({ preventScroll: true });
+    byId("phone").scrollIntoView({ block: "nearest" });
+  }
+}
+
+/** @param {{stage: string, walk: any, messages: import("./messages.js").Message[]}} state */
+export function showPhone({ stage, walk, messages }) {
+  const link = messages.flatMap(ownLinks).find(isAlarm);
+  if (stage !== "alarm" && stage !== "answered") {
+    open();
+  }
+  showMessages(byId("texts"), messages);
+  byId("quiet-phone").hidden = messages.length > 0;
+  byId("answer").hidden = stage !== "alarm";
+  buttonById("answer").disabled = !link || !byId("friend").hidden;
+  byId("answer").onclick = () => open(link);
+  byId("follow").hidden = stage !== "walking";
+  byId("follow").setAttribute("href", walk?.link ?? "");
+  byId("texts").onclick = (event) => {
+    if (stage === "alarm" && event.target instanceof HTMLAnchorElement && isAlarm(event.target.href)) {
+      event.preventDefault();
+      open(event.target.href);
+    }
+  };
+}
+
+byId("back").onclick = () => {
+  open();
+  byId("inbox").focus();
+};
