@@ -296,12 +296,9 @@ element("safe").onclick = function () {
   isConfirming = true;
   showButtons(known);
   element("question").focus();
-  // The answers may be below the screen's edge. Scroll only after a moment, or "Yes" would move under the second half of a double tap.
-  setTimeout(function () {
-    if (element("safe_yes").getBoundingClientRect().bottom > window.innerHeight) {
-      element("safe_yes").scrollIntoView(false);
-    }
-  }, 1000);
+  if (element("safe_yes").getBoundingClientRect().bottom > window.innerHeight) {
+    element("safe_yes").scrollIntoView(false);
+  }
 };
 element("safe_no").onclick = function () {
   isConfirming = false;

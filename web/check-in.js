@@ -13,11 +13,8 @@ var isGone = false;
 var isHelpUnsent = false;
 // She has tapped "I'm home" far from her destination, and is asked whether she means it.
 var isConfirming = false;
-// The buttons move when the state changes, so taps are ignored for a moment. The second half of a double tap could hit another answer.
-var SETTLING_MS = 1500;
 var RETRY_MS = 3000;
 var retry = 0;
-var changedAt = 0;
 // The page sends positions during an alarm that she raised here. It cannot know whether a code was the duress code, so it also sends them
 // for FOLLOW_MS after any code, without a sign on the screen. Merely opening the link sends none, because it may be open in another place.
 var FOLLOW_MS = 1800000;
@@ -184,7 +181,6 @@ function press(id) {
   put("trouble", "");
   isConfirming = id === "home" && warning.is_far && !code;
   if (isConfirming) {
-    changedAt = Date.now();
     draw();
   } else {
     sendAnswer(id, code, warning.as_of);
@@ -216,9 +212,6 @@ function sendAnswer(id, code, asOf) {
         keep("hasCalled", true);
         locate();
       }
-      if (status === 200) {
-        changedAt = Date.now();
-      }
       draw();
       receive(status, answer);
       if (mustRetry) {
@@ -245,9 +238,7 @@ function sendAnswer(id, code, asOf) {
 
 Object.keys(ANSWERS).forEach(function (id) {
   element(id).onclick = function () {
-    if (Date.now() - changedAt > SETTLING_MS) {
-      press(id);
-    }
+    press(id);
   };
 });
 codeInput.onkeydown = function (event) {

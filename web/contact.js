@@ -18,7 +18,6 @@ function showPoints(name) {
 }
 
 var lastArguments;
-var connectedAt = 0;
 
 // Adds an element with a text to `parent`.
 function append(parent, tag, text) {
@@ -46,11 +45,6 @@ function showMessenger(messenger) {
     open.rel = "noreferrer";
   }
   append(section, "button", fill(isOffered ? words.connect_messenger : words.disconnect_messenger, name)).onclick = function () {
-    // The second half of a double tap must not hit the button that disconnects.
-    if (!isOffered && Date.now() - connectedAt < 1500) {
-      return;
-    }
-    connectedAt = Date.now();
     ask(isOffered ? "connect_messenger" : "disconnect_messenger", { channel: messenger.channel });
   };
 }

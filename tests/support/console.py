@@ -14,7 +14,8 @@ SCREEN = {"width": 390, "height": 750}
 WITHOUT_WEBGL = "HTMLCanvasElement.prototype.getContext = () => null"
 STORE = "/web/any/console/store.js"
 KEEP_SESSION = f'async session => (await import("{STORE}")).write("session", session)'
-IS_IN_REACH = """element => {
+IS_IN_REACH = """async element => {
+  while (element.closest("[data-settling]")) await new Promise(requestAnimationFrame);
   const box = element.getBoundingClientRect();
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   const isOnTop = element.contains(document.elementFromPoint(x, y));
@@ -31,7 +32,6 @@ async def keep_session(page: Page, token: str, person: str) -> None:
 async def is_in_reach(control: Locator) -> bool:
     """Return whether a control is on the screen and uncovered, without scrolling."""
     await control.wait_for()
-    await control.page.locator(".settling").wait_for(state="detached")
     return bool(await control.evaluate(IS_IN_REACH))
 
 

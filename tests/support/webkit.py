@@ -36,7 +36,7 @@ _FIND = """
 const [name] = arguments, top = [...document.querySelectorAll("dialog[open]")].at(-1) ?? document;
 const nameOf = (control) => (control.ariaLabel ?? control.innerText).trim();
 const controls = [...top.querySelectorAll("a, button, input, label, [role=option]")].filter(
-  (control) => control.checkVisibility() && !control.matches(":disabled, .settling *"));
+  (control) => control.checkVisibility() && !control.matches(":disabled, [data-settling]"));
 return controls.find((control) => nameOf(control).split("\\n")[0] === name);
 """
 _TEXT = """return [...document.querySelectorAll(arguments[0])]

@@ -94,7 +94,7 @@ def test_an_exception_is_logged_without_its_message(caplog: pytest.LogCaptureFix
     assert not any(secret in str(ours) for secret in ("447700", "123456"))
 
 
-@pytest.mark.parametrize("name", ["shared", *NAMES])
+@pytest.mark.parametrize("name", ["shared", "taps", *NAMES])
 def test_page_scripts_use_no_javascript_features_that_old_phones_lack(name: str) -> None:
     script = re.sub(r"//.*", "", (FOLDER / f"{name}.js").read_text())
     newer = r"=>|`|\b(?:let|const|class|async|await|fetch|Promise|Map|Set)\b|\.\.\.|Object\.assign"

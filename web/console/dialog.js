@@ -4,27 +4,17 @@
 import { make, say } from "./dom.js";
 import { reason, t } from "./words.js";
 
-const SETTLING_MS = 1000;
-
-/** Disable a new button for a moment, because it may appear under the second half of a double tap. @param {HTMLButtonElement} button */
-export function guarded(button) {
-  button.disabled = true;
-  setTimeout(() => button.removeAttribute("disabled"), SETTLING_MS);
-  return button;
-}
-
 /**
  * Show a dialog, and resolve to the value of the button that closed it, or to "" if the Escape key closed it.
  * @param {string} title
  * @param {(Node | string)[]} content
- * @param {{label: string, value?: string, isMain?: boolean, isGuarded?: boolean}[]} buttons
+ * @param {{label: string, value?: string, isMain?: boolean}[]} buttons
  * @returns {Promise<string>}
  */
 export function showDialog(title, content, buttons) {
-  const choices = buttons.map(({ label, value = "", isMain, isGuarded }) => {
-    const button = make("button", { type: "button", class: isMain ? "first" : null, onclick: () => dialog.close(value) }, label);
-    return isGuarded ? guarded(button) : button;
-  });
+  const choices = buttons.map(({ label, value = "", isMain }) =>
+    make("button", { type: "button", class: isMain ? "first" : null, onclick: () => dialog.close(value) }, label),
+  );
   const heading = make("h2", { tabindex: "-1", autofocus: true }, title);
   const dialog = make("dialog", { "aria-label": title }, heading, content, make("div", { class: "stack" }, choices));
   document.body.append(dialog);
@@ -69,7 +59,7 @@ export function showForm(title, content, { label, action, dismiss = t("not_now")
   };
   const buttons = [
     make("button", { type: "submit", class: "first" }, label),
-    guarded(make("button", { type: "button", onclick: () => isBusy() || dialog.close() }, dismiss)),
+    make("button", { type: "button", onclick: () => isBusy() || dialog.close() }, dismiss),
   ];
   const heading = make("h2", { tabindex: "-1", autofocus: true }, title);
   const form = make(

@@ -4,7 +4,7 @@
 
 import { SafeRouteError } from "./client.js";
 import { now } from "./clock.js";
-import { guarded, showDialog } from "./dialog.js";
+import { showDialog } from "./dialog.js";
 import { make, say } from "./dom.js";
 import { metresBetween } from "./geometry.js";
 import { refreshHelp } from "./help.js";
@@ -21,6 +21,7 @@ const NEAR_M = 60;
 const FRESH_MS = 45000;
 const SETTINGS_MS = 1500;
 const CHECK_MS = 1000;
+const JUST_STARTED_MS = 60000;
 
 let isAsking = false;
 /** The id of a walk whose refused end has been shown, but which could not be restored because another walk has begun. */
@@ -80,7 +81,7 @@ function askForCode(walk, arrived, problem) {
     make("button", { type: "button", onclick: () => isBusy || dialog.close() }, t("keep_walking")),
     arrived && tracking.watch?.tell_arrival && doubtOfArrival(walk) ? make("p", {}, t("would_tell_away")) : null,
     make("p", { class: "soft" }, t("end_note")),
-    guarded(make("button", { type: "button", class: "quiet", onclick: () => end() }, t("end_without_code"))),
+    make("button", { type: "button", class: "quiet", onclick: () => end() }, t("end_without_code")),
   );
   const dialog = make("dialog", { "aria-label": t("end_title"), oncancel: (event) => isBusy && event.preventDefault() }, form);
   say(trouble, problem);
@@ -109,14 +110,22 @@ function doubtOfArrival(walk) {
   return watch?.is_far && metres - fix.accuracy > NEAR_M ? { title: t("still_away", { distance: distance(metres) }), note } : null;
 }
 
-/** Ask first if she is known to be far from the destination. @param {import("./tracking.js").Walk} walk */
+/** Return a title and a sentence if it is too early for an arrival, or else null. @param {import("./tracking.js").Walk} walk */
+function doubtOfTime({ startedAt = 0, to }) {
+  const fix = lastFix();
+  const isThere = fix && to && metresBetween(fix, to) <= NEAR_M;
+  const isEarly = now() - startedAt < JUST_STARTED_MS && !tracking.watch?.was_late;
+  return isEarly && !isThere ? { title: t("just_started"), note: t("end_anyway_note") } : null;
+}
+
+/** Ask first if she is far from the destination, or has only just started. @param {import("./tracking.js").Walk} walk */
 async function confirmsArrival(walk) {
-  const doubt = doubtOfArrival(walk);
+  const doubt = doubtOfArrival(walk) ?? doubtOfTime(walk);
   if (!doubt) {
     return true;
   }
   const buttons = [
-    { label: t("end_anyway"), value: "end", isGuarded: true },
+    { label: t("end_anyway"), value: "end" },
     { label: t("keep_walking"), isMain: true },
   ];
   return Boolean(await showDialog(doubt.title, [make("p", {}, doubt.note)], buttons));

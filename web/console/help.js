@@ -23,7 +23,6 @@ import { read, remove, write } from "./store.js";
 import { endWalk, onTracking, ownWalk, refreshWatch, tracking } from "./tracking.js";
 import { number, reason, t } from "./words.js";
 
-const SETTLING_MS = 1000;
 const POLL_MS = 2000;
 const FIND_MS = 10000;
 const FRESH_FIX_MS = 60000;
@@ -38,7 +37,6 @@ const OPEN = ["sending", "unsent", "countdown", "active", "acknowledged"];
  */
 let alert = null;
 let shownRecipients = "";
-let settling = 0;
 let isPolling = false;
 let isEnding = false;
 /**
@@ -111,10 +109,6 @@ async function callAfterSignOut(call) {
 /** @param {"raise_sos" | "raise_drill"} name */
 export async function callForHelp(name = "raise_sos") {
   const drill = name === "raise_drill";
-  // The dialog opens under her finger, so it ignores taps for a moment. A double tap can then neither close nor cancel the SOS.
-  byId("help").classList.add("settling");
-  clearTimeout(settling);
-  settling = setTimeout(() => byId("help").classList.remove("settling"), SETTLING_MS);
   // Until the countdown has ended, a second tap only reopens the dialog. After that, a tap sends another SOS, which notifies the contacts
   // that help is still needed.
   if (isOpen() && (drill || (!alert.drill && (isUnconfirmed() || alert.state === "countdown")))) {
@@ -221,7 +215,7 @@ async function offerArrival(code) {
     return false;
   }
   dialogById("help").close();
-  const buttons = [{ label: t("end_home"), value: "home", isMain: true, isGuarded: true }, { label: t("keep_walking") }];
+  const buttons = [{ label: t("end_home"), value: "home", isMain: true }, { label: t("keep_walking") }];
   if (await showDialog(t("help_resolved"), [make("p", {}, t("still_watched"))], buttons)) {
     await endWalk(true, code);
   }

@@ -4,6 +4,7 @@
 import { signedIn } from "./account.js";
 import { rpc } from "./call.js";
 import { phoneTimeZone } from "./city.js";
+import { now } from "./clock.js";
 import { showDialog } from "./dialog.js";
 import { make } from "./dom.js";
 import { askToEndWalk } from "./end-walk.js";
@@ -25,8 +26,8 @@ async function endEarlierWalks() {
     return true;
   }
   const buttons = [
-    { label: t("earlier_end"), value: "end", isMain: true, isGuarded: true },
-    { label: t("earlier_keep"), isGuarded: true },
+    { label: t("earlier_end"), value: "end", isMain: true },
+    { label: t("earlier_keep") },
   ];
   const isWanted = await showDialog(t("earlier_title"), [make("p", {}, t("earlier_why"))], buttons);
   return Boolean(isWanted) && (await askToEndWalk(false)) && endEarlierWalks();
@@ -95,6 +96,7 @@ export async function startWalk({ from, to, minutes, hasOwnTime, feature, watchB
     route: feature?.properties,
     watchBy,
     hasOwnTime,
+    startedAt: now(),
   };
   const { lon, lat } = from ?? NOWHERE;
   await rpc("start_journey", { journey_id, from_lon: lon, from_lat: lat, to_lon: to?.lon, to_lat: to?.lat, time_zone: phoneTimeZone() });

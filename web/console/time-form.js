@@ -30,7 +30,7 @@ function minutesField(minutes) {
       input.value = Math.min(MOST_MINUTES, Math.max(1, stepped));
       draw();
     };
-    return make("button", { type: "button", "aria-label": t(key), onclick }, sign);
+    return make("button", { type: "button", "aria-label": t(key), "data-instant": true, onclick }, sign);
   };
   const read = () => {
     if (!isValid()) {

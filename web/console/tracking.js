@@ -29,6 +29,7 @@ import { read, remove, write } from "./store.js";
  * @property {any} [route] The GeoJSON properties of the chosen route, as `safe_routes` returned them.
  * @property {WatchBy} [watchBy]
  * @property {boolean} [hasOwnTime] Whether she has chosen the deadline, which a new route then keeps.
+ * @property {number} [startedAt] When she tapped Start, if she did so on this device.
  * @property {string} [link]
  * @property {boolean} [linkShowsRoute]
  */

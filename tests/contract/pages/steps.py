@@ -19,6 +19,13 @@ WALKERS_LOCKED = """(
     select count(core.lock_walker(w.user_id))
     from (select distinct user_id from core.watches order by user_id) as w
 ) as locked"""
+ALARM_LINK = """
+select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link' from core.alert_deliveries
+where address = %s and channel = 'sms' order by due_at limit 1
+"""
+WARNING_LINK = """
+select parameters ->> 'link' from core.outbound_messages where user_id = %s and template = %s
+"""
 
 
 def settle_in(town: Town, walker: Walk) -> str:
@@ -50,6 +57,30 @@ def set_out_earlier(town: Town, walker: Walk) -> None:
         "update core.journeys set started_at = started_at - interval '28 min' where user_id = %s",
         [walker.person],
     )
+
+
+async def start_timer(town: Town, phone: Phone) -> None:
+    somebody_agrees(town, phone.walker)
+    await phone.sign_in()
+    await phone.tap(TIMER)
+    await phone.page.get_by_label("Minutes from now").wait_for()
+    await phone.tap("Start")
+    await expect(phone.page.locator("#watch-times")).to_be_visible()
+
+
+async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) -> None:
+    """Walk with a locked phone, let time pass, and open the link in this message."""
+    town.database.execute(
+        "insert into core.users (user_id, email, email_verified_at, password_hash, language)"
+        " values (%s, %s, now(), '$argon2id$', 'en')",
+        [phone.walker.person, f"{phone.walker.person}@mail.example"],
+    )
+    await set_out(town, phone, "time")
+    await phone.page.goto("about:blank")
+    set_out_earlier(town, phone.walker)
+    for later in minutes:
+        sweep(town, later)
+    await phone.page.goto(town.one(WARNING_LINK, phone.walker.person, template))
 
 
 async def leave_route(town: Town, phone: Phone) -> tuple[float, float]:

@@ -7,12 +7,14 @@ from playwright.async_api import expect
 
 from api.endpoints.pages.console import texts
 from tests.contract.pages.steps import (
+    ALARM_LINK,
     START,
     TIMER,
     leave_route,
     of_watch,
     set_out,
     settle_in,
+    start_timer,
     sweep,
     wake,
 )
@@ -40,10 +42,6 @@ LET_QUEUED_DEADLINE_PASS = """() => navigator.locks.request("outbox", () => new 
     };
   };
 }))"""
-ALARM_LINK = """
-select tasks.claim_delivery(delivery_id) -> 'parameters' ->> 'link' from core.alert_deliveries
-where address = %s and channel = 'sms' order by due_at limit 1
-"""
 
 
 async def test_a_timer_far_from_any_map_runs_out(town: Town, phone: Phone, other: Phone) -> None:
@@ -110,19 +108,12 @@ async def test_a_timer_needs_no_position(town: Town, phone: Phone) -> None:
     await expect(phone.page.locator("#watch-times")).to_be_visible()
     assert of_watch(town, phone, MINUTES_LEFT) == 5
     await phone.tap("I’m home")
+    await expect(phone.page.get_by_role("dialog")).to_contain_text("less than a minute ago")
+    await phone.tap("End the walk anyway")
     await expect(phone.page.locator("#ended")).to_contain_text(
         "We sent your contacts no message about that."
     )
     assert of_watch(town, phone, "state") == "ended"
-
-
-async def start_timer(town: Town, phone: Phone) -> None:
-    somebody_agrees(town, phone.walker)
-    await phone.sign_in()
-    await phone.tap(TIMER)
-    await phone.page.get_by_label("Minutes from now").wait_for()
-    await phone.tap("Start")
-    await expect(phone.page.locator("#watch-times")).to_be_visible()
 
 
 async def test_a_timer_that_runs_out_does_not_betray_a_silent_alert(

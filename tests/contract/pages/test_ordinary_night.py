@@ -10,9 +10,9 @@ from tests.contract.pages.steps import (
     START,
     alerts,
     assert_followed,
+    fall_asleep,
     of_watch,
     set_out,
-    set_out_earlier,
     sweep,
     wake,
 )
@@ -20,18 +20,12 @@ from tests.support.console import Phone, is_in_reach
 from tests.support.served_town import Town, somebody_agrees
 from tests.support.waiting import eventually
 
-LINK = """
-select parameters ->> 'link' from core.outbound_messages where user_id = %s and template = %s
-"""
 # Browsers report no positions while the phone stands still.
 AGE_POSITION = """async () => {
   navigator.geolocation.getCurrentPosition = () => null;
   const position = await import(document.querySelector("link[href$='/position.js']").href);
   position.lastFix().at -= 60000;
 }"""
-TAP_AT_ONCE = """(name) => new MutationObserver(() => {
-  [...document.querySelectorAll("button")].find((button) => button.textContent === name)?.click();
-}).observe(document.body, {childList: true})"""
 # WebKit grants a page's first wake lock only during a tap.
 LIKE_SAFARI = """
 let wasGranted = false, isTapping = false;
@@ -44,21 +38,6 @@ navigator.wakeLock.request = async () => {
   return Object.assign(lock, { release: async () => { lock.released = true; } });
 };
 """
-
-
-async def fall_asleep(town: Town, phone: Phone, template: str, *minutes: int) -> None:
-    """Walk with a locked phone, let time pass, and open the link in this message."""
-    town.database.execute(
-        "insert into core.users (user_id, email, email_verified_at, password_hash, language)"
-        " values (%s, %s, now(), '$argon2id$', 'en')",
-        [phone.walker.person, f"{phone.walker.person}@mail.example"],
-    )
-    await set_out(town, phone, "time")
-    await phone.page.goto("about:blank")
-    set_out_earlier(town, phone.walker)
-    for later in minutes:
-        sweep(town, later)
-    await phone.page.goto(town.one(LINK, phone.walker.person, template))
 
 
 async def test_from_the_warning_she_is_home_in_two_taps(town: Town, phone: Phone):
@@ -149,7 +128,6 @@ async def test_a_double_tap_keeps_the_sos_and_enter_submits_the_code(town: Town,
     await phone.page.mouse.dblclick(box["x"] + box["width"] / 2, box["y"] + 8, delay=50)
     await expect(phone.page.locator("#help-count")).to_be_visible()
     await phone.check("hands-1-code")
-    await phone.page.locator(".settling").wait_for(state="detached")
     await phone.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + 8)
     assert await is_in_reach(phone.button("Cancel SOS"))
     await phone.page.get_by_label("Your code").fill("1234")
@@ -227,7 +205,6 @@ async def test_the_link_asks_before_it_ends_a_walk_far_from_home(town: Town, pho
     assert "far from your destination" in await page.locator("#outcome").inner_text()
     assert of_watch(town, phone, "state") == "late"
     await phone.check("night-6-far")
-    await page.clock.set_system_time(town.one("select now() + interval '2 seconds'"))
     await phone.tap("End the walk anyway")
     await expect(page.get_by_role("heading")).to_contain_text("Your walk is over")
 
@@ -244,14 +221,6 @@ async def test_at_the_arrival_time_the_console_asks_whether_she_is_there(town: T
     await phone.tap("Not yet")
     await expect(warning).to_be_hidden()
     assert of_watch(town, phone, "state") == "active"
-
-
-async def test_a_double_tap_on_arrived_does_not_answer_the_question(town: Town, phone: Phone):
-    await set_out(town, phone, "time")
-    await phone.page.evaluate(TAP_AT_ONCE, "End the walk anyway")
-    await phone.tap("I’ve arrived")
-    await expect(phone.page.locator("dialog[open], #ended:visible")).to_be_visible()
-    assert await phone.button("Keep walking").is_visible()
 
 
 async def test_she_can_call_for_help_while_another_answer_hangs(town: Town, phone: Phone):
@@ -293,7 +262,7 @@ async def test_nor_does_one_with_a_code(town: Town, phone: Phone, code, hidden):
     async with page.expect_response("**/check_in_by_link"):
         await held[0].continue_()
     assert alerts(town, phone) == ["active"] * (1 + hidden)
-    await page.reload()  # The page ignores taps for a moment after its state has changed.
+    await page.reload()
     await page.get_by_label("Your code").fill("1234")
     await phone.tap("I am safe")
     await expect(page.get_by_role("heading")).not_to_have_text("We are alerting your contacts")
