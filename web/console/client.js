@@ -784,9 +784,9 @@ var Outbox = class {
     return { attempt };
   }
   /** Replace a queued SOS by its cancellation, because the server may have it. This bypasses a cancel code, so check that she has none. */
-  async withdrawSos(alert_id) {
+  async withdrawSos(alert_id, said_at) {
     await this.#editing(async () => {
-      await this.#storage.put(await this.#newCall("cancel_sos", { alert_id }, {}));
+      await this.#storage.put(await this.#newCall("cancel_sos", { alert_id, ...said_at && { said_at } }, {}));
       await this.#drop((await this.waiting()).filter((call) => isSos(call) && call.given.alert_id === alert_id));
     });
     this.wake();

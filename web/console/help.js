@@ -225,6 +225,7 @@ async function offerArrival(code) {
 /** @param {"cancel_sos" | "resolve_alert"} name */
 async function end(name) {
   const { alert_id } = alert;
+  const said_at = new Date(now()).toISOString();
   const code = inputById("cancel-code").value || undefined;
   say(byId("help-trouble"), "");
   if (recall("hasCode") && !code) {
@@ -243,11 +244,11 @@ async function end(name) {
     // Withdraw an unconfirmed SOS without waiting for the server only if the walker has not set a
     // code that is required to cancel. Only the server can check that code.
     if (isUnconfirmed() && !recall("hasCode")) {
-      await outbox.withdrawSos(alert_id);
+      await outbox.withdrawSos(alert_id, said_at);
       show({ state: "withdrawn" });
     } else {
       await followUp;
-      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news })), isStale: false });
+      show({ ...alert, ...(await rpcWithCode(name, { alert_id, code, news: alert.news, said_at })), isStale: false });
       if (isOpen()) {
         openDialog();
         say(byId("help-trouble"), t("help_goes_on"));
@@ -299,7 +300,8 @@ function draw() {
   byId("help-safe").hidden = byId("alert-safe").hidden = !canBeSafe;
   byId("help-cancel").hidden = !isOpen() || canBeSafe;
   byId("help-sign-in").hidden = alert.state !== "signed_out";
-  byId("help-text").hidden = !(alert.isStale || ["unsent", "signed_out", "failed"].includes(alert.state) || (canBeSafe && !alert.told));
+  const isUnheard = canBeSafe && (!alert.told || alert.nobody_reached);
+  byId("help-text").hidden = !(alert.isStale || ["unsent", "signed_out", "failed"].includes(alert.state) || isUnheard);
   if (JSON.stringify(recipients) !== shownRecipients) {
     shownRecipients = JSON.stringify(recipients);
     byId("help-told").replaceChildren(...recipients.map(recipient));

@@ -305,7 +305,8 @@ async def test_a_dead_number_shows_during_the_sos_and_before_the_next_walk(
     )
     await asyncio.to_thread(eventually, lambda: town.call("my_unreachable_addresses", phone.walker))
     await page.reload()
-    await expect(page.locator("body")).to_contain_text("We have not reached anybody yet")
+    await phone.tap("We have not reached anybody yet")
+    await expect(page.get_by_role("link", name="Text my contacts")).to_be_visible()
     town.call("end_all_alerts", phone.walker)
     phone, other.walker = other, phone.walker
     page = phone.page

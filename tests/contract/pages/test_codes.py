@@ -189,6 +189,7 @@ async def test_the_page_says_so_while_a_cancellation_gets_no_response(town, phon
     await phone.tap("Cancel SOS")
     await expect(dialog).to_contain_text("the alert has not been ended")
     await expect(dialog).to_contain_text("The alert goes on")
+    assert "said_at" in held[0].request.post_data_json, "a late call must not end a later alarm"
     await held[0].continue_()
     await expect(page.locator("#alert-bar")).to_be_hidden()
     await expect(dialog).not_to_contain_text("No connection")
